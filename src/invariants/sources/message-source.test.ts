@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import {
   checkMessages,
+  findNode,
   learn,
   type Program,
-  type Script,
+  Script,
   type Spelling,
 } from '../testing/conversation.ts';
+import { learnReading, type RawSample } from './reading.ts';
 
 type Play = (script: Script, restart: (node: number) => void) => void;
 
@@ -360,4 +362,38 @@ test('a campaign with a wrong last term contradicts what the node accepts later'
   expect(findings[0]?.message).toMatch(
     /^a accepted .* stood for election in term 3 with entry 3 of term 1/,
   );
+});
+
+describe('with several groups', () => {
+  test('no rule is checked until the user names the property that distinguishes them', () => {
+    const messages: RawSample['messages'][number][] = [];
+    const [one, other] = [1, 2].map(
+      (shard) =>
+        new Script((from, to, body) => messages.push({ from, to, body: { ...body, shard } })),
+    );
+    one.begin();
+    for (const to of [1, 3]) other.askVote(2, to, 1, [0, 0])();
+    for (let beat = 0; beat < 4; beat++) {
+      for (const to of [2, 3]) one.append(1, to, 1, [2, 1], [], 2)();
+      for (const to of [1, 3]) other.append(2, to, 1, [0, 0], [], 0)();
+    }
+    const reading = learnReading({ messages, calmLength: messages.length, findNode }, {});
+    expect(reading).toMatchObject({ dialect: null, fix: '{ group: shard }' });
+  });
+
+  test.each([
+    ['two groups', 2, []],
+    ['one group', 1, ['one vote per term']],
+  ])('each is checked on its own: two votes in a term of %s', (_, secondShard, broken) => {
+    let shard = 1;
+    const { findings } = checkMessages(
+      (script) => {
+        script.askVote(1, 3, 2, [2, 1])();
+        shard = secondShard;
+        script.askVote(2, 3, 2, [2, 1])();
+      },
+      { spell: (body) => ({ ...body, shard }), names: { group: 'shard' } },
+    );
+    expect(findings.map(({ invariant }) => invariant)).toEqual(broken);
+  });
 });

@@ -37,8 +37,13 @@ const COMMITS_ALONE_LATER: Change = [
 
 let copies = 0;
 
-/** Plans a short run of examples/raft-ts with these changes, in which all nodes crash once. */
-async function plan(changes: readonly Change[], yaml = '', stopOnViolation = false) {
+const CRASH_ALL = '{ at: 1s, crash: all, for: 200ms }';
+
+/** Plans a short run of examples/raft-ts with these changes, and with one fault. */
+async function plan(
+  changes: readonly Change[],
+  { yaml = '', stopOnViolation = false, step = CRASH_ALL } = {},
+) {
   const copy = join(folder, String(++copies));
   cpSync(join(packageFolder(), 'examples', 'raft-ts'), copy, { recursive: true });
   for (const [file, before, after] of changes) {
@@ -49,9 +54,9 @@ async function plan(changes: readonly Change[], yaml = '', stopOnViolation = fal
       text.replace(before, () => after),
     );
   }
-  const [definition, scenario] = [join(copy, 'splitbrain.yaml'), join(copy, 'crash.yaml')];
+  const [definition, scenario] = [join(copy, 'splitbrain.yaml'), join(copy, 'fault.yaml')];
   writeFileSync(definition, `name: raft\nnode: raft.ts\n${yaml}`);
-  writeFileSync(scenario, 'name: crash\nsteps:\n  - { at: 1s, crash: all, for: 200ms }\n');
+  writeFileSync(scenario, `name: fault\nsteps:\n  - ${step}\n`);
   const system = await loadProgramFrom(definition);
   return planRun({
     seed: 1,
@@ -89,7 +94,7 @@ test('messages show a commit without a majority, also to a later reader of the f
     onProgress: () => {},
   };
   const outcome = await executeRun({
-    ...(await plan([COMMITS_ALONE_LATER], '', true)),
+    ...(await plan([COMMITS_ALONE_LATER], { stopOnViolation: true })),
     ...request,
   });
   const { sentence } = outcome.verdict;
@@ -117,8 +122,17 @@ test('a rule that breaks before any fault puts the reading in doubt', async () =
   );
 });
 
+test('a request that took effect twice is shown with the message that was repeated', async () => {
+  const executesAgain: Change = ['store.ts', 'this.#executed.has(', '[].includes('];
+  const step =
+    '{ at: 0s, lossy: { target: all, drop: 0, duplicate: 50, reorder: 300ms }, for: 6s }';
+  const { sentence, assumptions } = await simulate(await plan([executesAgain], { step }));
+  expect(sentence).toMatch(/^violation: not linearizable/);
+  expect(assumptions?.[0]).toMatch(/'lossy' delivered this message .* again: \{"type":"forward"/);
+});
+
 test('raft: off leaves a Raft unchecked', async () => {
-  const { system, config } = await plan([STATE_LINE], 'raft: off');
+  const { system, config } = await plan([STATE_LINE], { yaml: 'raft: off' });
   expect(system.raft).toBeUndefined();
   expect(config.system.evidence).not.toContain('raft');
 });
@@ -128,7 +142,7 @@ test('a wrong state line and a wrong name of a field are refused', async () => {
   await expect(plan([wrong])).rejects.toThrow(
     /n\d printed a wrong state line: term is not a whole/,
   );
-  await expect(plan([], 'raft: { trem: epoch }')).rejects.toThrow(
+  await expect(plan([], { yaml: 'raft: { trem: epoch }' })).rejects.toThrow(
     /splitbrain.yaml:3.*prevLogIndex/,
   );
 });
