@@ -133,7 +133,7 @@ export class GroupSource {
     const mayLead = !isHarmless && this.#mayBeAppend(message);
     const mayAsk = mayLead || !message.isYes;
     const give = mayLead ? this.#mayLead(sender, receiver, message) : null;
-    const terms = mayAsk && !isHarmless ? message.terms : [];
+    const terms = mayAsk && !isHarmless ? listPossibleTerms(message) : [];
     for (const one of terms) if (!this.#leaders.has(one)) sender.possibleLog.allow(one);
     return () => {
       // Its reply may look like any other.
@@ -480,6 +480,12 @@ export class GroupSource {
     this.#nodes.set(id, node);
     return node;
   }
+}
+
+/** If the log is empty, a request for a vote is only a term, and that may have an unknown name. */
+function listPossibleTerms({ terms, values, ids }: ReadMessage): readonly number[] {
+  if (terms.length > 0) return terms;
+  return [...values].flatMap(([path, one]) => (typeof one !== 'number' || path in ids ? [] : one));
 }
 
 function readReplyTerm(reply: ReadMessage, requestTerm: number): Pick<Cause, 'replyTerm'> {
