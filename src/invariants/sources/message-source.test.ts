@@ -367,10 +367,9 @@ test('a campaign with a wrong last term contradicts what the node accepts later'
 describe('with several groups', () => {
   test('no rule is checked until the user names the property that distinguishes them', () => {
     const messages: RawSample['messages'][number][] = [];
-    const [one, other] = [1, 2].map(
-      (shard) =>
-        new Script((from, to, body) => messages.push({ from, to, body: { ...body, shard } })),
-    );
+    const inShard = (shard: number) =>
+      new Script((from, to, body) => messages.push({ from, to, body: { ...body, shard } }));
+    const [one, other] = [inShard(1), inShard(2)];
     one.begin();
     for (const to of [1, 3]) other.askVote(2, to, 1, [0, 0])();
     for (let beat = 0; beat < 4; beat++) {
