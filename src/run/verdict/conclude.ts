@@ -170,7 +170,7 @@ export function conclude(records: RunRecords): VerdictFile {
     ...(judgement.verdict === 'error' && (end?.isMistake || isMistake) && { isMistake: true }),
     ending,
     operations: countsOf(history),
-    rateShortfall: rateShortfall(phases, config),
+    rateShortfall: rateShortfall(history, phases, config),
     ...(traffic?.otherAddresses.length ? { otherAddresses: traffic.otherAddresses } : {}),
     ...(refusals.length === 0 ? {} : { refusals }),
     phases,

@@ -6,6 +6,8 @@ import type { PhaseRecord, VerdictFile } from '../records/results.ts';
 
 /** A shortfall is reported if the clients reached less than this share of the requested rate. */
 const SHORTFALL_SHARE = 0.75;
+/** The number of clients limits the rate if they are busy for this share of the time. */
+const BUSY_SHARE = 0.8;
 
 /** Faults and scenarios slow clients down on purpose, and the final reads have no target rate. */
 const PACED_PHASES: readonly string[] = ['warm-up', 'healed'];
@@ -14,26 +16,44 @@ const PACED_PHASES: readonly string[] = ['warm-up', 'healed'];
 const MIN_GAP_NS = 1e9;
 
 /**
- * Says by how much clients missed a requested rate, and why: each client waits for an answer before
- * its next operation, so the number of clients limits the rate. Null if they reached it, or if the
- * rate was drawn: then it is only an upper limit.
+ * Says by how much clients missed a requested rate. Null if they reached it, or if the rate was
+ * drawn: then it is only an upper limit.
  */
 export function rateShortfall(
+  history: readonly HistoryEvent[],
   phases: readonly PhaseRecord[],
   { rate, drawn = [], concurrency }: Pick<RunConfig, 'rate' | 'drawn' | 'concurrency'>,
 ): string | null {
   // A slow start or restart makes one phase long, whatever the number of clients.
-  const rates = phases
+  const [fastest] = phases
     .filter(({ name, startNs, endNs }) => PACED_PHASES.includes(name) && endNs > startNs)
-    .map(
-      (one) =>
-        ((one.okReads + one.okWrites + one.fail + one.info) * NS_PER_S) / (one.endNs - one.startNs),
-    );
-  if (rates.length === 0 || drawn.includes('rate')) return null;
-  const achieved = Math.round(Math.max(...rates));
+    .sort((a, b) => measureRate(b) - measureRate(a));
+  if (fastest === undefined || drawn.includes('rate')) return null;
+  const achieved = Math.round(measureRate(fastest));
   if (achieved >= SHORTFALL_SHARE * rate) return null;
-  const why = `each of ${concurrency} clients waits for an answer before its next operation`;
-  return `${achieved} operations per second instead of ${rate}: ${why}. Raise --concurrency.`;
+  const fact = `${achieved} operations per second instead of ${rate}`;
+  if (countBusyClients(history, fastest) < BUSY_SHARE * concurrency) return fact;
+  return `${fact}: the clients spent nearly all their time in successful operations. Raise --concurrency.`;
+}
+
+function measureRate({ okReads, okWrites, fail, info, startNs, endNs }: PhaseRecord): number {
+  return ((okReads + okWrites + fail + info) * NS_PER_S) / (endNs - startNs);
+}
+
+/** How many clients were in an operation that succeeded, on average. A mismatch is a success. */
+function countBusyClients(
+  history: readonly HistoryEvent[],
+  { startNs, endNs }: PhaseRecord,
+): number {
+  const invokedNs = new Map<HistoryEvent['process'], number>();
+  let busyNs = 0;
+  for (const { process, type, error, time = 0 } of history) {
+    const atNs = Math.min(Math.max(time, startNs), endNs);
+    if (type === 'invoke') invokedNs.set(process, atNs);
+    else if (type === 'ok' || error === 'mismatch')
+      busyNs += atNs - (invokedNs.get(process) ?? atNs);
+  }
+  return busyNs / (endNs - startNs);
 }
 
 /** In how many rounds the scenario happened, and what went wrong in most of the others. */
