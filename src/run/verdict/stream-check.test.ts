@@ -42,12 +42,15 @@ test('does not claim to have stopped the run at its last event', () => {
   expect(detail).toBe('found a violation of key x at the last event of the run');
 });
 
-test('says if a violation was found in the final reads', () => {
+test.each([
+  ['final', 'at 61.0 s, in the final reads,'],
+  ['faults', 'after 61.0 s'],
+])("says when it found a violation after the planned end, in phase '%s'", (value, when) => {
   const { stream } = startCheck();
-  for (const event of historyOf(`${staleReadAt(60)} \n 1 61000 62000 read 2`)) stream.push(event);
-  expect(stream.end().detail).toBe(
-    'found a violation of key x at 61.0 s, in the final reads, and stopped the run',
-  );
+  stream.push({ index: 0, time: 0, process: 'nemesis', type: 'info', f: 'phase', value });
+  for (const event of historyOf(`${staleReadAt(60)} \n 1 61000 62000 read 2`))
+    stream.push({ ...event, index: event.index + 1 });
+  expect(stream.end().detail).toBe(`found a violation of key x ${when} and stopped the run`);
 });
 
 test('counts the checked keys, and ignores fault events', () => {

@@ -7,7 +7,7 @@ import {
 } from '../../../checker/index.ts';
 import { plural } from '../../../checker/plural.ts';
 import { messageOf } from '../../base/errors.ts';
-import { formatSeconds, NS_PER_S } from '../../base/time.ts';
+import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
 import type { StreamRecord } from '../records/results.ts';
 
 /** Low enough that the hardest event delays the run by a few hundredths of a second at most. */
@@ -35,6 +35,7 @@ export class StreamCheck {
   readonly #options: StreamCheckOptions;
   readonly #checker: Checker;
   #lastNs = 0;
+  #isFinalPhase = false;
   #foundNs: number | null = null;
   #gaveUpNs: number | null = null;
   #failure: string | null = null;
@@ -55,6 +56,8 @@ export class StreamCheck {
   push(event: HistoryEvent): void {
     this.#lastNs = event.time ?? this.#lastNs;
     if (this.#foundNs !== null || this.#failure !== null) return;
+    if (event.process === 'nemesis' && event.f === 'phase')
+      this.#isFinalPhase = event.value === 'final';
     const status = this.#try(() => this.#checker.push(event));
     if (status !== null) this.#handle(status);
   }
@@ -89,10 +92,10 @@ export class StreamCheck {
     const what = key === null ? 'a violation' : `a violation of key ${key}`;
     if (this.#foundNs === null) return `found ${what} at the last event of the run`;
     const { durationMs } = this.#options;
-    const isFinalRead = foundNs / NS_PER_S > durationMs / 1000;
-    const when = isFinalRead
-      ? `at ${formatSeconds(foundNs, 1)}, in the final reads,`
-      : `after ${formatSeconds(foundNs, 1)} of ${durationMs / 1000} s`;
+    const time = formatSeconds(foundNs, 1);
+    // Phases that wait for enough operations make a run longer than planned.
+    const planned = foundNs > durationMs * NS_PER_MS ? '' : ` of ${durationMs / 1000} s`;
+    const when = this.#isFinalPhase ? `at ${time}, in the final reads,` : `after ${time}${planned}`;
     return `found ${what} ${when} and stopped the run`;
   }
 
