@@ -16,7 +16,14 @@ import type { Recorder } from './clients/recorder.ts';
 import { Steering } from './clients/steering.ts';
 import { watchMachine } from './machine-watch.ts';
 import type { RunConfig } from './plan/config.ts';
-import { findWarmUpMs, needsReads, type PhasePlan, phasesOf, planPhases } from './plan/phases.ts';
+import {
+  DELAY_STEP_MS,
+  findWarmUpMs,
+  needsReads,
+  type PhasePlan,
+  phasesOf,
+  planPhases,
+} from './plan/phases.ts';
 import type { RunObservation } from './records/records.ts';
 import type { PhaseName } from './records/results.ts';
 import { Stop } from './stop.ts';
@@ -24,9 +31,11 @@ import { countMessages } from './verdict/propagation.ts';
 import { rolesOf } from './verdict/service.ts';
 import { Watch } from './watch.ts';
 
-/** The warm-up may last this much longer than planned, or so many timeouts of an operation. */
+/** A phase may wait this long for enough operations, or so many timeouts of an operation. */
 const MAX_DELAY_MS = 30_000;
 const MAX_DELAY_TIMEOUTS = 15;
+/** A healed store that has taken no write for so long is left to the final reads. */
+const MAX_WITHOUT_WRITES_MS = 10_000;
 
 /** How long it may take to make all nodes members again after the faults. */
 const RESTORE_MS = 20_000;
@@ -184,6 +193,7 @@ export class PhaseRunner {
     }
     // The final reads and the comparison of the nodes must include all nodes.
     await Promise.all([clients, this.#restoreMembers(stop)]);
+    if (this.#needsMore(0, stop)) await this.#workOn(stop);
     // A probe that failed during a fault may have restarted its node only now.
     if (this.#cluster.waitForRestarts !== undefined) await this.#waitForRestarts(stop);
     if (stop.stopped) return;
@@ -194,16 +204,38 @@ export class PhaseRunner {
 
   /** Waits for the planned time, and then until the verdict has enough operations. */
   async #warmUp(stop: StopSignal): Promise<void> {
-    const { reads } = this.#context.workload;
-    const hasReads = needsReads(reads, this.#config);
     const { warmUpMs } = this.#plan;
-    const limitMs = Math.max(MAX_DELAY_MS, MAX_DELAY_TIMEOUTS * this.#config.operationTimeoutMs);
     for (;;) {
       await sleepUntil(this.#cluster.clock, this.#getEndsNs().warmUp, stop);
-      const [phase] = phasesOf(this.#recorder.events, reads, hasReads, 0);
-      if (stop.stopped || phase?.enoughNs !== undefined || this.#delayMs >= limitMs) return;
+      if (!this.#needsMore(this.#delayMs, stop)) return;
       this.#delayMs = findWarmUpMs(this.#plan, warmUpMs + this.#delayMs + 1) - warmUpMs;
     }
+  }
+
+  /** Lets the clients work after the planned end, until the verdict has enough operations. */
+  async #workOn(stop: StopSignal): Promise<void> {
+    const { clock } = this.#cluster;
+    const done = new Stop(stop);
+    const working = Promise.all(this.#clients.map((client) => client.work(() => Infinity, done)));
+    working.catch(() => done.set());
+    for (let delayMs = 0; this.#needsMore(delayMs, done); delayMs += DELAY_STEP_MS) {
+      await sleepUntil(clock, clock.nowNs() + DELAY_STEP_MS * NS_PER_MS, done);
+    }
+    done.set();
+    await working;
+  }
+
+  /** Whether the current phase should wait for more operations, after it has waited this long. */
+  #needsMore(delayMs: number, stop: StopSignal): boolean {
+    const limitMs = Math.max(MAX_DELAY_MS, MAX_DELAY_TIMEOUTS * this.#config.operationTimeoutMs);
+    if (stop.stopped || delayMs >= limitMs) return false;
+    const { reads } = this.#context.workload;
+    const nowNs = this.#cluster.clock.nowNs() - this.#startNs;
+    const hasReads = needsReads(reads, this.#config);
+    const phase = phasesOf(this.#recorder.events, reads, hasReads, nowNs).at(-1);
+    if (phase === undefined || phase.enoughNs !== undefined) return false;
+    const isLong = phase.endNs - phase.startNs >= MAX_WITHOUT_WRITES_MS * NS_PER_MS;
+    return !(phase.name === 'healed' && phase.okWrites === 0 && isLong);
   }
 
   /** When the phases end on the cluster's clock, as far as that is known. */

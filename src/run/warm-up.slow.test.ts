@@ -56,6 +56,25 @@ test('a warm-up that reaches its limit says what it has seen', async () => {
   );
 });
 
+test('the healed phase also waits for enough operations', async () => {
+  const { verdict } = await run({ ...SHORT, rate: 4, system: readyAfter(0) });
+  expect(verdict.sentence).toMatch(/^valid: /);
+  const [, , healed] = verdict.phases;
+  expect((healed?.enoughNs ?? 0) - (healed?.startNs ?? 0)).toBeGreaterThan(2e9);
+  expect((healed?.endNs ?? 0) - (healed?.enoughNs ?? 0)).toBeLessThan(1e9);
+});
+
+test('the healed phase gives up on a store that takes no write', async () => {
+  const system = withSessions((session, { clock }) => ({
+    invoke: async (operation) =>
+      clock.nowNs() < 8e9
+        ? await session.invoke(operation)
+        : { type: 'fail', value: operation.value, error: 'broken' },
+  }));
+  const { verdict } = await run({ ...SHORT, system });
+  expect(verdict.sentence).toMatch(/^violation: no service: no write succeeded for 10 s after/);
+});
+
 test('clients connect before the clock of the run starts', async () => {
   const system = withSessions((session, { clock }) => {
     let connecting: Promise<void> | undefined;

@@ -9,13 +9,14 @@ export interface PhasePlan {
   /** At least. A longer warm-up delays the other phases, and does not shorten them. */
   readonly warmUpMs: number;
   readonly faultsMs: number;
+  /** It goes on if it has too few operations by then. */
   readonly healedMs: number;
 }
 
 /** A phase with fewer ok reads or ok writes proves nothing. */
 export const MIN_OK = 5;
-/** A warm-up that needs more than its planned time ends at a multiple of this. */
-const WARM_UP_STEP_MS = 500;
+/** A phase that needs more than its planned time grows in such steps. */
+export const DELAY_STEP_MS = 500;
 
 /** A shorter run has no time for two faults aimed at the leader. */
 export const MIN_DURATION_MS = 10_000;
@@ -50,7 +51,7 @@ export function shortestDurationMs(faultsMs: number): number {
 
 /** When a warm-up ends that has enough operations after this time, unless it reaches its limit. */
 export function findWarmUpMs({ warmUpMs }: PhasePlan, enoughMs: number): number {
-  return enoughMs <= warmUpMs ? warmUpMs : Math.ceil(enoughMs / WARM_UP_STEP_MS) * WARM_UP_STEP_MS;
+  return enoughMs <= warmUpMs ? warmUpMs : Math.ceil(enoughMs / DELAY_STEP_MS) * DELAY_STEP_MS;
 }
 
 /** Whether the workload of a run has reads, so that each phase needs some. */
