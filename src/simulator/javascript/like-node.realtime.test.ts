@@ -109,6 +109,18 @@ const ASYNC_FILES = `
     fs.open('b', 'w', (_, fd) => fs.write(fd, 'ab', (...args) => fs.fsync(fd, (...more) => console.log(args, more))));
   });`;
 
+const STREAM_CLASSES = `
+  import fs from 'node:fs';
+  import { once } from 'node:events';
+  function Graceful() { fs.WriteStream.apply(this, arguments); }
+  Graceful.prototype = Object.create(fs.WriteStream.prototype);
+  Graceful.prototype.open = function () { fs.open(this.path, this.flags, (_, fd) => this.emit('open', this.fd = fd)); };
+  await once(new Graceful('a').end('1'), 'close');
+  await once(fs.WriteStream('a', { flags: 'a' }).end('2'), 'close');
+  class Reader extends fs.ReadStream {}
+  for await (const text of new Reader('a', 'utf8')) console.log(text, fs.readFileSync('a', 'utf8'));
+  console.log(fs.createReadStream('a') instanceof fs.ReadStream, typeof fs.opendir);`;
+
 const MODULES = {
   'main.cjs': `#!/usr/bin/env node
     const { basename } = require('path');
@@ -159,6 +171,7 @@ const PROGRAMS: Record<string, Sources> = {
   'values from pure modules': VALUES,
   'synchronous file functions': SYNC_FILES,
   'asynchronous file functions': ASYNC_FILES,
+  'the classes of file streams': STREAM_CLASSES,
   'imports and require': MODULES,
   'handlers of exceptions': HANDLERS,
   'top-level await that never ends': 'await new Promise(() => {});',

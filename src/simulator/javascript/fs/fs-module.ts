@@ -68,6 +68,13 @@ export function createFs(sandbox: Sandbox, process: { readonly stdin: Readable }
       encoding?: BufferEncoding;
     };
   };
+  // Not a class, because graceful-fs calls it on an object of its own.
+  const adaptClass = (Real: typeof real.ReadStream | typeof real.WriteStream) => {
+    function Stream(this: unknown, path: string, options?: StreamOptions) {
+      return Reflect.apply(Real, this, [path, adapt(options)]);
+    }
+    return Object.assign(Stream, { prototype: Real.prototype });
+  };
   const constants = { ...real.constants, ...POSIX_FLAGS };
   const promises = {
     ...restrictModule(sandbox, 'fs.promises', real.promises),
@@ -78,6 +85,8 @@ export function createFs(sandbox: Sandbox, process: { readonly stdin: Readable }
     ...restrictModule(sandbox, 'fs', real, /^(Stats|[FRWX]_OK)$/),
     ...fs,
     Dirent,
+    ReadStream: adaptClass(real.ReadStream),
+    WriteStream: adaptClass(real.WriteStream),
     constants,
     promises,
   };
