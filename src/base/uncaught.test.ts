@@ -23,6 +23,8 @@ const RUST = `thread 'main' (14891) panicked at a.rs:1:44:
 no leader
 note: run with \`RUST_BACKTRACE=1\` environment variable to display a backtrace`;
 const PYTHON = `Traceback (most recent call last):
+  File "a.py", line 5, in <module>
+    f()
   File "a.py", line 3, in f
     raise ValueError("no leader")
 ValueError: no leader`;
@@ -52,11 +54,13 @@ test.each([
 test.each([
   ...[NODE, GO, RUST, PYTHON, JAVA].map((log) => `${log}\nserving\ngiving up`),
   GO.replace('main.(*Server)', 'runtime/debug.Stack()\nmain.(*Server)'),
+  PYTHON.replace('<module>', 'handle'),
+  `${PYTHON}\n  giving up`,
   'Error: no licence\n    at main (a.js:1:1)',
   'panic: not from Go',
   '',
 ])('an exception that the program survived or handled does not: %#', (log) => {
-  expect([blame(log, 1), blame(log, 2)]).toEqual([null, null]);
+  expect([1, 2, 101].map((exitCode) => blame(log, exitCode))).toEqual([null, null, null]);
 });
 
 test.each([

@@ -103,10 +103,14 @@ function readGo(lines: readonly string[]): Uncaught | null {
   return { reason: stack[0] ?? '', stack };
 }
 
+/** The traceback of a caught exception begins in the function that caught it. */
+const PYTHON_TOP_FRAME = /, in (<module>|_run_module_as_main)$/;
+
 function readPython(lines: readonly string[]): Uncaught | null {
   const stack = takeFrom(lines, /^Traceback \(most recent call last\):$/);
-  const [, reason, ...later] = stack.filter((line) => /^\S/.test(line));
-  return reason === undefined || later.length > 0 ? null : { reason, stack };
+  const reason = stack.slice(1).find((line) => /^\S/.test(line));
+  if (reason === undefined || reason !== stack.at(-1)) return null;
+  return PYTHON_TOP_FRAME.test(stack[1] ?? '') ? { reason, stack } : null;
 }
 
 function readJava(lines: readonly string[]): Uncaught | null {
@@ -116,10 +120,15 @@ function readJava(lines: readonly string[]): Uncaught | null {
   return { reason: stack[0]?.replace(start, '') ?? '', stack };
 }
 
+const RUST_MESSAGE_END = /^(note: run with|stack backtrace:)/;
+const RUST_TRAILER = /^(\s|$|note: |fatal runtime error: |thread .* aborting)/;
+
 /** The message of a panic has any form, so the exit code has to show that it ended the program. */
 function readRust(lines: readonly string[]): Uncaught | null {
   const stack = takeFrom(lines, /^thread '.*' (\(\d+\) )?(panicked at|has overflowed its stack)/);
   const [start, message] = stack;
   if (start === undefined) return null;
+  const later = takeFrom(stack, RUST_MESSAGE_END).slice(1);
+  if (!later.every((line) => RUST_TRAILER.test(line))) return null;
   return { reason: start.endsWith(':') ? `panic: ${message}` : start, stack };
 }

@@ -24,6 +24,19 @@ test('the end of a log has its last lines, and an error before them', () => {
   expect(log.describeEnd()).toMatch(/with:\nError: no epoch\n…\n {2}at frame 21\n.*\ngiving up$/s);
 });
 
+test.each([
+  [1, 'KeyError: 7'],
+  [500, undefined],
+])('with a message %i ms after a traceback, the reason of an exit is %s', (delayMs, reason) => {
+  let nowMs = 1000;
+  const log = new NodeLog(null, () => nowMs);
+  const frame = '  File "a.py", line 9, in <module>';
+  log.write(Buffer.from(`Traceback (most recent call last):\n${frame}\nKeyError: 7\n`));
+  nowMs += delayMs;
+  log.noteMessage();
+  expect(log.findUncaught({ what: 'exited with code 1', code: 1 })?.reason).toBe(reason);
+});
+
 test('an exception is found when the program has gone on', () => {
   const log = new NodeLog(null, () => 0);
   const write = (line: string) => log.write(Buffer.from(`${line}\n`));

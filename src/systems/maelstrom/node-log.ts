@@ -16,6 +16,9 @@ const EXCEPTION = /^(?!\s).*(panic|fatal|exception|traceback)/i;
 /** Python says what went wrong in the last line. */
 const EXCEPTION_LINES = 12;
 
+/** Messages and the log use two pipes, so a message may arrive this long after a later line. */
+const PIPE_DELAY_MS = 100;
+
 /** What a node writes to standard error. */
 export class NodeLog {
   readonly #file: BoundedFile | null;
@@ -27,6 +30,8 @@ export class NodeLog {
   #exception: string[] = [];
   /** The last line since the start that says that the disk is full. */
   #fullDisk: string | undefined;
+  #lastLineMs = 0;
+  #lastMessageMs = 0;
 
   /**
    * @param path of a file for the last one or two MB; null to keep only the end
@@ -45,6 +50,11 @@ export class NodeLog {
 
   write(bytes: Uint8Array): void {
     this.#splitter.push(bytes);
+  }
+
+  /** The program has sent a message, so it has survived the exceptions that it logged before. */
+  noteMessage(): void {
+    this.#lastMessageMs = this.#timeMs();
   }
 
   /** The program starts again, so what it wrote until now explains no later end. */
@@ -79,7 +89,8 @@ export class NodeLog {
   /** The exception or panic that ended the program; null if it ended otherwise. */
   findUncaught({ code, uncaught }: ProgramExit): Uncaught | null {
     this.#splitter.end();
-    const logged = code === undefined ? null : findUncaught(this.#lines, code);
+    const hasSurvived = this.#lastMessageMs > this.#lastLineMs + PIPE_DELAY_MS;
+    const logged = code === undefined || hasSurvived ? null : findUncaught(this.#lines, code);
     if (uncaught === undefined) return logged;
     if (code !== ABORTED_CODE) return uncaught;
     // A program in WebAssembly prints why it aborts, and the trap has the stack.
@@ -109,8 +120,9 @@ export class NodeLog {
     else if (this.#exception.length % EXCEPTION_LINES > 0) this.#exception.push(line);
     if (mentionsFullDisk(line)) this.#fullDisk = line;
     this.#lines.push(line);
+    this.#lastLineMs = this.#timeMs();
     if (this.#lines.length > 2 * SEARCHED_LINES) this.#lines = this.#lines.slice(-SEARCHED_LINES);
-    this.#file?.write(`${new Date(this.#timeMs()).toISOString()} ${line}\n`);
+    this.#file?.write(`${new Date(this.#lastLineMs).toISOString()} ${line}\n`);
   }
 }
 

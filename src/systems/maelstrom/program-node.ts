@@ -230,6 +230,7 @@ export class ProgramNode {
       );
       return;
     }
+    this.#options.log.noteMessage();
     for (const message of messages) {
       if (message.dest === CONTROL) this.#options.onReply(message.body);
       else this.#options.onMessage(message, atNs);
