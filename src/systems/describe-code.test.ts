@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
 import { temporaryFolder } from '../cli/testing/command.ts';
-import { describeCode } from './describe-code.ts';
+import { describeBuilds, describeCode } from './describe-code.ts';
 import { loadSystem } from './load-system.ts';
 
 vi.mock('./compose/index.ts', () => ({
@@ -49,6 +49,24 @@ test.each([
   const before = await identify(command, write());
   const after = await identify(command, write({ [file]: '// edited' }));
   expect(before !== after).toBe(isChanged);
+});
+
+test.each([
+  ['lib/log.ts', 'out.log', true],
+  ['Dockerfile', 'out.log', true],
+  ['results/night.json', '', false],
+  ['out.log', 'out.log', false],
+  ['lib/log.ts', '/lib/\r\n', false],
+  ['lib/log.ts', 'lib\n!lib/log.ts', true],
+])('an edit of %s with %j in .dockerignore changes a build: %s', (file, ignored, isChanged) => {
+  const identifyBuild = (changes = {}) =>
+    describeBuilds([{ context: '.' }], write({ '.dockerignore': ignored, ...changes }));
+  expect(identifyBuild() !== identifyBuild({ [file]: '// edited' })).toBe(isChanged);
+});
+
+test('the arguments of a build change its version', () => {
+  const folder = write();
+  expect(describeBuilds([{ args: { A: '1' } }], folder)).not.toBe(describeBuilds([{}], folder));
 });
 
 test('a single file has the hash of its contents, as in stored nights', async () => {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, dirname, extname, join } from 'node:path';
+import { basename, dirname, extname, join, relative, resolve } from 'node:path';
 import type { PluginBuild } from 'esbuild';
 
 const DIGITS = 12;
@@ -27,9 +27,39 @@ export async function describeCode(paths: readonly string[]): Promise<string | n
   return `${basename(main)} (${digest.slice(0, DIGITS)})`;
 }
 
+/**
+ * Identifies what Compose builds by the `build` of each service and the files that it names. The id
+ * of an image would change with each build on a new machine.
+ *
+ * @param folder to which a context is relative
+ */
+export function describeBuilds(
+  builds: readonly Readonly<Record<string, unknown>>[],
+  folder: string,
+): string {
+  const parts = builds.flatMap(({ context = '.', dockerfile = 'Dockerfile', ...options }) => {
+    const root = resolve(folder, String(context));
+    const files = [resolve(root, String(dockerfile)), ...listContext(root)].filter(isFile);
+    const hashes = files.map((path) => `${relative(root, path)} ${hash(readFileSync(path))}`);
+    return [JSON.stringify(options), ...hashes.sort()];
+  });
+  return `build ${hash(parts.join('\n')).slice(0, DIGITS)}`;
+}
+
+/** Follows only the plain paths in `.dockerignore`, and none if it has exceptions. */
+function listContext(root: string): readonly string[] {
+  const file = join(root, '.dockerignore');
+  const lines = isFile(file) ? readFileSync(file, 'utf8').split(/\r?\n/) : [];
+  const paths = lines.some((line) => line.startsWith('!')) ? [] : lines;
+  const ignored = new Set(paths.map((path) => resolve(join(root, path))));
+  return listFiles(root, Infinity, ignored);
+}
+
 async function listSources(file: string): Promise<readonly string[]> {
   if (JAVASCRIPT.test(file)) return await listImports(file);
-  return OTHER_SCRIPT.test(file) ? [file, ...listFiles(dirname(file), extname(file), 1)] : [];
+  if (!OTHER_SCRIPT.test(file)) return [];
+  const near = listFiles(dirname(file), MAX_DEPTH, new Set());
+  return [file, ...near.filter((path) => extname(path) === extname(file))];
 }
 
 /** Includes the module itself, and packages. */
@@ -49,12 +79,12 @@ async function listImports(file: string): Promise<readonly string[]> {
   return files;
 }
 
-function listFiles(folder: string, extension: string, depth: number): readonly string[] {
+function listFiles(folder: string, depth: number, ignored: ReadonlySet<string>): readonly string[] {
   return readFolder(folder).flatMap((entry) => {
     const path = join(folder, entry.name);
-    if (NOT_SOURCES.test(entry.name)) return [];
-    if (entry.isDirectory()) return depth < MAX_DEPTH ? listFiles(path, extension, depth + 1) : [];
-    return extname(path) === extension && isFile(path) ? [path] : [];
+    if (NOT_SOURCES.test(entry.name) || ignored.has(path)) return [];
+    if (entry.isDirectory()) return depth > 1 ? listFiles(path, depth - 1, ignored) : [];
+    return isFile(path) ? [path] : [];
   });
 }
 

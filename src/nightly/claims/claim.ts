@@ -21,7 +21,7 @@ export interface Claim {
   readonly faults?: readonly FaultKind[];
   /** A scenario, by its name or as an absolute path. */
   readonly scenario?: string;
-  /** The hash of the scenario's contents, if it is the user's file. */
+  /** The hash of the scenario's contents. */
   readonly scenarioHash?: string | undefined;
   /**
    * `violation`: the store is known not to be linearizable with these settings. A night that does

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { UsageError } from '../../base/errors.ts';
@@ -49,6 +49,15 @@ describe('claims', () => {
     };
     expect(readConditions('1s')).toBe(readConditions('1s'));
     expect(readConditions('1s')).not.toBe(readConditions('2s'));
+  });
+
+  it('identify a bundled scenario by its contents, like a copy of it', () => {
+    copyFileSync(join(packageFolder(), 'scenarios/leader-crash.yaml'), join(folder, 'copy.yaml'));
+    const [bundled, copy] = read(
+      'claims: [{ name: a, scenario: leader-crash }, { name: b, scenario: copy.yaml }]',
+    );
+    expect(bundled?.scenarioHash).toMatch(/^\w{64}$/);
+    expect(bundled?.scenarioHash).toBe(copy?.scenarioHash);
   });
 
   it('can choose a workload, and then claim its guarantee', () => {

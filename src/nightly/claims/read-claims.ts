@@ -10,7 +10,7 @@ import type { System } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { parseKinds } from '../../nemesis/kinds.ts';
 import { possibleFaults } from '../../nemesis/needs.ts';
-import { isScenarioFile } from '../../nemesis/scenario/named-scenarios.ts';
+import { isScenarioFile, scenarioPath } from '../../nemesis/scenario/named-scenarios.ts';
 import { chooseDurationMs } from '../../run/plan/duration.ts';
 import { planPhases } from '../../run/plan/phases.ts';
 import { describeGuarantee, isOwnWorkload, planRun, type RunOptions } from '../../run/plan/plan.ts';
@@ -171,8 +171,10 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
   };
   const decisive = ['scenario', 'faults', 'set'].find((key) => key in entry) ?? 'name';
   at([decisive], () => planRun({ seed: 1, system, ...optionsOf(claim) }));
-  if (claim.scenario === undefined || !isScenarioFile(claim.scenario)) return claim;
-  const scenarioHash = createHash('sha256').update(readFileSync(claim.scenario)).digest('hex');
+  if (claim.scenario === undefined) return claim;
+  const scenarioHash = createHash('sha256')
+    .update(readFileSync(scenarioPath(claim.scenario)))
+    .digest('hex');
   return { ...claim, scenarioHash };
 }
 

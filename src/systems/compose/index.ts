@@ -5,6 +5,7 @@ import { docker } from '../../containers/engine/docker-cli.ts';
 import { ensurePulled } from '../../containers/engine/images.ts';
 import { checkProject } from '../../containers/project/prepare-project.ts';
 import type { Ability, ClusterConfig, Settings, System } from '../../contract/system.ts';
+import { describeBuilds } from '../describe-code.ts';
 import {
   type ClientFinding,
   checkStore,
@@ -109,7 +110,7 @@ const DIGITS = 12;
 
 /**
  * The images of the nodes with their digests. For images that compose builds, the commit of the
- * folder that has the `splitbrain.yaml`.
+ * folder that has the `splitbrain.yaml`, or outside of Git a hash of their sources.
  *
  * @throws HarnessError if an image cannot be pulled
  */
@@ -124,9 +125,12 @@ async function describeVersion(definition: SystemDefinition, settings: Settings)
     ),
   );
   const versions = await Promise.all([...images].map((image) => describeImage(...image)));
-  const isBuilt = used.some((service) => service?.build !== undefined);
-  const commit = isBuilt ? [`commit ${commitOf(definition.folder) ?? 'unknown'}`] : [];
-  return [...versions, ...commit].join(', ');
+  const builds = used.flatMap((service) => (service?.build ? [service.build] : []));
+  if (builds.length > 0) {
+    const commit = commitOf(definition.folder);
+    versions.push(commit === null ? describeBuilds(builds, definition.folder) : `commit ${commit}`);
+  }
+  return versions.join(', ');
 }
 
 async function describeImage(image: string, platform: string | undefined): Promise<string> {
