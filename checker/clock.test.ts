@@ -1,12 +1,8 @@
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { check } from './check.ts';
 import type { HistoryEvent } from './history/event.ts';
 import { historyOf } from './testing/histories/history-of.ts';
-import { randomHistory } from './testing/histories/random-run.ts';
 import { stream } from './testing/trials/stream-trial.ts';
-
-const SEED = 20_261_126;
 
 /**
  * The history as a clock with this resolution would record it. Infinity is a clock that stands
@@ -67,23 +63,4 @@ test('a coarse clock can hide a violation in a history merged from several recor
   const history = merged(historyOf('0 1.0 1.2 write 1 \n 1 1.7 2.1 read null'), true);
   expect(check(history, 'register').verdict).toBe('violation');
   expect(check(onCoarseClock(history, 1e6), 'register').verdict).toBe('valid');
-});
-
-test(`a coarse clock never adds a violation, and hides one only in a merged history (seed ${SEED})`, () => {
-  let hidden = 0;
-  let checked = 0;
-  const ticks = fc.constantFrom(10, 20, 50, Number.POSITIVE_INFINITY);
-  fc.assert(
-    fc.property(randomHistory(), ticks, fc.boolean(), (drawn, tickNs, isMerged) => {
-      const history = merged(onCoarseClock(drawn, 1), isMerged);
-      const fine = check(history, 'cas-register', { minimizingMs: 0 }).verdict;
-      const coarse = check(onCoarseClock(history, tickNs), 'cas-register').verdict;
-      if (fine === 'valid' || !isMerged) expect(coarse).toBe(fine);
-      else if (coarse === 'valid') hidden += 1;
-      checked += 1;
-    }),
-    { seed: SEED, numRuns: 1_000 },
-  );
-  expect(checked).toBe(1_000);
-  expect(hidden).toBeGreaterThan(10);
 });

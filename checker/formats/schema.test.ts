@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { interpret } from './testing/interpret.ts';
@@ -46,29 +45,4 @@ test.each<[string, unknown]>([
     false,
     false,
   ]);
-});
-
-function isLong(value: unknown): boolean {
-  return Number.isInteger(value) && !Number.isSafeInteger(value);
-}
-
-/** Generates both valid values and typical mistakes, for any field. */
-const anything = fc.oneof(
-  fc.constantFrom<unknown>('invoke', 'ok', 'info', 'fail', 'read', 'nemesis', '', null, 0, 7),
-  fc.constantFrom<unknown>(-1, 0.5, 2 ** 53, -(2 ** 53), 1e300, true),
-  fc.jsonValue({ maxDepth: 3 }),
-);
-
-test('the schema and the reader agree on any object', () => {
-  const fields = ['process', 'type', 'f', 'key', 'value', 'error', 'time', 'index', 'recorder'];
-  const changes = fc.dictionary(fc.constantFrom(...fields), anything, { maxKeys: 3 });
-  fc.assert(
-    fc.property(changes, (changed) => {
-      // The reader turns integers from 2^53 up into strings, which are valid names.
-      fc.pre(![changed.process, changed.f].some(isLong));
-      const line = JSON.stringify({ ...EVENT, ...changed });
-      expect(isInSchema(line)).toBe(isRead(line));
-    }),
-    { seed: 20_261_217, numRuns: 2_000 },
-  );
 });

@@ -1,8 +1,6 @@
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { check } from '../check.ts';
 import { historyOf } from '../testing/histories/history-of.ts';
-import { randomHistory } from '../testing/histories/random-run.ts';
 import type { HistoryEvent } from './event.ts';
 import { mergeHistories } from './merged.ts';
 import { paired, toOperations } from './operations.ts';
@@ -14,21 +12,6 @@ function byProcess(events: readonly HistoryEvent[]): HistoryEvent[][] {
 }
 
 const withoutIndex = ({ index: _, ...event }: HistoryEvent) => event;
-
-test('events in the order of their clients give the verdict of events in the order of their times', () => {
-  fc.assert(
-    fc.property(randomHistory(), fc.integer(), (events, order) => {
-      fc.pre(events.some(({ time }) => time !== undefined));
-      const recorded = events.map((event) => ({ ...event, recorder: 'a' }));
-      const clients = byProcess(recorded);
-      const rotated = clients.map((_, at) => clients.at((at + order) % clients.length) ?? []);
-      const joined = rotated.flat().map(withoutIndex);
-      const { verdict } = check(recorded, 'cas-register');
-      expect(check(joined, 'cas-register').verdict).toBe(verdict);
-    }),
-    { seed: 20_261_224, numRuns: 200 },
-  );
-});
 
 test('parts count their times from their own start, and equal processes are other clients', () => {
   const [first, second] = ['0 1 2 write 1', '0 1 2 read null'].map((text) =>

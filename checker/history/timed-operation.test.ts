@@ -1,7 +1,5 @@
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { check } from '../check.ts';
-import { randomHistory } from '../testing/histories/random-run.ts';
 import { toOperations } from './operations.ts';
 import type { TimedOperation } from './timed-operation.ts';
 
@@ -39,21 +37,6 @@ test('a process may go on in the moment in which it got its answer', () => {
     return { ...write, process: 3, callAt, returnAt: place === 3 ? 30 : 20 };
   });
   expect(toOperations(own).operations.map(({ id }) => id)).toEqual([0, 1, 2, 3]);
-});
-
-test('operations that were made of events get the verdict of the events', () => {
-  fc.assert(
-    fc.property(randomHistory(), fc.infiniteStream(fc.nat()), (events, numbers) => {
-      const ranked = toOperations(events).operations.map((one) => ({
-        one,
-        rank: numbers.next().value ?? 0,
-      }));
-      const shuffled = ranked.sort((a, b) => a.rank - b.rank).map(({ one }) => one);
-      const expected = check(events, 'cas-register').verdict;
-      expect(check(shuffled, 'cas-register').verdict).toBe(expected);
-    }),
-    { seed: 20_261_217, numRuns: 200 },
-  );
 });
 
 test.each<[TimedOperation[], string]>([

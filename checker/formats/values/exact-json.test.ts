@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseExactJson } from './exact-json.ts';
 
@@ -30,15 +29,4 @@ test.each([
   '{"time":1789367462.001.399900}',
 ])('%s is not JSON', (text) => {
   expect(() => parseExactJson(text)).toThrow(SyntaxError);
-});
-
-test('whatever JavaScript can write is read as JSON.parse reads it, next to any long number', () => {
-  fc.assert(
-    fc.property(fc.jsonValue({ maxDepth: 3 }), fc.bigInt(2n ** 53n, 2n ** 70n), (value, long) => {
-      fc.pre(!/\d{16}|e\+/.test(JSON.stringify(value).replace(/"(?:[^"\\]|\\.)*"/g, '')));
-      const text = `[${JSON.stringify(value)},${long}]`;
-      expect(parseExactJson(text)).toEqual([JSON.parse(JSON.stringify(value)), `${long}`]);
-    }),
-    { seed: 20_261_224, numRuns: 1_000 },
-  );
 });

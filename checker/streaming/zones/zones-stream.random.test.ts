@@ -5,6 +5,19 @@ import { type ByEngine, zonesAgainstFrontierTrial } from '../../testing/trials/s
 import { tryMany } from '../../testing/trials/try-many.ts';
 
 const CASES = randomCases(10_000, 10_000_000);
+const SHORT = randomCases(1_200, 9_000_000);
+
+test.each(['register', 'cas-register', 'kv'])(
+  `%s: zones and a frontier find the same violations at the same returns (${SHORT.title})`,
+  (model) => {
+    const runs = { ...SHORT, plan: smallPlan.bind(null, model) };
+    const byEngine: ByEngine = new Map();
+    tryMany(model, zonesAgainstFrontierTrial(byEngine), runs);
+    expect(byEngine.get('streaming zones: valid')).toBeGreaterThan(SHORT.runs / 12);
+    expect(byEngine.get('streaming zones: violation')).toBeGreaterThan(SHORT.runs / 120);
+    expect(byEngine.get('streaming frontier: valid')).toBeGreaterThan(SHORT.runs / 40);
+  },
+);
 
 test.each(['register', 'cas-register', 'kv'])(
   `%s: zones and a frontier find the same violations of longer histories at the same returns (${CASES.title})`,

@@ -1,29 +1,10 @@
 import { expect, test } from 'vitest';
 import { Chance } from '../../testing/histories/chance.ts';
 import { historyOf } from '../../testing/histories/history-of.ts';
-import { busyRegisterPlan, randomRun, smallPlan } from '../../testing/histories/random-run.ts';
+import { busyRegisterPlan, randomRun } from '../../testing/histories/random-run.ts';
 import { syntheticHistory, withStaleRead } from '../../testing/histories/synthetic.ts';
-import {
-  type ByEngine,
-  stream,
-  zonesAgainstFrontierTrial,
-} from '../../testing/trials/stream-trial.ts';
-import { tryMany } from '../../testing/trials/try-many.ts';
+import { stream } from '../../testing/trials/stream-trial.ts';
 import { Checker } from '../checker.ts';
-
-const SEED = 9_000_000;
-
-test.each(['register', 'cas-register', 'kv'])(
-  `%s: zones and a frontier find the same violations at the same returns (from seed ${SEED})`,
-  (model) => {
-    const runs = { seed: SEED, runs: 120, plan: smallPlan.bind(null, model) };
-    const byEngine: ByEngine = new Map();
-    tryMany(model, zonesAgainstFrontierTrial(byEngine), runs);
-    expect(byEngine.get('streaming zones: valid')).toBeGreaterThan(10);
-    expect(byEngine.get('streaming zones: violation')).toBeGreaterThan(1);
-    expect(byEngine.get('streaming frontier: valid')).toBeGreaterThan(3);
-  },
-);
 
 const plan = { operations: 2_000, clients: 50, keys: 1, crashedPerMille: 20, seed: 9 };
 

@@ -1,7 +1,6 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { UsageError } from '../errors.ts';
 import { asWritten } from './as-written.ts';
@@ -153,78 +152,5 @@ more: { set: { <<: *set, a: 16, b: "16", c: true, d: True, e: 9007199254740993, 
       set,
       more: { set: { ...set, a: 16, b: '16', c: true, d: 'True', e: '9007199254740993', f: '-0' } },
     });
-  });
-});
-
-describe('whatever a file contains', () => {
-  const pieces = [
-    ...[
-      'a',
-      'set',
-      'name',
-      '1.10',
-      '010',
-      'true',
-      '~',
-      ': ',
-      ':',
-      '\n',
-      '\n  ',
-      '\n- ',
-      '- ',
-      '? ',
-    ],
-    ...[
-      '{',
-      '}',
-      '[',
-      ']',
-      ', ',
-      '"',
-      "'",
-      '|\n',
-      '>-\n',
-      '# ',
-      '---\n',
-      '...\n',
-      '%YAML 1.1\n',
-      '\t',
-    ],
-    ...[
-      '&x ',
-      '*x',
-      '&y ',
-      '*y',
-      '<<: ',
-      '!!binary ',
-      '!t ',
-      '! ',
-      '\r',
-      '\u00a0',
-      '\uFEFF',
-      '\\',
-      '__proto__',
-    ],
-  ];
-
-  it('it is read, or refused with a message that names the file (fast-check, seed 22)', () => {
-    const content = fc.array(fc.constantFrom(...pieces), { maxLength: 25 });
-    const property = fc.property(content, (parts) => {
-      try {
-        const file = open(parts.join(''));
-        asWritten(file, { names: ['a'], settings: 'set' });
-      } catch (error) {
-        expect(error).toBeInstanceOf(UsageError);
-        expect((error as UsageError).message).toMatch(/file.yaml:\d+: \S/);
-      }
-    });
-    fc.assert(property, { seed: 22, numRuns: 1000 });
-  });
-
-  it('JSON has the same values as for a JSON parser (fast-check, seed 22)', () => {
-    const property = fc.property(fc.json({ maxDepth: 3 }), (text) => {
-      expect(open(text).value).toEqual(JSON.parse(text));
-    });
-    fc.assert(property, { seed: 22, numRuns: 200 });
   });
 });

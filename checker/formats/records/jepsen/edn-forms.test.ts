@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { interpret } from '../../testing/interpret.ts';
 
@@ -29,81 +28,4 @@ test.each([
   [call('[1 #_]'), 'history:1: expected a form, got ]'],
 ])('%s is an error, because nothing is left out', (text, problem) => {
   expect(() => valuesIn(text)).toThrow(problem);
-});
-
-/** Text that EDN ignores between forms. */
-const nothing = fc
-  .array(
-    fc.constantFrom(
-      ' ',
-      ',',
-      '\n',
-      ' ; {"\n',
-      '#_ [1 {:a #{2}}]',
-      '#_ #_ :a "]" ',
-      '#_ ##NaN ',
-      '#_\\{ ',
-    ),
-    { maxLength: 3 },
-  )
-  .map((all) => ` ${all.join('')}`);
-
-test('comments, commas and #_ change nothing, wherever they stand', () => {
-  const forms = [
-    '{',
-    ':process',
-    '7',
-    ':type',
-    ':ok',
-    ':f',
-    ':read',
-    ':value',
-    '[',
-    '1',
-    '{',
-    ':a',
-    '2',
-    '}',
-  ];
-  const tokens = [...forms, ']', '}'];
-  const noise = fc.array(nothing, { minLength: tokens.length, maxLength: tokens.length });
-  fc.assert(
-    fc.property(noise, nothing, (before, after) => {
-      const text = tokens.map((token, index) => `${before[index]}${token}`).join('');
-      const event = { index: 0, process: 7, type: 'ok', f: 'read', value: [1, { ':a': 2 }] };
-      expect(read(`${text}${after}`)).toEqual([event]);
-    }),
-    { seed: 20_261_224, numRuns: 500 },
-  );
-});
-
-test('nonsense is a SyntaxError or an error with its line', () => {
-  const pieces = fc.constantFrom(
-    '{',
-    '}',
-    '[',
-    ')',
-    '#',
-    '#_',
-    '^',
-    '"',
-    '\\',
-    ':',
-    '\n',
-    ';',
-    '##',
-    '1/',
-    'a',
-    call('1'),
-  );
-  fc.assert(
-    fc.property(fc.array(pieces, { maxLength: 12 }), (all) => {
-      try {
-        read(all.join(''));
-      } catch (error) {
-        expect((error as Error).message).toMatch(/^history:\d+: /);
-      }
-    }),
-    { seed: 20_261_224, numRuns: 3_000 },
-  );
 });

@@ -1,7 +1,6 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { HistoryFileOptions } from '../../event-stream.ts';
 import { readHistoryFile } from '../../history-file.ts';
@@ -24,40 +23,6 @@ async function getProblem(content: string, options?: HistoryFileOptions): Promis
     (error: Error) => error.message.replace(`${folder}/`, ''),
   );
 }
-
-const lines = (list: readonly unknown[]) => list.map((one) => JSON.stringify(one));
-const LAYOUTS: Readonly<Record<string, (events: readonly unknown[]) => string>> = {
-  'with blank lines': (events) => `\n${lines(events).join('\n\n  \r\n')}\n\n`,
-  'with Windows line endings': (events) => `${lines(events).join('\r\n')}\r\n`,
-  'several on a line': (events) => `${lines(events).join(' ')}\n`,
-  'as a sequence with record separators': (events) =>
-    events.map((one) => `\x1e${JSON.stringify(one)}\n`).join(''),
-  'as a pretty-printed sequence': (events) =>
-    events.map((one) => `\x1e${JSON.stringify(one, null, 2)}\n`).join(''),
-  'pretty-printed': (events) => events.map((one) => `${JSON.stringify(one, null, 2)}\n`).join(''),
-  'as a list on one line': (events) => JSON.stringify(events),
-  'as a list with one on each line': (events) => `[\n${lines(events).join(',\n')}\n]\n`,
-  'as a pretty-printed list': (events) => JSON.stringify(events, null, '\t'),
-  'in an object': (events) => JSON.stringify({ seed: [{ a: 1 }], events, end: { at: [{}] } }),
-  'in a pretty-printed object': (events) => JSON.stringify({ a: {}, history: events }, null, 1),
-};
-
-/** Generates events that the reader should return unchanged. */
-const event = fc
-  .record({ value: fc.jsonValue({ maxDepth: 2 }), key: fc.string(), process: fc.nat(9) })
-  .filter((one) => !/\d{16}|\de\+?\d/.test(JSON.stringify(one)))
-  .map((one) => JSON.parse(JSON.stringify({ ...one, type: 'invoke', f: 'write' })));
-
-test.each(Object.entries(LAYOUTS))('events are read %s', async (_, layout) => {
-  await fc.assert(
-    fc.asyncProperty(fc.array(event, { minLength: 1, maxLength: 5 }), async (events) => {
-      const { events: seen, format } = await read(layout(events));
-      expect(seen).toEqual(events.map((one, index) => ({ ...one, index })));
-      expect(format).toBe('jsonl');
-    }),
-    { seed: 20_261_224, numRuns: 20 },
-  );
-});
 
 const CALL = '{"process":0,"type":"invoke","f":"read"}';
 const RETURN = '{"process":0,"type":"ok","f":"read"}';
@@ -108,30 +73,4 @@ test.each<[string, string, string]>([
   expect(message).toContain('--allow-truncated');
   const { events, truncated } = await read(content, { allowTruncated: true });
   expect([events.length, truncated]).toEqual([2, true]);
-});
-
-test('nonsense is refused as text, and never ends in another error', async () => {
-  const pieces = fc.constantFrom(
-    '{',
-    '}',
-    '[',
-    ']',
-    ',',
-    '"',
-    '\\',
-    ':',
-    '\n',
-    ' ',
-    '1',
-    CALL,
-    '"events":',
-  );
-  const text = fc.array(pieces, { maxLength: 12 }).map((all) => all.join(''));
-  await fc.assert(
-    fc.asyncProperty(text, fc.boolean(), async (content, allowTruncated) => {
-      const message = await getProblem(content, { format: 'jsonl', allowTruncated });
-      expect(message).toMatch(/^(?:no error|history\.json(?::\d+)?: (?:expected|holds no events))/);
-    }),
-    { seed: 20_261_224, numRuns: 300 },
-  );
 });

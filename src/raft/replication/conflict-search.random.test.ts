@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { randomCases } from '../../../checker/testing/random-cases.ts';
 import type { AppendRequest } from '../messages.ts';
 import { commonPrefix, logsOf } from '../testing/histories.ts';
 import { acceptedAppend, appendRequest, logOf, rejectedAppend } from '../testing/messages.ts';
@@ -69,7 +70,7 @@ function repair(leaderLog: readonly number[], followerLog: readonly number[]) {
   return { probes, refusals, truncatedAt, end: follower.logTerms(logOf(...followerLog)) };
 }
 
-describe(`§5.3 fast backup finds the same conflict as a naive search (seed ${SEED})`, () => {
+describe('§5.3 fast backup finds the same conflict as a naive search', () => {
   it('when a follower looks for the conflicting term and its first index', () => {
     const property = fc.property(
       log,
@@ -92,7 +93,7 @@ describe(`§5.3 fast backup finds the same conflict as a naive search (seed ${SE
         expect(follower.sentTo(2)).toEqual([naive]);
       },
     );
-    fc.assert(property, { seed: SEED, numRuns: 500 });
+    fc.assert(property, randomCases(500, SEED));
   });
 
   it('when a leader looks for the next index to try', () => {
@@ -113,11 +114,11 @@ describe(`§5.3 fast backup finds the same conflict as a naive search (seed ${SE
         expect(request?.prevLogIndex).toBe(naive);
       },
     );
-    fc.assert(property, { seed: SEED, numRuns: 500 });
+    fc.assert(property, randomCases(500, SEED));
   });
 });
 
-describe(`§5.3 fast backup repairs any log (seed ${SEED})`, () => {
+describe('§5.3 fast backup repairs any log', () => {
   it('so that it equals the leader’s log, and keeps the common prefix', () => {
     const property = fc.property(pair, ({ leader, follower }) => {
       const { end, truncatedAt } = repair(leader, follower);
@@ -125,7 +126,7 @@ describe(`§5.3 fast backup repairs any log (seed ${SEED})`, () => {
       const common = commonPrefix(leader, follower);
       expect(truncatedAt).toEqual(follower.length > common ? [common + 1] : []);
     });
-    fc.assert(property, { seed: SEED, numRuns: 1000 });
+    fc.assert(property, randomCases(1000, SEED));
   });
 
   it('with at most one rejection per extra term, plus one if the follower’s log is short', () => {
@@ -141,7 +142,7 @@ describe(`§5.3 fast backup repairs any log (seed ${SEED})`, () => {
       expect(probes.slice(0, refusals + 1)).toEqual([...new Set(probes)].sort((a, b) => b - a));
       most = Math.max(most, refusals);
     });
-    fc.assert(property, { seed: SEED, numRuns: 1000 });
+    fc.assert(property, randomCases(1000, SEED));
     expect(most).toBeGreaterThanOrEqual(2);
   });
 
@@ -153,7 +154,8 @@ describe(`§5.3 fast backup repairs any log (seed ${SEED})`, () => {
       expect(refusals).toBeLessThanOrEqual(oneByOne);
       saved += oneByOne - refusals;
     });
-    fc.assert(property, { seed: SEED, numRuns: 1000 });
-    expect(saved).toBeGreaterThan(400);
+    const cases = randomCases(10_000, SEED);
+    fc.assert(property, cases);
+    expect(saved).toBeGreaterThan(0.4 * cases.runs);
   });
 });
