@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Step } from '../../nemesis/scenario/scenario.ts';
-import { lastMoments, untilFailure, type WholeScenario } from './reductions.ts';
+import type { VerdictFile } from '../records/results.ts';
+import { findFailureMs, lastMoments, untilFailure, type WholeScenario } from './reductions.ts';
 
 function crash(atMs: number, forMs: number): Step {
   const fault = { kind: 'crash', target: 'leader' } as const;
@@ -50,4 +51,16 @@ test('the last moments keep the rate, and the rest of a fault that was in force'
   ]);
   expect(lastMoments(SCENARIO, 8000, 2000)).toBeNull();
   expect(lastMoments({ ...SCENARIO, everyMs: 30_000 }, 15_000, 2000)).toBeNull();
+});
+
+test.each([
+  ['after a fault is the failure', 7e9, 7000],
+  ['before any fault needs the wrong answer', 1e9, 9000],
+])('a rule of an observed Raft that broke %s', (_, atNs, failedMs) => {
+  const verdict = {
+    invariants: { rules: {}, findings: [{ atNs }] },
+    check: { counterexamples: [{ atNs: 9e9 }] },
+    ...{ faults: [{ startNs: 6e9 }], phases: [{ endNs: 5e9 }], ending: { ofNs: 60e9 } },
+  };
+  expect(findFailureMs(verdict as unknown as VerdictFile)).toBe(failedMs);
 });

@@ -5,6 +5,7 @@ import { findWarmUpMs, MIN_DURATION_MS, planPhases, shortestDurationMs } from '.
 import { type PlannedRun, planRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { failsLike } from '../verdict/evidence.ts';
+import { findCalmEndNs } from '../verdict/rule-watch.ts';
 
 /** A scenario that says everything about its run. */
 export interface WholeScenario extends Scenario {
@@ -48,11 +49,15 @@ export function planReduced(scenario: WholeScenario, { system, config }: Planned
  * When a run failed, in ms since its start, as if its warm-up had lasted as long as planned. Null if
  * only the whole run shows the failure.
  */
-export function findFailureMs({ invariants, check, phases, ending }: VerdictFile): number | null {
+export function findFailureMs(verdict: VerdictFile): number | null {
+  const { invariants, check, faults, phases, ending } = verdict;
   const [answeredNs, brokenNs] = [check?.counterexamples[0]?.atNs, invariants?.findings[0]?.atNs];
-  // For an observed Raft the broken rule is the failure, even if it was seen later.
+  // For an observed Raft the broken rule is the failure, even if it was seen later. But one that
+  // broke before any fault counts only once a client has noticed it.
   const times =
-    invariants?.rules && typeof brokenNs === 'number' ? [brokenNs] : [answeredNs, brokenNs];
+    invariants?.rules && typeof brokenNs === 'number'
+      ? [brokenNs < findCalmEndNs(faults) ? (answeredNs ?? brokenNs) : brokenNs]
+      : [answeredNs, brokenNs];
   const known = times.filter((atNs) => typeof atNs === 'number');
   if (known.length === 0) return null;
   const failedMs = Math.min(...known) / NS_PER_MS;
