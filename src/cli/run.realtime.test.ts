@@ -131,11 +131,15 @@ describe('splitbrain run in the simulator', () => {
       'none',
       '--rate',
       '1',
+      '--concurrency',
+      '1',
+      '--duration',
+      '10s',
       '--json',
     );
     expect(exitCode).toBe(2);
     expect(JSON.parse(stdout).sentence).toMatch(
-      /only \d+ reads? and \d+ writes? succeeded in phase/,
+      /only \d+ reads? and \d+ writes? succeeded in phase 'faults'/,
     );
   });
 });

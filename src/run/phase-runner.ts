@@ -161,9 +161,7 @@ export class PhaseRunner {
 
   async #phases(stop: Stop): Promise<void> {
     this.#begin('warm-up');
-    const working = this.#clients.map((client) =>
-      client.work(() => this.#getEndsNs().healed, stop),
-    );
+    const working = this.#clients.map((client) => this.#work(client, stop));
     let clients = Promise.all(working);
     // Errors of the clients are thrown where `clients` is awaited, so they must end what comes
     // before.
@@ -200,6 +198,19 @@ export class PhaseRunner {
     this.#begin('final');
     await this.#finish(stop);
     if (lookBack !== null) this.#recorder.observe({ type: 'machine', ...lookBack() });
+  }
+
+  /** At a low rate, a client's pause may reach past the end before a longer warm-up moves it. */
+  async #work(client: Client, stop: StopSignal): Promise<void> {
+    const { clock } = this.#cluster;
+    const getEndNs = () => this.#getEndsNs().healed;
+    for (let endNs = 0; endNs < getEndNs(); ) {
+      await client.work(getEndNs, stop);
+      endNs = getEndNs();
+      while (this.#phase === 'warm-up' && endNs === getEndNs() && !stop.stopped) {
+        await sleepUntil(clock, clock.nowNs() + DELAY_STEP_MS * NS_PER_MS, stop);
+      }
+    }
   }
 
   /** Waits for the planned time, and then until the verdict has enough operations. */

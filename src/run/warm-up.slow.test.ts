@@ -56,6 +56,11 @@ test('a warm-up that reaches its limit says what it has seen', async () => {
   );
 });
 
+test('clients whose pauses are longer than the planned run work in a longer warm-up', async () => {
+  const { verdict } = await run({ ...SHORT, rate: 1, concurrency: 10, system: readyAfter(0) });
+  expect(verdict.phases[0]?.enoughNs).toBeLessThan(31e9);
+});
+
 test('the healed phase also waits for enough operations', async () => {
   const { verdict } = await run({ ...SHORT, rate: 4, system: readyAfter(0) });
   expect(verdict.sentence).toMatch(/^valid: /);

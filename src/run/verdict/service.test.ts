@@ -115,11 +115,11 @@ describe('a run in the simulator', () => {
   it('is a violation if the store never elects a leader (seed 1)', async () => {
     const rules = { raft: { adoptsTerm: () => false } };
     const { sentence } = await flawedRun({ seed: 1, durationMs: 36_000 }, { rules });
-    expect(sentence).toMatch(/^violation: no service: no write succeeded for \d s after .* n1 was/);
+    expect(sentence).toMatch(/^violation: no service: no write succeeded for 11 s after .* n1 was/);
   });
 
   it('says nothing about service if clients hardly wrote (seed 1)', async () => {
-    const { verdict } = await run({ seed: 1, rate: 1 });
+    const { verdict } = await run({ seed: 1, rate: 1, concurrency: 1, durationMs: 10_000 });
     expect(verdict.verdict).toBe('inconclusive');
   });
 });
