@@ -22,7 +22,8 @@ export interface CheckOptions {
   /**
    * The engines to try first, in this order. An engine is a fast algorithm for one kind of object,
    * such as a register. If no engine can decide, the general search over orders of operations does.
-   * Default: all engines. Pass an empty list to use only the search.
+   * Default: all engines. Pass an empty list to use only the search. Engines are asked only about the
+   * built-in models, never about a custom one.
    */
   readonly engines?: readonly Engine[];
   /**
@@ -71,7 +72,7 @@ const NO_TIMES: Timeouts['givenUpAt'] = new Map();
  * violation in another.
  *
  * Every linearization is verified by replaying it on the model. Every violation that an engine
- * finds is verified by the search.
+ * finds is verified by the search, or by arithmetic.
  *
  * @param model a model or the name of one
  * @throws HistoryError if the history contradicts itself, the format or the model

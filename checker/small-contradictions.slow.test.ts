@@ -105,8 +105,7 @@ test.each([
       { process: 'last', type: 'ok', f, value: output },
     ]);
     const history = [...before, ...last].map((one, index) => ({ ...one, index })) as HistoryEvent[];
-    // This takes many seconds of CPU time, which a busy machine may not have within the default limit.
-    const { verdict, counterexample } = check(history, model, { timeLimitMs: Infinity });
+    const { verdict, counterexample } = check(history, model);
     expect(verdict).toBe('violation');
     // The append, and the answer without it.
     expect(counterexample?.culprits).toEqual([history.length - 4, history.length - 2]);

@@ -1,12 +1,13 @@
 import { askEngines } from '../engines/index.ts';
 import type { Operation } from '../history/operation.ts';
+import { ContradictionError } from '../strategies/strategy.ts';
 import type { Culprits } from './minimize.ts';
 import { type RefuteContext, runSearch } from './refute.ts';
 import { hasNoOrder, MAX_FOR_ALL_ORDERS } from './try-all-orders.ts';
 
 /** The operations of a counterexample, after a second check confirmed that they are a violation. */
 export interface ConfirmedCulprits extends Culprits {
-  /** What confirmed the violation: `brute force`, `search`, or the name of an engine. */
+  /** What confirmed the violation: `brute force`, `search`, `numbers`, or the name of an engine. */
   readonly refutedBy: string;
 }
 
@@ -17,7 +18,7 @@ export interface ConfirmedCulprits extends Culprits {
  *
  * @param among the operations before minimizing. They are returned instead if time runs out.
  * @param foundBy the method that found the violation: `search` or the name of an engine
- * @throws Error if the minimized operations are linearizable, which is a bug in this checker
+ * @throws ContradictionError if the minimized operations are linearizable
  */
 export function confirm(
   among: readonly Operation[],
@@ -31,6 +32,8 @@ export function confirm(
     if (hasNoOrder(operations, context.model)) return by('brute force');
     throw contradictionError(operations, 'brute force');
   }
+  if (foundBy !== 'search' && context.model.findImpossibleAnswer?.(operations))
+    return by('numbers');
   // If time ran out before anything was removed, rely on the search that found the violation.
   if (operations.length === among.length && !context.canContinue()) return by('search');
   const decided = askEngines({ ...context.subject, operations }, context.model, context.engines);
@@ -44,5 +47,5 @@ export function confirm(
 
 function contradictionError(operations: readonly Operation[], by: string): Error {
   const ids = operations.map(({ id }) => id).join(', ');
-  return new Error(`internal error: operations ${ids} were refuted, but not by ${by}`);
+  return new ContradictionError(`operations ${ids} were refuted, but not by ${by}`);
 }

@@ -88,3 +88,19 @@ test.each(['etcd-log', 'knossos-cas-register'])(
     expect(counterexample).toMatchObject({ minimal: true, culprits: [2, 4, 8] });
   },
 );
+
+test.each([
+  ['wording', 'explain', 0],
+  ['minimizing', 'relevant', 1],
+] as const)('a violation stands if %s fails', (_, hint, goodCalls) => {
+  let calls = 0;
+  const fail = (operations: unknown) => {
+    if (calls++ < goodCalls) return operations;
+    throw new RangeError('too deep');
+  };
+  const history = historyOf('0 1 2 write 1 \n 1 3 4 read 2');
+  const { verdict, counterexample } = check(history, { ...casRegister, [hint]: fail });
+  expect(verdict).toBe('violation');
+  expect(counterexample?.violatingOperation).toBe(2);
+  expect(counterexample?.explanation).toMatch(/certain, but explaining it failed: too deep/);
+});

@@ -3,15 +3,14 @@ import { recordedId, toRecordedIds } from '../history/sub-operations.ts';
 import type { Rows } from '../history/table/rows.ts';
 import { visible } from '../history/visible.ts';
 import type { Model } from '../models/model.ts';
-import type { Partition, SearchPhase } from '../partition/partition.ts';
 import { isAnswered, type MustContain, replay } from '../replay.ts';
 import type { Counterexample } from '../result.ts';
-import type { Search } from '../search/search.ts';
 import { StepCache } from '../search/step-cache.ts';
+import type { Proof, ProvenRefutation, Refutation, Task } from '../strategies/strategy.ts';
 import { type ConfirmedCulprits, confirm } from './confirm.ts';
 import { explainViolation } from './explain.ts';
 import { type FirstViolation, findFirstViolation } from './first-violation.ts';
-import { acceptPendingAnswers, takePrefix } from './history-until.ts';
+import { acceptPendingAnswers, findLastReturn, takePrefix } from './history-until.ts';
 import { minimize } from './minimize.ts';
 import { reduceToWindow } from './reduce-to-window.ts';
 import { findRefutation } from './refutation.ts';
@@ -40,19 +39,17 @@ export interface CounterexampleLimits {
  * answer, and removes as many operations as time allows. Then it confirms that the remaining
  * operations (the culprits) are still a violation.
  *
- * @param phase the phase of the check that proved the violation
- * @throws Error if the linearization up to the first wrong answer fails its replay, or the culprits
- *   turn out to be linearizable. Both are bugs in this checker.
+ * @throws ContradictionError if the culprits turn out to be linearizable
  */
 export function buildCounterexample(
-  partition: Partition,
-  phase: SearchPhase,
+  task: Task,
+  found: ProvenRefutation,
   limits: CounterexampleLimits,
 ): Counterexample {
-  const { subject, rows } = partition;
-  const { engines } = partition.context;
+  const { subject, rows } = task;
+  const { engines } = task.context;
   const memoryLimitBytes = Math.min(MAX_MEMORY_BYTES, limits.memoryLimitBytes);
-  const isSearched = phase.kind !== 'verifying';
+  const isSearched = found.violation === undefined;
   // Avoids object spread, which is slow when many small histories are checked.
   const createContext = (model: Model, share: number, cache?: StepCache): RefuteContext => {
     const canContinue = () => limits.canContinue(share);
@@ -61,9 +58,9 @@ export function buildCounterexample(
   // Read the clock before minimizing, so that slow minimizing does not change the explanation.
   const hasTime = limits.canContinue(1);
   const budget = new StepBudget(rows.length, limits.hasTime);
-  const objectModel = acceptPendingAnswers(partition.context.model);
-  const refutation = findRefutation(partition, phase, createContext(objectModel, 1), budget);
-  const { operations, search, violation, window } = refutation;
+  const objectModel = acceptPendingAnswers(task.context.model);
+  const refutation = findRefutation(task, found, createContext(objectModel, 1), budget);
+  const { operations, proof, violation, window } = refutation;
 
   // The violation may have been found in a window: a short run of operations in the middle of the
   // history. A window need not start in the object's initial state, so it has its own model.
@@ -75,11 +72,13 @@ export function buildCounterexample(
   // `cas([2], [3])` (see `Model.simplify`). That history lacks detail, so look for the first wrong
   // answer in the original operations.
   const recorded =
-    window?.isSimplified === true ? takeRecordedPrefix(partition, window.culprits) : null;
+    window?.isSimplified === true
+      ? takePrefix(subject.operations, findLastReturn(window.culprits), task.context.model)
+      : null;
   const firstContext = recorded === null ? context : createContext(objectModel, 1, cache);
   const first =
     recorded === null
-      ? locateViolation(search, operations, context, budget)
+      ? locateViolation(proof, operations, context, budget)
       : findFirstViolation(recorded, null, firstContext, budget);
   const isWholeObject = violation === undefined && window === undefined;
   expectOrder(first, isWholeObject ? rows : (recorded ?? operations), firstContext.model);
@@ -102,21 +101,34 @@ export function buildCounterexample(
     );
   };
   const prefix = toRecordedIds(first.prefix, rows);
-  const found = { violatingOperation: first.violatingOperation, prefix, earliest };
-  return new LazyCounterexample(subject.key, found, culprits, explain);
+  const place = { violatingOperation: first.violatingOperation, prefix, earliest };
+  return new LazyCounterexample(subject.key, place, culprits, explain);
 }
 
-/** Returns the prefix of the history that ends when the last of `culprits` returns. */
-function takeRecordedPrefix(
-  { subject, context }: Partition,
-  culprits: readonly Operation[],
-): readonly Operation[] {
-  const answers = culprits.map(({ returnAt }) => returnAt).filter(Number.isFinite);
-  return takePrefix(
-    subject.operations,
-    answers.reduce((a, b) => Math.max(a, b)),
-    context.model,
+/** The counterexample of a violation that is certain, but could not be explained. */
+export function buildBareCounterexample(
+  { subject }: Task,
+  found: Refutation,
+  error: unknown,
+): Counterexample {
+  const all = found.kind === 'proof' ? (found.window?.culprits ?? found.operations) : [];
+  const stuckAt =
+    found.kind === 'proof'
+      ? (subject.operations.find(({ id }) => id === found.proof.violatingOperation) as Operation)
+      : found.kind === 'regression'
+        ? found.lower
+        : found.operation;
+  return new LazyCounterexample(
+    subject.key,
+    { violatingOperation: stuckAt, prefix: [], earliest: false },
+    { operations: all, minimal: false, refutedBy: 'search' },
+    () => describeFailure(error),
   );
+}
+
+function describeFailure(error: unknown): string {
+  const reason = error instanceof Error ? error.message : String(error);
+  return `no order explains the answers. The violation is certain, but explaining it failed: ${reason}`;
 }
 
 /** Throws unless the order `prefix` explains every answer before the first wrong answer. */
@@ -136,16 +148,16 @@ function expectOrder(
 }
 
 function locateViolation(
-  search: Search,
+  proof: Proof,
   among: readonly Operation[],
   context: RefuteContext,
   budget: StepBudget,
 ): FirstViolation {
-  const violatingOperation = among.find(({ id }) => id === search.violatingOperation);
+  const violatingOperation = among.find(({ id }) => id === proof.violatingOperation);
   if (violatingOperation === undefined)
     throw new Error('internal error: a violation without a violating operation');
-  const found = { violatingOperation, prefix: search.longestOrder };
-  return search.mayStopEarly ? findFirstViolation(among, found, context, budget) : found;
+  const found = { violatingOperation, prefix: proof.longestOrder };
+  return proof.mayStopEarly ? findFirstViolation(among, found, context, budget) : found;
 }
 
 /** A counterexample whose `explanation` is computed only when that property is first read. */
@@ -191,7 +203,11 @@ class LazyCounterexample implements Counterexample {
   }
 
   #writeExplanation(): string {
-    if (this.#explain !== null) this.#text = visible(this.#explain());
+    try {
+      if (this.#explain !== null) this.#text = visible(this.#explain());
+    } catch (error) {
+      this.#text = visible(describeFailure(error));
+    }
     this.#explain = null;
     return this.#text;
   }

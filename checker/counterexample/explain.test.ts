@@ -16,22 +16,25 @@ test('names the last operation that was answered, not one that timed out long ag
 });
 
 test('without time to find the first wrong answer, none is blamed', () => {
-  // The first read is right (it is the sum of every other number), but that takes thousands of
-  // orders to find.
-  const adds = Array.from({ length: 14 }, (_, i) => `${i} ${i + 1} ${100 + i} add ${2 ** i}`);
-  const reads = ['20 50 51 read 5461', '20 202 203 read 16383', '1 300 301 read 5'];
-  const history = historyOf([...adds, ...reads].join('\n'));
+  // The first dequeues are right, but it takes thousands of orders to find that.
+  const enqueues = Array.from({ length: 8 }, (_, i) => `${i} ${i + 1} ${100 + i} enqueue ${i}`);
+  const dequeues = [7, 6, 5, 4, 3, 2, 1, 9].map(
+    (item, i) => `20 ${200 + 2 * i} ${201 + 2 * i} dequeue ${item}`,
+  );
+  const history = historyOf([...enqueues, ...dequeues].join('\n'));
   // The time runs out as soon as the history is refuted.
   let nowMs = 0;
-  const objects = beginCheck(history, 'counter', { engines: [], nowMs: () => nowMs });
+  const objects = beginCheck(history, 'fifo-queue', { engines: [], nowMs: () => nowMs });
   for (const _ of objects.steps());
   nowMs = 1e9;
   const late = combineResults(objects);
   expect(late.counterexample?.explanation).toBe(
-    'no order explains all answers on x until 0.301 s. The first that none explains is one of the 17 answers since 0.051 s, beginning with that to event 14. The search for the first wrong answer stopped early.',
+    'no order explains all answers on x until 0.215 s. The first that none explains is one of the 8 answers since 0.201 s, beginning with that to event 16. The search for the first wrong answer stopped early.',
   );
-  const unminimized = check(history, 'counter', { engines: [], minimizingMs: 0 });
-  expect(unminimized.counterexample?.explanation).toContain('process 1 read 5 from x');
+  const unminimized = check(history, 'fifo-queue', { engines: [], minimizingMs: 0 });
+  expect(unminimized.counterexample?.explanation).toContain(
+    "process 20's dequeue on x, answered 'ok 9'",
+  );
 });
 
 test('kv: an append that is missing in a list is named', () => {

@@ -125,12 +125,12 @@ function findViolatingAmong(
   context: RefuteContext,
 ): Operation {
   // Ignore the check's time limit, because the explanation may be requested long after the check.
-  const { violatingOperation, mayStopEarly } = runSearch(
+  const { status, violatingOperation, mayStopEarly } = runSearch(
     culprits.operations,
     { ...context, canContinue: () => true },
     MAX_STEPS,
   );
-  if (mayStopEarly) return first.violatingOperation;
+  if (status !== 'refuted' || mayStopEarly) return first.violatingOperation;
   return (
     culprits.operations.find(({ id }) => id === violatingOperation) ?? first.violatingOperation
   );

@@ -1,16 +1,25 @@
 import { countLeading } from '../engines/count-leading.ts';
-import { type EngineViolation, restrictCulprits } from '../engines/engine.ts';
-import { askEngines } from '../engines/index.ts';
 import type { Operation } from '../history/operation.ts';
 import { Memory } from '../memory.ts';
-import { type Partition, type SearchPhase, selectCandidates } from '../partition/partition.ts';
-import { beginSearch } from '../search/begin-search.ts';
-import type { Search } from '../search/search.ts';
-import type { RefutedWindow } from '../shortcuts/windows.ts';
+import { selectCandidates } from '../partition/partition.ts';
+import { findSmallProof } from '../shortcuts/shortcuts.ts';
+import { decidePart, searchAll } from '../strategies/searches.ts';
+import {
+  finish,
+  limitSteps,
+  type ProvenRefutation,
+  type Refutation,
+  type Task,
+} from '../strategies/strategy.ts';
+import { findOrderBefore } from '../timeouts/timeout-searches.ts';
 import { takePrefix } from './history-until.ts';
 import type { RefuteContext } from './refute.ts';
 import type { StepBudget } from './step-budget.ts';
 
+/** So few operations are quick to minimize, and need no smaller proof. */
+const MAX_OPERATIONS_TO_MINIMIZE = 100;
+/** The search gets this many steps to find culprits for a violation that a dive or a sweep found. */
+const STEPS_FOR_CULPRITS = 400_000;
 /** `findEarliest` checks at most this many operations of a history, to limit memory use. */
 const MAX_OPERATIONS = 1_000_000;
 /**
@@ -19,50 +28,54 @@ const MAX_OPERATIONS = 1_000_000;
  */
 const PREFIX_GROWTH = 4;
 
-/** A set of operations that has no linearization, and how that was found. */
-interface Refutation {
-  /**
-   * The operations in call order. A read of a set or list may have been reduced to the elements
-   * that show the violation.
-   */
-  readonly operations: readonly Operation[];
-  /** The search that proved that the operations have no linearization. */
-  readonly search: Search;
-  /** Set only if an engine (a fast checker for one model) found the violation. */
-  readonly violation?: EngineViolation;
-  /** Set only if the violation was found in a window: a short run of consecutive operations. */
-  readonly window?: RefutedWindow;
+interface EarliestRefutation extends ProvenRefutation {
   /** True if this violation may not be the earliest one in the history. */
   readonly mayBeLate?: boolean;
+}
+
+/** Returns a refutation that explains more than the one which decided the object, or else that one. */
+export function improveRefutation(
+  task: Task,
+  found: Refutation,
+  hasTime: () => boolean,
+): Refutation {
+  if (found.kind === 'regression') {
+    return { ...found, order: findOrderBefore(task, found.lower, hasTime) };
+  }
+  if (found.kind === 'no order') {
+    const small = findSmallProof(task, found.operation.id, found.operation.returnAt);
+    if (small !== null) return small;
+    const outcome = finish(searchAll(task), limitSteps(STEPS_FOR_CULPRITS, hasTime));
+    return outcome?.kind === 'proof' ? improveRefutation(task, outcome, hasTime) : found;
+  }
+  const [{ operations, proof }, { model }] = [found, task.context];
+  if (found.violation || found.window || operations.length <= MAX_OPERATIONS_TO_MINIMIZE) {
+    return found;
+  }
+  const mayHelp = model.growth !== undefined || model.simplify?.(operations, model.init());
+  return (mayHelp && findSmallProof(task, proof.violatingOperation, proof.refutedAt)) || found;
 }
 
 /**
  * Returns operations that show the object's earliest violation. If the budget runs out, they may
  * show a later violation.
- *
- * @param phase the phase of the check that proved the violation
  */
 export function findRefutation(
-  partition: Partition,
-  phase: SearchPhase,
+  task: Task,
+  found: ProvenRefutation,
   context: RefuteContext,
   budget: StepBudget,
-): Refutation {
-  const { search } = phase;
-  if (phase.kind === 'searching') {
-    const all = partition.subject.operations;
-    return { operations: takePrefix(all, search.refutedAt, context.model), search };
-  }
-  if (phase.kind === 'verifying') {
-    const found = { operations: phase.culprits, search, violation: phase.violation };
-    return findEarliest(partition, found, context, budget);
-  }
-  const { window, orderedUntil } = phase;
-  const found = { operations: window.operations, search, window };
-  // The history is known to be linearizable only up to the time `orderedUntil`. If the known
-  // violation comes after that time, another violation may lie in between.
-  const mayHaveSkipped = window.isSimplified !== true && search.refutedAt > orderedUntil;
-  return mayHaveSkipped ? findEarliest(partition, found, context, budget) : found;
+): EarliestRefutation {
+  const { violation, window, proof, orderedUntil = Number.POSITIVE_INFINITY } = found;
+  if (violation === undefined && window === undefined) return cutAtViolation(found, context);
+  // Another violation may lie between the part that is known to be linearizable and the window.
+  const mayHaveSkipped =
+    window === undefined || (window.isSimplified !== true && proof.refutedAt > orderedUntil);
+  return mayHaveSkipped ? findEarliest(task, found, context, budget) : found;
+}
+
+function cutAtViolation(found: ProvenRefutation, { model }: RefuteContext): ProvenRefutation {
+  return { ...found, operations: takePrefix(found.operations, found.proof.refutedAt, model) };
 }
 
 /**
@@ -70,12 +83,12 @@ export function findRefutation(
  * earliest violation already. So the first prefix to be checked ends just before `found`.
  */
 function findEarliest(
-  { subject, rows }: Partition,
-  found: Refutation,
+  { subject, rows }: Task,
+  found: ProvenRefutation,
   context: RefuteContext,
   budget: StepBudget,
-): Refutation {
-  const { refutedAt } = found.search;
+): EarliestRefutation {
+  const { refutedAt } = found.proof;
   const cutAt = rows.length > MAX_OPERATIONS ? (rows.callsAt[MAX_OPERATIONS] as number) : null;
   const all =
     cutAt === null
@@ -105,7 +118,7 @@ function findEarliest(
     if (refuted === 'none') right = next;
     else if (refuted !== null) {
       earliest = refuted;
-      wrong = countLeading(next, (at) => (moments[at] as number) < refuted.search.refutedAt);
+      wrong = countLeading(next, (at) => (moments[at] as number) < refuted.proof.refutedAt);
     }
   }
   return { ...earliest, mayBeLate: earliest === found && endAt < refutedAt };
@@ -119,26 +132,15 @@ function findEarliest(
 function refutePrefix(
   moment: number,
   all: readonly Operation[],
-  { model, engines, subject, memoryLimitBytes }: RefuteContext,
+  context: RefuteContext,
   budget: StepBudget,
-): Refutation | 'none' | null {
+): ProvenRefutation | 'none' | null {
+  const { model, engines, subject, memoryLimitBytes } = context;
   const called = countLeading(all.length, (at) => (all[at] as Operation).callAt <= moment);
   if (!budget.take(called)) return null;
+  const whole = { subject, context: { model, engines, memory: new Memory(memoryLimitBytes) } };
   const before = takePrefix(all.slice(0, called), moment, model);
-  const decided = askEngines({ ...subject, operations: before }, model, engines);
-  const runSearch = (operations: readonly Operation[]) =>
-    budget.run(beginSearch(operations, model, new Memory(memoryLimitBytes)));
-  if (decided === null) {
-    const search = runSearch(before);
-    if (search.status !== 'refuted') return search.status === 'found' ? 'none' : null;
-    return { operations: takePrefix(before, search.refutedAt, model), search };
-  }
-  const { engine, decision } = decided;
-  if (decision.verdict === 'valid') return 'none';
-  const ids = new Set(decision.culprits);
-  const culprits = before.filter(({ id }) => ids.has(id));
-  const operations = restrictCulprits(culprits, decision, model);
-  const search = runSearch(operations);
-  if (search.status !== 'refuted') return null;
-  return { operations, search, violation: { engine, decision } };
+  const outcome = decidePart(whole, before, (steps) => budget.take(steps));
+  if (outcome?.kind !== 'proof') return outcome && 'none';
+  return outcome.violation === undefined ? cutAtViolation(outcome, context) : outcome;
 }

@@ -35,7 +35,7 @@ const MAX_STEPS = 10_000_000;
 
 /**
  * Checks `operations` as if they were the whole history. If an engine reports a violation, the
- * search must confirm it.
+ * search or the model's arithmetic must confirm it.
  *
  * @returns true if they have no linearization, false if they have one, null if a budget runs out
  */
@@ -50,6 +50,7 @@ export function isRefuted(
   if (decided?.decision.verdict === 'valid') return false;
   const culprits = new Set(decided?.decision.culprits);
   const few = operations.filter(({ id }) => decided === null || culprits.has(id));
+  if (decided !== null && model.findImpossibleAnswer?.(few)) return true;
   return readRefutation(runSearch(few, context));
 }
 

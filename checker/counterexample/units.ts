@@ -54,7 +54,10 @@ export function removeUnits(
   const isChange = (operation: Operation) => !model.isPure(operation);
   const changes = [...dropped].filter(isChange);
   if (valuesUsed !== null && changes.length > 0) {
-    const since = Math.min(...changes.map(({ callAt }) => callAt));
+    const since = changes.reduce(
+      (at, { callAt }) => Math.min(at, callAt),
+      Number.POSITIVE_INFINITY,
+    );
     const initial = (possibleStarts(model, operations) ?? []).map(jsonKey);
     dropMismatches(operations, since, initial, valuesUsed, dropped);
   }

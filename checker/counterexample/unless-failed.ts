@@ -4,7 +4,7 @@ import { compareRecorded, createSuccessor } from '../history/sub-operations.ts';
 import { valueText } from '../history/text.ts';
 import type { Model } from '../models/model.ts';
 import { describeCall } from '../models/wording.ts';
-import { takePrefix, toPending } from './history-until.ts';
+import { findLastReturn, takePrefix, toPending } from './history-until.ts';
 import { isRefuted, type RefuteContext } from './refute.ts';
 
 /** The explanation names at most this many failed operations. */
@@ -38,7 +38,7 @@ export function suggestFailedOperations(
   context: RefuteContext,
 ): string | null {
   const { model } = context;
-  const until = Math.max(...culprits.map(({ returnAt }) => returnAt).filter(Number.isFinite));
+  const until = findLastReturn(culprits);
   const isLong = operations.length > MAX_OPERATIONS;
   const called = operations.filter(({ callAt }) => callAt <= until).reverse();
   const lost = called.filter((one) => isLost(one) && canChange(model, toPending(one)));

@@ -17,7 +17,7 @@ export interface Subject {
 
 /**
  * An engine's verdict with its evidence. The checker verifies the evidence. For `valid` it replays
- * the order. For `violation`, the search confirms that the culprits are not linearizable.
+ * the order. For `violation`, it confirms that the culprits are not linearizable.
  */
 export type Decision = ValidDecision | ViolationDecision;
 

@@ -106,6 +106,14 @@ export interface ModelHints<S = Json> {
    */
   outlook?(operations: readonly Operation[]): Outlook<S> | null;
 
+  /**
+   * Confirms an engine's violation by arithmetic, where the search would have to order too many
+   * operations. Returns the first answer that no order explains, or null if it cannot tell.
+   *
+   * @param culprits in call order
+   */
+  findImpossibleAnswer?(culprits: readonly Operation[]): Operation | null;
+
   // Choosing the initial value
 
   /**

@@ -1,19 +1,24 @@
 import {
+  buildBareCounterexample,
   buildCounterexample,
   type CounterexampleLimits,
 } from '../counterexample/counterexample.ts';
+import { improveRefutation } from '../counterexample/refutation.ts';
 import type { Subject } from '../engines/engine.ts';
 import type { Operation } from '../history/operation.ts';
 import { isRecordedId, recordedId, toRecordedIds } from '../history/sub-operations.ts';
 import { FAIL, MISMATCH, OK } from '../history/table/outcomes.ts';
+import { ModelError } from '../models/custom-model.ts';
 import type { ObjectHistory } from '../models/wording.ts';
 import type { Counterexample, PartitionResult } from '../result.ts';
+import { ContradictionError, type Outcome, type Refutation } from '../strategies/strategy.ts';
 import {
   buildTimeoutCounterexample,
   describeObstacle,
   type Obstacle,
 } from '../timeouts/findings.ts';
-import { findOrder, hasSearch, type Partition, type Phase } from './partition.ts';
+import { findTimeoutObstacle } from '../timeouts/timeout-searches.ts';
+import type { Partition } from './partition.ts';
 
 /** The limits of a check. They bound the work on a counterexample, and appear in messages. */
 interface ResultLimits extends CounterexampleLimits {
@@ -42,11 +47,10 @@ export function limitMinimizing(
  * Builds the result for one object. If a linearization was found, it is verified by replaying it.
  * If a violation was found, it is minimized and explained.
  *
- * @throws Error if a linearization fails its replay, or if the search can order the operations that
- *   an engine blamed for a violation. Both are bugs in this checker, and must not become a verdict.
+ * @throws ContradictionError if a linearization fails its replay, or the culprits have an order
  */
 export function buildObjectResult(partition: Partition, limits: ResultLimits): PartitionResult {
-  const { subject, rows, phase } = partition;
+  const { subject, rows, outcome: decided, progress } = partition;
   const { ids, outcomes } = rows;
   let [answered, happened] = [0, 0];
   for (let position = 0; position < rows.length; position++) {
@@ -56,59 +60,58 @@ export function buildObjectResult(partition: Partition, limits: ResultLimits): P
     happened += 1;
     if (outcome === OK || outcome === MISMATCH) answered += 1;
   }
-  const engine = nameEngine(phase);
-  const linearization = findLinearization(partition);
-  const problem = linearization === null ? null : partition.replay(linearization);
+  const isValid = decided?.kind === 'order';
+  const problem = isValid ? partition.replay(decided.order) : null;
   if (problem !== null) {
-    const what = `internal error: the order that the ${engine} found does not replay`;
-    throw new Error(`${what}: ${problem}`);
+    const what = `the order that the ${nameEngine(decided)} found does not replay`;
+    throw new ContradictionError(`${what}: ${problem}`);
   }
-  const isValid = linearization !== null;
-  const counterexample = findCounterexample(partition, limits);
+  const [outcome, counterexample] =
+    decided === null || isValid ? [decided, null] : explain(partition, decided, limits);
   // The fields are listed one by one, because a spread is slow for a history with many keys.
   const result: PartitionResult = {
     key: subject.key,
     verdict: isValid ? 'valid' : counterexample !== null ? 'violation' : 'inconclusive',
-    engine,
+    engine: outcome === null ? (progress.unconfirmed ?? 'search') : nameEngine(outcome),
     operations: happened,
-    linearization: linearization === null ? null : toRecordedIds(linearization, rows),
+    linearization: isValid ? toRecordedIds(decided.order, rows) : null,
     counterexample,
     exhausted: null,
-    explained: isValid ? answered : countOrdered(partition),
+    explained: isValid ? answered : countOrdered(partition, outcome),
     answered,
   };
   return result.verdict === 'inconclusive' ? addProgress(result, partition, limits) : result;
 }
 
-function findCounterexample(partition: Partition, limits: ResultLimits): Counterexample | null {
-  const { phase, context } = partition;
-  if (phase.kind === 'refuted') {
-    return buildTimeoutCounterexample(toHistory(partition), phase.violation, context.model);
+/** Makes the counterexample. The verdict stands even if that fails, unless it shows a contradiction. */
+function explain(
+  partition: Partition,
+  decided: Refutation,
+  limits: ResultLimits,
+): readonly [Refutation, Counterexample] {
+  try {
+    const found = improveRefutation(partition, decided, limits.hasTime);
+    return found.kind === 'proof'
+      ? [found, buildCounterexample(partition, found, limits)]
+      : [found, buildTimeoutCounterexample(toHistory(partition), found, partition.context.model)];
+  } catch (error) {
+    if (error instanceof ContradictionError || error instanceof ModelError) throw error;
+    return [decided, buildBareCounterexample(partition, decided, error)];
   }
-  const isRefuted = hasSearch(phase) && partition.isRefuted;
-  return isRefuted ? buildCounterexample(partition, phase, limits) : null;
 }
 
-function nameEngine(phase: Phase): string {
-  if (phase.kind === 'ordered') return phase.engine;
-  if (phase.kind === 'verifying') return phase.violation.engine;
-  if (phase.kind === 'refuted' && phase.violation.kind === 'regression') return 'numbers';
-  return phase.kind === 'window' ? 'window' : 'search';
+function nameEngine(outcome: Outcome | null): string {
+  if (outcome?.kind === 'order') return outcome.engine;
+  if (outcome?.kind !== 'proof') return outcome?.kind === 'regression' ? 'numbers' : 'search';
+  return outcome.violation?.engine ?? (outcome.window === undefined ? 'search' : 'window');
 }
 
-function findLinearization({ subject, phase }: Partition): readonly number[] | null {
-  const order = findOrder(phase);
-  if (order === null || phase.kind !== 'verifying') return order;
-  const what = `engine ${phase.violation.engine} refuted operations${describeKey(subject)}`;
-  throw new Error(`internal error: ${what} that have the order ${order.join(', ')}`);
-}
-
-/** Returns how far the main search got: the largest number of answers that one order explained. */
-function countOrdered({ phase, subject }: Partition): number {
-  if (phase.kind !== 'refuted') return hasSearch(phase) ? phase.search.furthest.event : 0;
-  const { violation } = phase;
-  if (violation.kind === 'no order') return countAnswersBefore(violation.operation, subject);
-  return violation.order === null ? 0 : countAnswersBefore(violation.lower, subject);
+/** The largest number of answers that one order explained. */
+function countOrdered({ subject, progress }: Partition, outcome: Outcome | null): number {
+  if (outcome?.kind === 'proof') return outcome.proof.answersExplained;
+  if (outcome?.kind === 'no order') return countAnswersBefore(outcome.operation, subject);
+  if (outcome?.kind !== 'regression') return progress.search?.answersExplained ?? 0;
+  return outcome.order === null ? 0 : countAnswersBefore(outcome.lower, subject);
 }
 
 function countAnswersBefore({ returnAt }: Operation, { operations }: Subject): number {
@@ -121,11 +124,11 @@ function addProgress(
   partition: Partition,
   limits: ResultLimits,
 ): PartitionResult {
-  const { subject, phase, rows } = partition;
+  const { subject, progress, rows } = partition;
   const what = describeLimit(partition, limits);
   const where = describeKey(subject);
-  if (phase.kind === 'verifying') {
-    const exhausted = `${what} while verifying the violation${where} that the engine ${phase.violation.engine} found`;
+  if (progress.unconfirmed !== undefined) {
+    const exhausted = `${what} while verifying the violation${where} that the engine ${progress.unconfirmed} found`;
     return { ...result, exhausted };
   }
   const obstacle = limits.isStopped ? null : findObstacle(partition);
@@ -142,18 +145,18 @@ function addProgress(
 }
 
 /** Returns the obstacle of the search that got furthest. */
-function findObstacle({ phase, timeoutSearches }: Partition): Obstacle | null {
-  const obstacle = timeoutSearches?.obstacle ?? null;
-  if (phase.kind !== 'searching') return obstacle;
-  const operation = phase.search.furthest.violatingOperation ?? null;
-  if (operation === null || phase.search.furthest.event === 0) return obstacle;
+function findObstacle({ progress }: Partition): Obstacle | null {
+  const [obstacle, { search }] = [findTimeoutObstacle(progress), progress];
+  const operation = search?.furthest.violatingOperation;
+  if (search === undefined || operation === undefined || search.answersExplained === 0)
+    return obstacle;
   if (obstacle !== null && obstacle.operation.returnAt >= operation.returnAt) return obstacle;
-  return { operation, order: phase.search.longestOrder, lateness: null };
+  return { operation, order: search.longestOrder, lateness: null };
 }
 
 /** Only a lack of memory makes all searches end by themselves without a verdict. */
-function describeLimit({ hasEnded }: Partition, limits: ResultLimits): string {
-  if (hasEnded) return `the memory limit of ${limits.memoryLimitBytes} bytes was reached`;
+function describeLimit({ hasGivenUp }: Partition, limits: ResultLimits): string {
+  if (hasGivenUp) return `the memory limit of ${limits.memoryLimitBytes} bytes was reached`;
   return limits.isStopped
     ? 'the check was stopped at the violation of another object'
     : `the time limit of ${limits.timeLimitMs} ms was reached`;

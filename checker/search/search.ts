@@ -67,6 +67,7 @@ const MAX_STARTS = 2 ** 22;
  * A node of the search tree is called a configuration. It consists of the next return, the
  * linearized pending operations and the state. The search enters each configuration only once. It
  * also skips one that equals an earlier one except for having used up extra crashed operations.
+ * `run`, `#enter` and `#advance` are that loop. The rest of the class is for hard searches.
  *
  * A search that takes long counts as "hard", and restarts with pruning. From then on, it linearizes
  * a crashed write(3) only right before an operation that needs it, such as a read of 3. At first it
@@ -139,25 +140,70 @@ export class Search {
     if (this.#states.isFull || !fits || first === null) this.#end('out-of-memory');
   }
 
-  /**
-   * Runs the search for about `maxSteps` steps, or until it ends.
-   *
-   * @param maxEntered the search also pauses when `entered` reaches this number
-   * @param maxWork the same for `work`
-   */
-  run(
-    maxSteps: number,
-    maxEntered: number = Number.POSITIVE_INFINITY,
-    maxWork: number = Number.POSITIVE_INFINITY,
-  ): SearchStatus {
+  /** Runs the search for about `maxSteps` steps, or until it ends. */
+  run(maxSteps: number): SearchStatus {
     for (const endAt = this.#spent + maxSteps; this.#spent < endAt && this.status === 'running'; ) {
-      if (this.entered >= maxEntered || this.work >= maxWork) break;
       const frame = this.#stack[this.#stack.length - 1];
       if (this.#entry !== null) this.#enter(this.#entry);
       else if (frame !== undefined) this.#advance(frame);
       else if (!this.#startNext()) this.#finish();
     }
     return this.status;
+  }
+
+  /**
+   * Enters a node of the search tree: takes all steps that involve no choice, and then pushes a
+   * stack frame. Backtracks instead if the node is a dead end or was visited before.
+   */
+  #enter({ state, trail }: Entry): void {
+    const returnsPassed = takeForcedSteps(
+      this.#current,
+      this.#timeline,
+      this.#states,
+      state,
+      MAX_RETURNS_PER_STEP,
+    );
+    this.#spent += (returnsPassed + 1) * (1 + this.#timeline.pureSlots);
+    if (this.#current.isFinished) return this.#end('found');
+    if (returnsPassed === MAX_RETURNS_PER_STEP) return;
+    this.#entry = null;
+    const answer = this.#steps.nextAnswer;
+    const canReach = this.#steps.canReach(state, answer);
+    if (canReach && this.#visited.add(this.#current.event, state, this.#current.mask)) {
+      this.entered += 1;
+      this.#stack.push(new Frame(state, this.#current.trail.length, answer));
+      if (this.entered === this.#hardAfter) this.#startHard();
+      // If pruning has proven a violation, stop early. Searching on only improves the explanation.
+      if (this.entered > 2 * this.#hardAfter && this.#steps.isHopeless) {
+        this.#end('refuted');
+      }
+      return;
+    }
+    if (!canReach) this.furthest.update(this.#current, this.#start);
+    this.#undoTo(trail);
+  }
+
+  /** Linearizes the next operation that the frame has not tried yet. Backtracks if none is left. */
+  #advance(frame: Frame): void {
+    this.#spent += 1;
+    for (;;) {
+      const position = frame.nextCandidate(this.#current, this.#timeline, this.#crashed === null);
+      if (position === NONE) break;
+      this.#spent += 1;
+      if (this.#try(frame, position)) return;
+      if (this.status !== 'running') return;
+    }
+    if (this.#insertCrashed(frame)) return;
+    this.furthest.update(this.#current, this.#start);
+    this.#stack.pop();
+    this.#undoTo(this.#stack[this.#stack.length - 1]?.trail ?? 0);
+  }
+
+  #try({ state, trail, answer }: Frame, position: number): boolean {
+    const next = this.#step(state, position, answer);
+    if (next === NONE) return false;
+    this.#entry = { state: next, trail };
+    return true;
   }
 
   /** The steps so far, plus the calls of the model. Unlike time, it is the same on every machine. */
@@ -178,6 +224,11 @@ export class Search {
   /** The order that has explained the most answers so far, as operation ids. */
   get longestOrder(): readonly number[] {
     return this.furthest.order;
+  }
+
+  /** How many answers that order explains. */
+  get answersExplained(): number {
+    return this.furthest.event;
   }
 
   /** The id of the first operation whose answer the best order so far cannot explain, or null. */
@@ -205,22 +256,6 @@ export class Search {
 
   get #refusedForAt(): number {
     return Math.max(this.#steps.refusedForAt, this.#knownAt);
-  }
-
-  /** Linearizes the next operation that the frame has not tried yet. Backtracks if none is left. */
-  #advance(frame: Frame): void {
-    this.#spent += 1;
-    for (;;) {
-      const position = frame.nextCandidate(this.#current, this.#timeline, this.#crashed === null);
-      if (position === NONE) break;
-      this.#spent += 1;
-      if (this.#try(frame, position)) return;
-      if (this.status !== 'running') return;
-    }
-    if (this.#insertCrashed(frame)) return;
-    this.furthest.update(this.#current, this.#start);
-    this.#stack.pop();
-    this.#undoTo(this.#stack[this.#stack.length - 1]?.trail ?? 0);
   }
 
   /**
@@ -254,13 +289,6 @@ export class Search {
       return false;
     }
     this.#entry = { state: last, trail };
-    return true;
-  }
-
-  #try({ state, trail, answer }: Frame, position: number): boolean {
-    const next = this.#step(state, position, answer);
-    if (next === NONE) return false;
-    this.#entry = { state: next, trail };
     return true;
   }
 
@@ -306,38 +334,6 @@ export class Search {
     this.#isCut = false;
     this.#start = 0;
     this.#entry = { state: this.#starts[0] as number, trail: 0 };
-  }
-
-  /**
-   * Enters a node of the search tree: takes all steps that involve no choice, and then pushes a
-   * stack frame. Backtracks instead if the node is a dead end or was visited before.
-   */
-  #enter({ state, trail }: Entry): void {
-    const returnsPassed = takeForcedSteps(
-      this.#current,
-      this.#timeline,
-      this.#states,
-      state,
-      MAX_RETURNS_PER_STEP,
-    );
-    this.#spent += (returnsPassed + 1) * (1 + this.#timeline.pureSlots);
-    if (this.#current.isFinished) return this.#end('found');
-    if (returnsPassed === MAX_RETURNS_PER_STEP) return;
-    this.#entry = null;
-    const answer = this.#steps.nextAnswer;
-    const canReach = this.#steps.canReach(state, answer);
-    if (canReach && this.#visited.add(this.#current.event, state, this.#current.mask)) {
-      this.entered += 1;
-      this.#stack.push(new Frame(state, this.#current.trail.length, answer));
-      if (this.entered === this.#hardAfter) this.#startHard();
-      // If pruning has proven a violation, stop early. Searching on only improves the explanation.
-      if (this.entered > 2 * this.#hardAfter && this.#steps.isHopeless) {
-        this.#end('refuted');
-      }
-      return;
-    }
-    if (!canReach) this.furthest.update(this.#current, this.#start);
-    this.#undoTo(trail);
   }
 
   #undoTo(length: number): void {

@@ -67,7 +67,7 @@ export function decideByValue(
       return { verdict: 'violation', culprits, values: [value], explanation: null };
     }
     isEveryOrdered &&= search.status === 'found';
-    if (isEveryOrdered) points.push(...assignPoints(search.order, left));
+    if (isEveryOrdered) for (const one of assignPoints(search.order, left)) points.push(one);
   }
   if (!isEveryOrdered) return null;
   if (whole.length === 0) return { verdict: 'valid', order: sortPoints(points) };

@@ -1,132 +1,103 @@
-import type { Decision } from '../engines/engine.ts';
-import type { Operation } from '../history/operation.ts';
 import { pickByIds } from '../history/table/positions-by-id.ts';
-import type { Rows } from '../history/table/rows.ts';
 import type { Simplified } from '../models/hints.ts';
-import type { Model } from '../models/model.ts';
-import type { Search } from '../search/search.ts';
+import { Search } from '../search/search.ts';
+import { followDecision } from '../strategies/searches.ts';
+import {
+  ContradictionError,
+  finish,
+  type ProvenRefutation,
+  type Task,
+  type Work,
+} from '../strategies/strategy.ts';
 import { decideByValue } from './one-value.ts';
 import { type RefutedWindow, Windows } from './windows.ts';
 
-/** Shortcuts are first tried when the main search has visited this many nodes (`entered`). */
-const FIRST_ATTEMPT_AT = 2_000;
-/** An attempt at the shortcuts may take this many steps per node that the main search visited. */
-const STEPS_PER_CONFIGURATION = 10;
+/** Each attempt gets twice the steps of the last. It cannot be interrupted, so it must stay short. */
+const STEPS = { first: 20_000, max: 200_000 };
+
+/** Checks each element of a set or list separately, with ever more steps. */
+export function* searchEachValue(task: Task): Work {
+  const { subject, context, progress } = task;
+  for (let steps = STEPS.first; progress.search?.status === 'running'; steps *= 2) {
+    const decision = decideByValue(subject.operations, context.model, Math.min(steps, STEPS.max));
+    if (decision !== null) return yield* followDecision(task, 'one value', decision);
+    if (steps >= STEPS.max || context.model.restrict === undefined) break;
+    yield steps;
+  }
+  return null;
+}
+
+/** Looks for a few consecutive operations without an order, where the search is stuck. */
+export function* searchWindows(task: Task): Work {
+  const { search } = task.progress;
+  const finder = new WindowFinder(task);
+  for (let steps = STEPS.first; search?.status === 'running'; steps *= 2) {
+    const found = finder.refute(search.violatingOperation, null, Math.min(steps, STEPS.max));
+    if (found !== null) return found;
+    // The attempts become rarer, because the search moves on ever more slowly.
+    yield steps;
+  }
+  return null;
+}
+
 /**
- * The step limit of one attempt at the shortcuts. An attempt cannot be interrupted, so it must be
- * short: this many steps take about a second with a slow model.
+ * Looks for a proof with few operations, which are much faster to minimize than a long history.
+ *
+ * @param stuckAt the id of the first answer for which no order was found
+ * @param refutedAt the time by which the violation is certain
  */
-const MAX_STEPS = 200_000;
-/**
- * If the search refutes at most this many operations, no shortcut is tried afterwards: so few
- * operations are quick to minimize.
- */
-const MAX_OPERATIONS_TO_MINIMIZE = 100;
+export function findSmallProof(
+  task: Task,
+  stuckAt: number | null,
+  refutedAt: number,
+): ProvenRefutation | null {
+  const inWindow = new WindowFinder(task).refute(stuckAt, refutedAt, STEPS.max);
+  if (inWindow !== null) return inWindow;
+  const decision = decideByValue(task.subject.operations, task.context.model, STEPS.max);
+  const outcome = decision && finish(followDecision(task, 'one value', decision));
+  return outcome?.kind === 'proof' ? outcome : null;
+}
 
-/** Where a search is stuck. */
-type Progress = Pick<Search, 'violatingOperation' | 'status' | 'refutedAt'>;
+class WindowFinder {
+  readonly #task: Task;
+  readonly #simpler: Simplified | null;
+  readonly #windows: Windows;
 
-/** The result of a shortcut that decided an object. */
-export type Shortcut =
-  | { readonly kind: 'values'; readonly decision: Decision }
-  | {
-      readonly kind: 'window';
-      readonly window: RefutedWindow;
-      /** The time up to which the search found a linearization before it got stuck. */
-      readonly orderedUntil: number;
-    };
-
-/**
- * Tries to decide an object whose full search takes long, by searching only parts of its history.
- * One shortcut checks each element of a set or list separately (`one-value.ts`). The other looks
- * for a few consecutive operations that have no linearization from any start state (`windows.ts`).
- */
-export class Shortcuts {
-  /**
-   * The next attempt is due when the main search has visited this many nodes (`Search.entered`).
-   * Unlike a timer, this gives the same result on every machine.
-   */
-  nextAttemptAt: number = FIRST_ATTEMPT_AT;
-  readonly #operations: readonly Operation[];
-  readonly #rows: Rows;
-  readonly #model: Model;
-  #windows: Windows | null = null;
-
-  /**
-   * @param operations the operations that were passed to the search
-   * @param rows all operations on the object
-   */
-  constructor(operations: readonly Operation[], rows: Rows, model: Model) {
-    this.#operations = operations;
-    this.#rows = rows;
-    this.#model = model;
+  constructor(task: Task) {
+    const [{ model }, { operations }] = [task.context, task.subject];
+    const simpler = model.simplify?.(operations, model.init()) ?? null;
+    this.#task = task;
+    this.#simpler = simpler;
+    this.#windows = new Windows(model, simpler?.operations ?? operations, simpler?.states);
   }
 
-  /** Tries the shortcuts while the search is running, and schedules the next attempt. */
-  tryDuring(search: Search): Shortcut | null {
-    const maxSteps = Math.min(this.nextAttemptAt * STEPS_PER_CONFIGURATION, MAX_STEPS);
-    this.nextAttemptAt *= 2;
-    return this.#tryAll(search, maxSteps);
-  }
-
-  /**
-   * Looks for a smaller proof of a violation that the search has already found. A shortcut may
-   * blame only a few operations, which are much faster to minimize than a long history.
-   */
-  tryAfterRefutation(search: Search): Shortcut | null {
-    if (this.#operations.length <= MAX_OPERATIONS_TO_MINIMIZE) return null;
-    if (this.#model.growth === undefined && this.#simplify() === null) return null;
-    return this.#tryAll(search, MAX_STEPS);
-  }
-
-  /** Looks for a small proof at an answer for which another search has found no order. */
-  tryAt({ id, returnAt }: Operation): Shortcut | null {
-    const progress = { violatingOperation: id, status: 'refuted', refutedAt: returnAt } as const;
-    return this.#tryAll(progress, MAX_STEPS);
-  }
-
-  #tryAll(search: Progress, maxSteps: number): Shortcut | null {
-    // For lists, first look at short stretches of the history: that gives smaller counterexamples.
-    return this.#model.growth === undefined
-      ? (this.#tryValues(maxSteps) ?? this.#tryWindows(search, maxSteps))
-      : (this.#tryWindows(search, maxSteps) ?? this.#tryValues(maxSteps));
-  }
-
-  #tryValues(maxSteps: number): Shortcut | null {
-    const decision = decideByValue(this.#operations, this.#model, maxSteps);
-    return decision === null ? null : { kind: 'values', decision };
-  }
-
-  #tryWindows(search: Progress, maxSteps: number): Shortcut | null {
-    const operations = this.#operations;
-    const stuckAt = operations.find(({ id }) => id === search.violatingOperation)?.returnAt;
+  /** @param refutedAt null if it is not certain yet that there is a violation */
+  refute(id: number | null, refutedAt: number | null, maxSteps: number): ProvenRefutation | null {
+    const { subject, context } = this.#task;
+    const stuckAt = subject.operations.find((one) => one.id === id)?.returnAt;
     if (stuckAt === undefined) return null;
-    const simpler = this.#simplify();
-    this.#windows ??= new Windows(this.#model, simpler?.operations ?? operations, simpler?.states);
-    let refuted = this.#windows.refuteUntil(stuckAt, maxSteps);
+    let found = this.#windows.refuteUntil(stuckAt, maxSteps);
     // Pruning uses later answers, so a wrong answer after `stuckAt` may be what stopped the search.
-    // Look at later operations too.
-    if (search.status !== 'refuted') refuted ??= this.#windows.refuteAfter(stuckAt, maxSteps);
-    else if (search.refutedAt > stuckAt) {
-      refuted ??= this.#windows.refuteUntil(search.refutedAt, maxSteps);
-    }
-    if (refuted === null) return null;
-    const window = simpler === null ? refuted : this.#restoreCulprits(refuted, simpler);
-    return { kind: 'window', window, orderedUntil: stuckAt };
-  }
-
-  #simplify(): Simplified | null {
-    return this.#model.simplify?.(this.#operations, this.#model.init()) ?? null;
+    if (refutedAt === null) found ??= this.#windows.refuteAfter(stuckAt, maxSteps);
+    else if (refutedAt > stuckAt) found ??= this.#windows.refuteUntil(refutedAt, maxSteps);
+    if (found === null) return null;
+    const proof = new Search(found.model, found.operations, context.memory);
+    // It needs no limit, because the same operations have just been refuted in a few steps.
+    const status = proof.run(Number.POSITIVE_INFINITY);
+    if (status === 'found') throw new ContradictionError('a refuted window has an order');
+    if (status !== 'refuted') return null;
+    const window = this.#restoreCulprits(found);
+    return { kind: 'proof', proof, operations: found.operations, window, orderedUntil: stuckAt };
   }
 
   /**
-   * Translates violating operations that `model.simplify` rewrote back into the original ones. This
-   * can add operations. For example, append(2) was rewritten only because a read returned [1, 2],
-   * so that read is needed too.
+   * Translates operations that `model.simplify` rewrote back into the original ones. This can add
+   * operations: append(2) was rewritten only because a read returned [1, 2], so that read is needed.
    */
-  #restoreCulprits(window: RefutedWindow, simpler: Simplified): RefutedWindow {
-    const ids = simpler.withSources(window.culprits.map(({ id }) => id));
-    const culprits = pickByIds(this.#rows, ids);
+  #restoreCulprits(window: RefutedWindow): RefutedWindow {
+    if (this.#simpler === null) return window;
+    const ids = this.#simpler.withSources(window.culprits.map(({ id }) => id));
+    const culprits = pickByIds(this.#task.rows, ids);
     const minimal = window.minimal && culprits.length === window.culprits.length;
     return { ...window, culprits, minimal, isSimplified: true };
   }

@@ -10,7 +10,7 @@ import { modelOfKey } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 import { createWording } from '../models/wording.ts';
 import { buildObjectResult } from '../partition/object-result.ts';
-import { hasSearch, Partition, selectCandidates } from '../partition/partition.ts';
+import { Partition, selectCandidates } from '../partition/partition.ts';
 import type { Counterexample } from '../result.ts';
 import type { PartitionStream } from './partition-stream.ts';
 import type { StreamViolation } from './result.ts';
@@ -118,10 +118,7 @@ function isRefutedFrom(
   const partition = createPartitionFrom(start, window, key, context);
   while (partition.advance(STEPS_PER_SLICE) && context.canContinue(1));
   partition.abandon();
-  const { phase } = partition;
-  if (phase.kind === 'ordered' || (hasSearch(phase) && phase.search.status === 'found')) {
-    throw contradictionError(window);
-  }
+  if (partition.outcome?.kind === 'order') throw contradictionError(window);
   return partition.isRefuted;
 }
 

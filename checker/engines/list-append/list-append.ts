@@ -82,7 +82,7 @@ function buildOnlyOrder(
       sameLength.push(read);
       next += 1;
     }
-    order.push(...sameLength.sort(byCall));
+    for (const one of sameLength.sort(byCall)) order.push(one);
   }
   for (const operation of operations) {
     if (operation.f === 'append' && operation.outcome === 'ok' && !seen.has(operation)) {

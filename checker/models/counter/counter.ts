@@ -11,7 +11,7 @@ import {
 } from '../objections.ts';
 import { createSingleValueStates } from '../state-operations.ts';
 import { explainCounter } from './explain.ts';
-import { createCounterOutlook } from './outlook.ts';
+import { findImpossibleRead } from './possible-sums.ts';
 
 const OPERATIONS = ['add', 'read'];
 
@@ -51,7 +51,7 @@ export const counter: Model<Json> = {
   relevant: dropLateCrashedAdds,
   firstWrong: verifyCounterOrder,
   states: createSingleValueStates('add', 'read'),
-  outlook: createCounterOutlook,
+  findImpossibleAnswer: findImpossibleRead,
   explain: explainCounter,
 };
 

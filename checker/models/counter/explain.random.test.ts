@@ -5,10 +5,11 @@ import { toOperations } from '../../history/operations.ts';
 import { historyOf } from '../../testing/histories/history-of.ts';
 import { randomCases } from '../../testing/random-cases.ts';
 import { explainCounter } from './explain.ts';
+import { findImpossibleRead } from './possible-sums.ts';
 
 const CASES = randomCases(5_000, 20_261_221);
 
-test(`no read of a linearizable history is explained as impossible (${CASES.title})`, () => {
+test(`no read of a linearizable history is called impossible, in words or by arithmetic (${CASES.title})`, () => {
   const moment = fc.integer({ min: 0, max: 20 });
   const line = fc.tuple(
     moment,
@@ -27,6 +28,7 @@ test(`no read of a linearizable history is explained as impossible (${CASES.titl
       const history = historyOf(text.join('\n'));
       if (check(history, 'counter', { minimizingMs: 0 }).verdict !== 'valid') return;
       const { operations, clock } = toOperations(history);
+      expect(findImpossibleRead(operations)).toBeNull();
       for (const violatingOperation of operations) {
         expect(explainCounter({ operations, clock, violatingOperation })).toBeNull();
         seen += 1;

@@ -1,6 +1,4 @@
-import type { Json } from '../../history/event.ts';
 import type { Operation } from '../../history/operation.ts';
-import type { Outlook } from '../hints.ts';
 
 export type SumRange = readonly [min: number, max: number];
 
@@ -48,20 +46,9 @@ class Sums {
   }
 }
 
-/**
- * True if the read returned a value that is out of the counter's reach.
- *
- * @param range the lowest and highest sum of adds that the read can have seen
- * @param start the counter's initial value
- */
-export function isImpossible(
-  { output }: Operation,
-  range: SumRange | undefined,
-  start = 0,
-): boolean {
-  if (range === undefined) return false;
-  const sum = Number(output) - start;
-  return sum < range[0] || sum > range[1];
+/** True if the read returned a value outside this range of sums. */
+export function isImpossible({ output }: Operation, range: SumRange | undefined): boolean {
+  return range !== undefined && (Number(output) < range[0] || Number(output) > range[1]);
 }
 
 /** The greatest common divisor of the amounts of all adds; 0 if they add nothing. */
@@ -79,42 +66,26 @@ function greatestCommonDivisor(a: number, b: number): number {
 }
 
 /**
- * The search's look-ahead for a counter history that has only one read. It ends the search at once
- * if the read's result is outside the range that the adds can reach.
+ * Finds the first of up to two reads that the adds cannot explain, alone or after the other. It shares
+ * no code with the engine, whose violations it confirms.
  */
-export class SingleReadOutlook implements Outlook {
-  refusedForAt: number = Number.NEGATIVE_INFINITY;
-  readonly #operations: readonly Operation[];
-  readonly #read: Operation;
-  /** The sum of the adds that are linearized so far. */
-  #sum = 0;
-  #isChecked = false;
-
-  constructor(operations: readonly Operation[], read: Operation) {
-    this.#operations = operations;
-    this.#read = read;
-  }
-
-  get isHopeless(): boolean {
-    return this.refusedForAt === this.#read.returnAt;
-  }
-
-  count(index: number, change: 1 | -1): void {
-    this.#sum += change * this.#amount(index);
-  }
-
-  allows(next: Json, index: number): boolean {
-    if (!this.#isChecked) {
-      this.#isChecked = true;
-      const start = Number(next) - this.#sum - this.#amount(index);
-      const range = computeSumRanges(this.#operations).get(this.#read.id);
-      if (isImpossible(this.#read, range, start)) this.refusedForAt = this.#read.returnAt;
+export function findImpossibleRead(operations: readonly Operation[]): Operation | null {
+  const reads = operations.filter(({ f }) => f === 'read').sort((a, b) => a.returnAt - b.returnAt);
+  const [first, second] = reads;
+  if (first === undefined || reads.length > 2) return null;
+  const canFollow = (earlier: Operation | null, read: Operation) => {
+    const [callAt, returnAt] = [earlier?.callAt ?? -Infinity, earlier?.returnAt ?? -Infinity];
+    let [min, max] = [0, 0];
+    for (const add of operations) {
+      if (add.f !== 'add' || add.returnAt < callAt || add.callAt > read.returnAt) continue;
+      const isCertain = add.callAt > returnAt && add.returnAt < read.callAt;
+      min += isCertain ? Number(add.input) : Math.min(0, Number(add.input));
+      max += isCertain ? Number(add.input) : Math.max(0, Number(add.input));
     }
-    return !this.isHopeless;
-  }
-
-  #amount(index: number): number {
-    const { f, input } = this.#operations[index] as Operation;
-    return f === 'add' ? Number(input) : 0;
-  }
+    const added = Number(read.output) - Number(earlier?.output ?? 0);
+    return read.returnAt >= callAt && min <= added && added <= max;
+  };
+  const alone = reads.find((read) => !canFollow(null, read));
+  if (alone !== undefined || second === undefined) return alone ?? null;
+  return canFollow(first, second) || canFollow(second, first) ? null : second;
 }

@@ -64,12 +64,16 @@ const LONG = {
   style: STYLE,
 };
 
+test('three values in a queue: what is left decides 600 operations', () => {
+  const history = randomRun({ ...LONG, model: 'fifo-queue', clients: 5 }, new Chance(SEED));
+  const result = check(history, 'fifo-queue', { minimizingMs: 0 });
+  expect(result).toMatchObject({ verdict: 'valid', engine: 'search' });
+});
+
 test.each([
   ['amounts of all sizes', { ...LONG, model: 'counter', clients: 20 }],
   ['amounts, some never answered', { ...LONG, model: 'counter', clients: 10, crashes: 3 }],
-  ['three values in a queue', { ...LONG, model: 'fifo-queue', clients: 5 }],
-] as const)('%s: what is left decides 600 operations', (_, plan: RunPlan) => {
-  const history = randomRun(plan, new Chance(SEED));
-  const result = check(history, plan.model, { minimizingMs: 0 });
+] as const)('%s: the search needs no look-ahead for 600 operations', (_, plan: RunPlan) => {
+  const result = check(randomRun(plan, new Chance(SEED)), plan.model, { minimizingMs: 0 });
   expect(result).toMatchObject({ verdict: 'valid', engine: 'search' });
 });

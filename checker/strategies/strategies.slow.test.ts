@@ -1,0 +1,86 @@
+import { describe, expect, test } from 'vitest';
+import { check } from '../check.ts';
+import { engines } from '../engines/index.ts';
+import type { HistoryEvent } from '../history/event.ts';
+import { paired } from '../history/operations.ts';
+import { Memory } from '../memory.ts';
+import { modelOf } from '../models/index.ts';
+import { createPartitions, Partition } from '../partition/partition.ts';
+import { Chance } from '../testing/histories/chance.ts';
+import { historyOf } from '../testing/histories/history-of.ts';
+import { randomRun } from '../testing/histories/random-run.ts';
+import { strategies } from './strategies.ts';
+
+const MAX_STEPS = 400_000;
+const STEPS_PER_SLICE = 10_000;
+
+interface Case {
+  readonly model: string;
+  readonly history: readonly HistoryEvent[];
+  readonly maxLateness?: number;
+}
+
+function draw(
+  model: string,
+  seed: number,
+  [operations, clients, crashes, wrongAnswers]: readonly [number, number, number, number],
+  style = {},
+) {
+  const plan = { model, operations, clients, crashes, wrongAnswers, equalTimes: 0, timed: true };
+  const all = { unique: false, reads: true, removes: true, delta: null, ...style };
+  return { model, history: randomRun({ ...plan, style: all }, new Chance(seed)) };
+}
+
+/** A write times out, and takes effect thousands of operations later. */
+function writeLate(): Case {
+  const pairs = Array.from({ length: 3_000 }, (_, i) =>
+    [1, 2].map((one) => `${one} ${10 * i + one + 2} ${10 * i + one + 5} write ${one}`),
+  );
+  const lines = ['0 1 2 write 9 info', ...pairs.flat(), '1 40000 40001 read 9'];
+  return { model: 'register', history: historyOf(lines.join('\n')), maxLateness: 0 };
+}
+
+const NEEDED_FOR: Readonly<Record<string, () => Case>> = {
+  engines: () => draw('fifo-queue', 32, [100, 10, 30, 1], { unique: true }),
+  search: () => draw('cas-register', 13, [300, 10, 0, 0], { removes: false }),
+  windows: () => draw('cas-register', 50, [100, 20, 30, 2]),
+  'one value': () => draw('list-append', 201, [300, 20, 30, 2]),
+  numbers: () => draw('revision-kv', 1221, [300, 4, 20, 2], { removes: false }),
+  dive: () => draw('revision-kv', 53, [60, 20, 30, 2], { unique: true }),
+  sweep: writeLate,
+};
+
+function isDecided({ model, history, maxLateness = Infinity }: Case, among = strategies): boolean {
+  const operations = paired(history);
+  const timeouts = { givenUpAt: operations.givenUpAt ?? new Map(), maxLateness };
+  const context = { model: modelOf(model), engines, memory: new Memory(2 ** 30), timeouts };
+  const { subject, rows } = createPartitions(operations, context)[0] as Partition;
+  const partition = new Partition(subject, rows, context, among);
+  let left = MAX_STEPS;
+  while (left > 0 && partition.advance(STEPS_PER_SLICE)) left -= STEPS_PER_SLICE;
+  return partition.outcome !== null;
+}
+
+test.each(strategies)('a history stays undecided within the budget without $name', (strategy) => {
+  const one = NEEDED_FOR[strategy.name]?.() as Case;
+  const others = strategies.filter((other) => other !== strategy);
+  expect(isDecided(one)).toBe(true);
+  expect(isDecided(one, others)).toBe(false);
+});
+
+describe('a violation of a long counter', () => {
+  test('is explained, although 150,000 adds are its culprits', () => {
+    const adds = Array.from({ length: 150_000 }, (_, i) => `0 ${2 * i + 1} ${2 * i + 2} add 1`);
+    const history = historyOf([...adds, '0 400000 400001 read 149999'].join('\n'));
+    const { counterexample } = check(history, 'counter', { timeLimitMs: Infinity });
+    expect(counterexample?.explanation).toContain('had finished before sum to 150000');
+  });
+
+  test('is confirmed by arithmetic, because the search cannot order so many timeouts', () => {
+    const { history } = draw('counter', 1, [10_000, 10, 1, 0], { delta: 1 });
+    const reads = history.filter(({ type, f }) => type === 'ok' && f === 'read');
+    Object.assign(reads.at(-10) as HistoryEvent, { value: reads.at(-50)?.value });
+    const { counterexample } = check(history, 'counter', { timeLimitMs: Infinity });
+    expect(counterexample).toMatchObject({ refutedBy: 'numbers', earliest: true });
+  });
+});

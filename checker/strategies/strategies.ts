@@ -1,0 +1,58 @@
+import { isBuiltIn } from '../models/index.ts';
+import { searchEachValue, searchWindows } from '../shortcuts/shortcuts.ts';
+import {
+  compareNumbers,
+  dive,
+  isStuck,
+  suitsTimeouts,
+  sweep,
+} from '../timeouts/timeout-searches.ts';
+import { searchAll, useEngines } from './searches.ts';
+import type { Strategy, Task } from './strategy.ts';
+
+const NEVER = Number.POSITIVE_INFINITY;
+const ALONE = Number.POSITIVE_INFINITY;
+/** Most objects need fewer steps of the search, and never see another strategy. */
+const HARD_AFTER = 30_000;
+
+/**
+ * All that is tried on an object. The strategies take turns, and the first outcome counts. If several
+ * are due, the first in this list goes first.
+ */
+export const strategies: readonly Strategy[] = [
+  { name: 'engines', decide: useEngines, startsAfter: () => 0, share: () => ALONE },
+  {
+    name: 'search',
+    decide: searchAll,
+    startsAfter: (task) => (findHeadStart(task) === 0 ? 1 : 0),
+    share: () => 1,
+  },
+  { name: 'windows', decide: searchWindows, startsAfter: () => HARD_AFTER, share: () => 0.25 },
+  { name: 'one value', decide: searchEachValue, startsAfter: () => HARD_AFTER, share: () => 0.25 },
+  { name: 'numbers', decide: compareNumbers, startsAfter: findHeadStart, share: () => ALONE },
+  {
+    name: 'dive',
+    decide: dive,
+    startsAfter: findHeadStart,
+    share: ({ progress }) => (isStuck(progress.dive) ? 0.5 : ALONE),
+  },
+  {
+    name: 'sweep',
+    decide: sweep,
+    startsAfter: (task) => findHeadStart(task) + 1,
+    share: () => 0.5,
+  },
+];
+
+/**
+ * The steps that the search gets before the strategies for timeouts, because it finds few culprits.
+ * It gets none where it needs much memory: it keeps every state of a custom model, and a bit for each
+ * crashed operation in every configuration.
+ */
+function findHeadStart(task: Task): number {
+  if (!suitsTimeouts(task)) return NEVER;
+  const { operations } = task.subject;
+  if (!isBuiltIn(task.context.model)) return operations.length < 1_000 ? 20_000 : 0;
+  const crashed = operations.reduce((sum, { outcome }) => sum + Number(outcome === 'info'), 0);
+  return crashed < 5_000 ? 200_000 + 20 * operations.length : 0;
+}

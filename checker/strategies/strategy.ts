@@ -1,0 +1,116 @@
+import type { Engine, EngineViolation, Subject } from '../engines/engine.ts';
+import type { Operation } from '../history/operation.ts';
+import type { Rows } from '../history/table/rows.ts';
+import type { Memory } from '../memory.ts';
+import type { Model } from '../models/model.ts';
+import type { Search } from '../search/search.ts';
+import type { RefutedWindow } from '../shortcuts/windows.ts';
+import type { BestFirstSearch } from '../timeouts/best-first.ts';
+import type { TimeoutViolation } from '../timeouts/findings.ts';
+import type { Timeouts } from '../timeouts/schedule.ts';
+
+/**
+ * One way to decide an object. The unit of work is a *step*: one try of an operation, or one call of
+ * the model. Unlike time, steps are the same on every machine, so the same strategy wins everywhere.
+ */
+export interface Strategy {
+  readonly name: string;
+  /** It begins when a strategy with share 1 has taken this many steps. Infinity means never. */
+  startsAfter(task: Task): number;
+  /** Its steps for each step of a strategy with share 1. With Infinity, the others wait for it. */
+  share(task: Task): number;
+  decide(task: Task): Work;
+}
+
+/** Yields the steps that it has just taken, and returns null if it cannot decide. */
+export type Work<Result = Outcome> = Generator<number, Result | null>;
+
+/** The steps between two yields. A time limit is exceeded by at most this much work. */
+export const STEPS_PER_YIELD = 50;
+
+/** What all objects of a check share. */
+export interface CheckContext {
+  readonly model: Model;
+  readonly memory: Memory;
+  readonly engines: readonly Engine[];
+  /** Without them, no strategy for timeouts runs. */
+  readonly timeouts?: Timeouts;
+}
+
+/** One object to decide, and how far the strategies have got with it. */
+export interface Task {
+  readonly subject: Subject;
+  /** All operations in the order of their calls, including failed ones. */
+  readonly rows: Rows;
+  readonly context: CheckContext;
+  readonly progress: Progress;
+}
+
+export interface Progress {
+  /** The name of an engine whose violation is not confirmed yet. */
+  unconfirmed?: string;
+  search?: Search;
+  dive?: BestFirstSearch;
+  /** The last sweep that found no order, and its limit on lateness. */
+  sweep?: { readonly search: BestFirstSearch; readonly lateness: number };
+}
+
+export type Outcome = Order | Refutation;
+
+export interface Order {
+  readonly kind: 'order';
+  readonly engine: string;
+  /** The ids of the operations. */
+  readonly order: readonly number[];
+}
+
+/** The object has no linearization. */
+export type Refutation = ProvenRefutation | TimeoutViolation;
+
+/** Some of the object's operations, and the proof that they have no order. */
+export interface ProvenRefutation {
+  readonly kind: 'proof';
+  readonly proof: Proof;
+  /** In call order. A read of a set or list may be reduced to the elements that matter. */
+  readonly operations: readonly Operation[];
+  /** Set if an engine has blamed these operations. */
+  readonly violation?: EngineViolation;
+  /** Set if they have no order from any start state. */
+  readonly window?: RefutedWindow;
+  /** With a window: the time up to which the history is known to be linearizable. */
+  readonly orderedUntil?: number;
+}
+
+/** Where some operations stop having an order. A search that has refuted them is such a proof. */
+export type Proof = Pick<
+  Search,
+  'violatingOperation' | 'refutedAt' | 'mayStopEarly' | 'longestOrder' | 'answersExplained'
+>;
+
+/** A bug in this checker: two of its methods disagree, so there is no verdict. */
+export class ContradictionError extends Error {
+  constructor(message: string) {
+    super(`internal error: ${message}`);
+  }
+}
+
+/** A condition for `finish` that allows so many steps in all. */
+export function limitSteps(maxSteps: number, hasTime = () => true): (steps: number) => boolean {
+  let left = maxSteps;
+  return (steps) => {
+    left -= steps;
+    return left > 0 && hasTime();
+  };
+}
+
+/** Runs work to its end, or until `canContinue` refuses the steps that it has just taken. */
+export function finish<Result>(
+  work: Work<Result>,
+  canContinue: (steps: number) => boolean = () => true,
+): Result | null {
+  for (;;) {
+    const { done, value } = work.next();
+    if (done === true) return value;
+    if (!canContinue(value)) return work.return(null).value as null;
+  }
+}
