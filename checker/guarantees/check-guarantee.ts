@@ -19,9 +19,10 @@ export function checkGuarantee(
   initialValue?: Json,
 ): { readonly result: GuaranteeResult; readonly remarks: readonly string[] } {
   const startMs = globalThis.performance.now();
-  const { table, clock } = history;
+  const { table, clock, extras } = history;
   const objects = judgeObjects(model, table.list, {
     initialValue,
+    extras,
     settledAt: findSettledAt(history),
     when: momentText(clock, []),
     refuse: ({ id }, problem) => {

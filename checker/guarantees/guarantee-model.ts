@@ -1,5 +1,6 @@
 import type { Json } from '../history/event.ts';
 import type { Operation } from '../history/operation.ts';
+import type { Extras } from '../history/paired.ts';
 import { visible } from '../history/visible.ts';
 
 /** An answer that no correct node gives. */
@@ -30,6 +31,7 @@ export interface Circumstances {
    */
   readonly settledAt?: number | undefined;
   readonly initialValue?: Json | undefined;
+  readonly extras?: ReadonlyMap<number, Extras> | undefined;
 }
 
 /** What a model gets to check one object. */
@@ -97,4 +99,13 @@ export function stripColon(word: Json | undefined): Json | undefined {
 export function describeFailedWrite({ f, error }: Operation): string {
   const how = error === undefined ? '' : ` with '${visible(error)}'`;
   return `although its ${f} had failed${how}, which means that it was not done`;
+}
+
+/** Says when an operation gave its answer: `at 3.102 s`. */
+export function describeEnd(
+  { outcome, f, callAt, returnAt }: Operation,
+  { when }: Context,
+): string {
+  if (outcome === 'ok') return `at ${when(returnAt)}`;
+  return `in a ${f} that began at ${when(callAt)} and ${outcome === 'info' ? 'timed out' : 'failed'}`;
 }

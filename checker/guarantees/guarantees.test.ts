@@ -129,6 +129,11 @@ describe('kafka', () => {
     `${process} poll [[:poll]] -> [[:poll {7 [${entries}]}]]`;
   const three = `${send(0, 40)}; ${send(2, 41)}; ${send(3, 42)}`;
   const all = poll('[0 40] [2 41] [3 42]', 2);
+  const aborted = '1 txn [[:poll]] -> fail [[:poll {7 [[2 41]]}]]';
+  const jump =
+    '1 subscribe [7]; 1 txn [[:poll] [:poll]] -> [[:poll {7 [[0 40]]}] [:poll {7 [[3 42]]}]]';
+  const unknown = `3 txn [[:send 7 40] [:send 8 50]] -> info [[:send 7 [0 40]] [:send 8 50]]; ${send(1, 41)}`;
+  const relay = '1 txn [[:poll] [:send 7 40]] -> [[:poll {8 [[0 50]]}] [:send 7 [0 40]]]';
   expectVerdicts('kafka', [
     [
       `1 assign [7 8]; ${three}; ${poll('[0 40]')}; ${poll('[2 41] [3 42]')}; 1 crash nil -> info`,
@@ -158,6 +163,41 @@ describe('kafka', () => {
     [
       `${three}; ${all}; 2 commit_offsets {7 0}; 2 list_committed_offsets [7] -> {7 3}`,
       'violation: uncommitted offset: process 2 listed 3 as the committed offset of key 7 at event 11, but nobody had committed more than 0.',
+    ],
+    [
+      `${three}; ${all}; ${poll('[0 40]')}; 1 assign [8 7]; ${poll('[3 42]')}`,
+      'violation: skipped message',
+    ],
+    [`${three}; ${all}; 2 assign [8]; 2 assign [7]; ${all}`, 'valid'],
+    [`${three}; ${all}; 2 assign [7] :seek-to-beginning? true; ${all}`, 'valid'],
+    [`${three}; ${all}; ${poll('[0 40]')}; 1 poll [[:poll]] -> fail; ${poll('[3 42]')}`, 'valid'],
+    [`${three}; ${all}; ${poll('[0 40]')}; ${aborted}; ${poll('[2 41]')}`, 'valid'],
+    [
+      `${three}; ${all}; ${poll('[0 40]')}; ${aborted}; ${poll('[3 42]')}`,
+      'violation: skipped message',
+    ],
+    [
+      `${three}; ${poll('[0 40] [2 41] [3 42]')}; ${aborted}`,
+      'violation: nonmonotonic poll: process 1 polled offset 2 of key 7 in a txn that began at event 8 and failed, right after offset 3',
+    ],
+    [`${three}; ${all}; ${jump}`, 'violation: skipped message'],
+    [`${three}; ${all}; ${jump} :rebalance-log [{:keys [8]} {:keys [7]}]`, 'valid'],
+    [
+      `0 txn [[:send 7 40] [:send 7 41]] -> info; ${poll('[0 41] [1 40]')}`,
+      'violation: nonmonotonic send: process 0 sent 40 and then 41 to key 7, but they have the offsets 1 and 0',
+    ],
+    [`${unknown}; ${poll('[1 41]')}`, 'valid'],
+    [
+      `${unknown}; ${poll('[1 41]')}; 1 poll [[:poll]] -> [[:poll {8 [[0 50]]}]]`,
+      'violation: lost message: process 3 sent 40 at offset 0 in a txn that began at event 0 and timed out, and process 1 polled offset 1 of key 7 at event 5, but no poll ever returned that message, only another of its transaction',
+    ],
+    [
+      `0 txn [[:poll] [:send 8 50]] -> info [[:poll {7 [[0 40]]}] [:send 8 50]]; ${relay}`,
+      'violation: read cycle (G1c): process',
+    ],
+    [
+      `0 txn [[:poll] [:send 8 50]] -> info [[:poll {7 [[0 40]]}] [:send 8 50]]; 1 poll [[:poll]] -> [[:poll {8 [[0 50]]}]]; ${send(0, 40, 2)}`,
+      'violation: precommitted read: process 1 polled 50 from a transaction of process 0 at event 3, which cannot have committed yet',
     ],
     [`0 send [[:send 7 40]] -> fail; ${poll('[0 40]')}`, 'violation: aborted read'],
     [

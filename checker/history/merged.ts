@@ -1,6 +1,6 @@
 import { HistoryError } from './history-error.ts';
 import type { Operation } from './operation.ts';
-import type { Paired } from './paired.ts';
+import type { Extras, Paired } from './paired.ts';
 import { allocateColumns, type Columns, setLogPosition, setPadded } from './table/columns.ts';
 import { NameNumbers } from './table/name-numbers.ts';
 import { outcomeNumber } from './table/outcomes.ts';
@@ -43,6 +43,7 @@ export function mergeHistories(parts: readonly HistoryPart[]): Paired {
   const [fs, keys] = [new NameNumbers<string>(), new NameNumbers<string | null>()];
   const clients = new Clients();
   const givenUpAt = new Map<number, number>();
+  const extras = new Map<number, Extras>();
   let row = 0;
   for (const { history, startsAt = 0, eventsBefore = 0, name } of parts) {
     clients.beginPart(name);
@@ -59,6 +60,8 @@ export function mergeHistories(parts: readonly HistoryPart[]): Paired {
       clients.checkTimes(columns, row, operation);
       const endAt = history.givenUpAt?.get(operation.id);
       if (endAt !== undefined) givenUpAt.set(event, startsAt + restoreTime(endAt));
+      const extra = history.extras?.get(operation.id);
+      if (extra !== undefined) extras.set(event, extra);
       row += 1;
     }
   }
@@ -70,7 +73,7 @@ export function mergeHistories(parts: readonly HistoryPart[]): Paired {
   const table = new OperationTable(length, columns, names).pick(sortRowsByTime(columns.callsAt));
   for (const [id, at] of givenUpAt) givenUpAt.set(id, at - first);
   const shifted = notes.map((note) => ({ ...note, at: note.at - first }));
-  return { table, clock: 'time', notes: shifted.sort((a, b) => a.at - b.at), givenUpAt };
+  return { table, clock: 'time', notes: shifted.sort((a, b) => a.at - b.at), givenUpAt, extras };
 }
 
 /**

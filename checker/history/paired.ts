@@ -1,4 +1,4 @@
-import type { Json } from './event.ts';
+import type { HistoryEvent, Json } from './event.ts';
 import type { ClockKind } from './operation.ts';
 import type { OperationTable } from './table/table.ts';
 
@@ -16,7 +16,22 @@ export interface Paired {
    * depends on these times only under `maxLatenessMs`.
    */
   readonly givenUpAt?: ReadonlyMap<number, number>;
+  /** Maps the ids of a few operations to what else their events say. */
+  readonly extras?: ReadonlyMap<number, Extras>;
 }
+
+/**
+ * Fields that only some models use, under Jepsen's names. `value` is that of a `fail` or an `info`
+ * that shows how far the sends and polls of a transaction got.
+ */
+export type Extras = {
+  readonly [name in (typeof EXTRA_FIELDS)[number] | 'value']?: Json | undefined;
+};
+
+export const EXTRA_FIELDS = ['final?', 'seek-to-beginning?', 'rebalance-log'] as const;
+
+/** An event as the file readers make it. */
+export type EventWithExtras = HistoryEvent & { readonly extras?: Extras };
 
 /** An event of the process `nemesis`: a fault, a deploy, or whatever else a report should show. */
 export interface Note {

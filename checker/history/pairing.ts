@@ -1,8 +1,9 @@
 import type { HistoryEvent } from './event.ts';
 import { EventPairing } from './event-pairing.ts';
+import { isList } from './json.ts';
 import { mergeHistories } from './merged.ts';
 import type { Operation } from './operation.ts';
-import type { Note, Paired } from './paired.ts';
+import type { EventWithExtras, Extras, Note, Paired } from './paired.ts';
 import { isWithoutAnswers } from './steps.ts';
 import {
   allocateColumns,
@@ -17,6 +18,7 @@ import { FAIL, INFO, OK } from './table/outcomes.ts';
 import { OperationTable, TableRow } from './table/table.ts';
 
 const MIN_ROWS = 16;
+const LOG_STEPS: readonly unknown[] = ['send', ':send', 'poll', ':poll'];
 
 /** Pairs events into a table of operations, without keeping the events. */
 export class Pairing extends EventPairing {
@@ -27,6 +29,7 @@ export class Pairing extends EventPairing {
   #rows = 0;
   readonly #notes: Note[] = [];
   readonly #givenUpAt = new Map<number, number>();
+  readonly #extras = new Map<number, Extras>();
 
   /** @param expected an estimate of the number of operations. The table grows as needed. */
   constructor(expected = 0) {
@@ -45,11 +48,12 @@ export class Pairing extends EventPairing {
       clock: this.clock,
       notes: this.#notes,
       givenUpAt: this.#givenUpAt,
+      extras: this.#extras,
     };
     return this.isUnsorted ? mergeHistories([{ history: paired }]) : paired;
   }
 
-  protected override invoke(event: HistoryEvent, process: number): number {
+  protected override invoke(event: EventWithExtras, process: number): number {
     const row = this.#rows;
     if (row === this.#columns.ids.length) this.#columns = allocateColumns(2 * row, this.#columns);
     const columns = this.#columns;
@@ -64,6 +68,7 @@ export class Pairing extends EventPairing {
     columns.inputs[row] = event.value;
     columns.outputs[row] = undefined;
     setLogPosition(this.#columns, row, event);
+    if (event.extras !== undefined) this.#addExtras(row, event.extras);
     this.#rows += 1;
     return row;
   }
@@ -72,17 +77,25 @@ export class Pairing extends EventPairing {
     this.#notes.push({ at: this.at, f, value });
   }
 
-  protected override complete(row: number, event: HistoryEvent, outcome: number): void {
+  protected override complete(row: number, event: EventWithExtras, outcome: number): void {
     const columns = this.#columns;
     columns.outcomes[row] = outcome;
     if (outcome === OK) {
       if (isWithoutAnswers(readInput(columns, row), event.value)) columns.inputs[row] = IN_OUTPUT;
       columns.outputs[row] = event.value;
+    } else if (isList(event.value) && isList(event.value[0])) {
+      if (LOG_STEPS.includes(event.value[0][0])) this.#addExtras(row, { value: event.value });
     }
+    if (event.extras !== undefined) this.#addExtras(row, event.extras);
     if (outcome === FAIL && event.error !== undefined) setPadded(columns.errors, row, event.error);
     if (outcome === INFO) this.#givenUpAt.set(columns.ids[row] as number, this.at);
     else columns.returnsAt[row] = this.at;
     setLogPosition(columns, row, event);
+  }
+
+  #addExtras(row: number, extras: Extras): void {
+    const id = this.#columns.ids[row] as number;
+    this.#extras.set(id, { ...this.#extras.get(id), ...extras });
   }
 
   protected override operationAt(row: number): Operation {

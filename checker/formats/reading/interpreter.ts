@@ -1,5 +1,6 @@
 import type { HistoryEvent } from '../../history/event.ts';
 import { findShapeProblem, TOO_DEEP } from '../../history/event-shape.ts';
+import { EXTRA_FIELDS } from '../../history/paired.ts';
 import { inferOutcome, type TimedOperation, toEvents } from '../../history/timed-operation.ts';
 import { findingIn } from '../../models/failures.ts';
 import { LimitError } from '../file-format-error.ts';
@@ -199,6 +200,7 @@ export class Interpreter {
     // In another program's file, `node` could mean anything, so list it among the unused fields.
     // splitbrain's own files are recognized by their `index` or `recorder` field.
     if (draft.node !== undefined && !this.#isOneRecorder) others.set('node', draft.node);
+    const extras = takeExtras(others);
     this.#values.read(draft, others, isOperation, word === 'invoke');
     if (word !== 'invoke')
       for (const { guess } of endingFields) if (guess) this.#guesses.add(guess);
@@ -208,6 +210,7 @@ export class Interpreter {
       ? this.#readOperation(draft, endingFields, others)
       : [this.#readEvent(draft, word, endingFields, others)];
     for (const event of events) {
+      if (extras !== undefined) event.extras = extras;
       this.#checkShape(event);
       this.#unusedFields.add(event as unknown as HistoryEvent, others, isOperation);
       this.#addEvent(event, line);
@@ -330,4 +333,14 @@ export class Interpreter {
     // `add` returns false if one of the first events lacks the guessed time field. Drop the guess.
     if (!this.#list.add(event, line, isGuessed) || !isGuessed) this.finder.guessedTime = null;
   }
+}
+
+/** Removes the `EXTRA_FIELDS` from the unused fields, and returns them if there are any. */
+function takeExtras(others: UnusedValues): Draft | undefined {
+  let extras: Draft | undefined;
+  for (const name of EXTRA_FIELDS) {
+    if (others.has(name)) extras = { ...extras, [name]: others.get(name) };
+    others.delete(name);
+  }
+  return extras;
 }

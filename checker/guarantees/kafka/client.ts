@@ -1,8 +1,10 @@
+import { isList, nameOf } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
+import type { Extras } from '../../history/paired.ts';
 import { valueText } from '../../history/text.ts';
-import type { Context } from '../guarantee-model.ts';
-import type { Log } from './log.ts';
-import type { Entry, Poll, Send, Step } from './steps.ts';
+import { type Context, describeEnd } from '../guarantee-model.ts';
+import type { Log, Position } from './log.ts';
+import type { Entry, Send, Step } from './steps.ts';
 
 /** The last offset that a client has reached in a key. */
 interface Mark {
@@ -15,9 +17,9 @@ interface Mark {
 export class Client {
   readonly #logOf: (key: string) => Log;
   readonly #context: Context;
-  readonly #sent = new Map<string, Required<Mark>>();
+  readonly #sent = new Map<string, Position>();
   readonly #polled = new Map<string, Mark>();
-  /** A rebalance can move a subscribed consumer between any two polls. */
+  /** A rebalance can move a subscribed consumer between any two operations. */
   #isSubscribed = false;
 
   constructor(logOf: (key: string) => Log, context: Context) {
@@ -27,55 +29,67 @@ export class Client {
 
   /** Call this for each operation of the process, in order. */
   follow(operation: Operation, steps: readonly Step[]): void {
-    const { f, outcome } = operation;
-    if (f === 'subscribe') this.#isSubscribed = true;
-    if (f === 'assign' && outcome === 'ok') this.#isSubscribed = false;
-    // An assign may seek, and nobody knows how far a poll without an answer got.
-    const isLost = outcome !== 'ok' && steps.some((step) => step.f === 'poll');
-    if (f === 'assign' || f === 'subscribe' || isLost) this.#polled.clear();
-    for (const step of steps) {
-      if (step.f === 'send') this.#followSend(operation, step);
-      else this.#followPoll(operation, step);
+    const { id, f, input, outcome } = operation;
+    if ((f === 'assign' || f === 'subscribe') && outcome !== 'fail') {
+      const seeks = this.#context.extras?.get(id)?.['seek-to-beginning?'];
+      const kept = new Set(f === 'assign' && !seeks && isList(input) ? input.map(nameOf) : []);
+      for (const key of this.#polled.keys()) if (!kept.has(key)) this.#polled.delete(key);
+      this.#isSubscribed = f === 'subscribe';
     }
+    for (const step of steps) if (step.f === 'send') this.#followSend(operation, step);
+    const marks = this.#followPolls(operation, steps);
+    if (outcome === 'ok' && !this.#isSubscribed)
+      for (const [key, mark] of marks) this.#polled.set(key, mark);
+    // An abort rewinds the consumer. But nobody knows how far a poll without an answer got.
+    if (f === 'poll' && outcome !== 'ok' && marks.size === 0) this.#polled.clear();
   }
 
-  #followSend(operation: Operation, { key, value, offset }: Send): void {
-    if (offset === null) return;
-    const { who, when, report } = this.#context;
+  #followSend(operation: Operation, { key, value }: Send): void {
+    const log = this.#logOf(key);
+    const position = log.find(value)?.position;
+    if (position === undefined || operation.outcome === 'fail') return;
     const last = this.#sent.get(key);
-    this.#sent.set(key, { offset, by: operation });
-    if (last === undefined || last.offset <= offset) return;
-    report('nonmonotonic send', operation, [last.by], () => {
-      const sent = `${who(operation)} sent ${valueText(value)} at offset ${offset} of ${this.#logOf(key).name}`;
-      return `${sent} at ${when(operation.returnAt)}, but an earlier send of the same client got offset ${last.offset}`;
+    this.#sent.set(key, position);
+    if (last === undefined || last.offset <= position.offset) return;
+    const contradicts = [last.message.send, last.shownBy, position.shownBy];
+    this.#context.report('nonmonotonic send', operation, contradicts, () => {
+      const [first, second] = [last.message.value, value].map(valueText);
+      const sent = `${this.#context.who(operation)} sent ${first} and then ${second} to ${log.name}`;
+      return `${sent}, but they have the offsets ${last.offset} and ${position.offset}`;
     });
   }
 
-  #followPoll(operation: Operation, { from, entries }: Poll): void {
-    const continues = from === null && !this.#isSubscribed;
-    for (const [key, some] of entries) {
-      const start = from?.get(key);
-      let last = continues ? this.#polled.get(key) : undefined;
-      if (start !== undefined) last = { offset: start - 1 };
-      for (const entry of some) {
-        if (last !== undefined) this.#compare(operation, this.#logOf(key), last, entry);
-        last = { offset: entry[0], by: operation };
+  /** Returns how far the polls of an operation moved the consumer in each key. */
+  #followPolls(operation: Operation, steps: readonly Step[]): Map<string, Mark> {
+    const marks = new Map<string, Mark>();
+    const rebalanced = listRebalancedKeys(this.#context.extras?.get(operation.id));
+    for (const { from, entries } of steps.filter((step) => step.f === 'poll')) {
+      for (const [key, some] of entries) {
+        const start = from?.get(key);
+        let last = from === null ? (marks.get(key) ?? this.#polled.get(key)) : undefined;
+        if (start !== undefined) last = { offset: start - 1 };
+        for (const entry of some) {
+          if (last !== undefined && !rebalanced.has(key))
+            this.#compare(operation, this.#logOf(key), last, entry);
+          last = { offset: entry[0], by: operation };
+          if (from === null) marks.set(key, last);
+        }
       }
-      if (continues && last !== undefined) this.#polled.set(key, last);
     }
+    return marks;
   }
 
   #compare(operation: Operation, log: Log, last: Mark, [offset]: Entry): void {
     const skipped = log.findBetween(last.offset, offset);
     if (offset > last.offset && skipped === undefined) return;
-    const { who, when, report } = this.#context;
+    const { who, report } = this.#context;
     const earlier = last.by === undefined ? [] : [last.by];
     const polled = () => {
       const before =
         last.by === undefined
           ? `in a poll from offset ${last.offset + 1}`
           : `right after offset ${last.offset}`;
-      return `${who(operation)} polled offset ${offset} of ${log.name} at ${when(operation.returnAt)}, ${before}`;
+      return `${who(operation)} polled offset ${offset} of ${log.name} ${describeEnd(operation, this.#context)}, ${before}`;
     };
     if (skipped === undefined) report('nonmonotonic poll', operation, earlier, polled);
     else {
@@ -83,4 +97,10 @@ export class Client {
       report('skipped message', operation, [...earlier, skipped.shownBy], explain);
     }
   }
+}
+
+/** Jepsen records the rebalances during an operation as `:rebalance-log [{:keys [1 2]}]`. */
+function listRebalancedKeys({ 'rebalance-log': log }: Extras = {}): Set<string> {
+  const keys = (isList(log) ? log : []).flatMap((one) => Object(one)[':keys'] ?? Object(one).keys);
+  return new Set(keys.map(nameOf));
 }

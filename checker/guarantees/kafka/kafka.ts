@@ -9,9 +9,10 @@ import {
   sumOf,
 } from '../guarantee-model.ts';
 import { Client } from './client.ts';
+import { checkCommitOrder } from './commit-order.ts';
 import { COMMIT, checkCommits, LIST_COMMITTED } from './commits.ts';
 import { Log, type Message } from './log.ts';
-import { parseSteps, type Step } from './steps.ts';
+import { type Poll, parseSteps, type Step } from './steps.ts';
 
 interface KafkaFacts {
   readonly logs: number;
@@ -46,9 +47,11 @@ export const kafka: GuaranteeModel<KafkaFacts> = {
       `polls returned ${plural(polled, 'message')} of ${plural(logs, 'log')}, including every acknowledged one`,
     ];
     if (sumOf(facts, 'subscribes') > 0)
-      lines.push('a consumer that subscribed may jump between two polls, as after a rebalance');
+      lines.push(
+        'a consumer that subscribed may jump between two operations, as after a rebalance',
+      );
     if (sumOf(facts, 'transactions') > 0)
-      lines.push('cycles between transactions are not checked, because Kafka allows them');
+      lines.push('the sends of transactions may interleave (G0), as in Kafka');
     return lines;
   },
 };
@@ -62,16 +65,28 @@ function judge(operations: readonly Operation[], context: Context): Judgement<Ka
     return { operation, steps };
   });
   const reaches = new Map<Log, Reach>();
+  const polls = new Map<Operation, Message[]>();
+  /** The operations whose sends have committed, whatever their outcome says. */
+  const committed = new Set(operations.filter(({ outcome }) => outcome === 'ok'));
   for (const { operation, steps } of parsed) {
-    for (const step of steps) addAnswers(operation, step, logOf, reaches);
+    const messages = steps.flatMap((step) =>
+      step.f === 'poll' ? addPoll(operation, step, logOf, reaches) : [],
+    );
+    if (messages.length > 0) polls.set(operation, messages);
+    if (operation.outcome !== 'ok') continue;
+    for (const { send } of messages) if (send.outcome === 'info') committed.add(send);
+    addSends(operation, steps, logOf);
   }
+  for (const { operation, steps } of parsed)
+    if (operation.outcome === 'info' && committed.has(operation)) addSends(operation, steps, logOf);
   const clients = new Map<Operation['process'], Client>();
   for (const { operation, steps } of parsed) {
     const client = ensureEntry(clients, operation.process, () => new Client(logOf, context));
     client.follow(operation, steps);
   }
   checkCommits(operations, logOf, context);
-  for (const [log, reach] of reaches) findLost(log, reach, context);
+  checkCommitOrder(polls, context);
+  for (const [log, reach] of reaches) findLost(log, reach, committed, context);
   const count = (name: string) => operations.filter(({ f }) => f === name).length;
   const polled = [...logs.values()].flatMap((log) => [...log.messages].filter((m) => m.isPolled));
   const facts = {
@@ -85,49 +100,63 @@ function judge(operations: readonly Operation[], context: Context): Judgement<Ka
   return { facts, doubt: unseen ?? nothing, isVacuous: unseen === null };
 }
 
-function addAnswers(
-  operation: Operation,
-  step: Step,
-  logOf: (key: string) => Log,
-  reaches: Map<Log, Reach>,
-): void {
-  if (step.f === 'send') {
-    const { key, offset, value } = step;
-    if (offset !== null) logOf(key).addAnswer([offset, value], operation, false);
-    return;
-  }
-  for (const [key, entries] of step.entries) {
-    const log = logOf(key);
-    for (const entry of entries) {
-      log.addAnswer(entry, operation, true);
-      // A poll that names its first offset says nothing about the messages before that.
-      if (step.from === null && entry[0] > (reaches.get(log)?.offset ?? -Infinity))
-        reaches.set(log, { offset: entry[0], poll: operation });
-    }
+function addSends(operation: Operation, steps: readonly Step[], logOf: (key: string) => Log): void {
+  for (const step of steps) {
+    if (step.f === 'send' && step.offset !== null)
+      logOf(step.key).addAnswer([step.offset, step.value], operation, false);
   }
 }
 
+/** Returns the messages of a poll. They must be right even if its transaction aborts. */
+function addPoll(
+  poll: Operation,
+  { from, entries }: Poll,
+  logOf: (key: string) => Log,
+  reaches: Map<Log, Reach>,
+): Message[] {
+  // A poll that names its first offset says nothing about the messages before that.
+  const consumes = from === null && poll.outcome === 'ok';
+  return entries.flatMap(([key, some]) =>
+    some.flatMap(([offset, value]) => {
+      const log = logOf(key);
+      log.addAnswer([offset, value], poll, true);
+      if (consumes && offset > (reaches.get(log)?.offset ?? -Infinity))
+        reaches.set(log, { offset, poll });
+      return log.find(value) ?? [];
+    }),
+  );
+}
+
 /** Consumers begin at the start or where another stopped, so some consumer gets each message. */
-function findLost(log: Log, { offset, poll }: Reach, { who, when, report }: Context): void {
-  const lost = listUnseen(log).filter(({ position }) => position && position.offset < offset);
+function findLost(
+  log: Log,
+  { offset, poll }: Reach,
+  committed: ReadonlySet<Operation>,
+  { who, when, report }: Context,
+): void {
+  const lost = [...log.messages].filter(
+    ({ send, isPolled, position }) =>
+      committed.has(send) && !isPolled && position && position.offset < offset,
+  );
   const { position } = lost[0] ?? {};
   if (position === undefined) return;
   report('lost message', poll, [position.shownBy], () => {
     const polled = `${who(poll)} polled offset ${offset} of ${log.name} at ${when(poll.returnAt)}`;
+    const torn = position.message.send.outcome === 'ok' ? '' : ', only another of its transaction';
     const more = lost.length === 1 ? '' : `. Nor did any return ${lost.length - 1} more`;
-    return `${log.describe(position)}, and ${polled}, but no poll ever returned that message${more}`;
+    return `${log.describe(position)}, and ${polled}, but no poll ever returned that message${torn}${more}`;
   });
 }
 
 /** Nothing says how soon a poll must return a message, so the end of a log may only be late. */
 function describeUnseen(logs: readonly Log[]): string | null {
-  const unseen = logs.flatMap((log) => listUnseen(log).map(({ value }) => ({ value, log })));
+  const unseen = logs.flatMap((log) =>
+    [...log.messages]
+      .filter(({ send, isPolled }) => send.outcome === 'ok' && !isPolled)
+      .map(({ value }) => ({ value, log })),
+  );
   if (unseen[0] === undefined) return null;
   const example = `${valueText(unseen[0].value)} in ${unseen[0].log.name}`;
   const count = plural(unseen.length, 'acknowledged message was', 'acknowledged messages were');
   return `${count} never polled, such as ${example}, which may be lost or only late`;
-}
-
-function listUnseen(log: Log): Message[] {
-  return [...log.messages].filter(({ send, isPolled }) => send.outcome === 'ok' && !isPolled);
 }

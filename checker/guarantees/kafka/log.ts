@@ -3,7 +3,7 @@ import type { Json } from '../../history/event.ts';
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { keyText, valueText } from '../../history/text.ts';
-import { type Context, describeFailedWrite } from '../guarantee-model.ts';
+import { type Context, describeEnd, describeFailedWrite } from '../guarantee-model.ts';
 import type { Entry } from './steps.ts';
 
 export interface Message {
@@ -11,6 +11,7 @@ export interface Message {
   readonly send: Operation;
   /** The first offset that an answer showed for it. */
   position?: Position;
+  /** Whether an `ok` poll returned it. */
   isPolled: boolean;
 }
 
@@ -39,9 +40,13 @@ export class Log {
     return this.#messages.values();
   }
 
+  find(value: Json): Message | undefined {
+    return this.#messages.get(jsonKey(value));
+  }
+
   /** Call this for all sends first. */
   addSend(value: Json, send: Operation): void {
-    if (this.#messages.has(jsonKey(value))) {
+    if (this.find(value) !== undefined) {
       const problem = `expected each message of a key to be unique, but ${valueText(value)} is sent to ${this.name} twice`;
       this.#context.refuse(send, problem);
     }
@@ -50,22 +55,22 @@ export class Log {
 
   /** Notes the offset that a send was given, or an entry that a poll returned. */
   addAnswer([offset, value]: Entry, operation: Operation, isPoll: boolean): void {
-    const { who, when, report } = this.#context;
-    const message = this.#messages.get(jsonKey(value));
+    const { who, report } = this.#context;
+    const message = this.find(value);
     const saw = () =>
-      `${who(operation)} ${isPoll ? 'polled' : 'sent'} ${valueText(value)} at offset ${offset} of ${this.name} at ${when(operation.returnAt)}`;
+      `${who(operation)} ${isPoll ? 'polled' : 'sent'} ${valueText(value)} at offset ${offset} of ${this.name} ${describeEnd(operation, this.#context)}`;
     if (message === undefined || message.send.callAt > operation.returnAt) {
       report('made-up message', operation, [], () => `${saw()}, which nobody had sent`);
       return;
     }
     const { send, position: known } = message;
-    if (send.outcome === 'fail')
+    if (send.outcome === 'fail' && operation.outcome === 'ok')
       report('aborted read', operation, [send], () => `${saw()}, ${describeFailedWrite(send)}`);
     if (isPoll && send === operation) {
       const explain = () => `${saw()}, in the transaction that sent it and had not committed yet`;
       report('precommitted read', operation, [], explain);
     }
-    message.isPolled ||= isPoll;
+    message.isPolled ||= isPoll && operation.outcome === 'ok';
     if (known?.offset === offset) return;
     const position = { offset, message, shownBy: operation };
     const other = this.#positions.get(offset);
@@ -100,8 +105,7 @@ export class Log {
   }
 
   #cite({ shownBy, message }: Position, what: string): string {
-    const { who, when } = this.#context;
     const verb = shownBy === message.send ? 'sent' : 'polled';
-    return `${who(shownBy)} ${verb} ${what} at ${when(shownBy.returnAt)}`;
+    return `${this.#context.who(shownBy)} ${verb} ${what} ${describeEnd(shownBy, this.#context)}`;
   }
 }

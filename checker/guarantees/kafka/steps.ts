@@ -9,7 +9,7 @@ export interface Send {
   readonly f: 'send';
   readonly key: string;
   readonly value: Json;
-  /** Null unless the send was acknowledged with one. */
+  /** Null unless the completion shows one. */
   readonly offset: number | null;
 }
 
@@ -34,9 +34,9 @@ const ANSWERED = {
   poll: '["poll",{key:[[offset,message],…]}]',
 };
 
-/** The steps of a `send`, a `poll` or a `txn`. They have answers only if the operation is `ok`. */
-export function parseSteps(operation: Operation, { refuse }: Context): Step[] {
-  const { f, input, output, outcome } = operation;
+/** The steps of a `send`, a `poll` or a `txn`. Even one that is not `ok` may have some answers. */
+export function parseSteps(operation: Operation, { refuse, extras }: Context): Step[] {
+  const { id, f, input, outcome, output = extras?.get(id)?.value } = operation;
   const expect = (event: string, expected: string, got: Json | undefined) =>
     refuse(operation, `expected the ${event} of ${f} to carry ${expected}, got ${valueText(got)}`);
   if (!isList(input)) return expect('invoke', ASKED, input);
@@ -45,7 +45,8 @@ export function parseSteps(operation: Operation, { refuse }: Context): Step[] {
   return input.map((asked, at) => {
     const step = (isList(asked) && parseAsked(asked)) || expect('invoke', ASKED, asked);
     if (!isList(output)) return step;
-    return addAnswer(step, output[at]) ?? expect('ok', ANSWERED[step.f], output[at]);
+    const answered = addAnswer(step, output[at]);
+    return answered ?? (outcome === 'ok' ? expect('ok', ANSWERED[step.f], output[at]) : step);
   });
 }
 

@@ -20,12 +20,15 @@ const MAX_OFFSET = 40;
 
 /** Tries every log of each key, and looks for one of which all answers are excerpts. */
 export function judgeKafka(plays: readonly Play[]): CheckVerdict {
+  if (!hasCommitOrder(plays.filter(({ type }) => type !== 'fail'))) return 'violation';
   let [isSeen, isUnseen] = [false, false];
   for (const key of ['a', 'b']) {
     const steps = listSteps(plays, key);
     const fits = (log: readonly Entry[]) =>
-      arePollsRight(log, steps, plays) && areCommitsRight(log, key, plays);
-    if (!areSendsInOrder(steps) || !someLog(steps, [], fits)) return 'violation';
+      areSendsInOrder(log, steps) &&
+      arePollsRight(log, steps, plays) &&
+      areCommitsRight(log, key, plays);
+    if (!someLog(steps, [], fits)) return 'violation';
     const polled = steps.polls.flatMap(({ entries }) => entries.map(([, message]) => message));
     const unseen = steps.sends.filter(
       (one) => one.play.type === 'ok' && !polled.includes(one.message),
@@ -75,12 +78,28 @@ function someLog(
     .some((offset) => someLog(steps, [...log, [offset, send.message]], fits, at + 1));
 }
 
-function areSendsInOrder({ sends }: Steps): boolean {
-  return sends.every((one, at) =>
-    sends.slice(at + 1).every(({ play, offset }) => {
-      return play.process !== one.play.process || (offset ?? Infinity) > (one.offset ?? -1);
-    }),
+function areSendsInOrder(log: readonly Entry[], { sends }: Steps): boolean {
+  return sends.every(({ play: { process } }) => {
+    const offsets = sends
+      .filter(({ play }) => play.process === process)
+      .flatMap(({ message }) => log.find(([, other]) => other === message)?.[0] ?? []);
+    return offsets.every((offset, at) => offset > (offsets[at - 1] ?? -1));
+  });
+}
+
+/** Whether the operations can commit in an order in which each follows all that it polled from. */
+function hasCommitOrder(plays: readonly Play[]): boolean {
+  const all = ['a', 'b'].map((key) => listSteps(plays, key));
+  const readsFrom = (reader: Play, writer: Play) =>
+    all.some(({ sends, polls }) =>
+      polls
+        .flatMap(({ play, entries }) => (play === reader ? entries : []))
+        .some(([, message]) => sends.some((one) => one.play === writer && one.message === message)),
+    );
+  const first = plays.find((one) =>
+    plays.every((other) => other.end > one.start && !readsFrom(one, other)),
   );
+  return first ? hasCommitOrder(plays.filter((one) => one !== first)) : plays.length === 0;
 }
 
 function arePollsRight(log: readonly Entry[], { sends, polls }: Steps, plays: readonly Play[]) {
@@ -108,14 +127,14 @@ function isSteady(first: Play, second: Play, plays: readonly Play[]): boolean {
   const own = plays.filter(
     ({ process, start }) => process === first.process && start <= second.start,
   );
-  const mode = own.findLast(
-    ({ f, type }) => f === 'subscribe' || (f === 'assign' && type === 'ok'),
-  );
-  const moves = ({ f, type, input }: Play) =>
-    f === 'assign' ||
-    f === 'subscribe' ||
-    (type !== 'ok' && JSON.stringify(input).includes('poll'));
-  return mode?.f !== 'subscribe' && !own.some((one) => one.start > first.start && moves(one));
+  const wasSubscribed =
+    own.findLast(
+      ({ f, type, start }) =>
+        ['subscribe', 'assign'].includes(f) && type === 'ok' && start < first.start,
+    )?.f === 'subscribe';
+  const moves = ({ f, type }: Play) => (type === 'ok' ? f === 'subscribe' : f === 'poll');
+  const isMoved = own.some((one) => one.start > first.start && moves(one));
+  return first === second || !(wasSubscribed || isMoved);
 }
 
 function areCommitsRight(log: readonly Entry[], key: string, plays: readonly Play[]): boolean {

@@ -15,10 +15,10 @@ export async function checkEdn(text: string, options: CheckFilesOptions): Promis
     .split('\n')
     .flatMap((line) => {
       const [, process, f, input, end = input] = /(\d+) (\S+) (.*?)(?: -> (.*))?$/.exec(line) ?? [];
-      const [type, output] = end === 'fail' || end === 'info' ? [end, input] : ['ok', end];
+      const [, type = 'ok', output] = /^(fail|info)? ?(.*)$/.exec(end ?? '') ?? [];
       const event = (is: string, value = '') =>
         `{:type :${is}, :process ${process}, :f :${f}, :value ${value}}`;
-      return [event('invoke', input), event(type, output)];
+      return [event('invoke', input), event(type, output || input)];
     });
   const file = join(folder, 'history.edn');
   writeFileSync(file, events.join('\n'));
