@@ -31,6 +31,8 @@ export interface Truncation {
 export interface RecordReader {
   /** A description of this format's records, for error messages. */
   readonly expected: string;
+  /** What the reader left out, as sentences for the user. */
+  readonly remarks?: Iterable<string>;
   /**
    * @returns the records that end on this line
    * @throws SyntaxError if this line is malformed

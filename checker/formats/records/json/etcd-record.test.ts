@@ -96,8 +96,16 @@ const guarded = (ExpectedRevision: number, Output: object) => {
   const Txn = { Conditions: [{ Key: 'a', ExpectedRevision }], OperationsOnSuccess: [put('3')] };
   return request(1, { Type: 'txn', Txn }, Output);
 };
-const leased = txn(0, [putKey('a', '1', 5)], { Revision: 2 });
-const revoke = request(1, { Type: 'leaseRevoke', LeaseRevoke: { LeaseID: 5 } }, {});
+const grant = request(0, { Type: 'leaseGrant', LeaseGrant: { LeaseID: 5 } }, { Revision: 1 });
+const leased = [grant, txn(1, [putKey('a', '1', 5)], { Revision: 2 })];
+const revoke = (Output = {}) =>
+  request(2, { Type: 'leaseRevoke', LeaseRevoke: { LeaseID: 5 } }, Output);
+const compact = (client: number, Revision: number, Output: object = { Revision: -1 }) =>
+  request(client, { Type: 'compact', Compact: { Revision } }, Output);
+/** A read of a key that does not exist yet, at a revision. */
+const missAt = (Revision: number, Output: object = { Revision: 2, Range: {} }) =>
+  request(2, { Type: 'range', Range: { Start: 'a', Revision } }, Output);
+const COMPACTED = { ClientError: 'mvcc: required revision has been compacted' };
 
 test.each<[string, readonly object[], 'valid' | 'violation']>([
   ['a range that sees a whole transaction', [both, scan(1, 2, 'a12 b22')], 'valid'],
@@ -113,8 +121,22 @@ test.each<[string, readonly object[], 'valid' | 'violation']>([
   ['a condition that fails', [both, guarded(1, { Revision: 2, Txn: { Failure: true } })], 'valid'],
   ['lost puts in any order', [lost(0, 'a'), lost(1, 'b'), scan(2, 3, 'a73 b72')], 'valid'],
   ['a revision that no put explains', [lost(0, 'a'), scan(2, 3, 'a72')], 'violation'],
-  ['a revoked lease', [leased, revoke, scan(2, 3, '')], 'valid'],
-  ['a key that outlives its lease', [leased, revoke, scan(2, 2, 'a12')], 'violation'],
+  ['a revoked lease', [...leased, revoke(), scan(3, 3, '')], 'valid'],
+  ['a key that outlives its lease', [...leased, revoke(), scan(3, 2, 'a12')], 'violation'],
+  ['a revoke that keeps the revision', [...leased, revoke({ Revision: 2 })], 'violation'],
+  ['a put with an unknown lease', leased.slice(1), 'violation'],
+  [
+    'a put with a revoked lease',
+    [grant, revoke(), txn(3, [putKey('a', '1', 5)], { Revision: 2 })],
+    'violation',
+  ],
+  ['a read of an old revision', [both, missAt(1)], 'valid'],
+  ['a wrong read of the current revision', [both, missAt(2)], 'violation'],
+  ['a read of a future revision', [both, missAt(3)], 'violation'],
+  ['a read of a compacted revision', [both, compact(1, 2), missAt(1)], 'violation'],
+  ['a refused read of a compacted revision', [both, compact(1, 2), missAt(1, COMPACTED)], 'valid'],
+  ['a repeated compaction', [both, compact(1, 2), compact(2, 2)], 'violation'],
+  ['a first compaction that is refused', [both, compact(1, 2, COMPACTED)], 'violation'],
 ])('the model etcd judges %s', (_, requests, verdict) => {
   const operations = requests.flatMap((one) => convertEtcdRecord(one as never, true) as never[]);
   expect(check(operations, etcdModel).verdict).toBe(verdict);

@@ -17,6 +17,8 @@ interface EtcdRecord {
       readonly OperationsOnSuccess?: Steps;
       readonly OperationsOnFailure?: Steps;
     };
+    readonly Compact?: { readonly Revision: number } | null;
+    readonly LeaseGrant?: { readonly LeaseID: number | string } | null;
     readonly LeaseRevoke?: { readonly LeaseID: number | string } | null;
   };
   /**
@@ -57,7 +59,7 @@ interface Step {
 /** A read or write of one key, without its client and times. */
 type Access = Pick<TimedOperation, 'f' | 'key' | 'input' | 'output'>;
 
-/** The request types to skip, because they have no key. */
+/** The request types that only the model `etcd` checks, apart from `defragment`. */
 const WITHOUT_KEYS = ['leaseGrant', 'leaseRevoke', 'compact', 'defragment'];
 
 export function isEtcdRecord(object: object): object is EtcdRecord {
@@ -75,13 +77,11 @@ export function isEtcdRecord(object: object): object is EtcdRecord {
 export function convertEtcdRecord(record: EtcdRecord, isWhole = false): TimedOperation[] | string {
   const { ClientId, Call, Return, Input, Output } = record;
   const isLost = (Output.Error ?? '') !== '';
-  if ((Output.ClientError ?? '') !== '') return [];
-  if (isWhole && Input.LeaseRevoke) return convertWhole(record, isLost);
-  if (WITHOUT_KEYS.includes(Input.Type)) return [];
-  if (Input.Type !== 'range' && Input.Type !== 'txn') {
+  if (!['range', 'txn', ...WITHOUT_KEYS].includes(Input.Type)) {
     return `expected a range, txn, ${WITHOUT_KEYS.join(', ')}, got a request of the type ${Input.Type}`;
   }
   if (isWhole) return convertWhole(record, isLost);
+  if (Output.ClientError || Input.Range?.Revision) return [];
   const steps = listExecutedSteps(record, isLost);
   const accesses = steps.flatMap(([step, result]) => listAccesses(step, result));
   const known = accesses.filter(({ f }) => f === 'write' || !isLost);
@@ -103,35 +103,25 @@ export function convertEtcdRecord(record: EtcdRecord, isWhole = false): TimedOpe
 
 function convertWhole(record: EtcdRecord, isLost: boolean): TimedOperation[] {
   const { ClientId: process, Call: callAt, Return: returnAt, Input, Output } = record;
-  const { Range, Txn, LeaseRevoke } = Input;
-  if (Range && isLost) return [];
-  if (Range?.Revision) {
-    const pairs = (Output.Range?.KVs ?? []).map((pair) =>
-      convertPair(pair, Range.KeysOnly === true),
-    );
-    const input: EtcdRequest = {
-      conditions: [],
-      success: [['old range', Range.Start]],
-      failure: [],
-    };
-    const output: EtcdAnswer = { revision: null, succeeded: true, results: [[0, pairs]] };
-    return [{ f: 'range', input, output, callAt, returnAt, process }];
-  }
-  const f = Range ? 'range' : LeaseRevoke ? 'revoke' : 'request';
-  const success: readonly Step[] = Range
-    ? [{ Type: 'range-operation', Range }]
-    : (Txn?.OperationsOnSuccess ?? []);
+  const { Range, Txn } = Input;
+  const plain = convertPlainRequest(Input);
+  const error = (['compacted', 'future'] as const).find((one) => Output.ClientError?.includes(one));
+  const isRefused = Output.ClientError && !(error && (Range || Input.Compact));
+  if (isRefused || (Range && isLost) || !(plain || Txn)) return [];
+  const f = plain?.[0] ?? 'request';
   const input: EtcdRequest = {
     conditions: (Txn?.Conditions ?? []).map(({ Key, ExpectedRevision = 0, ExpectedVersion = 0 }) =>
       ExpectedVersion > 0 ? [Key, 'version', ExpectedVersion] : [Key, 'revision', ExpectedRevision],
     ),
-    success: LeaseRevoke ? [['revoke', String(LeaseRevoke.LeaseID)]] : success.map(convertStep),
+    success: plain ? [plain] : (Txn?.OperationsOnSuccess ?? []).map(convertStep),
     failure: (Txn?.OperationsOnFailure ?? []).map(convertStep),
+    ...(Range?.Revision && { at: Range.Revision }),
   };
   if (isLost) return [{ f, input, callAt, process, outcome: 'info' }];
   const output: EtcdAnswer = {
-    // The answer to a revoke does not come from the same step as the change.
-    revision: LeaseRevoke || !Output.Revision ? null : Output.Revision,
+    // The answer to a compaction has the revision -1.
+    revision: Math.max(0, Output.Revision ?? 0) || null,
+    ...(error && { error }),
     succeeded: Output.Txn?.Failure !== true,
     results: listExecutedSteps(record, false).map(([step, result]) => [
       (step.Type === 'delete-operation' ? result?.Deleted : result?.Count) ?? 0,
@@ -139,6 +129,25 @@ function convertWhole(record: EtcdRecord, isLost: boolean): TimedOperation[] {
     ]),
   };
   return [{ f, input, output, callAt, returnAt, process }];
+}
+
+/** Returns the step of a request that is no transaction. A lost grant does not know its lease. */
+function convertPlainRequest(input: EtcdRecord['Input']): EtcdStep | undefined {
+  const { Range, LeaseGrant, LeaseRevoke, Compact } = input;
+  if (Range) return convertStep({ Type: 'range-operation', Range });
+  if (LeaseGrant?.LeaseID) return ['grant', String(LeaseGrant.LeaseID)];
+  if (LeaseRevoke) return ['revoke', String(LeaseRevoke.LeaseID)];
+  return Compact ? ['compact', Compact.Revision] : undefined;
+}
+
+/** Says what a verdict leaves out of a request, if anything. */
+export function describeUnchecked({ Input, Output }: EtcdRecord, isWhole: boolean): string[] {
+  if (!isWhole)
+    return [
+      'not checked: revisions, conditions, leases, compactions, and whether requests are atomic; for these, pass --model etcd',
+    ];
+  const isOld = Output.Range && (Input.Range?.Revision || Infinity) < (Output.Revision ?? 0);
+  return isOld ? ['not checked: the keys that ranges of older revisions returned'] : [];
 }
 
 /** @throws SyntaxError if the type of the step is unknown */
@@ -169,10 +178,7 @@ function listExecutedSteps(
   isLost: boolean,
 ): [Step, Result | undefined][] {
   const { Range, Txn } = Input;
-  if (Range) {
-    const isOld = (Range.Revision ?? 0) !== 0;
-    return isOld ? [] : [[{ Type: 'range-operation', Range }, Output.Range ?? undefined]];
-  }
+  if (Range) return [[{ Type: 'range-operation', Range }, Output.Range ?? undefined]];
   const [success, failure] = [Txn?.OperationsOnSuccess ?? [], Txn?.OperationsOnFailure ?? []];
   if (isLost) return [...success, ...failure].map((step) => [step, undefined]);
   const done = Output.Txn?.Failure === true ? failure : success;

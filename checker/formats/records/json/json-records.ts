@@ -3,7 +3,7 @@ import { FileFormatError } from '../../file-format-error.ts';
 import { parseExactJson } from '../../values/exact-json.ts';
 import { type FileRecord, type RecordReader, reportCutLine, type Truncation } from '../records.ts';
 import { ETCD } from './etcd-model.ts';
-import { convertEtcdRecord, isEtcdRecord } from './etcd-record.ts';
+import { convertEtcdRecord, describeUnchecked, isEtcdRecord } from './etcd-record.ts';
 import { JsonObjects } from './json-objects.ts';
 
 /** Matches `NaN` or `Infinity` as a value. Python writes them, but they are not valid JSON. */
@@ -12,6 +12,7 @@ const NOT_A_NUMBER = /[:,[] ?(?:NaN|-?Infinity)\b/;
 /** Reads JSON Lines, and JSON objects in any other layout. */
 export class JsonRecords implements RecordReader {
   readonly expected = 'one JSON object per line';
+  readonly remarks: Set<string> = new Set();
   readonly #file: string;
   readonly #isForEtcd: boolean;
   readonly #objects: JsonObjects = new JsonObjects();
@@ -35,6 +36,8 @@ export class JsonRecords implements RecordReader {
       for (const one of this.#objects.add(text, number)) {
         at = one.line;
         const parsed = parseExactJson(one.text) as object;
+        if (isEtcdRecord(parsed))
+          for (const remark of describeUnchecked(parsed, this.#isForEtcd)) this.remarks.add(remark);
         const objects = isEtcdRecord(parsed)
           ? convertEtcdRecord(parsed, this.#isForEtcd)
           : [parsed];
