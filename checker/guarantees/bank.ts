@@ -4,13 +4,7 @@ import { valueText } from '../history/text.ts';
 import { visible } from '../history/visible.ts';
 import { describeWrongType, rejectMissingAnswer } from '../models/objections.ts';
 import { plural } from '../plural.ts';
-import {
-  type Context,
-  ensureEntry,
-  type GuaranteeModel,
-  type Judgement,
-  sumOf,
-} from './guarantee-model.ts';
+import { type Context, type GuaranteeModel, type Judgement, sumOf } from './guarantee-model.ts';
 
 interface BankFacts {
   readonly reads: number;
@@ -64,7 +58,8 @@ function judge(
     else statements.push(parseRead(operation, context));
   }
   const isStated = context.initialValue !== undefined;
-  const usual = isStated ? undefined : findUsual(statements);
+  const firstTransferAt = operations.find(({ f }) => f === 'transfer')?.callAt ?? Infinity;
+  const usual = isStated ? undefined : findUsual(statements, firstTransferAt);
   const total = isStated ? BigInt(context.initialValue as number) : usual?.total;
   for (const statement of statements) examine(statement, total, usual, allowsNegative, context);
   const facts = { reads: statements.length, transfers: transfers.length, total, isStated };
@@ -97,14 +92,17 @@ function parseRead(read: Operation, { refuse }: Context): Statement {
   return { read, balances, total };
 }
 
-/** The first read with the total that most reads show. */
-function findUsual(statements: readonly Statement[]): Statement | undefined {
-  const byTotal = new Map<bigint, Statement[]>();
-  for (const statement of statements) {
-    if (statement.balances.length > 0)
-      ensureEntry(byTotal, statement.total, () => []).push(statement);
-  }
-  return [...byTotal.values()].sort((a, b) => b.length - a.length)[0]?.[0];
+/**
+ * The read that best shows what the accounts began with: one before all transfers, or else the
+ * first whose total the next read confirms. Most reads may be wrong, because a loss stays.
+ */
+function findUsual(statements: readonly Statement[], firstTransferAt: number) {
+  const whole = statements.filter(
+    ({ balances }) => balances.length > 0 && balances.every(([, balance]) => balance !== null),
+  );
+  const isSure = ({ read, total }: Statement, at: number) =>
+    read.returnAt < firstTransferAt || total === whole[at + 1]?.total;
+  return whole.find(isSure) ?? whole[0];
 }
 
 /** @param usual the read that the total was taken from */

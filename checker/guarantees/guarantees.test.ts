@@ -84,7 +84,17 @@ describe('unordered-queue', () => {
       '0 enqueue 1; 2 drain nil -> info; 1 drain nil -> []',
       'inconclusive: 1 acknowledged value never came out, but a drain with an unknown outcome',
     ],
+    ['0 enqueue 1; 1 drain nil -> []; 2 dequeue nil -> info', 'violation: lost value'],
     ['0 enqueue nil', 'refused: line:1: event 0: expected the value of an enqueue not to be null'],
+  ]);
+});
+
+describe('total-queue', () => {
+  expectVerdicts('total-queue', [
+    ['0 enqueue 1; 1 dequeue nil -> 1; 1 drain nil -> [1 1]', 'valid'],
+    ['0 enqueue 1 -> fail; 1 drain nil -> [1]', 'valid'],
+    ['0 enqueue 1; 2 dequeue nil -> info; 1 drain nil -> []', 'violation: lost value'],
+    ['0 enqueue 1; 1 drain nil -> [1 2]', 'violation: made-up value'],
   ]);
 });
 
@@ -95,7 +105,11 @@ describe('bank', () => {
   expectVerdicts('bank', [
     [
       `${read(9, 4)}; ${transfer}; ${read(6, 4)}; ${read(6, 4)}`,
-      'violation: wrong total: process 1 read {"0":9,"1":4} at event 1, a total of 13, but process 1 read a total of 10 at event 5',
+      'violation: wrong total: process 1 read {"0":6,"1":4} at event 5, a total of 10, but process 1 read a total of 13 at event 1',
+    ],
+    [
+      `${transfer}; ${read(9, 7)}; ${read(6, 7)}; ${read(6, 7)}; ${Array(3).fill(read(6, 4)).join('; ')}`,
+      'violation: wrong total: process 1 read {"0":9,"1":7} at event 3, a total of 16, but process 1 read a total of 13 at event 5. 3 more',
     ],
     [
       `${transfer}; ${read(-3, 3)}`,

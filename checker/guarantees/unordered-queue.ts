@@ -46,7 +46,7 @@ export const unorderedQueue: GuaranteeModel<QueueFacts> = {
   name: 'unordered-queue',
   describe: 'no value is lost, made up or dequeued twice',
   operationNames: ['enqueue', 'dequeue', 'drain'],
-  judge,
+  judge: (operations, context) => judge(operations, context, false),
   describeBasis: (facts, isValid) => {
     if (!isValid) return [];
     const [missing, crashed] = [sumOf(facts, 'missing'), sumOf(facts, 'crashed')];
@@ -56,17 +56,36 @@ export const unorderedQueue: GuaranteeModel<QueueFacts> = {
   },
 };
 
-function judge(operations: readonly Operation[], context: Context): Judgement<QueueFacts> {
+/**
+ * Jepsen's `total-queue`: each value comes out at least once. A queue that redelivers must also do
+ * so if an answer gets lost, so a dequeue with an unknown outcome excuses nothing.
+ */
+export const totalQueue: GuaranteeModel<QueueFacts> = {
+  ...unorderedQueue,
+  name: 'total-queue',
+  describe: 'no value is lost or made up',
+  judge: (operations, context) => judge(operations, context, true),
+};
+
+function judge(
+  operations: readonly Operation[],
+  context: Context,
+  redelivers: boolean,
+): Judgement<QueueFacts> {
   for (const operation of operations) {
     const problem = validate(operation);
     if (problem !== null) context.refuse(operation, problem);
   }
   const items = collectItems(operations);
-  for (const item of items) findSurplus(item, context);
+  for (const item of items) findSurplus(item, context, redelivers);
   const select = (f: string, outcome: string) =>
     operations.filter((one) => one.f === f && one.outcome === outcome);
   const drain = select('drain', 'ok').at(-1);
-  const crashed = select('dequeue', 'info').length;
+  // What began after the drain cannot have taken a value that the drain did not find.
+  const countCrashed = (f: string) =>
+    select(f, 'info').filter(({ callAt }) => !redelivers && callAt <= (drain?.returnAt ?? Infinity))
+      .length;
+  const crashed = countCrashed('dequeue');
   const missing = items.flatMap((item) => listMissing(item, Number.POSITIVE_INFINITY));
   const lost = drain === undefined ? [] : items.flatMap((item) => listMissing(item, drain.callAt));
   const dequeued = items.reduce((sum, { dequeues }) => sum + dequeues.length, 0);
@@ -74,7 +93,7 @@ function judge(operations: readonly Operation[], context: Context): Judgement<Qu
   const left = `${plural(missing.length, 'acknowledged value')} never came out`;
   if (drain !== undefined && lost.length > crashed) {
     const doubt = `${left}, but a drain with an unknown outcome may have taken any number`;
-    if (select('drain', 'info').length > 0) return { facts, doubt, isVacuous: false };
+    if (countCrashed('drain') > 0) return { facts, doubt, isVacuous: false };
     reportLost(drain, lost, crashed, context);
   }
   if (missing.length > lost.length) {
@@ -115,11 +134,14 @@ function collectItems(operations: readonly Operation[]): Item[] {
 }
 
 /** Reports the first dequeue of a value that returned before there was an enqueue for it. */
-function findSurplus(item: Item, { who, when, report }: Context): void {
+function findSurplus(item: Item, { who, when, report }: Context, redelivers: boolean): void {
   const { value, enqueues, dequeues, failedEnqueue } = item;
   const at = dequeues.findIndex(({ returnAt }, i) => (enqueues[i]?.callAt ?? Infinity) > returnAt);
   const [dequeue, earlier] = [dequeues[at], dequeues[at - 1]];
   if (dequeue === undefined) return;
+  const hasFailed = failedEnqueue !== undefined && failedEnqueue.callAt <= dequeue.returnAt;
+  // Jepsen's tests record an enqueue that the broker did not confirm as `fail`.
+  if (redelivers && (earlier !== undefined || hasFailed)) return;
   const took = () => `${who(dequeue)} dequeued ${valueText(value)} at ${when(dequeue.returnAt)}`;
   if (earlier !== undefined) {
     report('duplicate value', dequeue, [...enqueues.slice(at - 1, at), earlier], () => {
@@ -129,7 +151,7 @@ function findSurplus(item: Item, { who, when, report }: Context): void {
           : `, as ${who(earlier)} had at ${when(earlier.returnAt)}`;
       return `${took()}${again}, but it had been enqueued only ${timesText(at)}`;
     });
-  } else if (failedEnqueue !== undefined && failedEnqueue.callAt <= dequeue.returnAt) {
+  } else if (hasFailed) {
     const explain = () => `${took()}, ${describeFailedWrite(failedEnqueue)}`;
     report('made-up value', dequeue, [failedEnqueue], explain);
   } else report('made-up value', dequeue, [], () => `${took()}, which nobody had enqueued`);

@@ -30,7 +30,7 @@ export function judgeSet(plays: readonly Play[]): CheckVerdict {
 }
 
 /** Tries every way to give each dequeued value an enqueue of its own. */
-export function judgeQueue(plays: readonly Play[]): CheckVerdict {
+export function judgeQueue(plays: readonly Play[], redelivers: boolean): CheckVerdict {
   const drains = select(plays, 'drain', 'ok');
   const taken = [...select(plays, 'dequeue', 'ok'), ...drains].flatMap(({ output, end }) =>
     [output ?? []].flat().map((value) => ({ value, end })),
@@ -38,7 +38,10 @@ export function judgeQueue(plays: readonly Play[]): CheckVerdict {
   const listLeftovers = (at: number, free: readonly Play[]): (readonly Play[])[] => {
     const one = taken[at];
     if (one === undefined) return [free.filter(({ type }) => type === 'ok')];
-    return free
+    const mayRepeat = plays.some(
+      ({ f, input, start }) => f === 'enqueue' && input === one.value && start < one.end,
+    );
+    const firsts = free
       .filter(({ input, start }) => input === one.value && start < one.end)
       .flatMap((used) =>
         listLeftovers(
@@ -46,14 +49,18 @@ export function judgeQueue(plays: readonly Play[]): CheckVerdict {
           free.filter((other) => other !== used),
         ),
       );
+    return redelivers && mayRepeat ? [...firsts, ...listLeftovers(at + 1, free)] : firsts;
   };
   const leftovers = listLeftovers(0, select(plays, 'enqueue', 'ok', 'info'));
-  const crashed = select(plays, 'dequeue', 'info').length;
+  const countCrashed = (f: string) =>
+    select(plays, f, 'info').filter(({ start }) => !redelivers && start < (drains.at(-1)?.end ?? 0))
+      .length;
+  const crashed = countCrashed('dequeue');
   const countMissed = (left: readonly Play[]) =>
     left.filter(({ end }) => drains.some(({ start }) => end < start)).length;
   if (leftovers.length === 0) return 'violation';
   if (leftovers.every((left) => countMissed(left) > crashed))
-    return select(plays, 'drain', 'info').length > 0 ? 'inconclusive' : 'violation';
+    return countCrashed('drain') > 0 ? 'inconclusive' : 'violation';
   // No value may still wait in the queue, even if the dequeues took those that a drain should have.
   const fewest = (count: (left: readonly Play[]) => number) => Math.min(...leftovers.map(count));
   const isEmpty = fewest((left) => left.length) === fewest(countMissed);

@@ -12,7 +12,8 @@ type Judge = (plays: readonly Play[], total: number | undefined) => CheckVerdict
 
 const SUBJECTS: Readonly<Record<string, readonly [(chance: Chance) => ToyStore, Judge]>> = {
   'set-full': [toySet, judgeSet],
-  'unordered-queue': [toyQueue, judgeQueue],
+  'unordered-queue': [toyQueue, (plays) => judgeQueue(plays, false)],
+  'total-queue': [toyQueue, (plays) => judgeQueue(plays, true)],
   kafka: [toyKafka, judgeKafka],
   bank: [toyBank, (plays, total) => judgeBank(plays, total, false)],
   'bank-negative-balances': [toyBank, (plays, total) => judgeBank(plays, total, true)],
