@@ -40,7 +40,7 @@ export function toGuarantee(model: GuaranteeModel, initialValue?: Json): Guarant
 }
 
 /** The index of the event at which all faults had healed, and the clients fell silent. */
-export function findFinalPhase(history: readonly HistoryEvent[]): number | undefined {
+function findFinalPhase(history: readonly HistoryEvent[]): number | undefined {
   return history.find(
     ({ process, f, value }) => process === 'nemesis' && f === 'phase' && value === 'final',
   )?.index;

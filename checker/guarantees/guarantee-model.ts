@@ -109,3 +109,8 @@ export function describeEnd(
   if (outcome === 'ok') return `at ${when(returnAt)}`;
   return `in a ${f} that began at ${when(callAt)} and ${outcome === 'info' ? 'timed out' : 'failed'}`;
 }
+
+/** Whether a read began after the nodes had time to exchange their data. */
+export function isFinal({ id, callAt }: Operation, { settledAt, extras }: Context): boolean {
+  return callAt > (settledAt ?? Number.POSITIVE_INFINITY) || extras?.get(id)?.['final?'] === true;
+}

@@ -57,6 +57,38 @@ describe('set-full', () => {
   });
 });
 
+const final = (process: number, value: string) =>
+  `${process} read nil :final? true -> ${value} :final? true`;
+
+describe('broadcast', () => {
+  expectVerdicts('broadcast', [
+    [`0 broadcast 5; 1 read nil -> []; ${final(0, '[5 5]')}; ${final(1, '[5]')}`, 'valid'],
+    [`0 broadcast 5; ${final(0, '[]')}; ${final(1, '[5]')}`, 'violation: lost message'],
+    [`0 broadcast 5; 2 broadcast 6 -> info; ${final(0, '[5 6]')}; ${final(1, '[5]')}`, 'valid'],
+    ['0 broadcast 5; 0 read nil -> []; 1 read nil -> [5]', 'valid'],
+    [`0 broadcast 5; 1 read nil -> []; ${final(0, 'fail nil')}`, 'inconclusive: no final read'],
+  ]);
+});
+
+describe('g-counter', () => {
+  const timeouts = Array.from({ length: 30 }, (_, at) => `${at + 2} add ${3 ** at} -> info`);
+  expectVerdicts('g-counter', [
+    [`0 add 4; 1 read nil -> 0; 2 add 9 -> info; ${final(0, '4')}; ${final(1, '13')}`, 'valid'],
+    [`0 add 4; 2 add 9 -> info; ${final(0, '5')}; ${final(1, '4')}`, 'violation: wrong sum'],
+    ['0 add 4; 1 read nil -> 0', 'inconclusive: no final read'],
+    [`${timeouts.join('; ')}; ${final(0, '2')}`, 'inconclusive: the additions with an unknown'],
+    [`${timeouts.join('; ')}; ${final(0, '-1')}`, 'violation: wrong sum'],
+    ['0 add 0.5', 'refused: line:1: event 0: expected the value of an add to be a whole number'],
+  ]);
+});
+
+describe('echo', () => {
+  expectVerdicts('echo', [
+    ['0 echo "a" -> {:type "echo_ok", :echo "a"}', 'valid'],
+    ['0 echo "a" -> {:type "echo_ok", :echo "b"}', 'violation: wrong echo'],
+  ]);
+});
+
 describe('unordered-queue', () => {
   expectVerdicts('unordered-queue', [
     [

@@ -1,7 +1,9 @@
+import { echo, uniqueIds } from './answers.ts';
 import { bank, bankWithNegativeBalances } from './bank.ts';
+import { gCounter, pnCounter } from './counters.ts';
 import type { GuaranteeModel } from './guarantee-model.ts';
 import { kafka } from './kafka/kafka.ts';
-import { setFull } from './set-full.ts';
+import { broadcast, gSet, setFull } from './set-full.ts';
 import { totalQueue, unorderedQueue } from './unordered-queue.ts';
 
 /** The promises that `--model` accepts besides linearizability and transactions. */
@@ -12,4 +14,10 @@ export const guaranteeModels: readonly GuaranteeModel[] = [
   kafka,
   bank,
   bankWithNegativeBalances,
+  broadcast,
+  gSet,
+  gCounter,
+  pnCounter,
+  uniqueIds,
+  echo,
 ];

@@ -16,16 +16,18 @@ import {
   describeFailedWrite,
   ensureEntry,
   type GuaranteeModel,
+  isFinal,
   sumOf,
 } from './guarantee-model.ts';
 
-/** What a set calls its elements, and whether a read may repeat one. */
-export interface SetRules {
+/** What a set calls its elements, and whose rules it follows. */
+interface SetRules {
   /** The operation that adds one. */
   readonly add: string;
   readonly added: string;
   readonly element: string;
-  readonly allowsRepeats: boolean;
+  /** If true, a read may repeat an element, and each read with `:final?` must be complete. */
+  readonly isOfMaelstrom: boolean;
 }
 
 /** Counts of acknowledged elements. */
@@ -54,34 +56,49 @@ interface Element {
 
 type Elements = ReadonlyMap<JsonKey, Element>;
 
+const ELEMENTS = { add: 'add', added: 'added', element: 'element' };
+
 /** Jepsen's `set-full`: reads may be stale, but in the end no element is missing. */
 export const setFull: GuaranteeModel<SetFacts> = defineSet('set-full', {
-  add: 'add',
-  added: 'added',
-  element: 'element',
-  allowsRepeats: false,
+  ...ELEMENTS,
+  isOfMaelstrom: false,
+});
+
+export const gSet: GuaranteeModel<SetFacts> = defineSet('g-set', {
+  ...ELEMENTS,
+  isOfMaelstrom: true,
+});
+
+export const broadcast: GuaranteeModel<SetFacts> = defineSet('broadcast', {
+  add: 'broadcast',
+  added: 'broadcast',
+  element: 'message',
+  isOfMaelstrom: true,
 });
 
 /** A set whose final reads must return each element that was acknowledged, or read before. */
-export function defineSet(name: string, rules: SetRules): GuaranteeModel<SetFacts> {
+function defineSet(name: string, rules: SetRules): GuaranteeModel<SetFacts> {
   return {
     name,
-    describe: `no ${rules.element} is lost, made up or duplicated`,
+    describe: `no ${rules.element} is lost${rules.isOfMaelstrom ? ' or made up' : ', made up or duplicated'}`,
     operationNames: [rules.add, 'read'],
     judge: (operations, context) => {
       for (const operation of operations) validate(operation, context);
       const elements = collectElements(operations.filter(({ f }) => f === rules.add));
       const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
       for (const read of reads) examineRead(read, elements, rules, context);
-      const { settledAt } = context;
-      const finalReads =
-        settledAt === undefined ? reads.slice(-1) : reads.filter((read) => read.callAt > settledAt);
-      for (const read of finalReads) findLost(read, elements, rules, context);
-      const facts = count(elements, reads, finalReads.at(-1));
+      const isMarked =
+        context.settledAt !== undefined ||
+        (rules.isOfMaelstrom && operations.some((one) => isFinal(one, context)));
+      const finalReads = isMarked ? reads.filter((one) => isFinal(one, context)) : reads.slice(-1);
+      // What one final read shows first may not have reached the other nodes yet.
+      const settledAt = context.settledAt ?? startOf(finalReads[0]);
+      for (const read of finalReads) findLost(read, elements, rules, { ...context, settledAt });
+      const facts = count(elements, reads, finalReads[0]);
       const doubt = `no final read began after an acknowledged ${rules.add}, so a lost ${rules.element} would not show`;
       return { facts, doubt: facts.checked > 0 ? null : doubt, isVacuous: facts.unchecked === 0 };
     },
-    describeBasis,
+    describeBasis: (facts, isValid) => (isValid ? describeBasis(facts, rules) : []),
   };
 }
 
@@ -128,7 +145,7 @@ function examineRead(read: Operation, elements: Elements, rules: SetRules, conte
       element.copies = 1;
       if (read.returnAt < endOf(element.seen)) element.seen = read;
       if (read.callAt > endOf(element.acknowledged)) element.laterReads += 1;
-    } else if (!rules.allowsRepeats && startOf(element.adds[element.copies]) > read.returnAt) {
+    } else if (!rules.isOfMaelstrom && startOf(element.adds[element.copies]) > read.returnAt) {
       const { adds, copies } = element;
       context.report(`duplicate ${rules.element}`, read, adds.slice(0, 1), () => {
         const what = `${valueText(value)} more than ${timesText(copies)}`;
@@ -158,12 +175,12 @@ function findLost(read: Operation, elements: Elements, rules: SetRules, context:
   });
 }
 
-function count(elements: Elements, reads: readonly Operation[], last?: Operation): SetFacts {
+function count(elements: Elements, reads: readonly Operation[], final?: Operation): SetFacts {
   const facts = { checked: 0, unchecked: 0, stale: 0 };
   for (const { acknowledged, laterReads } of elements.values()) {
     if (acknowledged === undefined) continue;
     const { returnAt } = acknowledged;
-    if (last === undefined || last.callAt <= returnAt) facts.unchecked += 1;
+    if (final === undefined || final.callAt <= returnAt) facts.unchecked += 1;
     else {
       facts.checked += 1;
       const earlierReads = countLeading(reads.length, (at) => startOf(reads[at]) <= returnAt);
@@ -173,17 +190,18 @@ function count(elements: Elements, reads: readonly Operation[], last?: Operation
   return facts;
 }
 
-function describeBasis(facts: readonly SetFacts[], isValid: boolean): string[] {
-  if (!isValid) return [];
+function describeBasis(facts: readonly SetFacts[], { add, element }: SetRules): string[] {
   const [unchecked, stale] = [sumOf(facts, 'unchecked'), sumOf(facts, 'stale')];
   const lines = [
-    `the final read returned the ${plural(sumOf(facts, 'checked'), 'element')} acknowledged before it`,
+    `the final read returned the ${plural(sumOf(facts, 'checked'), element)} acknowledged before it`,
   ];
   if (unchecked > 0)
-    lines.push(`${plural(unchecked, 'element was', 'elements were')} acknowledged too late for it`);
+    lines.push(
+      `${plural(unchecked, `${element} was`, `${element}s were`)} acknowledged too late for it`,
+    );
   if (stale > 0) {
-    const missed = `stale reads missed ${plural(stale, 'element')} for a while`;
-    lines.push(`${missed}; to forbid that, pass --model set`);
+    const missed = `stale reads missed ${plural(stale, element)} for a while`;
+    lines.push(add === 'add' ? `${missed}; to forbid that, pass --model set` : missed);
   }
   return lines;
 }

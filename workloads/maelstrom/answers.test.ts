@@ -39,13 +39,15 @@ describe('unique-ids', () => {
     );
   });
 
-  test('explains the first, and counts the others', () => {
+  test('explains the first of each node', () => {
     const { history } = generate(['a', 'b', 'b', 'a', 'a']);
     history.do(1, 'generate', null, 'info');
     history.do(2, 'generate', null, 'info');
-    expect(check(uniqueIds, history)[0]?.explanation).toBe(
-      'n3 generated "b" at 5.000 s, as n2 had at 3.000 s. 2 more ids were not new',
-    );
+    expect(check(uniqueIds, history).map(({ explanation }) => explanation)).toEqual([
+      'n3 generated "b" at 5.000 s, as n2 had at 3.000 s',
+      'n1 generated "a" at 7.000 s, as n1 had at 1.000 s',
+      'n2 generated "a" at 9.000 s, as n1 had at 1.000 s',
+    ]);
   });
 });
 
@@ -59,7 +61,8 @@ test('echo finds texts that came back changed', () => {
   expect(check(echo, history)).toEqual([
     {
       kind: 'wrong echo',
-      explanation: 'n2 answered "text 3" with "text 1" at 5.000 s. 1 more answer was wrong',
+      explanation:
+        'n2 answered "text 3" with "text 1" at 5.000 s. 1 more answer is wrong in the same way',
       operation: 4,
       contradicts: [],
     },

@@ -1,4 +1,5 @@
-import { defineSet, type SetRules } from '../../checker/guarantees/set-full.ts';
+import type { GuaranteeModel } from '../../checker/guarantees/guarantee-model.ts';
+import * as models from '../../checker/guarantees/set-full.ts';
 import type { Random } from '../../src/base/random.ts';
 import { SETTLE_MS, toGuarantee } from '../guarantee.ts';
 import type { Generator, Invocation, Workload } from '../workload.ts';
@@ -14,29 +15,29 @@ const FEW_ELEMENTS = 1200;
  * Clients add elements, and any node may return them later. At the end, all nodes must have them.
  */
 export const gSet: Workload = workloadOf(
-  'g-set',
+  models.gSet,
   'Clients add elements to one set, which nodes may exchange later.',
-  { add: 'add', added: 'added', element: 'element' },
+  { add: 'add', element: 'element' },
 );
 
 /** The same as g-set with other words. Nodes are also told their neighbours. */
 export const broadcast: Workload = workloadOf(
-  'broadcast',
+  models.broadcast,
   'Clients broadcast messages, which must reach all nodes in the end.',
-  { add: 'broadcast', added: 'broadcast', element: 'message' },
+  { add: 'broadcast', element: 'message' },
 );
 
 function workloadOf(
-  name: string,
+  model: GuaranteeModel,
   describe: string,
-  words: Omit<SetRules, 'allowsRepeats'>,
+  words: { readonly add: string; readonly element: string },
 ): Workload {
   return {
-    name,
+    name: model.name,
     describe,
-    model: name,
+    model: model.name,
     guarantee: {
-      ...toGuarantee(defineSet(name, { ...words, allowsRepeats: true })),
+      ...toGuarantee(model),
       describe: `every node returned all acknowledged ${words.element}s`,
       settleMs: SETTLE_MS,
       measureLatenciesMs: (history) => measureStableLatenciesMs(history, words.add),

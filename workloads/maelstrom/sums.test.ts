@@ -54,7 +54,7 @@ test('asks every node at the end, and ignores earlier reads', () => {
     {
       kind: 'wrong sum',
       explanation:
-        'at the end, n2 returned 5, but all acknowledged additions have the sum 4, and 1 addition with an unknown outcome cannot explain the difference',
+        'at the end, n2 returned 5, but all acknowledged additions have the sum 4, and 1 addition with an unknown outcome cannot explain the difference. 1 more answer is wrong in the same way',
       operation: call,
       contradicts: [],
     },

@@ -10,7 +10,7 @@ import { TOY_TOTAL, toyBank, toyKafka, toyQueue, toySet } from './toy-stores.ts'
 
 type Judge = (plays: readonly Play[], total: number | undefined) => CheckVerdict;
 
-const SUBJECTS: Readonly<Record<string, readonly [(chance: Chance) => ToyStore, Judge]>> = {
+export const SUBJECTS: Readonly<Record<string, readonly [(chance: Chance) => ToyStore, Judge]>> = {
   'set-full': [toySet, judgeSet],
   'unordered-queue': [toyQueue, (plays) => judgeQueue(plays, false)],
   'total-queue': [toyQueue, (plays) => judgeQueue(plays, true)],

@@ -1,6 +1,7 @@
 import { MODEL_NAMES } from '../../../checker/formats/files/options.ts';
 import type { CheckedHistory } from '../../../checker/formats/files/result.ts';
 import { ETCD } from '../../../checker/formats/records/json/etcd-model.ts';
+import { isOfGuarantee } from '../../../checker/guarantees/result.ts';
 import { plural } from '../../../checker/plural.ts';
 import { isOfTransactions } from '../../../checker/transactions/result.ts';
 
@@ -69,7 +70,7 @@ export function describeWeakness({ result, evidence, notes, format }: CheckedHis
         ? 'by the times, no operation ended before another began'
         : 'all operations have the same time';
     lines.push(format === 'steps' ? NO_TIMES : `${why}, so every store would pass`);
-  } else if (writtenValues + acquisitions === 0 && knowsReads(result.model)) {
+  } else if (writtenValues + acquisitions === 0 && knowsReads(result)) {
     lines.push('no read showed a written value, so this proves little: every store would pass');
   }
   if (evidence.hasTies === true) lines.push(TIES);
@@ -94,6 +95,6 @@ function listCounts(counts: Readonly<Record<string, number>>): string {
 }
 
 /** With other models, the evidence cannot tell which answers show a written value. */
-function knowsReads(model: string): boolean {
-  return model !== ETCD && MODEL_NAMES.includes(model);
+function knowsReads(result: CheckedHistory['result']): boolean {
+  return result.model !== ETCD && MODEL_NAMES.includes(result.model) && !isOfGuarantee(result);
 }
