@@ -13,6 +13,8 @@ export interface Edge extends Omit<Dependency, 'reason' | 'steps'> {
   readonly reader?: number;
   /** Under read uncommitted: the value of `from` and the value of `to` that the reader orders. */
   readonly values?: readonly [Json, Json];
+  /** Under read uncommitted: true if no read shows the value of `to`. */
+  readonly isUnread?: boolean;
   /** Under read atomic and causal: the dependencies through which the reader sees `from`. */
   readonly sight?: readonly Edge[];
 }

@@ -171,8 +171,8 @@ export class Explainer {
    * True for a ww edge that leads to an append that nobody read. Such an append must come after all
    * appends that were read.
    */
-  #isUnread({ kind, key, to, isInferred, reader }: Edge): boolean {
-    if (kind !== 'ww' || isInferred || reader !== undefined) return false;
+  #isUnread({ kind, key, to, isInferred, reader, isUnread = false }: Edge): boolean {
+    if (kind !== 'ww' || isInferred || reader !== undefined) return isUnread;
     const writes = this.#getWrites(key);
     return writes.isList && writes.versionBy(to)?.seenBy === -1;
   }

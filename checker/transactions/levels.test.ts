@@ -37,6 +37,11 @@ test.each([
     'T0 appended 1 to x before T2 appended 3, as a read by T4 shows.',
   ],
   [
+    'x+1 y+1 | x+2 y+2 | x?[2,1] | y?[1]',
+    'read-uncommitted',
+    'T0 appended 1 to y, and T6 read that without the 2 that T2 appended',
+  ],
+  [
     'y?1 y=2 x=1 | x?1 x=2 y=1',
     'read-uncommitted',
     'write cycle (G0): T0 wrote 1 to x, and T2 read it and wrote 2. T2 wrote 1 to y, and T0 read it and wrote 2.',

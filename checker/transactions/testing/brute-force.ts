@@ -216,8 +216,18 @@ function hasNoDirtyWrites(all: Order, isRegister: IsRegister): boolean {
         allSteps.filter((step) => writes(step, key, value)).length,
     ),
   );
+  // An append that no read shows follows what the longest read has from other transactions.
+  const isTooEarly = ([kind, key, value]: Step, steps: readonly Step[], next: Transaction) => {
+    const ofKey = reads.filter((read) => read.key === key);
+    const [longest] = ofKey.toSorted((a, b) => b.elements.length - a.elements.length);
+    if (kind !== 'append' || ofKey.some(({ elements }) => elements.includes(value))) return false;
+    const isMissing = (one: Json) =>
+      ![...steps, ...(longest?.reader ?? next).steps].some((step) => writes(step, key, one));
+    return longest?.ordered.some(isMissing);
+  };
   const canRun = (next: Transaction, done: Order) => {
     const steps = [...done, next].flatMap((one) => one.steps);
+    if (next.steps.some((step) => isTooEarly(step, steps, next))) return false;
     return reads.every(({ reader, key, ordered, isOverwritten }) => {
       const times = ordered.map((value) => steps.findIndex((step) => writes(step, key, value)));
       if (isRegister(key)) return reader !== next || !isOverwritten || !times.includes(-1);

@@ -17,7 +17,7 @@ import { Writes } from '../versions/writes.ts';
  * Decides read uncommitted. A read may return any value that somebody wrote, but the writes of
  * committed transactions must not interleave (Adya's G0). Reads show the order of writes:
  *
- * - A list shows the order of its elements.
+ * - A list shows the order of its elements. An append that no read shows comes after the longest.
  * - A transaction that reads a register and then writes it comes after the writer of what it read.
  *
  * A crashed transaction counts as aborted, because reading its writes does not prove a commit.
@@ -47,7 +47,7 @@ export function decideReadUncommitted({ history, wantsExamples = false }: Task):
 }
 
 /** Which read shows an edge, and the two values that it orders. */
-type Proof = Required<Pick<Edge, 'reader' | 'values'>>;
+type Proof = Pick<Edge, 'reader' | 'values' | 'isUnread'>;
 
 /** Adds the edges between the committed writers of one key. */
 class KeyOrder {
@@ -59,6 +59,8 @@ class KeyOrder {
   /** For each append, the append that its latest edge comes from. Most reads repeat that edge. */
   readonly #predecessors = new Map<number, number>();
   readonly #steps: number[] = [];
+  /** The first of the longest reads, and its last committed append of another transaction. */
+  #longest = { length: 0, reader: -1, append: -1 };
 
   /** @param proofs gets an entry for each edge */
   constructor(writes: Writes, graph: Graph, proofs: Proof[]) {
@@ -89,7 +91,18 @@ class KeyOrder {
         first = (isList ? this.#addList(step) : this.#addRegister(step, nextWrite)) ?? first;
       }
     }
+    if (first === null) this.#addUnread();
     return first;
+  }
+
+  #addUnread(): void {
+    const { rows } = this.#writes.history;
+    const { reader, append } = this.#longest;
+    for (const writers of append < 0 ? [] : this.#writers.values()) {
+      const unread = this.#findCommitted(writers);
+      if (unread >= 0 && !this.#predecessors.has(unread) && rows[unread] !== rows[append])
+        this.#add(append, unread, reader, true);
+    }
   }
 
   #addRegister(read: number, nextWrite: number): WrongRead | null {
@@ -109,7 +122,7 @@ class KeyOrder {
     const row = history.rows[read] as number;
     const list = toList(writes, row, history.values[read] as Json);
     const counts = new Map<readonly number[], number>();
-    let previous = -1;
+    let [previous, foreign] = [-1, -1];
     for (const [at, element] of list.entries()) {
       const writers = this.#writers.get(jsonKey(element));
       if (writers === undefined) return writes.reportUnwritten(row, element);
@@ -134,7 +147,10 @@ class KeyOrder {
       if (isNew && history.rows[previous] !== writer) this.#add(previous, append, row);
       this.#predecessors.set(append, previous);
       previous = append;
+      if (writer !== row) foreign = append;
     }
+    if (list.length >= this.#longest.length)
+      this.#longest = { length: list.length, reader: row, append: foreign };
     return null;
   }
 
@@ -145,9 +161,9 @@ class KeyOrder {
     return writers.length === 1 && table.outcomes[rows[step] as number] === OK ? step : -1;
   }
 
-  #add(early: number, late: number, reader: number): void {
+  #add(early: number, late: number, reader: number, isUnread = false): void {
     const { rows, values } = this.#writes.history;
     this.#graph.add(rows[early] as number, rows[late] as number, WW, this.#writes.key);
-    this.#proofs.push({ reader, values: [values[early] as Json, values[late] as Json] });
+    this.#proofs.push({ reader, isUnread, values: [values[early] as Json, values[late] as Json] });
   }
 }
