@@ -3,6 +3,7 @@ import type { Finding } from './anomalies.ts';
 import { type Consistency, RULES, type Rules, readsAtLeast } from './consistency.ts';
 import { type Decision, judgeReplay, type Task } from './decision.ts';
 import {
+  addBranchEdges,
   addKeyEdges,
   addProcessEdges,
   addRealTimeEdges,
@@ -102,7 +103,10 @@ function addKeys(graph: Graph, task: Task, committed: Uint8Array, rules: Rules) 
       if (wantsExamples) continue;
       break;
     }
-    const chains = addKeyEdges(graph, writes, committed, hasSnapshots);
+    const chains =
+      writes.isList && rules.reads === 'causal'
+        ? addBranchEdges(graph, writes)
+        : addKeyEdges(graph, writes, committed, hasSnapshots);
     // Collect the keys with writes whose order no read reveals. The search must order those writes.
     // For a list, that matters only under snapshot isolation, which forbids concurrent appends.
     const mayOverlap = writes.isList ? rules.reads === 'snapshot' : hasSnapshots;

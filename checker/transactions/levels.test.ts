@@ -18,6 +18,11 @@ test.each([
   ['x=1 y=1 | x?1 y?null', 'read-committed', 'read-atomic'],
   ['x=1 fail | x?1', 'read-uncommitted', 'read-committed'],
   ['x+1 x+2 | x+3 | x?[1,3,2]', '', 'read-uncommitted'],
+  ['x+1 | x+2 | x?[1] | x?[2]', 'causal', 'read-committed'],
+  ['x+1 | x+2 | x?[1,2] | x?[2,1]', 'causal', 'read-uncommitted'],
+  ['x+1 | x+2 | @a x?[2] | @a x?[1,2]', 'causal', 'read-committed'],
+  ['x+1 | x+2 | @a x?[1,2] | @a x?[2,1]', '', 'read-uncommitted'],
+  ['@a x+1 | @a x+2 | x?[2,1]', 'serializable', 'causal'],
   // Elle calls this `incompatible-order`. A database that applies appends at the commit does it.
   ['x+1 x?[1] | x+2 x?[2]', 'causal', 'snapshot-isolation'],
 ])('%s: the strongest that hold are [%s], the weakest that fail [%s]', (text, valid, violated) => {

@@ -44,11 +44,13 @@ export class Levels {
   /** The levels for which a check ran, with its result. */
   readonly checked: Map<Consistency, Decision> = new Map();
   readonly #isSingle: boolean;
+  readonly #hasLists: boolean;
 
   constructor(task: Task, decideOne: (task: Task, level: Consistency) => Decision) {
     const { history, nowMs, untilMs } = task;
     this.named = listLevels(history.isSingle);
     this.#isSingle = history.isSingle;
+    this.#hasLists = history.hasLists;
     const levels = CONSISTENCIES.filter((level) => this.#findEqual(level) === level);
     for (const [at, level] of levels.entries()) {
       if (this.#findValid(level) !== undefined) continue;
@@ -65,7 +67,7 @@ export class Levels {
     const own = this.checked.get(level);
     if (own !== undefined && own.verdict !== 'inconclusive') return [level, own];
     const weaker = [...this.checked].find(
-      ([other, { verdict }]) => verdict === 'violation' && implies(level, other),
+      ([other, { verdict }]) => verdict === 'violation' && this.#implies(level, other),
     );
     return this.#findValid(level) ?? weaker ?? [level, own as Decision];
   }
@@ -86,6 +88,11 @@ export class Levels {
     return failed.filter((level) => !failed.some((one) => one !== level && implies(level, one)));
   }
 
+  /** The levels below `causal` demand one order of the appends to a list, and `causal` does not. */
+  #implies(level: Consistency, other: Consistency): boolean {
+    return level === 'causal' && this.#hasLists ? other === level : implies(level, other);
+  }
+
   #has(level: Consistency, verdict: Decision['verdict']): boolean {
     return this.get(level)[1].verdict === verdict;
   }
@@ -98,7 +105,7 @@ export class Levels {
 
   #findValid(level: Consistency): readonly [Consistency, Decision] | undefined {
     return [...this.checked].find(
-      ([one, { verdict }]) => verdict === 'valid' && implies(one, level),
+      ([one, { verdict }]) => verdict === 'valid' && this.#implies(one, level),
     );
   }
 }

@@ -57,6 +57,16 @@ export function addKeyEdges(
   return chains;
 }
 
+/** Adds the edges of a list whose appends have no common order: from each writer to its readers. */
+export function addBranchEdges(graph: Graph, { key, branches }: Writes): Chain[] {
+  for (const branch of branches) {
+    for (const reader of branch.readers)
+      for (let one = branch; one.previous !== null; one = one.previous)
+        graph.add(one.row, reader, WR, key);
+  }
+  return [];
+}
+
 function addVersionEdges(
   graph: Graph,
   { key, isList }: Writes,

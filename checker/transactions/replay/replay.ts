@@ -3,7 +3,7 @@ import type { Json } from '../../history/event.ts';
 import { isList, type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import { APPEND, READ } from '../../history/steps.ts';
 import { FAIL, OK } from '../../history/table/outcomes.ts';
-import { type Consistency, RULES, readsAtLeast } from '../consistency.ts';
+import { type Consistency, RULES, type Rules, readsAtLeast } from '../consistency.ts';
 import type { Key, Transactions } from '../transactions.ts';
 
 /** One way in which a database could have run the transactions. Times are logical integers. */
@@ -30,7 +30,7 @@ export function replay(
   const problem = findOrderProblem(history, consistency, execution);
   if (problem !== null) return problem;
   const rules = RULES[consistency];
-  const database = new Database(history, !readsAtLeast(rules, 'snapshot'));
+  const database = new Database(history, rules);
   for (const row of execution.order) {
     const commitAt = execution.commitAt(row);
     const snapshotAt = rules.reads === 'snapshot' ? execution.snapshotAt(row) : commitAt;
@@ -97,20 +97,23 @@ function findOrderProblem(
 /** Stores all writes in one array, with a separate range for each key. */
 class Database {
   readonly #history: Transactions;
+  /** Whether a read may return any earlier committed state. */
   readonly #allowsOld: boolean;
+  /** Whether a read of a list may return any of its elements, in any order. */
+  readonly #allowsBranches: boolean;
   /** The writes of key k are in `#values`, from `#starts[k]` to just before `#ends[k]`. */
   readonly #starts: Int32Array;
   readonly #ends: Int32Array;
   /** All written values. `#commits[i]` is the time at which `#values[i]` was committed. */
   readonly #values: Json[];
   readonly #commits: Int32Array;
-  /** The overwritten values of each register. Kept only under read committed. */
-  readonly #replaced = new Map<number, Set<JsonKey>>();
+  /** The overwritten values of each register, or the elements of a list, if reads may need them. */
+  readonly #earlier = new Map<number, Set<JsonKey>>();
 
-  /** @param allowsOld whether a read may return any earlier committed state */
-  constructor(history: Transactions, allowsOld: boolean) {
+  constructor(history: Transactions, rules: Rules) {
     this.#history = history;
-    this.#allowsOld = allowsOld;
+    this.#allowsOld = !readsAtLeast(rules, 'snapshot');
+    this.#allowsBranches = rules.reads === 'causal';
     let size = 0;
     this.#starts = Int32Array.from(history.keys, ({ writes }) => {
       size += writes;
@@ -135,7 +138,11 @@ class Database {
       const end = this.#ends[key] as number;
       if (this.#allowsOld && kinds[step] !== APPEND && own !== this.#starts[key]) {
         const old = jsonKey(this.#values[own - 1] as Json);
-        this.#replaced.set(key, (this.#replaced.get(key) ?? new Set()).add(old));
+        this.#earlier.set(key, (this.#earlier.get(key) ?? new Set()).add(old));
+      }
+      if (this.#allowsBranches && kinds[step] === APPEND) {
+        const element = jsonKey(values[step] as Json);
+        this.#earlier.set(key, (this.#earlier.get(key) ?? new Set()).add(element));
       }
       this.#values[end] = values[step] as Json;
       this.#commits[end] = commitAt;
@@ -176,7 +183,7 @@ class Database {
     if ((hidden === start || this.#allowsOld) && sameJson(read, initialValue)) return true;
     return (
       (hidden > start && this.#has(hidden - 1, read)) ||
-      this.#replaced.get(key)?.has(jsonKey(read)) === true
+      this.#earlier.get(key)?.has(jsonKey(read)) === true
     );
   }
 
@@ -184,6 +191,11 @@ class Database {
     if (!isList(read)) return false;
     const start = this.#starts[key] as number;
     const length = read.length - ((this.#ends[key] as number) - own);
+    if (this.#allowsBranches) {
+      const isRight = (one: Json, at: number) =>
+        at < length ? this.#earlier.get(key)?.has(jsonKey(one)) : this.#has(own + at - length, one);
+      return length >= 0 && read.every(isRight) && new Set(read.map(jsonKey)).size === read.length;
+    }
     const upTo = start + length;
     const isOld = this.#allowsOld && length >= 0 && upTo < hidden && this.#isState(key, upTo);
     if (upTo !== hidden && !isOld) return false;

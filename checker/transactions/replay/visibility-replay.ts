@@ -21,7 +21,7 @@ interface State {
 /**
  * Verifies an order for read atomicity or causal consistency, independently of the dependency
  * graph. For each reader, it applies only the transactions that the reader must see, and compares
- * the result with what was read. The order must already have passed `replay` as read committed, and
+ * the result with what was read. The order must already have passed `replay`, and
  * written values must be unique.
  */
 export class VisibilityReplay {
@@ -51,8 +51,11 @@ export class VisibilityReplay {
     }
   }
 
-  /** @returns a description of the first problem, or null if the order is valid */
-  verifyAtomic(order: Int32Array): string | null {
+  /**
+   * @param ordersLists whether every read of a list must have its elements in this order
+   * @returns a description of the first problem, or null if the order is valid
+   */
+  verifyAtomic(order: Int32Array, ordersLists = true): string | null {
     for (const [at, row] of order.entries()) this.#positions[row] = at;
     for (const row of order) {
       const reads = this.#reads[row] as Read[];
@@ -62,7 +65,7 @@ export class VisibilityReplay {
         const writes = this.#writes[writer] as Map<number, number>;
         this.#apply(states, writer, (writes.size < keys.size ? writes : keys).keys());
       }
-      if (!this.#fits(row, states)) return this.#describe(row);
+      if (!this.#fits(row, states, ordersLists)) return this.#describe(row);
     }
     return null;
   }
@@ -80,7 +83,7 @@ export class VisibilityReplay {
         this.#apply(states, cause, (this.#writes[cause] as Map<number, number>).keys());
         for (const earlier of this.#listCauses(cause)) open.push(earlier);
       }
-      if (!this.#fits(row, states)) return this.#describe(row);
+      if (!this.#fits(row, states, true)) return this.#describe(row);
     }
     return null;
   }
@@ -122,12 +125,13 @@ export class VisibilityReplay {
     }
   }
 
-  #fits(row: number, states: ReadonlyMap<number, State>): boolean {
+  #fits(row: number, states: ReadonlyMap<number, State>, ordersLists: boolean): boolean {
+    const position = (writer = -1) => this.#positions[writer] ?? -1;
     return (this.#reads[row] as Read[]).every(({ key, writers }) => {
       const state = states.get(key);
-      const isWhole =
-        this.#history.keys[key]?.kind !== APPEND || writers.length === (state?.writes ?? 0);
-      return isWhole && writers.at(-1) === state?.last;
+      if (this.#history.keys[key]?.kind !== APPEND) return writers.at(-1) === state?.last;
+      const isInOrder = writers.every((one, at) => position(one) >= position(writers[at - 1]));
+      return writers.length === (state?.writes ?? 0) && (isInOrder || !ordersLists);
     });
   }
 

@@ -47,17 +47,28 @@ export function hasExecution(
           sees(one, state),
       ),
     );
+  /** Like `sees`, but each list may have the appends of the visible transactions in any order. */
+  const seesAnyOrder = (one: Transaction, visible: Order) =>
+    one.steps.every(([, key, result], at) => {
+      const findPlace = ({ steps }: Transaction) =>
+        [result].flat().findIndex((value) => steps.some((step) => writes(step, key, value)));
+      const order = isRegister(key)
+        ? visible
+        : visible.toSorted((a, b) => findPlace(a) - findPlace(b));
+      return fits(one, at, order, isRegister);
+    });
   const isAtomic = () =>
-    hasOrder(
-      possible,
-      never,
-      (one, done) => readsCommitted(one, done) && someSubset(done, (some) => sees(one, some)),
+    hasOrder(possible, never, (one, done) =>
+      consistency === 'causal'
+        ? someSubset(done, (some) => seesAnyOrder(one, some))
+        : readsCommitted(one, done) && someSubset(done, (some) => sees(one, some)),
     );
   const isCausal = (causes: Precedes) =>
     [...new Set(possible.map(({ process }) => process))].every((process) =>
       hasOrder(possible, causes, (one, done) => {
         const past = done.filter((other) => causes(other, one));
-        return readsCommitted(one, done) && (one.process !== process || sees(one, past));
+        const isPossible = () => someSubset(done, (some) => seesAnyOrder(one, some));
+        return one.process === process ? sees(one, past) : isPossible();
       }),
     );
   switch (consistency) {

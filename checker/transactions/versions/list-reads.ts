@@ -2,7 +2,7 @@ import type { Json } from '../../history/event.ts';
 import { isList, type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import { valueText } from '../../history/text.ts';
 import type { WrongRead } from '../anomalies.ts';
-import type { Version, Writes } from './writes.ts';
+import { Version, type Writes } from './writes.ts';
 
 const MAX_SHOWN_ELEMENTS = 6;
 
@@ -24,7 +24,7 @@ export function toList({ history, key }: Writes, row: number, value: Json): read
 /**
  * Finds out which version of a list each read saw. A version is the list after one transaction's
  * appends. The longest read defines the order of the versions, and every other read must be a
- * prefix of the longest.
+ * prefix of the longest, unless the list may branch.
  */
 export class ListReads {
   readonly #writes: Writes;
@@ -35,7 +35,11 @@ export class ListReads {
    */
   readonly #owners: Version[];
 
-  constructor(writes: Writes) {
+  /** For each branch, the longer ones by the version that they add. Null if there may be none. */
+  readonly #children: Map<Version, Map<Version, Version>> | null;
+
+  constructor(writes: Writes, mayBranch: boolean) {
+    this.#children = mayBranch ? new Map() : null;
     this.#writes = writes;
     this.#owners = [writes.initial];
   }
@@ -52,12 +56,33 @@ export class ListReads {
       const why = `it had just appended ${formatList(own)} itself`;
       return this.#wrong('internal inconsistency', row, list, list.length, why);
     }
+    if (this.#children !== null)
+      return this.#wrongElement(row, list) ?? this.#findBranch(row, list, length);
     const wrong = this.#compare(row, list, length) ?? this.#extend(row, list, length);
     if (wrong !== null) return wrong;
     const version = this.#owners[length] as Version;
     return this.#owners[length + 1] === version
       ? this.#partial(row, list, length - 1, length)
       : version;
+  }
+
+  #findBranch(row: number, list: readonly Json[], length: number): Version | WrongRead {
+    let branch = this.#writes.initial;
+    for (let at = 0; at < length; at += branch.values.length) {
+      const version = this.#writes.findWriter(list[at] as Json) as Version;
+      if (version.row === row) return this.#early(row, list, at);
+      if (!hasAt(list, at, version.values)) return this.#partial(row, list, at, length);
+      if (version.seenBy < 0) version.seenBy = row;
+      const children = this.#children?.get(branch) ?? new Map<Version, Version>();
+      if (!children.has(version)) {
+        const child = new Version(version.row, version.values);
+        child.previous = branch;
+        this.#writes.branches.push(child);
+        this.#children?.set(branch, children.set(version, child));
+      }
+      branch = children.get(version) as Version;
+    }
+    return branch;
   }
 
   #compare(row: number, list: readonly Json[], length: number): WrongRead | null {

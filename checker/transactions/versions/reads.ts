@@ -21,7 +21,7 @@ const NOTHING: readonly Json[] = [];
 export function addReads(writes: Writes, rules: Rules): Finding | null {
   const isRepeatable = readsAtLeast(rules, 'atomic');
   const { keys, kinds, rows, values, nextOfKey } = writes.history;
-  const lists = writes.isList ? new ListReads(writes) : null;
+  const lists = writes.isList ? new ListReads(writes, rules.reads === 'causal') : null;
   let row = -1;
   let own: Json[] = [];
   let before: Version | null = null;
@@ -148,7 +148,8 @@ export function findWitnesses(history: Transactions): ReadonlyMap<number, number
   for (const key of keys) {
     const writes = new Writes(history, key);
     if (writes.repeated !== undefined) continue;
-    addReads(writes, RULES['read-committed']);
+    // Reads that contradict each other are no violation of causal consistency.
+    if (addReads(writes, RULES['read-committed']) !== null) addReads(writes, RULES.causal);
     for (const { row, seenBy } of writes.versions) {
       const witness = history.single?.casWitnesses.get(row) ?? seenBy;
       if (witness >= 0 && table.outcomes[row] === INFO) witnesses.set(row, witness);

@@ -24,9 +24,9 @@ export class Version {
   previous: Version | null = null;
   next: Version | null = null;
 
-  constructor(row: number, value: Json) {
+  constructor(row: number, values: Json[]) {
     this.row = row;
-    this.values = [value];
+    this.values = values;
   }
 
   precede(next: Version): void {
@@ -50,6 +50,11 @@ export class Writes {
   readonly initial: Version;
   /** The versions, sorted by row: one for each transaction that writes the key, failed or not. */
   readonly versions: Version[] = [];
+  /**
+   * Under causal consistency, reads of a list may show its versions in different orders. Each
+   * beginning of a read is then a copy of its last version, with `previous` and `readers`.
+   */
+  readonly branches: Version[] = [];
   /** A value that was written to this key more than once; undefined if all values are unique. */
   repeated: Json | undefined = undefined;
   readonly #writers = new Map<JsonKey, Version>();
@@ -60,14 +65,14 @@ export class Writes {
     this.history = history;
     this.key = key;
     this.isList = kind === APPEND;
-    this.initial = new Version(-1, history.initialValue);
+    this.initial = new Version(-1, [history.initialValue]);
     let version = this.initial;
     for (let step = firstStep; step >= 0; step = nextOfKey[step] as number) {
       if (kinds[step] === READ) continue;
       const value = values[step] as Json;
       if (version.row === rows[step]) version.values.push(value);
       else {
-        version = new Version(rows[step] as number, value);
+        version = new Version(rows[step] as number, [value]);
         this.versions.push(version);
       }
       this.#add(value, version);

@@ -15,8 +15,6 @@ export class Sources {
   readonly #writes: (Map<number, Version> | undefined)[];
   /** For each row, the row of the previous transaction of its process, or -1. */
   readonly #previous: Int32Array;
-  /** The position of each version that a read shows in its list. The empty list has position 0. */
-  readonly #positions = new Map<Version, number>();
 
   constructor(
     history: Transactions,
@@ -27,14 +25,13 @@ export class Sources {
     this.#history = history;
     this.#reads = new Array(this.rowCount);
     this.#writes = new Array(this.rowCount);
-    for (const { key, isList, initial, versions } of keys) {
-      for (const version of [initial, ...versions]) {
+    for (const { key, initial, versions, branches } of keys) {
+      for (const version of [initial, ...versions, ...branches]) {
         for (const row of version.readers)
           this.#reads[row] = (this.#reads[row] ?? new Map()).set(key, version);
       }
       for (const version of versions)
         this.#writes[version.row] = (this.#writes[version.row] ?? new Map()).set(key, version);
-      if (isList) for (const [at, one] of initial.chain().entries()) this.#positions.set(one, at);
     }
     this.#previous = new Int32Array(this.rowCount).fill(-1);
     for (const rows of sessions)
@@ -51,12 +48,6 @@ export class Sources {
 
   isList(key: number): boolean {
     return this.#history.keys[key]?.kind === APPEND;
-  }
-
-  /** True if a version of a list includes the appends of another one. */
-  contains(list: Version, other: Version): boolean {
-    const position = this.#positions.get(other);
-    return position !== undefined && position <= (this.#positions.get(list) as number);
   }
 
   /** Visits the transactions whose values a transaction read. A list has a writer per element. */

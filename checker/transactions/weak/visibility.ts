@@ -20,7 +20,7 @@ const OUT_OF_TIME = 'the time limit ran out before the reads of every process we
  *
  * A read must return the last of the writes that it sees. That orders the other writes before the
  * one that it returned, so no search is needed (Biswas and Enea 2019). Under causal consistency,
- * each process may order concurrent writes in its own way.
+ * each process may order concurrent writes and appends in its own way.
  *
  * @param dependencies the graph of read committed, without a cycle
  * @param keys the keys whose reads identify their writers
@@ -39,8 +39,9 @@ export function decideVisibility(
   const order = orders.orderForAll();
   if ('edges' in order) return { verdict: 'violation', findings: [order] };
   const verifier = new VisibilityReplay(history);
-  let problem = doubt ?? replayInOrder(history, 'read-committed', order);
-  problem ??= verifier.verifyAtomic(order);
+  const isCausal = reads === 'causal';
+  let problem = doubt ?? replayInOrder(history, isCausal ? 'causal' : 'read-committed', order);
+  problem ??= verifier.verifyAtomic(order, !isCausal);
   for (const session of sessions) {
     if (!hasTime(task)) return { verdict: 'inconclusive', reason: OUT_OF_TIME };
     const own = orders.orderFor(session);
@@ -59,6 +60,8 @@ class VisibleOrders {
   #readers: number[] = [];
   /** The first read that misses a write in every order. */
   #missed: Edge | null = null;
+  /** For each list that the current reader read, the rows of its writers. */
+  readonly #appenders = new Map<Version, Set<number>>();
 
   constructor(dependencies: Dependencies, sources: Sources) {
     this.#dependencies = dependencies;
@@ -72,6 +75,7 @@ class VisibleOrders {
     const lastReaders = new Int32Array(sources.rowCount).fill(-1);
     for (const reader of this.#dependencies.byCall) {
       const reads = sources.getReads(reader);
+      this.#appenders.clear();
       sources.forEachWriter(reader, (writer) => {
         if (lastReaders[writer] === reader) return;
         lastReaders[writer] = reader;
@@ -92,6 +96,7 @@ class VisibleOrders {
     /** For each key, the version that the process read last, and those that it has seen since. */
     const visible = new Map<number, Version[]>();
     const isSeen = new Uint8Array(sources.rowCount);
+    const ordered = new Set<Version>();
     const open: number[] = [];
     const visit = (row: number) => {
       if (isSeen[row] === 1) return;
@@ -104,9 +109,11 @@ class VisibleOrders {
     for (const reader of session) {
       for (let row: number | undefined = reader; row !== undefined; row = open.pop())
         sources.forEachCause(row, visit);
+      this.#appenders.clear();
       for (const [key, read] of sources.getReads(reader)) {
         for (const written of visible.get(key) ?? []) this.#see(reader, key, read, written);
-        visible.set(key, read.row < 0 ? [] : [read]);
+        if (sources.isList(key)) this.#orderAppends(reader, key, read, ordered);
+        else visible.set(key, read.row < 0 ? [] : [read]);
       }
     }
     return this.#takeOrder(true);
@@ -115,12 +122,30 @@ class VisibleOrders {
   /** Records that a transaction read one version of a key although it must see another. */
   #see(reader: number, key: number, read: Version, written: Version): void {
     if (written === read) return;
-    if (read.row >= 0 && !this.#sources.isList(key)) {
-      this.#dependencies.graph.add(written.row, read.row, WW, key);
-      this.#readers.push(reader);
-    } else if (!this.#sources.contains(read, written)) {
+    if (read.row >= 0 && !this.#sources.isList(key)) this.#order(reader, key, written, read);
+    else if (!this.#findAppenders(read).has(written.row))
       this.#missed ??= { from: reader, to: written.row, kind: 'rw', key };
+  }
+
+  #findAppenders(list: Version): ReadonlySet<number> {
+    const rows = this.#appenders.get(list) ?? new Set();
+    if (rows.size === 0)
+      for (let one: Version | null = list; one !== null; one = one.previous) rows.add(one.row);
+    this.#appenders.set(list, rows);
+    return rows;
+  }
+
+  /** @param ordered the branches whose edges the process already has */
+  #orderAppends(reader: number, key: number, list: Version, ordered: Set<Version>): void {
+    for (let one = list; one.previous !== null && !ordered.has(one); one = one.previous) {
+      ordered.add(one);
+      if (one.previous.row >= 0) this.#order(reader, key, one.previous, one);
     }
+  }
+
+  #order(reader: number, key: number, early: Version, late: Version): void {
+    this.#dependencies.graph.add(early.row, late.row, WW, key);
+    this.#readers.push(reader);
   }
 
   /** Returns an order that follows all edges, or a cycle. Then removes the edges that were added. */
@@ -135,6 +160,7 @@ class VisibleOrders {
     const edges = cycle?.map((edge): Edge => {
       const reader = this.#readers[(edge.index ?? -1) - this.#firstEdge];
       if (reader === undefined) return edge;
+      if (this.#sources.isList(edge.key)) return { ...edge, isInferred: false, reader };
       return { ...edge, isInferred: false, reader, sight: findPath(edge.from, reader) };
     });
     if (edges !== undefined) return { edges, support: [] };
