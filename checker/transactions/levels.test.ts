@@ -116,9 +116,20 @@ describe('single reads and writes', () => {
     });
   });
 
-  test('a repeated value is named if the history is not linearizable', () => {
-    const history = parse('a write 1, a write 2, a write 1, b read 2');
-    expect(checkTransactions(history, { consistency: 'sequential' }).exhausted).toMatch(
+  test.each([
+    ['a write 1, a write 2, a write 1, b read 2', 'valid'],
+    ['a write 1, a write 1, b cas [1,2] info, c write 3, c read 2, c read 1', 'valid'],
+    ['a write 1, a write 1, a read null', 'T4 found null in the register, but no operation wrote'],
+    ['a write 1, a write 1, b read 3', 'unwritten value'],
+    ['a write 1, a write 1, a write 2, b read 2, b read 1', 'No order of the 5 operations'],
+  ])('%s has a repeated value, and its search for a sequential order says: %s', (text, words) => {
+    const result = checkTransactions(parse(text), { consistency: 'sequential' });
+    expect(result.counterexample?.explanation ?? result.verdict).toContain(words);
+  });
+
+  test('a repeated value is named if the history is not sequential', () => {
+    const history = parse('a write 1, a write 1, a write 2, b read 2, b read 1');
+    expect(checkTransactions(history, { consistency: 'causal' }).exhausted).toMatch(
       /^the register gets the value 1 more than once/,
     );
   });

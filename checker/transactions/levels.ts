@@ -7,6 +7,7 @@ import {
 } from './consistency.ts';
 import { decide } from './decide.ts';
 import type { Decision, Task } from './decision.ts';
+import { decideSequential } from './search/sequential.ts';
 
 /** If each transaction has one key and one step, these levels are equal to others. */
 const EQUAL_FOR_SINGLE_OPERATIONS: Partial<Record<Consistency, Consistency>> = {
@@ -33,8 +34,18 @@ export function decideLevel(task: Task, level: Consistency): Decision {
   const decision = decide(task, level);
   if (decision.verdict !== 'inconclusive' || level === DEFAULT_CONSISTENCY) return decision;
   // Repeated values leave a level undecided, but real time may still give an order that replays.
-  const strict = decide({ ...task, isQuick: true }, DEFAULT_CONSISTENCY);
-  return strict.verdict === 'valid' ? strict : decision;
+  const untilMs = task.history.isSingle ? (task.nowMs() + task.untilMs) / 2 : task.untilMs;
+  const strict = decide({ ...task, untilMs, isQuick: true }, DEFAULT_CONSISTENCY);
+  return strict.verdict === 'valid' ? strict : searchRepeated(task, level, decision);
+}
+
+/** Searches single operations whose level is still undecided, usually because values repeat. */
+function searchRepeated(task: Task, level: Consistency, decision: Decision): Decision {
+  const equal = EQUAL_FOR_SINGLE_OPERATIONS[level] ?? level;
+  if (decision.verdict !== 'inconclusive' || !task.history.isSingle) return decision;
+  if (!implies('sequential', equal)) return decision;
+  const found = decideSequential(task);
+  return found.verdict === 'valid' || equal === 'sequential' ? found : decision;
 }
 
 /** The decisions for all levels. */
@@ -57,7 +68,9 @@ export class Levels {
       // A level may take a third of the time that is left, because most take none.
       const share = 1 / Math.min(3, levels.length - at);
       const own = { ...task, untilMs: nowMs() + share * (untilMs - nowMs()), wantsExamples: true };
-      this.checked.set(level, decideOne(own, level));
+      const decision = decideOne(own, level);
+      const isSearched = level === 'sequential' && decideOne === decide;
+      this.checked.set(level, isSearched ? searchRepeated(own, level, decision) : decision);
     }
   }
 

@@ -14,7 +14,7 @@ const KINDS_OF_KEY: readonly Plan['isRegister'][] = [() => false, () => true, (k
 /**
  * Compares the checker with brute force on one small history, at each level, and for some seeds
  * also with `all`. Each counterexample must remain a violation when all other transactions are marked as
- * crashed. Only a history with repeated values may stay undecided.
+ * crashed. Only a history with repeated values may stay undecided, and not as `sequential`.
  *
  * @returns for each level, the name of the anomaly, or the verdict if there is no anomaly
  * @throws Error if the checker and brute force disagree
@@ -26,7 +26,7 @@ export function tryTransactions(
   const chance = new Chance(seed);
   const isSingle = chance.percent(25);
   const isRegister = isSingle ? () => true : chance.pick(KINDS_OF_KEY);
-  const hasRepeats = isSingle && chance.percent(20);
+  const hasRepeats = isSingle && chance.percent(40);
   const transactions = randomHistory(chance, isRegister, isSingle);
   const events = isSingle ? toSingleOperations(chance, transactions, hasRepeats) : transactions;
   const { operations } = toOperations(events);
@@ -43,7 +43,9 @@ export function tryTransactions(
     };
     const expected = hasExecution(operations, consistency, isRegister) ? 'valid' : 'violation';
     const isRight = (one: string | undefined) =>
-      one === 'inconclusive' ? hasRepeats || !isAnswered : isAnswered && one === expected;
+      one === 'inconclusive'
+        ? (hasRepeats && consistency !== 'sequential') || !isAnswered
+        : isAnswered && one === expected;
     if (!isRight(verdict)) fail(`${verdict} is wrong`);
     if (all && !isRight(all[consistency])) fail(`${all[consistency]} is wrong, with all`);
     if (anomaly === null || counterexample === null) return verdict;
