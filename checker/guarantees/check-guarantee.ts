@@ -24,7 +24,7 @@ export function checkGuarantee(
     initialValue,
     extras,
     settledAt: findSettledAt(history),
-    when: momentText(clock, []),
+    when: momentText(clock, [0, table.callsAt[table.length - 1] ?? 0]),
     refuse: ({ id }, problem) => {
       const line = table.lineOf(table.ids.indexOf(id));
       throw new HistoryError(line, id, `${problem} (model ${model.name})`);

@@ -2,7 +2,6 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { EVENT_NS } from '../report/data/operations.ts';
 import { dataOf } from '../report/testing/html.ts';
 import { findRun } from '../run/records/list.ts';
 import { RUN_FORMAT } from '../run/records/results.ts';
@@ -66,7 +65,7 @@ it('report checks the folder of a Jepsen test, and shows its faults', async () =
   const html = readFileSync(page, 'utf8');
   expect(html).toContain('Process 1 read null');
   expect(dataOf(html).moments).toEqual([
-    { name: 'start-partition [":isolated","n1"]', atNs: 2 * EVENT_NS },
+    { name: 'start-partition [":isolated","n1"]', atNs: 2_500_000 },
   ]);
 });
 

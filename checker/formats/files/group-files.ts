@@ -47,7 +47,8 @@ const MERGED =
   'read as one history, because their times overlap and no process is in two files; --no-merge checks each alone';
 const MERGED_FOLDER =
   'read as one history, because no process is in two files of the folder; --no-merge checks each alone';
-const NO_TIMES = 'checked alone, because only files with a time in each event can be merged';
+const NO_TIMES =
+  'checked alone, because only files with a time in each event can be merged, and those of Jepsen only with --merge';
 const OTHER_TIMES =
   'checked alone, because no other file has times that overlap with it; --merge reads all files as one history';
 const SAME_PROCESSES =

@@ -2,6 +2,7 @@ import type { HistoryEvent } from '../../index.ts';
 import { EventStream, type EventStreamOptions } from '../event-stream.ts';
 import { FileFormatError } from '../file-format-error.ts';
 import { type FilePart, readPart } from '../file-part.ts';
+import { parseFields } from '../reading/reading.ts';
 import type { FormatName } from '../records/format.ts';
 import { isRotated, sortOldestFirst, stripRotation } from './find-history.ts';
 
@@ -68,7 +69,10 @@ export async function previewFile(file: string, options: EventStreamOptions): Pr
     for await (const events of stream.batches()) {
       const [first] = events;
       if (first === undefined) continue;
-      const startsAt = first.time === undefined ? null : addTime(stream.times.origin, first.time);
+      // A file of Jepsen holds a whole test or a whole key, so its times tie it to no other file.
+      const isWhole = stream.format === 'edn' && !parseFields(options.fields).paths.has('time');
+      const startsAt =
+        first.time === undefined || isWhole ? null : addTime(stream.times.origin, first.time);
       return { ...empty, events, format: stream.format, startsAt };
     }
   } catch (error) {

@@ -67,8 +67,8 @@ export interface ParsedRecord {
 const LINE_DATE = 'the date of each line';
 /** Extra integer fields in the events that splitbrain itself writes. */
 const DETAIL_FIELDS = ['index', 'node', 'logIndex', 'term'];
-const JEPSEN_FIELDS = ['index', 'process', 'type', 'f', 'key', 'value', 'error'];
-const EVENT_FIELDS = [...JEPSEN_FIELDS, ...DETAIL_FIELDS, 'time', 'recorder'];
+const JEPSEN_FIELDS = ['index', 'time', 'process', 'type', 'f', 'key', 'value', 'error'];
+const EVENT_FIELDS = [...JEPSEN_FIELDS, ...DETAIL_FIELDS, 'recorder'];
 const ALL_NAMES = [...FIELD_NAMES, ...DETAIL_FIELDS];
 /** Matches a path such as `op.args`, which holds a list of arguments. */
 const ARGUMENTS = /(?:^|\.)(?:args|arguments|params|parameters)$/i;

@@ -19,6 +19,7 @@ import {
   type ParsedRecord,
   type UnusedValues,
 } from './fields.ts';
+import { JepsenClock } from './jepsen-clock.ts';
 import { countError, type ReadingNotes } from './notes.ts';
 import { DEFAULT_READING, isObject, type Reading } from './reading.ts';
 import { parseUnitSuffix } from './time-fields.ts';
@@ -31,6 +32,11 @@ const MAX_LIST_DEPTH = 5;
 const TYPES: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'];
 /** Values that mean "never returned": empty, -1, Go's zero time, and the largest 64-bit integer. */
 const NO_RETURN_TIME = /^(?:|-1|0001-01-01T00:00:00(?:\.0+)?Z?|92233720368547(?:75807|76000))$/;
+const BY_JEPSEN_TIME = {
+  role: 'time',
+  fields: 'time=time',
+  claim: 'time gives the order of events',
+};
 
 /**
  * Turns records into standard events. A record is one parsed JSON object, EDN map, log entry or
@@ -55,6 +61,7 @@ export class Interpreter {
   /** The guesses made so far, as `--fields` entries. */
   readonly #guesses = new Set<string>();
   readonly #timeouts = new Map<string, number>();
+  readonly #jepsenClock: JepsenClock | null;
   #isOneRecorder = false;
   #lastLine = 0;
 
@@ -64,6 +71,7 @@ export class Interpreter {
     this.#reading = reading;
     this.#format = format;
     this.finder = new FieldFinder(reading, isJepsenFormat(format));
+    this.#jepsenClock = format === 'edn' && !reading.paths.has('time') ? new JepsenClock() : null;
     this.#values = new ValueReader(reading, format === 'log', this.#guesses);
     this.#clients = new ClientRenamer(model !== 'knossos-mutex');
   }
@@ -89,6 +97,7 @@ export class Interpreter {
     const record = object as Draft;
     if (this.#list.count === 0)
       this.#isOneRecorder = (record.index ?? record.recorder) !== undefined;
+    this.#jepsenClock?.adjust(record);
     if (this.#isPlain(record)) {
       // Fast path, taken by nearly every record.
       this.#unusedFields.count(record as unknown as HistoryEvent);
@@ -122,9 +131,7 @@ export class Interpreter {
     ];
     return {
       fields: guessedTime || this.#guesses.size > 0 ? [...fields, ...this.#guesses] : [],
-      unused: this.#unusedFields.names.filter(
-        (name) => name !== 'time' || !isJepsenFormat(this.#format),
-      ),
+      unused: this.#unusedFields.names.filter((name) => name !== 'time' || this.#format !== 'edn'),
       remarks: [...remarks, ...more.filter((remark) => remark !== null)],
       timeouts: Object.fromEntries(this.#timeouts),
     };
@@ -141,14 +148,10 @@ export class Interpreter {
     const { time, doubted } = assumedUnit ?? {};
     const inSeconds = { role: 'time', fields: 'unit=s', claim: `${time} is in seconds` };
     return [
-      ...this.#unusedFields.doubts(
-        this.#reading,
-        !!this.isUnnamed,
-        isJepsenFormat(this.#format),
-        isPart,
-      ),
+      ...this.#unusedFields.doubts(this.#reading, !!this.isUnnamed, isPart),
+      ...(this.#jepsenClock?.hasFallen ? [BY_JEPSEN_TIME] : []),
       ...this.#values.doubts,
-      ...this.#list.doubts(guessedTime, this.#isOneRecorder),
+      ...this.#list.doubts(guessedTime, this.#isOneRecorder || this.#jepsenClock !== null),
       ...(doubted === undefined ? [] : [{ ...inSeconds, otherwise: `unit=${doubted}` }]),
     ];
   }

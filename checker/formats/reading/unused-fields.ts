@@ -107,7 +107,7 @@ export class UnusedFields {
   }
 
   /** Lists guesses about what the unused fields may be, such as "`id` is the key". */
-  doubts({ paths }: Reading, isUnnamed: boolean, isJepsen: boolean, isPart: boolean): Doubt[] {
+  doubts({ paths }: Reading, isUnnamed: boolean, isPart: boolean): Doubt[] {
     const history: HistoryFacts = {
       ...this.#history,
       isUnnamed,
@@ -124,12 +124,8 @@ export class UnusedFields {
         ];
         return { call, end, atCall, atEnd, isWhole: callValues === endValues };
       });
-      // The events of a Jepsen file are ordered by line, and `time` is unused. If ordering by
-      // `time` gives another verdict, the user should get a note and not an error. An undefined
-      // `otherwise` has that effect.
-      const otherwise = isJepsen && name === 'time' ? undefined : `ignore=${name}`;
       const found = suspectField(name, this.#columns.get(name) as ColumnStats, rows, history);
-      return found.map((doubt) => ({ otherwise, ...doubt }));
+      return found.map((doubt) => ({ otherwise: `ignore=${name}`, ...doubt }));
     });
     // Drop the guesses that `--fields` rules out. For example, `key=` says that there is no key.
     return doubts.filter(({ role }) =>
