@@ -20,6 +20,7 @@ import { RUN_FILES } from '../../run/records/folder.ts';
 import { formatModelCommand } from '../../run/records/own-records.ts';
 import type { Verdict, VerdictFile } from '../../run/records/results.ts';
 import { notOneOf } from '../usage/one-of.ts';
+import { findJepsenConsistency, findJepsenModel } from './jepsen-test.ts';
 
 /** The result for a history, or for the folder of a splitbrain run. */
 export type PathResult =
@@ -28,7 +29,8 @@ export type PathResult =
 
 /**
  * Passes files and folders to the checker, and adds support for splitbrain's own runs. A run folder
- * is judged by all of its records, and a history next to a `run.json` uses that run's model.
+ * is judged by all of its records, and a history next to a `run.json` uses that run's model. So
+ * does the history of a Jepsen test, if its folder names one.
  *
  * @throws UsageError if the files must be merged, but `stream` is set
  */
@@ -78,7 +80,7 @@ async function checkPath(path: string, settings: CheckSettings): Promise<PathRes
 /** @throws ArgumentError if there is a `run.json` next to the file, but it names no known model */
 function findModel(file: string): string | undefined {
   const run = readAdjacentRun(file);
-  if (run === null) return undefined;
+  if (run === null) return findJepsenModel(file);
   const { path, model } = run;
   if (typeof model !== 'string')
     throw new ArgumentError(`${path} names no model. Choose one with --model.`);
@@ -93,7 +95,7 @@ function findModel(file: string): string | undefined {
 
 function findConsistency(file: string): Consistency | undefined {
   const recorded = readAdjacentRun(file)?.config?.consistency;
-  return CONSISTENCIES.find((name) => name === recorded);
+  return CONSISTENCIES.find((name) => name === recorded) ?? findJepsenConsistency(file);
 }
 
 /** Reads the `run.json` next to a history. Returns null if there is none. */

@@ -11,8 +11,11 @@ import {
   hasKind,
 } from '../../../checker/formats/file-format-error.ts';
 import { expandPath } from '../../../checker/formats/files/find-history.ts';
+import { previewFile } from '../../../checker/formats/files/join-logs.ts';
 import type { CheckSettings } from '../../../checker/formats/files/options.ts';
 import type { Failure } from '../../../checker/formats/files/result.ts';
+import { isJepsenFormat } from '../../../checker/formats/records/format.ts';
+import { isList } from '../../../checker/history/json.ts';
 import { messageOf } from '../../base/errors.ts';
 import { checkFiles } from './check-files.ts';
 import { type Guess, guessFields } from './guess-fields.ts';
@@ -38,6 +41,20 @@ const HAS_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:|\b(?:time|timestamp|ts|callAt)["']?\s
  * A suggestion is tried only to see whether the files can be read, so the search gets little time.
  */
 const TRIAL_TIME_LIMIT_MS = 1_000;
+/** Operations that give a test away, its usual model, and others. `sum` is a read of a number. */
+const JEPSEN_MODELS: readonly (readonly [operations: string[], model: string, others?: string])[] =
+  [
+    [['send'], 'kafka'],
+    [['poll'], 'kafka'],
+    [['transfer'], 'bank', 'bank-negative-balances'],
+    [['enqueue'], 'total-queue', 'unordered-queue or fifo-queue'],
+    [['add', 'sum'], 'counter', 'g-counter or pn-counter'],
+    [['add'], 'set-full', 'g-set or set'],
+    [['acquire'], 'knossos-mutex', 'lock, reentrant-lock or fenced-lock'],
+    [['broadcast'], 'broadcast'],
+    [['generate'], 'unique-ids'],
+    [['echo'], 'echo'],
+  ];
 
 /**
  * Suggests a `--fields` flag for refused files whose events have unusual field names or paths. A
@@ -52,6 +69,8 @@ export async function suggestFields(
   beginning?: string,
 ): Promise<string | null> {
   const { paths, settings } = invocation;
+  const withModel = await suggestJepsenModel(failure, invocation);
+  if (withModel !== null) return withModel;
   if (settings.fields !== undefined || settings.format === 'edn') return null;
   // The message about an ambiguous file already names the flags to pass.
   if (hasKind(failure.error, 'ambiguous')) return null;
@@ -76,6 +95,25 @@ export async function suggestFields(
   if (problem === null) return `to read its events, run: ${invocation.formatCommand(changes)}`;
   const isNews = !hasUsualFields && problem !== failure.problem;
   return isNews ? `with ${flag} the problem is: ${problem}` : null;
+}
+
+/** Suggests the model that Jepsen uses for the operations of a file, if the user named none. */
+async function suggestJepsenModel({ error }: Failure, { settings, formatCommand }: Invocation) {
+  if (!(error instanceof FileFormatError && hasKind(error, 'invalid event'))) return null;
+  if ((settings.model ?? settings.consistency) !== undefined || !isRegularFile(error.file))
+    return null;
+  const { events, format } = await previewFile(error.file, settings);
+  if (format === null || !isJepsenFormat(format)) return null;
+  const names = events.flatMap(({ process, f, value }) => {
+    if (process === 'nemesis') return [];
+    if (f === 'read' && typeof value === 'number') return ['sum'];
+    return f === 'txn' && isList(value) && isList(value[0]) ? [String(value[0][0]).slice(1)] : [f];
+  });
+  const [, model, others] =
+    JEPSEN_MODELS.find(([all]) => all.every((f) => names.includes(f))) ?? [];
+  // The model may have come from the folder of the test.
+  if (model === undefined || error.problem.includes(`(model ${model})`)) return null;
+  return `for Jepsen's rules, run: ${formatCommand({ model })}${others ? ` (other tests need ${others})` : ''}`;
 }
 
 /** Returns the error of a single refused file, extended with a command that may read the file. */
