@@ -101,8 +101,10 @@ function stepEtcd(state: State, { input, output }: Operation): State | typeof RE
     return number === (what === 'revision' ? revision : version);
   });
   if (answer !== undefined && answer.succeeded !== succeeds) return REFUSED;
+  const steps = succeeds ? success : failure;
+  if ((answer?.results.length ?? 0) > steps.length) return REFUSED;
   let next = state;
-  for (const [index, step] of (succeeds ? success : failure).entries()) {
+  for (const [index, step] of steps.entries()) {
     // The state does not keep the keys of older revisions.
     const result = at === state.revision ? answer?.results[index] : undefined;
     if (result !== undefined && !fitsResult(next.entries, step, result)) return REFUSED;

@@ -130,6 +130,7 @@ test.each<[string, readonly object[], 'valid' | 'violation']>([
     [grant, revoke(), txn(3, [putKey('a', '1', 5)], { Revision: 2 })],
     'violation',
   ],
+  ['a result without a step', [txn(0, [], { Revision: 1, Txn: { Results: [{}] } })], 'violation'],
   ['a read of an old revision', [both, missAt(1)], 'valid'],
   ['a wrong read of the current revision', [both, missAt(2)], 'violation'],
   ['a read of a future revision', [both, missAt(3)], 'violation'],

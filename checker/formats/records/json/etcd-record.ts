@@ -118,14 +118,18 @@ function convertWhole(record: EtcdRecord, isLost: boolean): TimedOperation[] {
     ...(Range?.Revision && { at: Range.Revision }),
   };
   if (isLost) return [{ f, input, callAt, process, outcome: 'info' }];
+  const executed = listExecutedSteps(record, false);
+  const steps = executed.map(([step]) => step);
+  const extra = Output.Txn?.Results?.slice(steps.length) ?? [];
+  const results = [...executed.map(([, result]) => result), ...extra];
   const output: EtcdAnswer = {
     // The answer to a compaction has the revision -1.
     revision: Math.max(0, Output.Revision ?? 0) || null,
     ...(error && { error }),
     succeeded: Output.Txn?.Failure !== true,
-    results: listExecutedSteps(record, false).map(([step, result]) => [
-      (step.Type === 'delete-operation' ? result?.Deleted : result?.Count) ?? 0,
-      (result?.KVs ?? []).map((pair) => convertPair(pair, step.Range?.KeysOnly === true)),
+    results: results.map((result, at) => [
+      (steps[at]?.Type === 'delete-operation' ? result?.Deleted : result?.Count) ?? 0,
+      (result?.KVs ?? []).map((pair) => convertPair(pair, steps[at]?.Range?.KeysOnly === true)),
     ]),
   };
   return [{ f, input, output, callAt, returnAt, process }];
