@@ -21,6 +21,7 @@ interface Statement {
   readonly total: bigint;
 }
 
+const UNCHECKED = 'not checked: whether each balance follows from the transfers';
 const WITH_NEGATIVE_BALANCES = 'bank-negative-balances';
 
 /** Jepsen's `bank`: transfers move money between accounts, so each read shows the same total. */
@@ -153,7 +154,10 @@ function describeBasis(facts: readonly BankFacts[], isValid: boolean): string[] 
   const [total] = totals;
   const which = totals.size === 1 ? `the total ${total}` : 'the total of each key';
   const lines = isValid
-    ? [`${plural(reads, 'read')} showed ${which}, among ${plural(transfers, 'transfer')}`]
+    ? [
+        `${plural(reads, 'read')} showed ${which}, among ${plural(transfers, 'transfer')}`,
+        UNCHECKED,
+      ]
     : [];
   if (total === undefined || facts[0]?.isStated === true) return lines;
   const fix = `to state what the accounts began with, pass --initial-value ${total}`;

@@ -160,6 +160,7 @@ describe('bank', () => {
       'valid',
       'every read has the same total, and no balance is negative',
       '2 reads showed the total 10, among 1 transfer',
+      'not checked: whether each balance follows from the transfers',
       'the total 10 is taken from the reads; to state what the accounts began with, pass --initial-value 10',
     ]);
     expect(await checkEdn(text, { model: 'bank', initialValue: 100 })).toEqual([
@@ -262,6 +263,23 @@ describe('kafka', () => {
       '0 poll [[:poll]] -> [[:poll {7 [40]}]]',
       'refused: line:1: event 0: expected the ok of poll to carry',
     ],
+  ]);
+});
+
+test.each([
+  ['total-queue', '0 enqueue 1; 0 drain nil -> [1]', 'the order of values, and dequeues'],
+  ['set-full', `0 add 1; ${final(0, '[]')}; ${final(1, '[1]')}`, ':final?'],
+  ['g-counter', `0 add 1; 0 read nil -> 9; ${final(0, '1')}`, '1 read before the 1 final read'],
+  [
+    'kafka',
+    '0 crash nil; 0 send [[:send 7 1]]; 0 poll [[:poll]] -> [[:poll {7 [[0 1]]}]]',
+    'the operations crash',
+  ],
+])('a valid %s says what it did not check', async (model, text, words) => {
+  const [verdict, ...remarks] = await checkEdn(text.replaceAll('; ', '\n'), { model });
+  expect([verdict, remarks.join()]).toEqual([
+    'valid',
+    expect.stringContaining(`not checked: ${words}`),
   ]);
 });
 

@@ -37,6 +37,8 @@ interface SetFacts {
   readonly unchecked: number;
   /** The checked ones that a read missed after they were acknowledged. */
   readonly stale: number;
+  /** Reads with `:final?` that may lack elements, because only the last read counts. */
+  readonly unusedMarks: number;
 }
 
 interface Element {
@@ -94,7 +96,8 @@ function defineSet(name: string, rules: SetRules): GuaranteeModel<SetFacts> {
       // What one final read shows first may not have reached the other nodes yet.
       const settledAt = context.settledAt ?? startOf(finalReads[0]);
       for (const read of finalReads) findLost(read, elements, rules, { ...context, settledAt });
-      const facts = count(elements, reads, finalReads[0]);
+      const marked = isMarked ? [] : reads.slice(0, -1).filter((one) => isFinal(one, context));
+      const facts = { ...count(elements, reads, finalReads[0]), unusedMarks: marked.length };
       const doubt = `no final read began after an acknowledged ${rules.add}, so a lost ${rules.element} would not show`;
       return { facts, doubt: facts.checked > 0 ? null : doubt, isVacuous: facts.unchecked === 0 };
     },
@@ -175,7 +178,7 @@ function findLost(read: Operation, elements: Elements, rules: SetRules, context:
   });
 }
 
-function count(elements: Elements, reads: readonly Operation[], final?: Operation): SetFacts {
+function count(elements: Elements, reads: readonly Operation[], final?: Operation) {
   const facts = { checked: 0, unchecked: 0, stale: 0 };
   for (const { acknowledged, laterReads } of elements.values()) {
     if (acknowledged === undefined) continue;
@@ -203,6 +206,10 @@ function describeBasis(facts: readonly SetFacts[], { add, element }: SetRules): 
     const missed = `stale reads missed ${plural(stale, element)} for a while`;
     lines.push(add === 'add' ? `${missed}; to forbid that, pass --model set` : missed);
   }
+  if (sumOf(facts, 'unusedMarks') > 0)
+    lines.push(
+      'not checked: :final?; to demand that each final read is complete, pass --model g-set',
+    );
   return lines;
 }
 

@@ -51,8 +51,12 @@ export const unorderedQueue: GuaranteeModel<QueueFacts> = {
     if (!isValid) return [];
     const [missing, crashed] = [sumOf(facts, 'missing'), sumOf(facts, 'crashed')];
     const cameOut = `${plural(sumOf(facts, 'dequeued'), 'value')} came out`;
-    if (missing === 0) return [`${cameOut}, and no acknowledged one is left`];
-    return [`${cameOut}; ${missing} did not, which ${describeCrashed(crashed)} may have taken`];
+    return [
+      missing === 0
+        ? `${cameOut}, and no acknowledged one is left`
+        : `${cameOut}; ${missing} did not, which ${describeCrashed(crashed)} may have taken`,
+      'not checked: the order of values, and dequeues that found nothing; for these, pass --model fifo-queue',
+    ];
   },
 };
 

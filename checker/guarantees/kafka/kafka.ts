@@ -19,6 +19,7 @@ interface KafkaFacts {
   readonly polled: number;
   readonly subscribes: number;
   readonly transactions: number;
+  readonly ignored: readonly string[];
 }
 
 /** The highest offset that a consumer reached in a log. */
@@ -51,7 +52,9 @@ export const kafka: GuaranteeModel<KafkaFacts> = {
         'a consumer that subscribed may jump between two operations, as after a rebalance',
       );
     if (sumOf(facts, 'transactions') > 0)
-      lines.push('the sends of transactions may interleave (G0), as in Kafka');
+      lines.push('not checked: whether the sends of transactions interleave (G0), as Kafka allows');
+    const ignored = [...new Set(facts.flatMap((one) => one.ignored))];
+    if (ignored.length > 0) lines.push(`not checked: the operations ${ignored.join(', ')}`);
     return lines;
   },
 };
@@ -94,6 +97,7 @@ function judge(operations: readonly Operation[], context: Context): Judgement<Ka
     polled: polled.length,
     subscribes: count('subscribe'),
     transactions: count('txn'),
+    ignored: WITHOUT_EFFECT.filter((f) => count(f) > 0),
   };
   const unseen = describeUnseen([...logs.values()]);
   const nothing = polled.length === 0 ? 'no poll returned a message, so this proves nothing' : null;
