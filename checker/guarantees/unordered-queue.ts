@@ -2,13 +2,8 @@ import type { Json } from '../history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 import { timesText, valueText } from '../history/text.ts';
-import {
-  describeWrongType,
-  rejectArgument,
-  rejectDifferentAnswer,
-  rejectMissingAnswer,
-  rejectMissingArgument,
-} from '../models/objections.ts';
+import { validateQueueOperation } from '../models/fifo-queue/fifo-queue.ts';
+import { rejectMissingAnswer } from '../models/objections.ts';
 import { plural } from '../plural.ts';
 import {
   type Context,
@@ -77,7 +72,8 @@ function judge(
   redelivers: boolean,
 ): Judgement<QueueFacts> {
   for (const operation of operations) {
-    const problem = validate(operation);
+    const lacking = operation.f === 'drain' ? rejectMissingAnswer(operation) : null;
+    const problem = validateQueueOperation(operation) ?? lacking;
     if (problem !== null) context.refuse(operation, problem);
   }
   const items = collectItems(operations);
@@ -106,18 +102,6 @@ function judge(
   }
   const doubt = dequeued > 0 ? null : 'no value was dequeued, so this proves nothing';
   return { facts, doubt, isVacuous: true };
-}
-
-function validate(operation: Operation): string | null {
-  const { f, input, output = null } = operation;
-  if (f === 'enqueue') {
-    if (input === null)
-      return 'expected the value of an enqueue not to be null, which is how an empty queue answers';
-    return rejectMissingArgument(operation) ?? rejectDifferentAnswer(operation);
-  }
-  if (f === 'drain' && output !== null && !isList(output))
-    return describeWrongType('the value of an ok drain', 'a list of what it took', output);
-  return rejectArgument(operation) ?? rejectMissingAnswer(operation);
 }
 
 function collectItems(operations: readonly Operation[]): Item[] {

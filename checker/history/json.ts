@@ -73,3 +73,7 @@ function containsObject(list: readonly Json[]): boolean {
     return typeof value === 'object' && value !== null && (!isList(value) || containsObject(value));
   });
 }
+
+export function isMap(value: Json | undefined): value is Readonly<Record<string, Json>> {
+  return typeof value === 'object' && value !== null && !isList(value);
+}

@@ -1,5 +1,5 @@
 import type { Json } from '../../history/event.ts';
-import { isList, nameOf, sameJson } from '../../history/json.ts';
+import { isList, isMap, nameOf, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { valueText } from '../../history/text.ts';
 import { type Context, stripColon } from '../guarantee-model.ts';
@@ -89,8 +89,4 @@ function addAnswer(step: Step, answer: Json | undefined): Step | undefined {
   const [offset] = third;
   if (offset === null) return step;
   return Number.isSafeInteger(offset) ? { ...step, offset: offset as number } : undefined;
-}
-
-function isMap(value: Json | undefined): value is Readonly<Record<string, Json>> {
-  return typeof value === 'object' && value !== null && !isList(value);
 }

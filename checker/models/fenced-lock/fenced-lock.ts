@@ -1,8 +1,8 @@
 import type { Json } from '../../history/event.ts';
-import { isList, jsonKey } from '../../history/json.ts';
+import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { interpretLock, LOCK_OPERATIONS, validateLockOperation } from '../lock/interpret.ts';
-import { dropUnreleasedCrashedAcquires, verifyLockOrder } from '../lock/lock.ts';
+import { validateLockOperation } from '../lock/interpret.ts';
+import { LOCK_PARTS, verifyLockOrder } from '../lock/lock.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { explainFencedLock } from './explain.ts';
 import { readToken } from './token.ts';
@@ -17,17 +17,12 @@ import { readToken } from './token.ts';
  *     {"index":1,"process":1,"type":"ok","f":"acquire","key":"x","value":7}
  */
 export const fencedLock: Model<Json> = {
+  ...LOCK_PARTS,
   name: 'fenced-lock',
   describe: 'a lock per key whose acquires return a growing fencing token, initially free',
-  perKey: true,
   init: () => [null, null],
   step: stepFencedLock,
-  keyOf: jsonKey,
-  isPure: ({ outcome }) => outcome === 'mismatch',
-  interpret: interpretLock,
-  operationNames: LOCK_OPERATIONS,
   objection: validateFencedLockOperation,
-  relevant: dropUnreleasedCrashedAcquires,
   firstWrong: verifyFencedLockOrder,
   explain: explainFencedLock,
 };

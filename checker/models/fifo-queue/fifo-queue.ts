@@ -47,7 +47,10 @@ export const fifoQueue: Model<Json> = {
   interpretsOnlyErrors: true,
   expand: expandDrain,
   operationNames: OPERATIONS,
-  objection: validateQueueOperation,
+  objection: (operation) =>
+    operation.f === 'drain' && operation.outcome === 'info'
+      ? 'expected drain to be answered, because it may have taken any number of values; record each of its dequeues instead'
+      : validateQueueOperation(operation),
   relevant: dropUnseenEnqueues,
   firstWrong: verifyQueueOrder,
   states: {
@@ -83,30 +86,20 @@ function expandDrain(operation: Operation): readonly Operation[] | null {
   return taken.map((value) => ({ ...operation, f: 'dequeue', output: value }));
 }
 
-function validateQueueOperation(operation: Operation): string | null {
-  const unknown = rejectUnknownOperation(operation, OPERATIONS);
-  if (unknown !== null) return unknown;
-  if (operation.f === 'drain') return validateDrain(operation);
-  if (operation.f === 'dequeue') return rejectArgument(operation) ?? rejectMissingAnswer(operation);
-  if (operation.input === null) {
+/** Validates the operations of any queue, whatever its order. */
+export function validateQueueOperation(operation: Operation): string | null {
+  const { f, input, output = null } = operation;
+  if (f === 'enqueue' && input === null)
     return 'expected the value of an enqueue not to be null, which is how an empty queue answers';
-  }
-  return rejectMissingArgument(operation) ?? rejectDifferentAnswer(operation);
-}
-
-function validateDrain(operation: Operation): string | null {
-  const { outcome, output = null } = operation;
-  if (outcome === 'info') {
-    return 'expected drain to be answered, because it may have taken any number of values; record each of its dequeues instead';
-  }
-  if (outcome === 'ok' && output !== null && !isList(output)) {
-    return describeWrongType(
-      'the value of an ok drain',
-      'the list of the values that it took',
-      output,
-    );
-  }
-  return rejectArgument(operation);
+  if (f === 'enqueue') return rejectMissingArgument(operation) ?? rejectDifferentAnswer(operation);
+  if (f === 'dequeue') return rejectArgument(operation) ?? rejectMissingAnswer(operation);
+  if (f !== 'drain') return rejectUnknownOperation(operation, OPERATIONS);
+  if (output === null || isList(output)) return rejectArgument(operation);
+  return describeWrongType(
+    'the value of an ok drain',
+    'the list of the values that it took',
+    output,
+  );
 }
 
 /**

@@ -1,5 +1,4 @@
-import type { Json } from '../../history/event.ts';
-import { isList } from '../../history/json.ts';
+import { isMap } from '../../history/json.ts';
 import type { Meaning, Operation } from '../../history/operation.ts';
 import { interpretFailure } from '../failures.ts';
 import { isZeroValue, rejectUnknownOperation } from '../objections.ts';
@@ -42,8 +41,4 @@ export function validateLockOperation(operation: Operation): string | null {
   }
   if (isZeroValue(input) || isMap(output)) return null;
   return `expected the invoke of ${f} to carry no value, got ${JSON.stringify(input)}; if it names the lock, write it as key`;
-}
-
-function isMap(value: Json | undefined): boolean {
-  return typeof value === 'object' && value !== null && !isList(value);
 }

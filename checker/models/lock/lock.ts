@@ -6,6 +6,18 @@ import { operation } from '../state-operations.ts';
 import { explainLock } from './explain.ts';
 import { interpretLock, LOCK_OPERATIONS, validateLockOperation } from './interpret.ts';
 
+/** What all locks and the semaphore have in common. */
+export const LOCK_PARTS: Omit<Model<Json>, 'name' | 'describe' | 'step'> = {
+  perKey: true,
+  init: () => null,
+  keyOf: jsonKey,
+  isPure: ({ outcome }) => outcome === 'mismatch',
+  interpret: interpretLock,
+  operationNames: LOCK_OPERATIONS,
+  objection: validateLockOperation,
+  relevant: dropUnreleasedCrashedAcquires,
+};
+
 /**
  * A lock per key, initially free. Only the process that acquired the lock can release it, and it
  * must do so before acquiring it again. Record a refused acquire or release as `fail`. If the error
@@ -17,17 +29,10 @@ import { interpretLock, LOCK_OPERATIONS, validateLockOperation } from './interpr
  *     {"index":3,"process":1,"type":"ok","f":"release","key":"x"}
  */
 export const lock: Model<Json> = {
+  ...LOCK_PARTS,
   name: 'lock',
   describe: 'a lock per key with acquire and release by the process that holds it, initially free',
-  perKey: true,
-  init: () => null,
   step: stepLock,
-  keyOf: jsonKey,
-  isPure: ({ outcome }) => outcome === 'mismatch',
-  interpret: interpretLock,
-  operationNames: LOCK_OPERATIONS,
-  objection: validateLockOperation,
-  relevant: dropUnreleasedCrashedAcquires,
   explain: explainLock,
   firstWrong: verifyLockOrder,
   states: {
@@ -60,9 +65,7 @@ export function createOperationBy(holder: Json, f: string): Operation {
  * Nothing is dropped if any operation failed with `locked` or `not-held`: a crashed acquire may be
  * the reason why the lock was taken.
  */
-export function dropUnreleasedCrashedAcquires(
-  operations: readonly Operation[],
-): readonly Operation[] {
+function dropUnreleasedCrashedAcquires(operations: readonly Operation[]): readonly Operation[] {
   const some = (outcome: Operation['outcome']) => operations.some((one) => one.outcome === outcome);
   if (!some('info') || some('mismatch')) return operations;
   const lastRelease = new Map<Operation['process'], number>();

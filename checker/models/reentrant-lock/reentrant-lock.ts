@@ -1,9 +1,8 @@
 import type { Json } from '../../history/event.ts';
-import { isList, jsonKey } from '../../history/json.ts';
+import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { explainHolding } from '../lock/explain.ts';
-import { interpretLock, LOCK_OPERATIONS, validateLockOperation } from '../lock/interpret.ts';
-import { createOperationBy, dropUnreleasedCrashedAcquires } from '../lock/lock.ts';
+import { createOperationBy, LOCK_PARTS } from '../lock/lock.ts';
 import { type Model, REFUSED } from '../model.ts';
 
 /**
@@ -11,17 +10,10 @@ import { type Model, REFUSED } from '../model.ts';
  * released. In all other ways this model is like `lock`.
  */
 export const reentrantLock: Model<Json> = {
+  ...LOCK_PARTS,
   name: 'reentrant-lock',
   describe: 'a lock per key that the process which holds it can acquire again, initially free',
-  perKey: true,
-  init: () => null,
   step: stepReentrantLock,
-  keyOf: jsonKey,
-  isPure: ({ outcome }) => outcome === 'mismatch',
-  interpret: interpretLock,
-  operationNames: LOCK_OPERATIONS,
-  objection: validateLockOperation,
-  relevant: dropUnreleasedCrashedAcquires,
   firstWrong: verifyReentrantLockOrder,
   states: {
     reach: (state) => repeat(state, 'acquire'),

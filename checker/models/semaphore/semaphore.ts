@@ -1,9 +1,8 @@
 import type { Json } from '../../history/event.ts';
-import { isList, jsonKey } from '../../history/json.ts';
+import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { explainHolding } from '../lock/explain.ts';
-import { interpretLock, LOCK_OPERATIONS, validateLockOperation } from '../lock/interpret.ts';
-import { createOperationBy, dropUnreleasedCrashedAcquires } from '../lock/lock.ts';
+import { createOperationBy, LOCK_PARTS } from '../lock/lock.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { describeWrongType } from '../objections.ts';
 
@@ -13,21 +12,15 @@ import { describeWrongType } from '../objections.ts';
  * while all permits are taken.
  */
 export const semaphore: Model<Json> = {
+  ...LOCK_PARTS,
   name: 'semaphore',
   describe: 'a semaphore per key with acquire and release, initially with one permit',
-  perKey: true,
   init: (permits = 1) => [permits],
   objectionToInitial: (permits) =>
     Number.isSafeInteger(permits) && Number(permits) > 0
       ? null
       : describeWrongType('the initial value', 'a number of permits from 1', permits),
   step: stepSemaphore,
-  keyOf: jsonKey,
-  isPure: ({ outcome }) => outcome === 'mismatch',
-  interpret: interpretLock,
-  operationNames: LOCK_OPERATIONS,
-  objection: validateLockOperation,
-  relevant: dropUnreleasedCrashedAcquires,
   firstWrong: verifySemaphoreOrder,
   states: {
     reach: (state) => listHolders(state).map((holder) => createOperationBy(holder, 'acquire')),
