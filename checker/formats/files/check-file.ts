@@ -139,7 +139,8 @@ export async function checkParts(
   };
   const counter = new EvidenceCounter(result.model, settings);
   const needsOrder = !isOfTransactions(result) || RULES[result.consistency].order === 'real time';
-  const evidence = counter.countHistory(history, needsOrder && !isOfGuarantee(result));
+  for (const operation of history.table) counter.add(operation);
+  const evidence = counter.finish(needsOrder && !isOfGuarantee(result));
   const detected = parts.find(({ times }) => times.detected !== null)?.times.detected ?? null;
   const hasTimes = history.clock === 'time';
   const isSinceStart = hasTimes && parts.every(({ origin }) => origin === 0n);

@@ -1,7 +1,8 @@
 import { stripColon } from '../../guarantees/guarantee-model.ts';
+import { EventOrder } from '../../history/event-order.ts';
 import { isList, sameJson } from '../../history/json.ts';
 import { areSteps, kindOf, READ } from '../../history/steps.ts';
-import type { Json, Paired } from '../../index.ts';
+import type { HistoryEvent, Json, Operation } from '../../index.ts';
 import { findingInFailure } from '../../models/failures.ts';
 import { countError } from '../reading/notes.ts';
 import { ACQUIRES, READS } from '../reading/vocabulary.ts';
@@ -44,14 +45,21 @@ const INITIAL_VALUES: Readonly<Record<string, Json>> = {
 /** Only this many operations are searched for a tie: a call and a return with the same time. */
 const MAX_SAMPLED_OPERATIONS = 10_000;
 
-/** Collects the `Evidence` of a history, either answer by answer or all at once. */
+type Counted = Omit<Operation, 'id' | 'process'>;
+
+/** Collects the `Evidence` of a history, from its operations or from its events as they come. */
 export class EvidenceCounter {
-  readonly evidence = {
-    answers: 0,
-    writtenValues: 0,
-    acquisitions: 0,
-    order: 'some' as Evidence['order'],
-  };
+  answers = 0;
+  #writtenValues = 0;
+  #acquisitions = 0;
+  #firstCall = Number.POSITIVE_INFINITY;
+  #firstReturn = Number.POSITIVE_INFINITY;
+  #lastCall = -1;
+  #lastReturn = -1;
+  readonly #sample: Counted[] = [];
+  readonly #ignoredCas = new Map<string, number>();
+  readonly #openCalls = new Map<HistoryEvent['process'], HistoryEvent & { at: number }>();
+  readonly #order = new EventOrder((process) => this.#openCalls.get(process)?.at, true);
   readonly #model: string;
   readonly #options: CheckFilesOptions;
   readonly #defaultValue: Json;
@@ -66,45 +74,67 @@ export class EvidenceCounter {
     this.#defaultValue = INITIAL_VALUES[model] ?? null;
   }
 
-  /** Counts one answered operation. An error like "not found" is an answer too: `isOk` is false. */
-  add(f: string, key: string | null, isOk: boolean, input?: Json, output?: Json): void {
-    const { evidence } = this;
-    evidence.answers += 1;
-    if (!isOk) return;
-    if (ACQUIRES.includes(f)) evidence.acquisitions += 1;
-    else if (this.#showsWritten(f, key, input, output ?? null)) evidence.writtenValues += 1;
+  add(operation: Counted): void {
+    const { f, key, outcome, error, input, output, callAt, returnAt } = operation;
+    if (this.#sample.length < MAX_SAMPLED_OPERATIONS) this.#sample.push(operation);
+    if (outcome === 'fail' && !isAnswer(error)) {
+      if (f === 'cas' && error !== undefined) countError(this.#ignoredCas, error);
+      return;
+    }
+    this.#lastCall = Math.max(this.#lastCall, callAt);
+    if (outcome === 'info') return;
+    this.answers += 1;
+    this.#firstCall = Math.min(this.#firstCall, callAt);
+    this.#firstReturn = Math.min(this.#firstReturn, returnAt);
+    this.#lastReturn = Math.max(this.#lastReturn, returnAt);
+    if (outcome !== 'ok') return;
+    if (ACQUIRES.includes(f)) this.#acquisitions += 1;
+    else if (this.#showsWritten(f, key, input, output ?? null)) this.#writtenValues += 1;
     if (this.#model !== 'kv') return;
     if (f === 'append' && typeof input === 'string') this.#keysWithStringAppends.add(key);
     if (READS.includes(f) && typeof output === 'string') this.#keysWithStringReads.add(key);
   }
 
-  /**
-   * Returns the evidence for a whole history.
-   *
-   * @param needsOrder whether real-time order matters, as it does for linearizability
-   */
-  countHistory({ table }: Paired, needsOrder: boolean): Evidence {
-    const ignored = new Map<string, number>();
-    let [firstCall, firstReturn, lastCall, lastReturn] = [Infinity, Infinity, -1, -1];
-    for (const { f, key, outcome, error, input, output, callAt, returnAt } of table) {
-      if (outcome === 'fail' && !isAnswer(error)) {
-        if (f === 'cas' && error !== undefined) countError(ignored, error);
-        continue;
-      }
-      lastCall = Math.max(lastCall, callAt);
-      if (outcome === 'info') continue;
-      this.add(f, key, outcome === 'ok', input, output);
-      firstCall = Math.min(firstCall, callAt);
-      firstReturn = Math.min(firstReturn, returnAt);
-      lastReturn = Math.max(lastReturn, returnAt);
-    }
+  /** @param event one that a checker has accepted */
+  addEvent(event: HistoryEvent): void {
+    this.#order.checkShaped(event);
+    const call = this.#openCalls.get(event.process);
+    if (event.process === 'nemesis') return;
+    if (event.type === 'invoke')
+      this.#openCalls.set(event.process, { ...event, at: this.#order.at });
+    else if (call !== undefined) this.#complete(call, { ...event, type: event.type });
+  }
+
+  /** @param needsOrder whether real-time order matters, as it does for linearizability */
+  finish(needsOrder: boolean): Evidence {
+    for (const call of this.#openCalls.values()) this.#complete(call, { ...call, type: 'info' });
     const evidence = {
-      ...this.evidence,
-      ...(ignored.size > 0 && { ignoredCas: Object.fromEntries(ignored) }),
-    };
-    if (!needsOrder || evidence.answers < 2) return evidence;
-    if (firstReturn < lastCall) return { ...evidence, hasTies: hasTies(table) };
-    return { ...evidence, order: firstCall === lastReturn ? 'one time' : 'none' };
+      answers: this.answers,
+      writtenValues: this.#writtenValues,
+      acquisitions: this.#acquisitions,
+      order: 'some',
+      ...(this.#ignoredCas.size > 0 && { ignoredCas: Object.fromEntries(this.#ignoredCas) }),
+    } as const;
+    if (!needsOrder || this.answers < 2) return evidence;
+    if (this.#firstReturn < this.#lastCall) return { ...evidence, hasTies: hasTies(this.#sample) };
+    return { ...evidence, order: this.#firstCall === this.#lastReturn ? 'one time' : 'none' };
+  }
+
+  #complete(
+    call: HistoryEvent & { at: number },
+    end: HistoryEvent & { type: Operation['outcome'] },
+  ): void {
+    this.#openCalls.delete(call.process);
+    this.add({
+      f: call.f,
+      key: call.key ?? null,
+      outcome: end.type,
+      input: call.value,
+      output: end.value,
+      ...(end.error !== undefined && { error: end.error }),
+      callAt: call.at,
+      returnAt: end.type === 'info' ? Number.POSITIVE_INFINITY : this.#order.at,
+    });
   }
 
   /**
@@ -144,7 +174,7 @@ export class EvidenceCounter {
 }
 
 /** Whether the error of a failed operation reveals the object's state, as "not found" does. */
-export function isAnswer(error: string | undefined): boolean {
+function isAnswer(error: string | undefined): boolean {
   return error !== undefined && (findingInFailure(error) ?? 'maybe') !== 'maybe';
 }
 
@@ -154,12 +184,11 @@ function hasMessages(step: Json): boolean {
   return Object.values(step[1] ?? {}).some((entries) => isList(entries) && entries.length > 0);
 }
 
-function hasTies({ length, callsAt, returnsAt }: Paired['table']): boolean {
-  const returns = new Map<number | undefined, number>();
-  const rows = Array.from({ length: Math.min(length, MAX_SAMPLED_OPERATIONS) }, (_, row) => row);
-  for (const row of rows) returns.set(returnsAt[row], (returns.get(returnsAt[row]) ?? 0) + 1);
+function hasTies(operations: readonly Counted[]): boolean {
+  const returns = new Map<number, number>();
+  for (const { returnAt } of operations) returns.set(returnAt, (returns.get(returnAt) ?? 0) + 1);
   // An operation may be called and return at the same time. Do not count it as tied with itself.
-  return rows.some(
-    (row) => (returns.get(callsAt[row]) ?? 0) > Number(callsAt[row] === returnsAt[row]),
+  return operations.some(
+    ({ callAt, returnAt }) => (returns.get(callAt) ?? 0) > Number(callAt === returnAt),
   );
 }

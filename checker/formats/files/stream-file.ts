@@ -11,7 +11,7 @@ import { isRegularFile, STANDARD_INPUT } from '../bytes/standard-input.ts';
 import { EventStream, refuseMissingFields } from '../event-stream.ts';
 import { FileFormatError, hasKind, locateErrors } from '../file-format-error.ts';
 import { readPart } from '../file-part.ts';
-import { EvidenceCounter, isAnswer } from './evidence.ts';
+import { EvidenceCounter } from './evidence.ts';
 import {
   ArgumentError,
   type CheckSettings,
@@ -83,13 +83,14 @@ async function streamOnce(
   try {
     for (let next = await batches.next(); next.done !== true; next = await batches.next()) {
       const events = next.value;
-      if (counter.evidence.answers === 0 && events.some(({ f }) => isTransaction(f)))
+      if (counter.answers === 0 && events.some(({ f }) => isTransaction(f)))
         throw new ArgumentError(NO_TRANSACTIONS);
-      for (const { f, key = null, type, value } of events.filter(isAnswered)) {
-        counter.add(f, key, type === 'ok', value, value);
-      }
       const position = await locateErrors(locate, () =>
-        events.findIndex((event) => checker.push(event) === 'violation'),
+        events.findIndex((event) => {
+          const status = checker.push(event);
+          counter.addEvent(event);
+          return status === 'violation';
+        }),
       ).catch((error: unknown) => {
         throw goesBackInTime(events, lastNs ?? 0) ? createUnsortedError(file, error) : error;
       });
@@ -124,17 +125,13 @@ async function streamOnce(
     doubts: facts.doubts,
     readMs: performance.now() - startMs - streamed.durationMs,
     timeUnit: describeTimeUnit(times.detected, times.origin === null ? lastNs : null, result),
-    evidence: counter.evidence,
+    evidence: counter.finish(true),
     details: {
       hasTimes: lastNs !== null,
       readsAppendedStrings: counter.readsAppendedStrings(result.violation),
       anomalyLines: [],
     },
   };
-}
-
-function isAnswered({ process, type, error }: HistoryEvent): boolean {
-  return process !== 'nemesis' && (type === 'ok' || (type === 'fail' && isAnswer(error)));
 }
 
 /** Whether any event is older than the one before it. The first is compared to `previousNs`. */
@@ -203,7 +200,7 @@ function getTime({ time, index }: HistoryEvent): number {
 
 /**
  * Adds a counterexample to a violation that lacks one. The streaming checker discards old
- * operations, so this function reads them from the file again.
+ * operations, so this function reads them from the file again. A pipe cannot be read twice.
  */
 async function addCounterexample(
   file: string,
@@ -212,7 +209,7 @@ async function addCounterexample(
   settings: CheckSettings,
 ): Promise<StreamResult> {
   const { violation } = result;
-  if (violation === null || violation.counterexample !== null || file === STANDARD_INPUT) {
+  if (violation === null || violation.counterexample !== null || !isRegularFile(file)) {
     return result;
   }
   const events = await readEventsUpTo(violation, new EventStream(file, settings));
