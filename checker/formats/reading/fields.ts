@@ -2,7 +2,13 @@ import { findFirstObject } from '../records/log/json-in-text.ts';
 import { toTime } from '../values/time-units.ts';
 import type { Properties, Reading } from './reading.ts';
 import { FIELD_NAMES, findByPath, getLastName, isObject, splitExpression } from './reading.ts';
-import { type AssumedUnit, createTimeFinder, findDate } from './time-fields.ts';
+import {
+  type AssumedUnit,
+  createTimeFinder,
+  findDate,
+  normalizeTime,
+  parseUnitSuffix,
+} from './time-fields.ts';
 import {
   classifyField,
   classifyFlag,
@@ -69,6 +75,7 @@ const LINE_DATE = 'the date of each line';
 const DETAIL_FIELDS = ['index', 'node', 'logIndex', 'term'];
 const JEPSEN_FIELDS = ['index', 'time', 'process', 'type', 'f', 'key', 'value', 'error'];
 const EVENT_FIELDS = [...JEPSEN_FIELDS, ...DETAIL_FIELDS, 'recorder'];
+const TIME_FIELDS = ['time', 'callAt', 'returnAt'];
 const ALL_NAMES = [...FIELD_NAMES, ...DETAIL_FIELDS];
 /** Matches a path such as `op.args`, which holds a list of arguments. */
 const ARGUMENTS = /(?:^|\.)(?:args|arguments|params|parameters)$/i;
@@ -154,6 +161,7 @@ export class FieldFinder {
       else if (this.guessedTime !== null) draft.time = properties[this.guessedTime];
       others.delete(this.guessedTime ?? '');
     }
+    if (this.#reading.unit !== undefined) this.#applyUnit(draft);
     // splitbrain's own files have fields such as `node` and `term`. In another program's file,
     // these names could mean anything, so list them among the unused fields.
     for (const detail of layout.details) {
@@ -239,8 +247,17 @@ export class FieldFinder {
     return flat;
   }
 
+  /** The finders have converted the times that `--fields` names. This converts the others. */
+  #applyUnit(draft: Draft): void {
+    const unit = parseUnitSuffix(this.guessedTime ?? '') ?? this.#reading.unit;
+    for (const field of TIME_FIELDS) {
+      if (field in draft && !this.#reading.paths.has(field))
+        draft[field] = normalizeTime(draft[field], unit);
+    }
+  }
+
   #createFinder(field: string, path: string): (record: Properties) => unknown {
-    if (field === 'time' || field === 'callAt' || field === 'returnAt') {
+    if (TIME_FIELDS.includes(field)) {
       return createTimeFinder(path, this.#reading.unit, (assumed) => {
         if (this.assumedUnit?.doubted === undefined) this.assumedUnit = assumed;
       });

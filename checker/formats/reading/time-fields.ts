@@ -133,7 +133,8 @@ function detectEpochUnit(time: string | number, named: Unit | undefined) {
   return unit === 's' && (named ?? 's') !== 's' ? null : unit;
 }
 
-function normalizeTime(time: unknown, unit: Unit | undefined): unknown {
+/** Converts a time since the start of the test to nanoseconds. Other times show their own unit. */
+export function normalizeTime(time: unknown, unit: Unit | undefined): unknown {
   const isNumber =
     typeof time === 'number' ? time >= 0 : typeof time === 'string' && NUMBER.test(time);
   if (unit === undefined || !isNumber || detectEpochUnit(time as number, unit) !== null)
