@@ -164,8 +164,9 @@ function drawLateReplies(random: Random, options: DrawOptions): FaultGroup | nul
   const cuts = kinds.filter((kind) => kind === 'partition' || kind === 'hold');
   const canAim = system?.evidence.has('leader') !== false && restartsAtOnce(options);
   if (!canAim || !kinds.includes('slow') || cuts.length === 0) return null;
-  // A leader that hears nobody for long may step down, so only one follower is very late.
-  const timeouts = random.pick([0.5, 0.8, 2, 3]);
+  // A leader that hears nobody for long may step down, so only one follower is very late. That is a
+  // majority only of three nodes.
+  const timeouts = random.pick(options.nodes.length > 3 ? [0.5, 0.8] : [0.8, 2, 3, 3]);
   const links = { ...(timeouts > 1 && ({ from: 'follower' } as const)), to: 'leader' } as const;
   const length = timeouts + random.between(2, 3);
   const cutAt = (timeouts + 0.2) / length;
