@@ -7,7 +7,7 @@ import { takesDown } from './restarts.ts';
 
 const MAX_FILES = 3;
 const ANY_MAJORITY =
-  "In a Raft, any majority of the nodes can serve. If yours needs more, or certain nodes, add 'raft: off' to splitbrain.yaml.";
+  "In a Raft, any majority of the nodes can serve. If yours needs more, or certain nodes, add 'quorum: other' to splitbrain.yaml.";
 
 /** What a violation rests on, if a correct store may differ in it. Each is a sentence. */
 export function listAssumptions(
