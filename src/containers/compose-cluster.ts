@@ -27,7 +27,7 @@ import { planCluster } from './layout.ts';
 import { cleanRun } from './leftovers/clean.ts';
 import { ToxiproxyWatch } from './network/toxiproxy-watch.ts';
 import { type Exit, NodeProcesses } from './node-processes.ts';
-import { Restarts } from './restarts.ts';
+import { Restarts, SIGKILL_EXIT_CODE } from './restarts.ts';
 import { saveNodes } from './save-nodes.ts';
 import {
   type ClusterParts,
@@ -141,6 +141,13 @@ export class ComposeCluster implements Cluster {
   async crash(node: NodeId): Promise<void> {
     this.#requireRunning();
     await this.#parts.processes.crash(node);
+  }
+
+  async shutDown(node: NodeId): Promise<'exited' | 'killed'> {
+    this.#requireRunning();
+    const { processes } = this.#parts;
+    await processes.crash(node, 'stop');
+    return processes.lastExitCode(node) === SIGKILL_EXIT_CODE ? 'killed' : 'exited';
   }
 
   async restart(node: NodeId): Promise<void> {

@@ -98,11 +98,12 @@ export class NodeProcesses {
     return this.#process(node).starts;
   }
 
-  async crash(node: NodeId): Promise<void> {
+  /** @param how `stop` gives it the stop signal and the grace period of its service */
+  async crash(node: NodeId, how: 'kill' | 'stop' = 'kill'): Promise<void> {
     const process = this.#process(node);
     if (process.state === 'down') return;
     process.isCrashing = true;
-    await this.#containers.control(node, 'kill');
+    await this.#containers.control(node, how);
     await this.#until(node, (state) => state === 'down');
   }
 

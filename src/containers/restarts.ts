@@ -185,7 +185,7 @@ export class Restarts {
   }
 }
 
-const SIGKILL_EXIT_CODE = 137;
+export const SIGKILL_EXIT_CODE: number = 137;
 
 /** Whether the kernel or somebody else killed the node, which says nothing about the store. */
 function isKilledByMachine({ exitCode, isOutOfMemory }: Exit): boolean {

@@ -45,6 +45,7 @@ export type Ability =
   | 'hold-type'
   | 'lossy'
   | 'crash'
+  | 'restart'
   | 'pause'
   | 'power-cut'
   | 'ambush'
@@ -408,6 +409,11 @@ export interface Cluster {
    * `heal`.
    */
   restart(node: NodeId): Promise<void>;
+  /**
+   * Sends the node its stop signal, and kills it after its grace period. Required for the ability
+   * `restart`. A runtime that cannot keep it down resolves when it has started again.
+   */
+  shutDown?(node: NodeId): Promise<'exited' | 'killed'>;
   /** Freezes the node's process until `resume` or `heal`. */
   pause(node: NodeId): Promise<void>;
   resume(node: NodeId): Promise<void>;

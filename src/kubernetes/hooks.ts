@@ -2,7 +2,7 @@ import type { Container, Pod, StatefulSet } from './api/resources.ts';
 
 /** Something besides its containers' commands that acts when a pod is deleted and starts again. */
 export interface Hook {
-  /** As users list it in `crashDespite`, such as `etcd/preStop`. */
+  /** As users list it in `crashDespite` and `restartDespite`, such as `etcd/preStop`. */
   readonly name: string;
   /** What it could do, as the end of a sentence that begins with its name. */
   readonly risk: string;

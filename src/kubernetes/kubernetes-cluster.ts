@@ -117,7 +117,25 @@ export class KubernetesCluster implements Cluster {
     if (!pod.isCrashed) return;
     this.#restarting.add(node);
     await pod.replace();
-    // A store may exit while it cannot reach its peers. Kubernetes then starts it again.
+    await this.#waitForStart(pod);
+  }
+
+  /** Deletes the pod as an update would, with its hooks. Its StatefulSet replaces it at once. */
+  async shutDown(node: NodeId): Promise<'exited' | 'killed'> {
+    this.#requireFault('restart');
+    const pod = this.#getNode(node);
+    const [{ uid, graceMs }, beganMs] = [pod, performance.now()];
+    await pod.delete();
+    await this.#waitUntil(() => pod.uid !== uid || pod.state === 'down', graceMs);
+    const end = performance.now() - beganMs < graceMs ? 'exited' : 'killed';
+    await this.#waitUntil(() => pod.uid !== uid, graceMs);
+    this.#restarting.add(node);
+    await this.#waitForStart(pod);
+    return end;
+  }
+
+  /** A store may exit while it cannot reach its peers. Kubernetes then starts it again. */
+  async #waitForStart(pod: PodNode): Promise<void> {
     const isOver = () => pod.state === 'listening' || pod.hasExited;
     await this.#waitUntil(isOver, this.#store.timeouts.restartMs);
   }

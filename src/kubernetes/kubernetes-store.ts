@@ -11,6 +11,8 @@ export interface KubernetesStore extends WithRoles {
     readonly connect: 'forward' | 'direct';
     /** The names of the hooks that do not rule out a crash. */
     readonly crashDespite?: readonly string[] | undefined;
+    /** The same for a restart. */
+    readonly restartDespite?: readonly string[] | undefined;
   };
   /** The names of the pods; node 1 is the first. */
   readonly nodes: readonly string[];

@@ -166,10 +166,25 @@ export class PodNode {
    * their volume.
    */
   async replace(): Promise<void> {
-    if (this.#pod === null || !this.#isCrashed) return;
+    if (this.#isCrashed) await this.delete({ gracePeriodSeconds: 1 });
+  }
+
+  /** Changes when the pod is replaced. */
+  get uid(): string | undefined {
+    return this.#pod?.metadata.uid;
+  }
+
+  /** How long its hooks and its store may take to stop. */
+  get graceMs(): number {
+    return 1000 * (this.#pod?.spec.terminationGracePeriodSeconds ?? 0);
+  }
+
+  /** @param options default: the pod's own grace period */
+  async delete(options: { readonly gracePeriodSeconds?: number } = {}): Promise<void> {
+    const { uid } = this;
+    if (uid === undefined) return;
     const { kubectl } = this.#options;
-    const options = { gracePeriodSeconds: 1, preconditions: { uid: this.#pod.metadata.uid } };
-    const body = { apiVersion: 'v1', kind: 'DeleteOptions', ...options };
+    const body = { apiVersion: 'v1', kind: 'DeleteOptions', ...options, preconditions: { uid } };
     await kubectl.request('delete', kubectl.path(`pods/${this.name}`), body).catch((error) => {
       const reason = error instanceof KubectlError ? error.reason : undefined;
       // Somebody else has deleted it meanwhile.

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Pod, PodSpec, StatefulSet } from './api/resources.ts';
-import { describeCrashRisks, findObstacles, findPods, listUnlistedPods } from './survey.ts';
+import { describeRisks, findObstacles, findPods, listUnlistedPods } from './survey.ts';
 
 const CONTAINER = { name: 'db', image: 'db', volumeMounts: [{ name: 'data' }], readinessProbe: {} };
 const SPEC: PodSpec = {
@@ -17,6 +17,7 @@ interface Changes {
   disk?: boolean;
   finalizers?: string[];
   crashDespite?: string[];
+  restartDespite?: string[];
 }
 
 function makePod({
@@ -44,10 +45,12 @@ function makePod({
   return { kubectl, pod };
 }
 
-function survey({ disk = true, crashDespite, ...changes }: Changes) {
+function survey({ disk = true, crashDespite, restartDespite, ...changes }: Changes) {
   const { kubectl, pod } = makePod(changes);
   const roles = { some: { nodes: [1], disk } };
-  return findObstacles(kubectl, { port: 80, roles, kubernetes: { crashDespite } }, [pod]);
+  return findObstacles(kubectl, { port: 80, roles, kubernetes: { crashDespite, restartDespite } }, [
+    pod,
+  ]);
 }
 
 test.each<[string, Changes]>([
@@ -83,7 +86,8 @@ test.each<[string, Changes, string]>([
   ['waits for the pods before it', { policy: 'OrderedReady' }, 'podManagementPolicy: Parallel'],
   ['would be upgraded', { revision: 'v2' }, 'update pending'],
 ])('a pod that %s is never deleted', async (_, changes, reason) => {
-  expect(await survey(changes)).toEqual({ crash: expect.stringContaining(reason) });
+  const why = expect.stringContaining(reason);
+  expect(await survey(changes)).toEqual({ crash: why, restart: why });
 });
 
 const OTHER = { name: 'other', image: 'other' };
@@ -106,12 +110,16 @@ test.each<[string, Changes]>([
   ['schedulingGates/quota', { spec: { schedulingGates: [{ name: 'quota' }] } }],
   ['finalizers/example.com/drain', { finalizers: ['example.com/drain'] }],
 ])('%s rules out a crash, unless the user accepts it by name', async (name, changes) => {
-  const refusal = { crash: expect.stringContaining(`'crashDespite: [${name}]'`) };
+  const restart = expect.stringContaining(`'restartDespite: [${name}]'`);
+  const refusal = { crash: expect.stringContaining(`'crashDespite: [${name}]'`), restart };
   expect(await survey(changes)).toEqual(refusal);
   expect(await survey({ ...changes, crashDespite: ['db', '*'] })).toEqual(refusal);
-  expect(await survey({ ...changes, crashDespite: [name] })).toEqual({});
+  expect(await survey({ ...changes, crashDespite: [name] })).toEqual({ restart });
+  expect(await survey({ ...changes, crashDespite: [name], restartDespite: [name] })).toEqual({});
   const { kubectl, pod } = makePod(changes);
-  expect(await describeCrashRisks(kubectl, [pod])).toContain(`risks: ${name} could`);
+  expect(await describeRisks(kubectl, [pod], ['crash', 'pause'])).toEqual({
+    crash: expect.stringContaining(`risks: ${name} could`),
+  });
 });
 
 test('accepting a native sidecar does not accept its hook, or a pod without a claim', async () => {
@@ -121,19 +129,20 @@ test('accepting a native sidecar does not accept its hook, or a pod without a cl
   const crashDespite = ['initContainers/other', 'other/preStop'];
   expect(await survey({ spec: { ...spec, volumes: [] }, crashDespite })).toEqual({
     crash: expect.stringContaining('would lose its data'),
+    restart: expect.stringContaining('would lose its data'),
   });
 });
 
 test('probes and readiness gates are no risk if pods start in parallel', async () => {
   const { kubectl, pod } = makePod({ spec: { ...withOther({ startupProbe: {} }), ...GATES } });
-  expect(await describeCrashRisks(kubectl, [pod])).toBeNull();
+  expect(await describeRisks(kubectl, [pod], ['crash'])).toEqual({});
 });
 
 test('a pause needs a shared process namespace, and the network of the machine allows nothing', async () => {
   const pause = 'db-0 needs shareProcessNamespace: true';
   expect(await survey({ spec: { shareProcessNamespace: false } })).toEqual({ pause });
   const onHost = await survey({ spec: { hostNetwork: true } });
-  expect(Object.keys(onHost)).toEqual(['partition', 'crash', 'pause']);
+  expect(Object.keys(onHost)).toEqual(['partition', 'crash', 'restart', 'pause']);
 });
 
 test.each([

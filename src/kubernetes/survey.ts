@@ -10,8 +10,12 @@ import type { KubernetesStore } from './kubernetes-store.ts';
 
 const LABEL = { name: 'splitbrain', value: 'allowed' } as const;
 
-export const POD_FAULTS = ['partition', 'crash', 'pause'] as const;
+export const POD_FAULTS = ['partition', 'crash', 'restart', 'pause'] as const;
 export type PodFault = (typeof POD_FAULTS)[number];
+
+/** The faults that delete pods. Each needs its own consent, because only a restart lets `preStop` reach the peers. */
+const DELETIONS = ['crash', 'restart'] as const;
+type Deletion = (typeof DELETIONS)[number];
 
 /** For each fault that cannot be injected, why, as a phrase. */
 export type Obstacles = Partial<Record<PodFault, string>>;
@@ -78,33 +82,40 @@ export async function findPods(
 export async function findObstacles(
   kubectl: Pick<Kubectl, 'find' | 'path'>,
   store: Pick<KubernetesStore, 'port' | 'roles'> & {
-    readonly kubernetes: Pick<KubernetesStore['kubernetes'], 'crashDespite'>;
+    readonly kubernetes: Pick<KubernetesStore['kubernetes'], `${Deletion}Despite`>;
   },
   pods: readonly Pod[],
 ): Promise<Obstacles> {
   const onHost = pods.find(({ spec }) => spec.hostNetwork)?.metadata.name;
   if (onHost !== undefined) {
     const reason = `${onHost} has hostNetwork, so its rules would be those of its machine`;
-    return { partition: reason, crash: reason, pause: reason };
+    return { partition: reason, crash: reason, restart: reason, pause: reason };
   }
   const sets = await findStatefulSets(kubectl, pods);
-  const crash =
-    pods
-      .map((pod, i) => whyNotDeleted(pod, sets.get(findOwner(pod)) ?? null, store, i + 1))
-      .find((reason) => reason !== null) ??
-    whyNotAllowed(collectHooks(pods, sets), store.kubernetes.crashDespite);
+  const unsafe = pods
+    .map((pod, i) => whyNotDeleted(pod, sets.get(findOwner(pod)) ?? null, store, i + 1))
+    .find((reason) => reason !== null);
+  const [crash, restart] = DELETIONS.map(
+    (kind) =>
+      unsafe ?? whyNotAllowed(kind, collectHooks(pods, sets), store.kubernetes[`${kind}Despite`]),
+  );
   const unshared = pods.find(({ spec }) => !spec.shareProcessNamespace)?.metadata.name;
   const pause = unshared && `${unshared} needs shareProcessNamespace: true`;
-  return { ...(crash && { crash }), ...(pause && { pause }) };
+  return { ...(crash && { crash }), ...(restart && { restart }), ...(pause && { pause }) };
 }
 
-/** What a crash does besides killing the store, as a phrase. Null if the pods have no hooks. */
-export async function describeCrashRisks(
+/** What each of these faults does besides stopping the store, as a phrase, if the pods have hooks. */
+export async function describeRisks(
   kubectl: Pick<Kubectl, 'find' | 'path'>,
   pods: readonly Pod[],
-): Promise<string | null> {
-  const hooks = collectHooks(pods, await findStatefulSets(kubectl, pods));
-  return hooks.length === 0 ? null : `'crashDespite' accepts these risks: ${describeHooks(hooks)}`;
+  faults: readonly PodFault[],
+): Promise<Readonly<Record<string, string>>> {
+  const kinds = DELETIONS.filter((kind) => faults.includes(kind));
+  const hooks = kinds.length > 0 ? collectHooks(pods, await findStatefulSets(kubectl, pods)) : [];
+  const risks = `accepts these risks: ${describeHooks(hooks)}`;
+  return hooks.length === 0
+    ? {}
+    : Object.fromEntries(kinds.map((kind) => [kind, `'${kind}Despite' ${risks}`]));
 }
 
 /** The hooks of all pods, each once. */
@@ -119,10 +130,14 @@ function collectHooks(
   return [...new Map(hooks.map((hook) => [hook.name, hook])).values()];
 }
 
-function whyNotAllowed(hooks: readonly Hook[], allowed: readonly string[] = []): string | null {
+function whyNotAllowed(
+  kind: Deletion,
+  hooks: readonly Hook[],
+  allowed: readonly string[] = [],
+): string | null {
   const others = hooks.filter(({ name }) => !allowed.includes(name));
   if (others.length === 0) return null;
-  const line = `crashDespite: [${hooks.map(({ name }) => name).join(', ')}]`;
+  const line = `${kind}Despite: [${hooks.map(({ name }) => name).join(', ')}]`;
   return `it deletes a pod, and then ${describeHooks(others)}. To accept that, write '${line}' under 'kubernetes' in splitbrain.yaml`;
 }
 
@@ -158,7 +173,7 @@ async function findStatefulSets(
   return new Map(await Promise.all(names.map(async (name) => [name, await find(name)] as const)));
 }
 
-/** A crash deletes a pod. That is safe only if the same one certainly comes back, with its data. */
+/** To delete a pod is safe only if the same one certainly comes back, with its data. */
 function whyNotDeleted(
   pod: Pod,
   set: StatefulSet | null,
@@ -192,7 +207,8 @@ interface Right {
 
 const always = () => true;
 const forFaults = (_: KubernetesStore, faults: readonly PodFault[]) => faults.length > 0;
-const forCrashes = (_: KubernetesStore, faults: readonly PodFault[]) => faults.includes('crash');
+const forDeletions = (_: KubernetesStore, faults: readonly PodFault[]) =>
+  DELETIONS.some((kind) => faults.includes(kind));
 
 const RIGHTS: readonly Right[] = [
   { verb: 'get', resource: 'namespaces', isNeeded: always },
@@ -205,8 +221,8 @@ const RIGHTS: readonly Right[] = [
   },
   { verb: 'update', resource: 'pods/ephemeralcontainers', isNeeded: forFaults },
   { verb: 'create', resource: 'pods/exec', isNeeded: forFaults },
-  { verb: 'delete', resource: 'pods', isNeeded: forCrashes },
-  { verb: 'get', resource: 'statefulsets', group: 'apps', isNeeded: forCrashes },
+  { verb: 'delete', resource: 'pods', isNeeded: forDeletions },
+  { verb: 'get', resource: 'statefulsets', group: 'apps', isNeeded: forDeletions },
 ];
 
 /** The rights that a run with these faults needs and the user lacks, such as `delete pods`. */

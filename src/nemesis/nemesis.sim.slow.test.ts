@@ -7,20 +7,19 @@ import { SimCluster } from '../systems/raft-kv/sim/sim-cluster.ts';
 import { restoreMembers } from './changes/roster.ts';
 import { drawScenario } from './draw/draw.ts';
 import type { FaultRecord } from './fault-record.ts';
-import { faultKinds } from './kinds.ts';
 import { latestRecords, type NemesisNote, runNemesis } from './nemesis.ts';
 import { checkScenario } from './scenario/check-scenario.ts';
 import { scenarioPath } from './scenario/named-scenarios.ts';
 import { readScenario } from './scenario/read-scenario.ts';
 import type { Scenario } from './scenario/scenario.ts';
 import { clockProfiles } from './targets/clock-profiles.ts';
-import { offerOf } from './testing/offer.ts';
+import { offerOf, SIMULATED_KINDS } from './testing/offer.ts';
 
 const ELECTION_TIMEOUT_MS = 150;
 const FAULT_PHASE_MS = 15_000;
 
 /** Without clients, nothing is written, so nodes may not notice that a disk fails. */
-const KINDS = faultKinds.filter((kind) => !kind.includes('disk'));
+const KINDS = SIMULATED_KINDS.filter((kind) => !kind.includes('disk'));
 
 let folder: string;
 beforeAll(() => {

@@ -19,10 +19,10 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-function machineFor(command: string) {
+function machineFor(command: string, graceMs = 600_000) {
   const seen = { lines: [] as string[], log: '', ended: [] as string[] };
   const machine = new ProcessMachine({
-    ...{ command, folder, guard, environment: {}, clock: new RealTime() },
+    ...{ command, folder, guard, graceMs, environment: {}, clock: new RealTime() },
     dataFolder: join(folder, 'data'),
     events: {
       line: (line) => seen.lines.push(line),
@@ -52,6 +52,23 @@ test('a killed process takes its children along, and is not reported', async () 
   expect(answer).toBe('hello');
   await machine.kill();
   await until(() => !isAlive(child) && !isAlive(shell));
+  expect([machine.isUp, seen.ended]).toEqual([false, []]);
+});
+
+test('a program that is asked to stop can say goodbye, also after its shell has ended', async () => {
+  const program = 'trap "sleep 0.2; echo bye; exit" TERM; echo up; while :; do sleep 0.05; done';
+  const { machine, seen } = machineFor(`sh -c '${program}'; echo never`);
+  machine.start();
+  await until(() => seen.lines.length === 1);
+  expect(await machine.shutDown()).toBe('exited');
+  expect([machine.isUp, seen.lines, seen.ended]).toEqual([false, ['up', 'bye'], []]);
+});
+
+test('a program that ignores its stop signal is killed after the grace period', async () => {
+  const { machine, seen } = machineFor('trap "" TERM; echo up; cat', 50);
+  machine.start();
+  await until(() => seen.lines.length === 1);
+  expect(await machine.shutDown()).toBe('killed');
   expect([machine.isUp, seen.ended]).toEqual([false, []]);
 });
 

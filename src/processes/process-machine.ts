@@ -24,10 +24,14 @@ export interface ProcessMachineOptions {
   readonly clock: Pick<Scheduler, 'nowNs'>;
   readonly guard: ProcessGuard;
   readonly events: MachineEvents;
+  /** Default: 10 s. */
+  readonly graceMs?: number;
 }
 
 /** How long to wait for output after the end of a program. */
 const LAST_OUTPUT_MS = 1000;
+/** As in Docker. */
+const GRACE_MS = 10_000;
 
 type Child = ChildProcessByStdio<Writable, Readable, Readable>;
 
@@ -35,6 +39,8 @@ type Child = ChildProcessByStdio<Writable, Readable, Readable>;
 export class ProcessMachine implements Machine {
   readonly #options: ProcessMachineOptions;
   #child: Child | null = null;
+  /** The process that was asked to stop. It still sends and receives messages. */
+  #stopping: Child | null = null;
   /** Resolves when the last process has ended. */
   #ended: Promise<void> = Promise.resolve();
 
@@ -79,13 +85,9 @@ export class ProcessMachine implements Machine {
         end({ what: 'did not start', detail: error.message, mayBeMachine: true }),
       );
       child.on('exit', () => {
-        // Ends what the program left behind. Where a process in a session of its own stays, it
-        // keeps the output open.
-        this.#signal(child, 'SIGKILL');
-        setTimeout(() => {
-          child.stdout.destroy();
-          child.stderr.destroy();
-        }, LAST_OUTPUT_MS).unref();
+        // A shell ends at once on SIGTERM, but the program that it started has its grace period.
+        if (this.#stopping === child) return;
+        this.#endAll(child);
       });
       // Unlike `exit`, this comes after the last output.
       child.on('close', (code, signal) => {
@@ -102,8 +104,24 @@ export class ProcessMachine implements Machine {
   async kill(): Promise<void> {
     const child = this.#child;
     this.#child = null;
-    if (child !== null) this.#signal(child, 'SIGKILL');
+    if (child !== null) this.#endAll(child);
     await this.#ended;
+  }
+
+  async shutDown(): Promise<'exited' | 'killed'> {
+    const child = this.#child;
+    if (child === null) return 'exited';
+    this.#stopping = child;
+    let end: 'exited' | 'killed' = 'exited';
+    const timer = setTimeout(() => {
+      end = 'killed';
+      this.#endAll(child);
+    }, this.#options.graceMs ?? GRACE_MS);
+    this.#signal(child, 'SIGTERM');
+    await this.#ended;
+    clearTimeout(timer);
+    this.#signal(child, 'SIGKILL');
+    return end;
   }
 
   pause(): void {
@@ -137,6 +155,15 @@ export class ProcessMachine implements Machine {
     child.stderr.on('data', (bytes: Buffer) => events.log(bytes));
   }
 
+  /** Also ends what the program left behind. A process that escapes keeps the output open. */
+  #endAll(child: Child): void {
+    this.#signal(child, 'SIGKILL');
+    setTimeout(() => {
+      child.stdout.destroy();
+      child.stderr.destroy();
+    }, LAST_OUTPUT_MS).unref();
+  }
+
   #signal({ pid }: Child, name: NodeJS.Signals): void {
     if (pid !== undefined) signalProgram(pid, this.#options.dataFolder, name);
   }
@@ -145,6 +172,6 @@ export class ProcessMachine implements Machine {
     // Nobody waits for the end of a program that was killed on purpose.
     if (this.#child !== child) return;
     this.#child = null;
-    this.#options.events.ended(exit);
+    if (this.#stopping !== child) this.#options.events.ended(exit);
   }
 }

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { faultKinds } from '../nemesis/kinds.ts';
+import { SIMULATED_KINDS } from '../nemesis/testing/offer.ts';
 import { planRun, type RunOptions } from './plan/plan.ts';
 import { executeRun } from './run.ts';
 import { readTraced } from './testing/traced.ts';
@@ -46,7 +46,7 @@ describe('60 s of partitions, crashes, transfers and membership changes', () => 
       'seed 8, 7 nodes, reads by lease',
       { seed: 8, nodes: 7, settings: { reads: 'lease', maxClockDriftPpm: 1000 } },
     ],
-    ['seed 9, 5 nodes, every kind of fault', { seed: 9, faults: faultKinds }],
+    ['seed 9, 5 nodes, every kind of fault', { seed: 9, faults: SIMULATED_KINDS }],
   ] as const)(
     'leave the store correct, and the traces show that they happened (%s)',
     async (_what, options) => {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../base/errors.ts';
 import type { System } from '../contract/system.ts';
-import { faultKinds } from '../nemesis/kinds.ts';
+import { SIMULATED_KINDS } from '../nemesis/testing/offer.ts';
 import { bundledSystem } from '../systems/index.ts';
 import { runInFolder } from './testing/run-in-folder.ts';
 
@@ -12,9 +12,9 @@ const run = runInFolder();
 describe('a run in the simulator', () => {
   it('is valid with all kinds of fault, and each had a measured effect (seed 7)', async () => {
     // This seed draws many faults, so that each kind happens several times.
-    const { verdict } = await run({ seed: 7, faults: faultKinds, durationMs: 40_000 });
+    const { verdict } = await run({ seed: 7, faults: SIMULATED_KINDS, durationMs: 40_000 });
     expect(verdict.sentence).toMatch(/^valid: /);
-    for (const kind of faultKinds)
+    for (const kind of SIMULATED_KINDS)
       expect(verdict.effects[kind]?.effective, kind).toBeGreaterThan(0);
     expect(verdict.leaderChanges?.duringFaults).toBeGreaterThanOrEqual(2);
     expect(verdict.phases.map(({ name }) => name)).toEqual([

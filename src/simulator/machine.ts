@@ -72,6 +72,8 @@ export interface Machine {
   write(line: string): void;
   /** Kills the program. What it wrote to its disk stays. */
   kill(): Promise<void>;
+  /** Asks the program to stop, and kills it after a grace period. Missing if it gets no signals. */
+  shutDown?(): Promise<'exited' | 'killed'>;
   pause(): void;
   /** The program continues, and reads what has arrived meanwhile. */
   resume(): void;

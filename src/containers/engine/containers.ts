@@ -10,7 +10,10 @@ export type ContainerState = 'running' | 'paused' | 'down';
 /** A pause fails if a process keeps waiting for its disk, which can take long on a busy machine. */
 const PAUSE_ATTEMPTS = 10;
 
-type Command = 'kill' | 'start' | 'pause' | 'unpause';
+/** A compose file may give a node a long grace period. */
+const STOP_TIMEOUT_MS = 3_600_000;
+
+type Command = 'kill' | 'stop' | 'start' | 'pause' | 'unpause';
 
 /**
  * The state that each command leads to. If the container is already in it, a failed command is not
@@ -18,6 +21,7 @@ type Command = 'kill' | 'start' | 'pause' | 'unpause';
  */
 const IS_DONE: Readonly<Record<Command, (state: ContainerState) => boolean>> = {
   kill: (state) => state === 'down',
+  stop: (state) => state === 'down',
   start: (state) => state !== 'down',
   pause: (state) => state !== 'running',
   unpause: (state) => state !== 'paused',
@@ -32,14 +36,14 @@ export class Containers {
   }
 
   /**
-   * Runs a Docker command on a node's container. `kill` sends SIGKILL and resolves when the process
-   * is gone.
+   * Runs a Docker command on a node's container. `kill` and `stop` resolve when the process is gone.
    *
    * @throws HarnessError if the engine fails
    */
   async control(node: NodeId, command: Command): Promise<void> {
     const name = nodeContainer(this.#layout, node);
-    let result = await tryDocker([command, name]);
+    const options = command === 'stop' ? { timeoutMs: STOP_TIMEOUT_MS } : {};
+    let result = await tryDocker([command, name], options);
     for (let i = 1; i < PAUSE_ATTEMPTS && result.stderr.includes('unable to freeze'); i++) {
       result = await tryDocker([command, name]);
     }

@@ -40,6 +40,7 @@ export interface PodSpec {
   readonly volumes?: readonly { readonly name: string; readonly persistentVolumeClaim?: object }[];
   readonly hostNetwork?: boolean;
   readonly shareProcessNamespace?: boolean;
+  readonly terminationGracePeriodSeconds?: number;
 }
 
 export interface Pod {

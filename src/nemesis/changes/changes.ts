@@ -1,5 +1,6 @@
 import { hasDisk, listReplicas, type WithRoles } from '../../base/roles.ts';
 import type { Cluster, DiskProblem, NodeId, Skew } from '../../contract/system.ts';
+import { Snapshot } from '../cluster-snapshot.ts';
 import { LinkChanges } from './link-changes.ts';
 import { type Deadline, Operator } from './operator.ts';
 import { Overlaps } from './overlaps.ts';
@@ -21,7 +22,8 @@ export class Changes {
   readonly ambushes: Ambushes;
   readonly #cluster: Cluster;
   readonly #system: WithRoles;
-  readonly #down = new Overlaps<NodeId, 'crash' | 'powerCut'>(String);
+  readonly #deadline: Deadline;
+  readonly #down = new Overlaps<NodeId, 'crash' | 'powerCut' | 'shutDown'>(String);
   /** For each node, the number of its restarts that have not returned yet. */
   readonly #restarts = new Map<NodeId, number>();
   readonly #paused = new Overlaps<NodeId, 'pause'>(String);
@@ -34,6 +36,7 @@ export class Changes {
   constructor(cluster: Cluster, deadline: Deadline = NO_DEADLINE, system: WithRoles = {}) {
     this.#cluster = cluster;
     this.#system = system;
+    this.#deadline = deadline;
     this.operator = new Operator(cluster, deadline);
     this.roster = new Roster({ nodes: listReplicas(system, cluster.nodes) }, this.operator);
     this.links = new LinkChanges(cluster);
@@ -62,6 +65,25 @@ export class Changes {
     await this.#each('life', freed, (node) =>
       this.#cluster.restart(node).finally(() => count(node, -1)),
     );
+  }
+
+  /** Shuts a node down and starts it again. Null if another fault has stopped or paused it. */
+  async restartInOrder(fault: string, node: NodeId): Promise<'exited' | 'killed' | null> {
+    if (this.#down.isAffected(node) || this.#paused.isAffected(node)) return null;
+    this.#down.begin(fault, [node], 'shutDown');
+    let end: 'exited' | 'killed' | undefined;
+    await this.#each('life', [node], async () => {
+      end = await this.#cluster.shutDown?.(node);
+    });
+    await this.bringUp(fault);
+    return end ?? null;
+  }
+
+  /** Whether the node answers, and there is still time for faults. */
+  async mayGoOnAfter(node: NodeId): Promise<boolean> {
+    const { stop, endNs } = this.#deadline;
+    if (stop.stopped || this.#cluster.clock.nowNs() >= endNs) return false;
+    return (await Snapshot.of(this.#cluster)).status(node) !== null;
   }
 
   /** Starts nodes that stopped by themselves, except those that a fault keeps down. */

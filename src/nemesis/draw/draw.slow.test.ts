@@ -7,7 +7,7 @@ import { checkScenario } from '../scenario/check-scenario.ts';
 import { clockProfiles, mayHit } from '../targets/clock-profiles.ts';
 import { getTarget, isAimedAtLeader } from '../targets/fault-aim.ts';
 import { faultsOf } from '../testing/faults-of.ts';
-import { offerOf } from '../testing/offer.ts';
+import { offerOf, SIMULATED_KINDS } from '../testing/offer.ts';
 import { drawScenario, shortestFaultPhaseMs } from './draw.ts';
 import type { DrawOptions } from './options.ts';
 import { drawOutages } from './outages.ts';
@@ -44,7 +44,7 @@ const endMs = (fault: Fault) => fault.atMs + fault.forMs;
 /** Different kinds of fault, and clusters of three to seven nodes. */
 const CASES: readonly Partial<DrawOptions>[] = [
   {},
-  { kinds: faultKinds },
+  { kinds: SIMULATED_KINDS },
   { kinds: ['partition'] },
   { kinds: ['crash'], nodes: [1, 2, 3] },
   { kinds: ['skew'] },
@@ -56,7 +56,7 @@ const CASES: readonly Partial<DrawOptions>[] = [
   { kinds: ['partition', 'transfer'] },
   { kinds: ['partition', 'power-cut'], nodes: [1, 2, 3, 4, 5, 6, 7] },
   { faultPhaseMs: 4000 },
-  { faultPhaseMs: 45_000, electionTimeoutMs: 600, kinds: faultKinds },
+  { faultPhaseMs: 45_000, electionTimeoutMs: 600, kinds: SIMULATED_KINDS },
 ];
 
 describe.each(CASES)('a schedule drawn for %o', (options) => {
@@ -222,7 +222,7 @@ describe('drawScenario', () => {
     const drawn = new Map<string, Set<string>>();
     const add = (about: string, what: string) =>
       drawn.set(about, (drawn.get(about) ?? new Set()).add(what));
-    forEachSeed({ kinds: faultKinds, faultPhaseMs: 60_000, pace: 'hectic' }, (faults) => {
+    forEachSeed({ kinds: SIMULATED_KINDS, faultPhaseMs: 60_000, pace: 'hectic' }, (faults) => {
       for (const fault of faults) {
         if (fault.kind === 'partition') {
           const { split, from, to } = fault;
@@ -258,7 +258,7 @@ describe('drawScenario', () => {
     const count = (pace: Pace) => {
       let faults = 0;
       for (let seed = 0; seed < SEEDS; seed++) {
-        const scenario = draw(seed, { kinds: faultKinds, pace });
+        const scenario = draw(seed, { kinds: SIMULATED_KINDS, pace });
         checkScenario(scenario, { system: offerOf(), nodes: FIVE, faultPhaseMs: 20_000 });
         faults += faultsOf(scenario).filter(isOutage).length;
       }

@@ -11,6 +11,7 @@ import { slow } from './links/slow.ts';
 import { membership } from './membership.ts';
 import { pause } from './pause.ts';
 import { powerCut } from './power-cut.ts';
+import { restart } from './restart.ts';
 import { skew } from './skew.ts';
 import { transfer } from './transfer.ts';
 
@@ -25,6 +26,7 @@ const TYPES = {
   hold: hold as typeof hold,
   lossy: lossy as typeof lossy,
   crash: crash as typeof crash,
+  restart: restart as typeof restart,
   'power-cut': powerCut as typeof powerCut,
   ambush: ambush as typeof ambush,
   pause: pause as typeof pause,

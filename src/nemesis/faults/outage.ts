@@ -36,16 +36,22 @@ export function planOutage(
       const evidence = `another fault had already taken down ${endpointNames(nodes, scene.nodeNames)}`;
       return { hadEffect: false, evidence };
     },
-    hasShown: (before, now) => {
-      // If a node did not answer before, nobody can tell whether it restarted. There is nothing to
-      // wait for.
-      const isBack = (node: NodeId) =>
-        before.status(node) === null || hasRestarted(node, before, now);
-      if (running.every(isBack)) return 'yes';
-      const isHeld = (node: NodeId) => changes.isDown(node) || changes.isRestarting(node);
-      return running.some(isHeld) ? 'held' : 'no';
-    },
+    hasShown: (before, now) => areBack(running, before, now, changes),
   };
+}
+
+/** As `Plan.hasShown`. */
+export function areBack(
+  nodes: readonly NodeId[],
+  before: Snapshot,
+  now: Snapshot,
+  changes: Changes,
+): 'yes' | 'no' | 'held' {
+  // If a node did not answer before, nobody can tell whether it restarted. There is nothing to wait
+  // for.
+  const isBack = (node: NodeId) => before.status(node) === null || hasRestarted(node, before, now);
+  if (nodes.every(isBack)) return 'yes';
+  return nodes.some((node) => changes.isDown(node) || changes.isRestarting(node)) ? 'held' : 'no';
 }
 
 export function hasRestarted(node: NodeId, before: Snapshot, now: Snapshot): boolean {
@@ -54,7 +60,7 @@ export function hasRestarted(node: NodeId, before: Snapshot, now: Snapshot): boo
   return born !== undefined && reborn !== undefined && reborn > born;
 }
 
-function outageEffect(
+export function outageEffect(
   running: readonly NodeId[],
   before: Snapshot,
   after: Snapshot | null,

@@ -104,6 +104,13 @@ export class FlawedCluster extends SimCluster {
     return super.order(id, order);
   }
 
+  /** Only n5 needs more than its grace period. */
+  async shutDown(id: NodeId): Promise<'exited' | 'killed'> {
+    this.calls.push(`shut down ${id}`);
+    await super.crash(id);
+    return id === 5 ? 'killed' : 'exited';
+  }
+
   override async crash(id: NodeId): Promise<void> {
     this.#call(`crash ${id}`, 'crash');
     await super.crash(id);

@@ -1,6 +1,12 @@
 import type { Ability, Evidence } from '../../contract/system.ts';
 import type { SystemTraits } from '../faults/fault-type.ts';
-import { FAULT_TYPES } from '../faults/list.ts';
+import { FAULT_TYPES, type FaultKind } from '../faults/list.ts';
+import { faultKinds } from '../kinds.ts';
+
+/** All that a seed may draw for the bundled store in the simulator. */
+export const SIMULATED_KINDS: readonly FaultKind[] = faultKinds.filter(
+  (kind) => !['restart', 'damage'].includes(kind),
+);
 
 /** A system that supports everything, or only what is given. */
 export function offerOf({

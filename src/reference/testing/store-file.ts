@@ -40,6 +40,7 @@ const KUBERNETES = {
     'How clients reach pods: `forward` uses `kubectl port-forward`, and `direct` their addresses. Default: `forward`',
   crashDespite:
     'The [hooks and gates](../test-on-kubernetes.md#pods-with-hooks) whose risks you accept: `[etcd/preStop]`. If a pod has any other, `crash` is refused. Default: none',
+  restartDespite: 'The same for `restart`, which lets `preStop` run to its end. Default: none',
 };
 
 const PROGRAM = {

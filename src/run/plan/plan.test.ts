@@ -6,6 +6,7 @@ import { UsageError } from '../../base/errors.ts';
 import { planRun } from '../../index.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
+import { SIMULATED_KINDS } from '../../nemesis/testing/offer.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { planPhases } from './phases.ts';
 
@@ -25,8 +26,9 @@ describe('the plan of a run', () => {
     const plan = (cluster: 'sim' | 'docker', faults: readonly FaultKind[]) =>
       planRun({ seed: 1, system: bundledSystem(cluster), faults }).config.faults;
     const simulated = ['lossy', 'ambush', 'slow-disk', 'stalled-disk', 'full-disk', 'disk-error'];
-    const others = faultKinds.filter((kind) => !simulated.includes(kind));
-    expect(plan('sim', faultKinds)).toEqual(faultKinds);
+    const others = faultKinds.filter((kind) => ![...simulated, 'damage'].includes(kind));
+    expect(plan('sim', SIMULATED_KINDS)).toEqual(SIMULATED_KINDS);
+    expect(() => plan('sim', ['restart'])).toThrow("raft-kv does not support 'restart'");
     expect(plan('docker', others)).toEqual(others);
     expect(() => plan('docker', ['lossy'])).toThrow("raft-kv does not support 'lossy'");
     expect(() => plan('docker', ['full-disk'])).toThrow("raft-kv does not support 'full-disk'");

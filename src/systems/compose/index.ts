@@ -98,6 +98,7 @@ export const CONTAINER_CAPABILITIES: Capabilities = {
     'slow',
     'hold',
     'crash',
+    'restart',
     'pause',
     'power-cut',
     'skew-wall',

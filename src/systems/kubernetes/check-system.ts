@@ -5,8 +5,8 @@ import { Kubectl } from '../../kubernetes/api/kubectl.ts';
 import type { Pod } from '../../kubernetes/api/resources.ts';
 import { KubernetesCluster } from '../../kubernetes/kubernetes-cluster.ts';
 import {
-  describeCrashRisks,
   describeMissingRights,
+  describeRisks,
   findObstacles,
   findPods,
   listMissingRights,
@@ -106,9 +106,10 @@ async function checkFaults(
   pods: readonly Pod[],
 ): Promise<readonly ClientFinding[]> {
   const obstacles = await findObstacles(kubectl, definition, pods);
-  const risks = await describeCrashRisks(kubectl, pods);
+  const risks = await describeRisks(kubectl, pods, POD_FAULTS);
+  const accepted = (kind: PodFault) => (risks[kind] === undefined ? '' : ` ${risks[kind]}.`);
   const frozen =
-    risks === null
+    risks.crash === undefined
       ? 'The store is frozen until it is killed.'
       : 'The store is frozen, but Kubernetes still runs the hooks of its pod.';
   const ending = pods.every(({ spec }) => spec.shareProcessNamespace)
@@ -118,7 +119,11 @@ async function checkFaults(
     partition: ['partition drops packets between these pods, and no others'],
     crash: [
       'crash cuts a pod off, and deletes it when the fault ends',
-      `${ending} Its PersistentVolumeClaims stay.${risks === null ? '' : ` ${risks}.`}`,
+      `${ending} Its PersistentVolumeClaims stay.${accepted('crash')}`,
+    ],
+    restart: [
+      'restart deletes a pod with its grace period, as an update does',
+      `Only runs that ask for it do that.${accepted('restart')}`,
     ],
     pause: ["pause stops the store's processes with SIGSTOP"],
   };

@@ -133,6 +133,17 @@ describe.skipIf(skipsKubernetes('etcd as a StatefulSet'))('etcd as a StatefulSet
     expect(readText(join(getFolder(2), 'nodes/3.log'))).toContain('restarting local member');
   });
 
+  test('it is valid while all pods restart in turn', { tags: 'nightly' }, async () => {
+    const listPods = async () => (await etcd.getPods()).map(({ metadata }) => metadata.uid);
+    const before = await listPods();
+    const { stdout } = await command(
+      ...runArgs(6, ...writeScenario('restart: all'), '--duration', '60s'),
+    );
+    expect(stdout).toMatch(/^valid: .* while 1 fault hit the cluster$/m);
+    expect((await listPods()).filter((uid) => before.includes(uid))).toEqual([]);
+    expect(readText(join(getFolder(6), 'nodes/1.log'))).toContain('received signal');
+  });
+
   test('serializable reads are a violation', { tags: 'nightly' }, async () => {
     const options = ['--set', 'reads=serializable', '--concurrency', '12', '--duration', '30s'];
     const scenario = writeScenario('partition: follower, for: 15s');

@@ -8,7 +8,7 @@ import { Kubectl } from '../../kubernetes/api/kubectl.ts';
 import { findStoreContainer, findStoreStatus, type Pod } from '../../kubernetes/api/resources.ts';
 import { KubernetesCluster } from '../../kubernetes/kubernetes-cluster.ts';
 import {
-  describeCrashRisks,
+  describeRisks,
   findObstacles,
   findPods,
   POD_FAULTS,
@@ -27,6 +27,7 @@ import { type KubernetesDefinition, readKubernetesDefinition } from './read-defi
 const ABILITIES: Readonly<Record<PodFault, Ability>> = {
   partition: 'block',
   crash: 'crash',
+  restart: 'restart',
   pause: 'pause',
 };
 
@@ -43,15 +44,18 @@ export async function loadKubernetesSystem(file: string): Promise<System> {
   const pods = await findPods(kubectl, definition.nodes);
   const obstacles = await findObstacles(kubectl, definition, pods);
   const possible = POD_FAULTS.filter((kind) => obstacles[kind] === undefined);
-  const risks = possible.includes('crash') ? await describeCrashRisks(kubectl, pods) : null;
   const abilities = new Set(possible.map((kind) => ABILITIES[kind]));
   const store = await describeStore(definition, client, { abilities, evidence: new Set() });
   return {
     ...store,
     cluster: 'kubernetes',
     obstacles: { ...store.obstacles, ...obstacles },
-    remarks: Object.entries(obstacles).map(([kind, reason]) => `No ${kind}: ${reason}`),
-    ...(risks !== null && { risks: { crash: risks } }),
+    // A store that is asked to stop may leave its cluster.
+    abilitiesOnRequest: new Set(['restart']),
+    remarks: Object.entries(obstacles)
+      .filter(([kind]) => kind !== 'restart')
+      .map(([kind, reason]) => `No ${kind}: ${reason}`),
+    risks: await describeRisks(kubectl, pods, possible),
     version: async () => describeImages(definition, pods),
     makeCluster: (config) => new WritableCluster(config, definition, client),
   };

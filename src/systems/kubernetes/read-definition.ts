@@ -10,12 +10,13 @@ export type KubernetesDefinition = StoreDefinition & KubernetesStore;
 
 /** Describes the value of each key, as the end of the sentence "expected …". */
 const EXPECTED = {
-  kubernetes: 'the keys context, namespace, image and, optionally, connect and crashDespite',
+  kubernetes:
+    'the keys context, namespace, image and, optionally, connect, crashDespite and restartDespite',
   context: "the name of a context from 'kubectl config get-contexts'",
   namespace: 'the name of the namespace in which the pods run',
   image: 'an image that has nft, sh, sleep, grep and rm',
   connect: 'forward or direct',
-  crashDespite: 'a list of the names that doctor shows, such as [etcd/preStop]',
+  hooks: 'a list of the names that doctor shows, such as [etcd/preStop]',
 } as const;
 
 /** Whether a text can name a namespace, a pod or a StatefulSet. Such names are safe in a URL. */
@@ -25,13 +26,16 @@ export function isResourceName(text: string): boolean {
 
 const { name, ...sharedFields } = SHARED_FIELDS;
 
+const hooks = z.array(textField(EXPECTED.hooks), EXPECTED.hooks).optional();
+
 const cluster = z.strictObject(
   {
     context: textField(EXPECTED.context),
     namespace: textField(EXPECTED.namespace, isResourceName),
     image: textField(EXPECTED.image),
     connect: z.enum(['forward', 'direct'], EXPECTED.connect).default('forward'),
-    crashDespite: z.array(textField(EXPECTED.crashDespite), EXPECTED.crashDespite).optional(),
+    crashDespite: hooks,
+    restartDespite: hooks,
   },
   EXPECTED.kubernetes,
 );

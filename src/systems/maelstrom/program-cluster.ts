@@ -231,6 +231,13 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     await this.#kill(id, true);
   }
 
+  async shutDown(id: NodeId): Promise<'exited' | 'killed'> {
+    this.#ambush.leave(id);
+    const end = await this.#programs.get(id).shutDown();
+    this.#router.breakConnections(id);
+    return end;
+  }
+
   #kill(id: NodeId, losesPower: boolean): Promise<void> {
     const program = this.#programs.get(id);
     const disk = losesPower && program.machine.diskState;

@@ -162,6 +162,12 @@ export class ProgramNode {
     await killed;
   }
 
+  async shutDown(): Promise<'exited' | 'killed'> {
+    const end = await this.machine.shutDown?.();
+    this.#reset();
+    return end ?? 'killed';
+  }
+
   async powerCut(): Promise<void> {
     this.#hasLostPower = true;
     const cut = this.machine.powerCut?.();

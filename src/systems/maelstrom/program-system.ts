@@ -23,10 +23,17 @@ const OPERATION_TIMEOUT_MS = 1000;
 const KEY_WORKLOADS = ['register', 'lin-kv', 'counter', 'lock', 'set-full', 'unordered-queue'];
 
 const LINKS: readonly Ability[] = ['block', 'slow', 'hold', 'hold-type', 'lossy'];
-const PROCESSES: readonly Ability[] = [...LINKS, 'crash', 'pause', 'ambush'];
+const EVERYWHERE: readonly Ability[] = [...LINKS, 'crash', 'pause', 'ambush'];
+const PROCESSES: readonly Ability[] = [...EVERYWHERE, 'restart'];
 /** After these, a correct node needs what it had on its disk. */
-const NEED_DISK: readonly Ability[] = ['crash', 'power-cut', 'disk', 'ambush'];
-const SIMULATOR: readonly Ability[] = [...PROCESSES, 'power-cut', 'disk', 'skew-wall', 'skew-rate'];
+const NEED_DISK: readonly Ability[] = ['crash', 'restart', 'power-cut', 'disk', 'ambush'];
+const SIMULATOR: readonly Ability[] = [
+  ...EVERYWHERE,
+  'power-cut',
+  'disk',
+  'skew-wall',
+  'skew-rate',
+];
 
 const IN_MEMORY =
   'The nodes write nothing to their disks, so no fault stops them. To kill them anyway, add --faults crash,partition';

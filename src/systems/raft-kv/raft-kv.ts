@@ -44,7 +44,10 @@ const ABILITIES: ReadonlySet<Ability> = new Set<Ability>([
   'transfer',
   'membership',
 ]);
-const SIM_ABILITIES: readonly Ability[] = ['hold-type', 'lossy', 'disk', 'ambush'];
+const MORE_ABILITIES = {
+  sim: ['hold-type', 'lossy', 'disk', 'ambush'],
+  docker: ['restart'],
+} as const;
 const MESSAGE_TYPES: readonly PeerMessage['type'][] = [
   'voteRequest',
   'voteReply',
@@ -92,7 +95,7 @@ function storeIn(cluster: 'sim' | 'docker'): Omit<System, 'makeCluster'> {
   return {
     name: 'raft-kv',
     cluster,
-    abilities: cluster === 'sim' ? new Set([...ABILITIES, ...SIM_ABILITIES]) : ABILITIES,
+    abilities: new Set([...ABILITIES, ...MORE_ABILITIES[cluster]]),
     ...(cluster === 'sim' && {
       messageTypes: MESSAGE_TYPES,
       maxLatency: { networkMs: 15, diskMs: 20 },
