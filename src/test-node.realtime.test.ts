@@ -34,6 +34,21 @@ test('examples/raft-ts survives a failed sync before a power cut', async () => {
   expect(await testNode(options)).toEqual({ valid: 1, inconclusive: 0 });
 });
 
+test('examples/raft-ts repairs a flipped bit, and without its checksums it serves the wrong value', async () => {
+  const copy = join(folder, 'unchecked');
+  cpSync(EXAMPLE, copy, { recursive: true });
+  const disk = readFileSync(join(copy, 'disk.ts'), 'utf8');
+  writeFileSync(join(copy, 'disk.ts'), disk.replace(/^.*!== checksum.*$/m, ''));
+  const scenario = join(copy, 'flip.yaml');
+  writeFileSync(scenario, 'name: flip\nsteps: [{ damage: n1, for: 100ms }]');
+  const options = { results: join(copy, 'results'), scenario, seeds: 1, seed: 1 };
+  const load = { durationMs: 10_000, rate: 30 };
+  expect(await testNode({ node, ...options, ...load })).toEqual({ valid: 1, inconclusive: 0 });
+  await expect(
+    testNode({ node: `"${join(copy, 'raft.ts')}"`, ...options, ...load }),
+  ).rejects.toThrow(/98765\d\d1 was never written/);
+});
+
 test('a failure names the seed, the command that repeats it, and the page', async () => {
   const copy = join(folder, 'broken');
   cpSync(EXAMPLE, copy, { recursive: true });

@@ -73,6 +73,7 @@ export class KeyedGenerator implements Generator {
   readonly #mix: Mix;
   readonly #live: LiveKey[] = [];
   readonly #retired: string[] = [];
+  readonly #kept: string[] = [];
   /** The `f`s that the store does not support. */
   readonly #unsupported = new Set<string>();
   readonly #rest: number;
@@ -127,8 +128,19 @@ export class KeyedGenerator implements Generator {
    */
   finalOperations(): readonly Invocation[] {
     const retired = this.#retired.slice(-RETIRED_KEYS_READ);
-    const names = [...this.#live.map((key) => key.name), ...retired];
+    const names = [...this.#live.map((key) => key.name), ...retired, ...this.#kept];
     return names.map((key) => this.readOf(key));
+  }
+
+  keep(number: number): Invocation | null {
+    const key = this.#freshKey();
+    for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      const change = this.#mix.change(key, number, this.#random, 0);
+      if (change.f === 'cas' || !JSON.stringify(change.value).includes(String(number))) continue;
+      this.#kept.push(key.name);
+      return change;
+    }
+    return null;
   }
 
   /** Returns a read if too many writes to this key could have unknown outcomes. */

@@ -40,6 +40,11 @@ export interface Generator {
   /** A read of this key, if the workload has such reads. */
   readOf?(key: string): Invocation;
   /**
+   * Writes this number to a new key, which only a final read uses again. Null if the values of the
+   * workload cannot hold it.
+   */
+  keep?(number: number): Invocation | null;
+  /**
    * The reads that are repeated after the faults until they succeed: one for each object in use.
    */
   finalOperations(): readonly Invocation[];

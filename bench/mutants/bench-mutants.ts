@@ -75,7 +75,12 @@ Safe changes of the algorithm have [a page of their own](false-alarms.md).`,
 
 async function reachOf(mutants: readonly Mutant[]): Promise<Readonly<Record<string, number>>> {
   if (mutants.length === 0) return {};
-  return Object.fromEntries(await countReach(mutants, REACH_SEEDS.map(planNightly)));
+  return Object.fromEntries(
+    await countReach(
+      mutants,
+      REACH_SEEDS.map((seed) => planNightly(seed)),
+    ),
+  );
 }
 
 function lineOf(id: string, { found, seeds, cpuSeconds }: SearchResult): string {

@@ -1,3 +1,4 @@
+import type { FaultKind } from '../../src/nemesis/faults/list.ts';
 import type { ServerRules } from '../../src/node/rules.ts';
 import type * as profiles from '../../src/raft/testing/profiles.ts';
 
@@ -42,6 +43,8 @@ export interface Mutant {
   readonly bug: string;
   /** What must happen in a run to expose it. */
   readonly needs: string;
+  /** The kinds of fault to ask for, if the seed never draws the one that it needs. */
+  readonly faults?: readonly FaultKind[];
   /** Made anew for each run, because some bugs need a memory of their own. */
   readonly rules: () => ServerRules;
   /** If this is set, tests also run the bug in the simulation of the Raft core. */

@@ -5,6 +5,7 @@ import { NIGHT_DURATION } from '../../src/cli/nightly/options.ts';
 import { optionsOf, readClaims } from '../../src/nightly/claims/read-claims.ts';
 import { type PlannedRun, planRun } from '../../src/run/plan/plan.ts';
 import { bundledSystem } from '../../src/systems/index.ts';
+import type { Mutant } from './mutant.ts';
 
 const system = bundledSystem('sim');
 const durationMs = parseDurationMs(NIGHT_DURATION, '--duration');
@@ -13,7 +14,8 @@ const promises = readClaims(join(packageFolder(), 'splitbrain.yaml'), system).fi
 );
 
 /** The run that `nightly` does in the simulator for a new seed. Its claims take turns. */
-export function planNightly(seed: number): PlannedRun {
+export function planNightly(seed: number, { faults }: Pick<Mutant, 'faults'> = {}): PlannedRun {
   const claim = promises[seed % promises.length];
-  return planRun({ seed, system, durationMs, ...(claim === undefined ? {} : optionsOf(claim)) });
+  const options = { ...(claim && optionsOf(claim)), ...(faults && { faults }) };
+  return planRun({ seed, system, durationMs, ...options });
 }

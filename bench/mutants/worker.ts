@@ -31,7 +31,11 @@ const warmUp = search(() => ({}), planNightly, WARM_UP_SECONDS);
 export default async function searchFor(task: SearchTask): Promise<SearchResult | null> {
   if (isLate(task)) return null;
   await warmUp;
-  return await search(rulesOf(task.id), planNightly, task.budgetSeconds, task.firstSeed);
+  const mutant = Object.values(MUTANTS)
+    .flat()
+    .find(({ id }) => id === task.id);
+  const plan = (seed: number) => planNightly(seed, mutant);
+  return await search(rulesOf(task.id), plan, task.budgetSeconds, task.firstSeed);
 }
 
 export async function runSeed(task: SeedTask): Promise<SeedResult | null> {

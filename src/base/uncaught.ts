@@ -68,6 +68,18 @@ export function findUncaught(log: readonly string[], exitCode: number): Uncaught
   );
 }
 
+const COMPLAINT = /panic|fatal|error|corrupt|fail/i;
+
+/** The line of a log that most likely says why its program ended, after a colon. Or nothing. */
+export function findLastWords(log: readonly string[], exitCode: number): string {
+  const last = log.slice(-LAST_LINES).filter((line) => line.trim() !== '');
+  const line =
+    findUncaught(log, exitCode)?.reason ??
+    last.findLast((one) => COMPLAINT.test(one)) ??
+    last.at(-1);
+  return line === undefined ? '' : `: ${line.slice(0, LINE_LENGTH)}`;
+}
+
 /** The exit code of `abort()`. */
 export const ABORTED_CODE = 134;
 const RUST_CODES = [101, ABORTED_CODE];

@@ -6,6 +6,7 @@ import { HarnessError } from '../base/errors.ts';
 import { clientHostOf } from '../base/network.ts';
 import { OfferedRequests } from '../base/offered-requests.ts';
 import { RealClock } from '../base/real-clock.ts';
+import { listReplicas } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { ClientFactory } from '../contract/client-factory.ts';
 import type {
@@ -14,6 +15,7 @@ import type {
   ClusterConfig,
   ClusterSession,
   Link,
+  NodeDisk,
   NodeId,
   Observation,
   Order,
@@ -35,6 +37,7 @@ import {
   type RunningCluster,
   startCluster,
 } from './start-cluster.ts';
+import { VolumeFiles } from './volume-files.ts';
 
 /**
  * The services of any compose project, started again in a separate project, with Toxiproxy between
@@ -61,6 +64,8 @@ export class ComposeCluster implements Cluster {
   #running: RunningCluster | null = null;
   #restarts: Restarts | null = null;
   #hasContainers = false;
+  readonly #mayDamage: boolean;
+  #volumes: ReadonlyMap<NodeId, VolumeFiles> = new Map();
 
   /** @param config next to its `nodesFolder`, the file `docker/compose.json` is created */
   constructor(config: ClusterConfig, definition: ComposeProject, clients: ClientFactory) {
@@ -69,6 +74,7 @@ export class ComposeCluster implements Cluster {
     this.nodes = config.nodes;
     this.#nodesFolder = resolve(config.nodesFolder);
     this.#clockProfiles = config.clockProfiles;
+    this.#mayDamage = config.faults?.includes('damage') === true;
     this.#onDelay = config.onDelay ?? (() => {});
     this.#parts = {
       definition,
@@ -114,6 +120,9 @@ export class ComposeCluster implements Cluster {
     this.#running = running;
     this.#restarts = this.#makeRestarts(running, (this.clock.nowNs() - createdNs) / NS_PER_MS);
     this.#toxiproxyWatch.start();
+    if (!this.#mayDamage) return;
+    const { layout, definition } = this.#parts;
+    this.#volumes = await VolumeFiles.find(layout, listReplicas(definition, this.nodes));
   }
 
   /** Also saves the nodes' logs and data to `nodesFolder`. */
@@ -175,6 +184,25 @@ export class ComposeCluster implements Cluster {
       await processes.crash(node);
       await disks.cutPower(node);
     });
+  }
+
+  getDisk(node: NodeId): NodeDisk | undefined {
+    const volumes = this.#volumes.get(node);
+    const change = (action: () => Promise<void>) => {
+      this.#restarts?.damaged.set(node, null);
+      return this.#inTurn(node, action);
+    };
+    return (
+      volumes && {
+        readFiles: () => this.#inTurn(node, () => volumes.readFiles()),
+        writeFile: (path, bytes) => change(() => volumes.writeFile(path, bytes)),
+        wipe: () => change(() => volumes.wipe()),
+      }
+    );
+  }
+
+  describeExit(node: NodeId): string | null {
+    return this.#restarts?.damaged.get(node) ?? null;
   }
 
   async skew(node: NodeId, skew: Skew): Promise<void> {
@@ -289,7 +317,7 @@ export class ComposeCluster implements Cluster {
    * Keeps the starts and power cuts of a node apart. Otherwise it could start on a disk that is
    * being shut down.
    */
-  #inTurn(node: NodeId, action: () => Promise<void>): Promise<void> {
+  #inTurn<T>(node: NodeId, action: () => Promise<T>): Promise<T> {
     const done = (this.#turns.get(node) ?? Promise.resolve()).then(action, action);
     this.#turns.set(node, done);
     return done;
@@ -313,7 +341,8 @@ export class ComposeCluster implements Cluster {
   /** Reports a node that exited unexpectedly. During the start, `start` does this. */
   async #onExit(exit: Exit): Promise<void> {
     if (this.#running === null || this.#stopping !== null) return;
-    if (this.#parts.layout.trace?.exitCodes.includes(exit.exitCode)) return;
+    const isTraced = this.#parts.layout.trace?.exitCodes.includes(exit.exitCode);
+    if (isTraced && !this.#restarts?.damaged.has(exit.node)) return;
     await this.#restarts?.onExit(exit);
   }
 

@@ -28,12 +28,13 @@ describe.skipIf(isSkipped)('power cuts', () => {
     const a = {
       ...{ image: baseImage(), hostname: 'a', environment: { PEERS: 'a' } },
       command: ['sh', '-c', ENTRYPOINT],
+      stop_grace_period: '1s',
       volumes: [`${dirname(CHATTER.composeFile)}/node.mjs:/chatter/node.mjs:ro`, 'data:/data'],
     };
     writeFileSync(composeFile, JSON.stringify({ services: { a }, volumes: { data: {} } }));
     const config = {
       ...{ runId: RUN_ID, nodes: [1], nodesFolder: join(folder, 'nodes'), seed: 1, clients: 1 },
-      ...{ settings: {}, clockProfiles: {}, powerCuts: true },
+      ...{ settings: {}, clockProfiles: {}, powerCuts: true, faults: ['damage'] },
     };
     const definition = { ...CHATTER, composeFile, nodes: ['a'] };
     cluster = new ComposeCluster(config, definition, chatterClients);
@@ -82,6 +83,22 @@ describe.skipIf(isSkipped)('power cuts', () => {
     await inNode('touch', '/data/alive');
     const { stdout, stderr } = await tryDocker(['logs', node]);
     expect(stdout + stderr).not.toMatch(/Input\/output error|I\/O error|EIO/);
+  });
+
+  test('keep what damage has changed, with the owner of the file', async () => {
+    const path = `/data/a folder/${'long'.repeat(30)}`;
+    await inNode('sh', '-c', `mkdir '/data/a folder' && echo old >'${path}' && chown 7 '${path}'`);
+    // The first process of a container ignores a signal for which it has no handler.
+    expect(await cluster.shutDown(1)).toBe('killed');
+    const disk = cluster.getDisk(1);
+    expect(String((await disk?.readFiles())?.get(path))).toBe('old\n');
+    await disk?.writeFile(path, Buffer.from('new'));
+    await cluster.powerCut(1);
+    await cluster.restart(1);
+    expect(await inNode('sh', '-c', `cat '${path}'; stat -c %u '${path}'`)).toBe('new7');
+    await cluster.crash(1);
+    await disk?.wipe();
+    expect(await disk?.readFiles()).toEqual(new Map());
   });
 
   test('leave nothing behind', async () => {

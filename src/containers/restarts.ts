@@ -7,7 +7,7 @@ import {
   mentionsFullDisk,
 } from '../base/failed-restart.ts';
 import { NS_PER_MS } from '../base/time.ts';
-import { blameUncaught, findUncaught } from '../base/uncaught.ts';
+import { blameUncaught, findLastWords, findUncaught } from '../base/uncaught.ts';
 import type { NodeId } from '../contract/system.ts';
 import { describeLogEnd } from '../remote/log-end.ts';
 import type { Exit, NodeProcesses } from './node-processes.ts';
@@ -65,6 +65,8 @@ export class Restarts {
   readonly #options: RestartsOptions;
   readonly #restartMs: number;
   readonly #restarts = new Map<NodeId, Restart>();
+  /** The nodes whose files were damaged, and how each last ended by itself. They may stay down. */
+  readonly damaged: Map<NodeId, string | null> = new Map();
 
   constructor(options: RestartsOptions) {
     this.#options = options;
@@ -97,7 +99,8 @@ export class Restarts {
       const log = describeLogEnd(await readLog(node));
       fail(blameFailedRestart(node, `${services.get(node)} ${what} ${when}.${fix} ${log}`));
     };
-    await Promise.all([...this.#restarts].filter(([node]) => this.#isStarting(node)).map(wait));
+    const isDue = (node: NodeId) => this.#isStarting(node) && !this.damaged.has(node);
+    await Promise.all([...this.#restarts].filter(([node]) => isDue(node)).map(wait));
   }
 
   /** Must be called whenever a node is seen to accept connections. */
@@ -115,6 +118,11 @@ export class Restarts {
   async onExit(exit: Exit): Promise<void> {
     const { node, exitCode } = exit;
     const { clock, services, readLog, fail } = this.#options;
+    if (this.damaged.has(node) && !isKilledByMachine(exit)) {
+      const words = findLastWords(await readLog(node), exitCode);
+      this.damaged.set(node, `it exited with code ${exitCode}${words}`);
+      return;
+    }
     const restart = this.#restarts.get(node);
     const answeredNs = restart?.answeredNs ?? null;
     const when =
@@ -181,7 +189,10 @@ export class Restarts {
   #canReachPeers(node: NodeId): boolean {
     const { services, processes, hasLinkFaults } = this.#options;
     const isUp = (peer: NodeId) => processes.state(peer) === 'running' && !this.#isStarting(peer);
-    return !hasLinkFaults() && [...services.keys()].every((peer) => peer === node || isUp(peer));
+    return (
+      !hasLinkFaults() &&
+      [...services.keys()].every((peer) => peer === node || isUp(peer) || this.damaged.has(peer))
+    );
   }
 }
 

@@ -50,6 +50,7 @@ export type Ability =
   | 'power-cut'
   | 'ambush'
   | 'disk'
+  | 'damage'
   | 'skew-wall'
   | 'skew-rate'
   | 'transfer'
@@ -229,6 +230,21 @@ export interface Loss {
    * Delays each message by a random time of up to this many ms, so that later ones may overtake it.
    */
   readonly reorderMs: number;
+}
+
+/** The contents of files, by their paths. */
+export type Files = ReadonlyMap<string, Uint8Array>;
+
+/**
+ * The files of a node. They may be changed only while it is down, and a change is durable. From then
+ * on, the node may end by itself or never start, without a `Cluster.failure`.
+ */
+export interface NodeDisk {
+  readFiles(): Promise<Files>;
+  /** Replaces the content of a file that exists. */
+  writeFile(path: string, bytes: Uint8Array): Promise<void>;
+  /** Removes all files and folders. */
+  wipe(): Promise<void>;
 }
 
 /** A store that can be tested. */
@@ -452,6 +468,10 @@ export interface Cluster {
    * not restart the node. Required for the ability `disk`.
    */
   setDiskProblem?(node: NodeId, problem: DiskProblem): Promise<void>;
+  /** Required for the ability `damage`, like `describeExit`. Undefined if the node has no disk. */
+  getDisk?(node: NodeId): NodeDisk | undefined;
+  /** How a damaged node last ended by itself, with its last words. Null if it never did. */
+  describeExit?(node: NodeId): string | null;
   /**
    * Until `endAmbush`, kills these nodes at rare moments, and restarts each at once.
    * Required for the ability `ambush`.

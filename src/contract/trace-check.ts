@@ -15,6 +15,10 @@ export interface TraceContext {
   readonly violatedNs?: number;
   /** When the first fault began, or Infinity. Missing if that is unknown. */
   readonly calmUntilNs?: number;
+  /** A node whose files were damaged, from some time on. It is not to blame for what it lost. */
+  readonly damage?:
+    | { readonly node: NodeId; readonly atNs: number; readonly isDataLost: boolean }
+    | undefined;
   /** Missing unless that violation is a read that missed a write. */
   readonly wrongRead?: WrongRead;
 }

@@ -33,7 +33,7 @@ export interface StoreTraceCheck extends TraceCheck {
  * node must preserve through crashes.
  */
 export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext): StoreTraceCheck {
-  const findings = new Findings(context.nodeNames);
+  const findings = new Findings(context.nodeNames, context.damage);
   const facts = new ClusterFacts(findings);
   const unread: string[] = [];
   const diskFailures: DiskFailure[] = [];
@@ -75,7 +75,9 @@ export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext):
  * @param lines of all nodes, in the order in which they were observed
  */
 export function checkObserved(lines: readonly TraceLine[], context: TraceContext): StoreTraceCheck {
-  const findings = new Findings(context.nodeNames);
+  // Such a Raft may take any damage for the end of its log, and get the rest from its leader.
+  const damage = context.damage && { ...context.damage, isDataLost: true };
+  const findings = new Findings(context.nodeNames, damage);
   const sources = [...new Set(lines.map(({ source }) => source))].filter(
     (one) => one !== undefined,
   );

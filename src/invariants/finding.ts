@@ -1,5 +1,5 @@
 import { type NodeId, type NodeNames, nodeName } from '../base/network.ts';
-import { brokenAtNs } from '../contract/trace-check.ts';
+import { brokenAtNs, type TraceContext } from '../contract/trace-check.ts';
 import { keyOf, type LogEnd, type PromiseName, type TraceLine } from './events.ts';
 
 /** An invariant by its name in the literature, or the way in which a node stopped by itself. */
@@ -61,8 +61,32 @@ export class Findings {
   readonly #wrong = new Map<InvariantName, Set<string>>();
   readonly #nodeNames: NodeNames;
 
-  constructor(nodeNames?: NodeNames) {
+  readonly #damage: TraceContext['damage'];
+
+  constructor(nodeNames?: NodeNames, damage?: TraceContext['damage']) {
     this.#nodeNames = nodeNames;
+    this.#damage = damage;
+  }
+
+  /** Whether damage may have taken data from the node before this event. */
+  hasForgotten(line: TraceLine): boolean {
+    return this.#isDamaged(line) && this.#damage?.isDataLost === true;
+  }
+
+  #isDamaged({ node, time }: TraceLine): boolean {
+    return node === this.#damage?.node && time >= this.#damage.atNs;
+  }
+
+  /**
+   * A damaged node may refuse to start. If it has lost data, it may also contradict itself, and vote
+   * for a log that lacks what it once had. It must still agree with the others.
+   */
+  #isExcused(invariant: InvariantName, events: readonly TraceLine[]): boolean {
+    const wrong = wrongAmong(events);
+    if (wrong === undefined || !this.#isDamaged(wrong)) return false;
+    const isOwn = events.every(({ node }) => node === wrong.node);
+    if (!this.hasForgotten(wrong)) return invariant === 'corrupted log';
+    return isOwn || invariant === 'election restriction';
   }
 
   /** What a message calls one node or two: `node 3`, `nodes 1 and 3`, or by their own names. */
@@ -81,6 +105,7 @@ export class Findings {
   addAbout(facts: Omit<Finding, 'events'>, ...lines: (TraceLine | null)[]): void {
     const { invariant } = facts;
     const events = [...new Set(lines)].filter((line) => line !== null);
+    if (this.#isExcused(invariant, events)) return;
     const known = this.#byInvariant.get(invariant) ?? [];
     const earliest = byTime([...known, { ...facts, events }]);
     this.#byInvariant.set(invariant, earliest.slice(0, MAX_PER_INVARIANT));

@@ -208,6 +208,7 @@ function unmeasuredRecord(fault: Fault, plan: Plan): FaultRecord {
     what: plan.what,
     nodes: plan.nodes,
     ...(plan.withoutMajority?.length && { withoutMajority: plan.withoutMajority }),
+    ...(plan.damage && { damage: plan.damage }),
     aimedAtLeader: isAimedAtLeader(fault),
     leaderChangeRequired: false,
     startNs: null,

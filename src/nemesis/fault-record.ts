@@ -15,6 +15,11 @@ export interface FaultRecord {
   readonly nodes: readonly NodeId[];
   /** The nodes that it cut off from a majority of the voters. Missing if there are none. */
   readonly withoutMajority?: readonly NodeId[];
+  /**
+   * Set if it damaged the files of its node. `isDataLost` is false if intact records follow the
+   * damage.
+   */
+  readonly damage?: { readonly isDataLost: boolean };
   readonly aimedAtLeader: boolean;
   /**
    * Whether the fault counts only if another leader was elected. This is so if it stopped the

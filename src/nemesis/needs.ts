@@ -22,7 +22,8 @@ export function possibleFaults({
 /** The kinds of fault that the seed can choose. */
 export function drawableFaults(system: SystemTraits): readonly FaultKind[] {
   const { uncertainAbilities = new Set(), abilitiesOnRequest = new Set() } = system;
-  return possibleWithout(system, new Set([...uncertainAbilities, ...abilitiesOnRequest]));
+  const possible = possibleWithout(system, new Set([...uncertainAbilities, ...abilitiesOnRequest]));
+  return possible.filter((kind) => FAULT_TYPES[kind].drawing.schedule !== 'last');
 }
 
 function possibleWithout(system: SystemTraits, others: ReadonlySet<Ability>): readonly FaultKind[] {

@@ -5,7 +5,7 @@ import type { Cluster } from '../contract/system.ts';
 import { Changes } from './changes/changes.ts';
 import type { FaultRecord, NemesisNote } from './fault-record.ts';
 import { type MajorityRecord, tryMajorities } from './majorities.ts';
-import type { ClientOrders, Clients } from './scenario/clients.ts';
+import { type ClientOrders, type Clients, NO_SERVICE } from './scenario/clients.ts';
 import { Round, type RoundContext, type RoundRecord } from './scenario/round.ts';
 import type { Scenario } from './scenario/scenario.ts';
 import { type StopSignal, sleepUntil } from './wait.ts';
@@ -23,6 +23,10 @@ export interface NemesisOptions extends WithRoles, Partial<Clients> {
   /** When every fault must be healed, on the cluster's clock. */
   readonly endNs: number;
   readonly electionTimeoutMs: number;
+  /** Decides which bytes `damage` hits. */
+  readonly seed?: number;
+  /** The digits of numbers that clients have written, and that nobody overwrites. */
+  readonly keptValues?: readonly string[];
   /** The start of the run, on the cluster's clock. Times in records are relative to it. */
   readonly runStartNs?: number;
   /** Called when a fault starts, ends or is skipped. */
@@ -62,19 +66,22 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
     },
   };
   const background: Promise<void>[] = [];
+  const { seed = 0, keptValues: values = [], electionTimeoutMs } = options;
+  const { measureService = () => NO_SERVICE } = options;
+  const run = { seed, values, electionTimeoutMs, measureService };
   const context: RoundContext = {
     cluster,
     nodeNames: options.nodeNames,
     roles: options.roles,
-    changes: new Changes(cluster, { endNs, stop }, options),
+    changes: new Changes(cluster, { endNs, stop }, options, run),
     endNs,
-    electionTimeoutMs: options.electionTimeoutMs,
+    electionTimeoutMs,
     runStartNs: options.runStartNs ?? 0,
     note: options.note,
     record: options.record,
     stop,
     steerClients: options.steerClients ?? (() => {}),
-    measureService: options.measureService ?? (() => ({ answered: 0, unanswered: 0, share: 1 })),
+    measureService,
     onBackground: (work) => {
       background.push(work);
       work.catch(() => {

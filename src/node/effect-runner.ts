@@ -1,7 +1,7 @@
 import type { Cause, Effect, Entry, NodeId, RaftMessage } from '../raft/index.ts';
 import { ApplyQueue, SLICE_ENTRIES } from './applier.ts';
 import type { Host } from './host.ts';
-import { addCrc, type LinkTraffic, Outbox, SentVotes } from './peer-messages.ts';
+import { addAcknowledged, addCrc, type LinkTraffic, Outbox, SentVotes } from './peer-messages.ts';
 import type { ServerConfig } from './protocol.ts';
 import type { NodeRules } from './rules.ts';
 import type { ServerParts } from './server-parts.ts';
@@ -131,7 +131,7 @@ export class EffectRunner {
       this.trace({ ev: 'vote', voteTerm: vote.term, votedFor: vote.votedFor });
     }
     this.#traffic.countSent(to, message);
-    this.#host.send(to, addCrc(message));
+    this.#host.send(to, addAcknowledged(addCrc(message), to, this.#server.raft));
   }
 
   #apply(entries: readonly Entry[]): void {

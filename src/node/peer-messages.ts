@@ -4,9 +4,11 @@ import {
   type HardState,
   isReply,
   type NodeId,
+  type Raft,
   type RaftMessage,
 } from '../raft/index.ts';
 import type { LinkCounters } from './protocol.ts';
+import { CorruptionError, REPLACE_ADVICE } from './wal/corruption.ts';
 
 type Send = Extract<Effect, { readonly type: 'send' }>;
 
@@ -112,6 +114,25 @@ export class SentVotes {
     this.#last = { term, votedFor };
     return { term, votedFor };
   }
+}
+
+/** Reminds a follower whose requests fail of what it has acknowledged in this term. */
+export function addAcknowledged(message: RaftMessage, to: NodeId, raft: Raft): RaftMessage {
+  if (message.type !== 'appendRequest' || message.term !== raft.term) return message;
+  const acknowledgedIndex = raft.getProbedMatch(to);
+  return acknowledgedIndex === 0 ? message : Object.assign({}, message, { acknowledgedIndex });
+}
+
+/**
+ * A node that has lost entries may have lost its vote too, so it must not go on.
+ *
+ * @throws CorruptionError if the log lacks what the node has acknowledged to its leader
+ */
+export function checkAcknowledged(message: RaftMessage, { term, lastIndex }: Raft): void {
+  const index = 'acknowledgedIndex' in message ? Number(message.acknowledgedIndex) : 0;
+  if (message.term < term || index <= lastIndex) return;
+  const problem = `this node has acknowledged entry ${index}, but its log ends at entry ${lastIndex}`;
+  throw new CorruptionError(`${problem}, so its disk has lost data; ${REPLACE_ADVICE}`);
 }
 
 /** Adds a CRC to a message that carries a part of a snapshot. Other messages stay unchanged. */

@@ -20,6 +20,8 @@ export interface NodeRules {
   readonly logsTruncation: boolean;
   /** A restarted server removes a torn tail, and syncs what it has read before it relies on it. */
   readonly rewritesLastSegment: boolean;
+  /** An unreadable record with valid ones after it is no torn tail, so the server does not start. */
+  readonly refusesCorruptedLog: boolean;
 
   /** The label of a snapshot: the last entry that was applied (§7). */
   snapshotIndex(appliedIndex: number, commitIndex: number): number;
@@ -60,6 +62,7 @@ export const NODE_RULES: NodeRules = {
   stopsAfterDiskError: true,
   logsTruncation: true,
   rewritesLastSegment: true,
+  refusesCorruptedLog: true,
   snapshotIndex: (appliedIndex) => appliedIndex,
   compactsOnlyWhenDurable: true,
   installedState: (_current, snapshot) => snapshot,
@@ -79,6 +82,7 @@ export const NODE_RULE_SOURCES: Readonly<Record<keyof NodeRules, string>> = {
   stopsAfterDiskError: 'Figure 2: a server responds only after its state is on stable storage',
   logsTruncation: 'Figure 2: log[] is persistent state, also after AppendEntries 3 deletes entries',
   rewritesLastSegment: 'Figure 2: a restarted server continues with what is on stable storage',
+  refusesCorruptedLog: 'Figure 2: log[] is persistent state, so no entry may vanish unnoticed',
   snapshotIndex:
     '§7 the last included index is the last entry in the log that the snapshot replaces',
   compactsOnlyWhenDurable:

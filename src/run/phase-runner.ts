@@ -28,6 +28,7 @@ import {
 import type { RunObservation } from './records/records.ts';
 import type { PhaseName } from './records/results.ts';
 import { Stop } from './stop.ts';
+import { findDamage } from './verdict/damage.ts';
 import { countMessages } from './verdict/propagation.ts';
 import { measureService, rolesOf } from './verdict/service.ts';
 import { Watch } from './watch.ts';
@@ -47,6 +48,12 @@ const RESTORE_MS = 20_000;
 const HEALING_SHARE = 0.25;
 /** The time for recovery is enough for operations that time out within this. */
 const USUAL_TIMEOUT_MS = 2000;
+
+/**
+ * What a run with `damage` writes first. They are long, so that they can be found in files, and a
+ * flipped bit does not turn one into another.
+ */
+const KEPT_NUMBERS = Array.from({ length: 12 }, (_, i) => 98_765_000 + 10 * i);
 
 /** The current state of a run, for the progress display. */
 export interface Progress {
@@ -211,6 +218,9 @@ export class PhaseRunner {
   async #work(client: Client, stop: StopSignal): Promise<void> {
     const { clock } = this.#cluster;
     const getEndNs = () => this.#getEndsNs().healed;
+    if (client === this.#clients[0] && this.#config.faults.includes('damage')) {
+      await client.keep(KEPT_NUMBERS, stop);
+    }
     for (let endNs = 0; endNs < getEndNs(); ) {
       await client.work(getEndNs, stop);
       endNs = getEndNs();
@@ -302,6 +312,8 @@ export class PhaseRunner {
       endNs,
       electionTimeoutMs: this.#config.electionTimeoutMs,
       runStartNs: this.#startNs,
+      seed: this.#config.seed,
+      keptValues: KEPT_NUMBERS.map(String),
       stop,
       note: ({ f, value }) => {
         this.#recorder.note(f, value);
@@ -318,7 +330,11 @@ export class PhaseRunner {
   }
 
   async #finish(stop: StopSignal): Promise<void> {
+    const { observations } = this.#recorder;
+    const faults = observations.flatMap((one) => (one.type === 'fault' ? one.fault : []));
     const convergence = await doFinalOperations({
+      victim: findDamage(faults)?.node,
+      onVictim: (victim) => this.#recorder.observe({ type: 'victim', ...victim }),
       ...this.#context,
       system: this.#config.system,
       clients: this.#clients,

@@ -78,6 +78,15 @@ export class DiskContent {
     this.#files.delete(name);
   }
 
+  /** Replaces a file durably, as no program would. */
+  overwrite(name: string, bytes: Uint8Array): void {
+    this.remove(name);
+    const file = this.open(name);
+    file.append(bytes);
+    file.sync();
+    this.syncNames();
+  }
+
   /** Makes all created, renamed and removed names durable. */
   syncNames(): void {
     this.#durableFiles = new Map(this.#files);

@@ -1,6 +1,7 @@
 import type { Skew } from '../base/clock.ts';
 import type { DiskProblem } from '../base/disk-problem.ts';
 import type { Uncaught } from '../base/uncaught.ts';
+import type { NodeDisk } from '../contract/system.ts';
 import type { DiskMoment } from './ambush.ts';
 import type { DiskState } from './probes.ts';
 
@@ -81,6 +82,8 @@ export interface Machine {
   powerCut?(): Promise<void>;
   /** Missing if it cannot lose power. */
   readonly diskState?: DiskState;
+  /** Missing if its files cannot be damaged. */
+  readonly disk?: NodeDisk;
   /** Missing if its clocks cannot be changed. */
   skew?(skew: Skew): void;
   /** Its clocks now. Missing if nobody knows. */

@@ -33,6 +33,13 @@ export const DISKS: readonly Mutant[] = [
     rules: () => ({ node: { rewritesLastSegment: false } }),
   },
   {
+    id: 'E8',
+    bug: 'A damaged record in the middle of the log is taken for its end (with `--faults damage,crash`).',
+    needs: 'a flipped bit in the log',
+    faults: ['crash', 'damage'],
+    rules: () => ({ node: { refusesCorruptedLog: false } }),
+  },
+  {
     id: 'E9',
     bug: 'A server ignores errors of its disk.',
     needs: 'a disk that fails once or is full, and a restart',

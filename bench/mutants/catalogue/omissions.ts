@@ -108,11 +108,6 @@ export const OMISSIONS: readonly Omission[] = [
     why: 'votes are records of the log, not a file of their own',
   },
   {
-    id: 'E8',
-    bug: 'A damaged record in the middle of the log is taken for its end.',
-    why: 'no fault changes what is on a disk',
-  },
-  {
     id: 'E10',
     bug: 'Two writes to the log at once are mixed up.',
     why: 'the next write starts when the last one is on disk',
@@ -120,7 +115,7 @@ export const OMISSIONS: readonly Omission[] = [
   {
     id: 'E11',
     bug: 'A server returns with an empty disk under its old name.',
-    why: 'a mistake of operators, and no fault of the suite empties a disk',
+    why: 'a mistake of operators, not of the code; the fault `damage` makes it',
   },
   {
     id: 'G4',

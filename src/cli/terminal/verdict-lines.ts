@@ -19,6 +19,7 @@ export function verdictLines(verdict: VerdictFile): string[] {
     ...(hidden > 0
       ? [`  and ${plural(hidden, 'more finding')} of the same kinds, listed in the report`]
       : []),
+    ...(verdict.victim === undefined ? [] : quoteLines(`  damage      ${verdict.victim}`)),
     ...(verdict.assumptions ?? []).flatMap((one) => quoteLines(`  assumed     ${one}`)),
     ...(verdict.invariants?.limits ?? []).flatMap((one) => quoteLines(`  unchecked   ${one}`)),
   ];

@@ -10,6 +10,8 @@ export interface CommandOptions {
   /** Ends the command early; it then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
   readonly cwd?: string;
+  /** Its standard input. Default: none. */
+  readonly input?: Uint8Array | undefined;
   /** Added to the environment of this process. */
   readonly environment?: Readonly<Record<string, string>>;
 }
@@ -58,7 +60,7 @@ export async function tryCommand(
   const result = await execa(file, args, {
     reject: false,
     timeout: timeoutMs,
-    stdin: 'ignore',
+    ...(options.input === undefined ? { stdin: 'ignore' } : { input: options.input }),
     // Ctrl-C in a terminal must reach only the harness, which then stops its commands in an orderly
     // way.
     detached: true,

@@ -139,7 +139,10 @@ export class NodeReplay {
   #recoverDurableEntries(line: TraceLine & { readonly ev: 'start' }): void {
     const { node, lastIndex = 0, lastTerm = 0 } = line;
     const { durableIndex } = this.#log;
-    if (lastIndex < durableIndex) {
+    if (this.#findings.hasForgotten(line)) {
+      // An older copy may have a log from before the last start, whose entries are no longer known.
+      if (!this.#log.restart(lastIndex, lastTerm)) this.#log.install(lastIndex, lastTerm, false);
+    } else if (lastIndex < durableIndex) {
       const message = `${this.#findings.name(node)} restarted with a log up to entry ${lastIndex}, but it had reported entry ${durableIndex} as synced`;
       this.#findings.add('durable entries survive', message, this.#durableLine, line);
     } else if (!this.#log.restart(lastIndex, lastTerm)) {

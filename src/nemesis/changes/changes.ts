@@ -1,12 +1,15 @@
 import { hasDisk, listReplicas, type WithRoles } from '../../base/roles.ts';
 import type { Cluster, DiskProblem, NodeId, Skew } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
+import { NO_SERVICE } from '../scenario/clients.ts';
+import { type DamageContext, Damages } from './damages.ts';
 import { LinkChanges } from './link-changes.ts';
 import { type Deadline, Operator } from './operator.ts';
 import { Overlaps } from './overlaps.ts';
 import { Roster } from './roster.ts';
 
 const NO_DEADLINE: Deadline = { endNs: Number.POSITIVE_INFINITY, stop: { stopped: false } };
+const NO_RUN = { seed: 0, electionTimeoutMs: 0, values: [], measureService: () => NO_SERVICE };
 
 /**
  * Applies and undoes what faults do to a cluster. If two faults do the same thing to a node, it
@@ -20,6 +23,7 @@ export class Changes {
   readonly links: LinkChanges;
   readonly disks: DiskChanges;
   readonly ambushes: Ambushes;
+  readonly damages: Damages;
   readonly #cluster: Cluster;
   readonly #system: WithRoles;
   readonly #deadline: Deadline;
@@ -33,7 +37,12 @@ export class Changes {
   readonly #queues = new Map<string, Promise<void>>();
 
   /** @param deadline how long an operator may give orders. Default: without end */
-  constructor(cluster: Cluster, deadline: Deadline = NO_DEADLINE, system: WithRoles = {}) {
+  constructor(
+    cluster: Cluster,
+    deadline: Deadline = NO_DEADLINE,
+    system: WithRoles = {},
+    run: Omit<DamageContext, 'stop'> = NO_RUN,
+  ) {
     this.#cluster = cluster;
     this.#system = system;
     this.#deadline = deadline;
@@ -42,6 +51,7 @@ export class Changes {
     this.links = new LinkChanges(cluster);
     this.disks = new DiskChanges(cluster);
     this.ambushes = new Ambushes(cluster);
+    this.damages = new Damages(cluster, { ...run, stop: deadline.stop });
   }
 
   /** Takes nodes down. Nodes that are already down stay down, and those without a disk just crash. */

@@ -51,9 +51,10 @@ type Placed = Body & Pick<Fault, 'atMs' | 'forMs'>;
  * @param options with a fault phase of at least `shortestFaultPhaseMs`
  * @throws UsageError if there are too few nodes for one of the kinds
  */
-export function drawScenario(random: Random, options: DrawOptions): Scenario {
+export function drawScenario(random: Random, all: DrawOptions): Scenario {
+  checkNodeCount(all);
+  const options = { ...all, faultPhaseMs: all.faultPhaseMs - findLastMs(all) };
   const timing = timingFor(options.faultPhaseMs, options.electionTimeoutMs, options.pace);
-  checkNodeCount(options);
   const outages = drawOutages(random.fork('outages'), options, timing);
   const parallel = kindsIn('parallel', options.kinds).flatMap((kind) =>
     drawParallel(kind, random.fork(kind), options, timing, outages.length === 0),
@@ -63,7 +64,7 @@ export function drawScenario(random: Random, options: DrawOptions): Scenario {
     .flatMap(spread)
     .filter((one) => (one.kind === 'partition' || one.kind === 'hold') && isAimedAtLeader(one));
   const moves = random.fork('moves');
-  const faults = [...outages, ...parallel, ...orders]
+  const faults = [...outages, ...parallel, ...orders, ...drawLast(random.fork('last'), options)]
     .flatMap(spread)
     .map((fault) => moveToCut(moves, fault, cuts, options))
     .sort((a, b) => a.atMs - b.atMs)
@@ -100,7 +101,34 @@ export function shortestFaultPhaseMs({
   ];
   const parallel = kindsIn('parallel', kinds).map(() => parallelSpans(timing, isAlone));
   const orders = orderSpans(kinds, timing, isAlone);
-  return Math.max(...[spans, ...parallel, orders].map((each) => leastMs(each, timing)));
+  const othersMs = Math.max(...[spans, ...parallel, orders].map((each) => leastMs(each, timing)));
+  return othersMs + findLastMs({ kinds, electionTimeoutMs });
+}
+
+/** The time at the end of the fault phase for the kind that comes after all others. */
+function findLastMs({
+  kinds,
+  electionTimeoutMs,
+}: Pick<DrawOptions, 'kinds' | 'electionTimeoutMs'>): number {
+  const { leaderFaultMs, gapMs } = timingFor(0, electionTimeoutMs);
+  return kindsIn('last', kinds).length * (leaderFaultMs + 2 * gapMs);
+}
+
+/** @param options with the fault phase of the other kinds */
+function drawLast(random: Random, options: DrawOptions): readonly Slot<FaultGroup>[] {
+  const timing = timingFor(0, options.electionTimeoutMs);
+  const { faultMs, gapMs } = timing;
+  return kindsIn('last', options.kinds).map((kind) => {
+    if (options.kinds.includes('membership')) {
+      const why = 'a node that has forgotten the members can form a second cluster';
+      throw new UsageError(
+        `--faults: '${kind}' cannot be drawn with 'membership', because ${why}.`,
+      );
+    }
+    const span = () => ({ minMs: faultMs, maxMs: faultMs });
+    const item = faultSourceFor(kind, random, options, timing, span).draw(random, 'any');
+    return { item, atMs: options.faultPhaseMs + gapMs, forMs: faultMs };
+  });
 }
 
 /**

@@ -93,6 +93,7 @@ export interface Plan {
   readonly links?: readonly Link[];
   /** See `FaultRecord`. */
   readonly withoutMajority?: readonly NodeId[];
+  readonly damage?: { readonly isDataLost: boolean } | undefined;
   /**
    * Whether the fault stops the current leader from leading, so that another one must be elected.
    */
@@ -164,9 +165,10 @@ export type Aim = 'leader' | 'any';
 export interface Drawing<F> {
   /**
    * `outages` happen one after the other, with time to recover in between. `orders` run in parallel
-   * with them, one after the other. Each `parallel` kind has a schedule of its own.
+   * with them, one after the other. Each `parallel` kind has a schedule of its own. `last`
+   * happens once, after all others, and only if the user asks for it.
    */
-  readonly schedule: 'outages' | 'orders' | 'parallel';
+  readonly schedule: 'outages' | 'orders' | 'parallel' | 'last';
   /** Whether it rarely does anything without other faults. Then the seed never draws it alone. */
   readonly needsOthers?: boolean;
   /** Whether it is pointless on nodes that hold no data. Then it is drawn as if there were none. */

@@ -1,5 +1,6 @@
 import { ambush } from './ambush.ts';
 import { crash } from './crash.ts';
+import { damage } from './disks/damage.ts';
 import { diskError, fullDisk } from './disks/disk-failures.ts';
 import { slowDisk } from './disks/slow-disk.ts';
 import { stalledDisk } from './disks/stalled-disk.ts';
@@ -34,6 +35,7 @@ const TYPES = {
   'stalled-disk': stalledDisk as typeof stalledDisk,
   'full-disk': fullDisk as typeof fullDisk,
   'disk-error': diskError as typeof diskError,
+  damage: damage as typeof damage,
   skew: skew as typeof skew,
   transfer: transfer as typeof transfer,
   membership: membership as typeof membership,

@@ -17,9 +17,13 @@ export interface Service {
   /** Of those that began since then. */
   readonly answered: number;
   readonly unanswered: number;
+  /** Those of the answered ones that succeeded. */
+  readonly written: number;
   /** The share of that time in which writes were answered about as often as without faults. */
   readonly share: number;
 }
+
+export const NO_SERVICE: Service = { answered: 0, unanswered: 0, written: 0, share: 1 };
 
 /** What the nemesis can tell the clients, and learn from them. */
 export interface Clients {

@@ -45,7 +45,8 @@ export class Pacer {
   async beginWhenDue(step: Step, begin: () => Promise<void>): Promise<void> {
     const { atMs = 0, limitMs = 0, action } = step;
     const fault = action?.type === 'fault' ? action.fault : null;
-    const isOutage = fault !== null && getFaultType(fault).drawing.schedule === 'outages';
+    const isOutage =
+      fault !== null && ['outages', 'last'].includes(getFaultType(fault).drawing.schedule);
     if (isOutage) await this.#lastOutage;
     await this.#sleepUntil(atMs + this.#delayMs);
     if (isOutage) await this.#waitForRecovery(step, isAimedAtLeader(fault));

@@ -134,7 +134,7 @@ steps:
   test('keeps everything about a scenario that was drawn from a seed', () => {
     for (let seed = 0; seed < 5; seed++) {
       const drawn = drawScenario(new Random(seed), {
-        kinds: faultKinds,
+        kinds: faultKinds.filter((kind) => kind !== (seed % 2 === 0 ? 'damage' : 'membership')),
         nodes: NODES,
         faultPhaseMs: 30_000,
         electionTimeoutMs: 150,

@@ -1,4 +1,5 @@
 import type { Entry } from '../../raft/index.ts';
+import { REPLACE_ADVICE } from '../wal/corruption.ts';
 import type { SegmentHeader, WalRecord, WalSummary } from '../wal/record-types.ts';
 import { segmentName, segmentNumber } from '../wal/segment-files.ts';
 import { EMPTY_SUMMARY, WalSummarizer } from '../wal/wal-summary.ts';
@@ -83,11 +84,11 @@ export function findLogGap(
   if (missing !== null && header === null) return `${missing}, and ${name} is empty`;
   if (snapshotIndex > 0 && header === null) {
     // Every node that ever started has a log. Without it, the node does not know whom it voted for.
-    return 'there is a snapshot but no log; restore this node from a copy, or empty its folder';
+    return `there is a snapshot but no log; ${REPLACE_ADVICE}`;
   }
   if (baseIndex <= snapshotIndex) return null;
   const cause =
     header?.lastIndex === baseIndex && missing !== null ? missing : 'a snapshot is missing';
   const lost = `entries ${snapshotIndex + 1} to ${baseIndex} are lost`;
-  return `${cause}: ${lost}; restore this node from a copy`;
+  return `${cause}: ${lost}; ${REPLACE_ADVICE}`;
 }

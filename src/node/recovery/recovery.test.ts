@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { FIRST_HEADER, makeSegment } from '../testing/segment.ts';
 import { TestDisk } from '../testing/test-disk.ts';
+import { REPLACE_ADVICE } from '../wal/corruption.ts';
 import { HEADER_BYTES } from '../wal/record-codec.ts';
 import type { WalRecord } from '../wal/record-types.ts';
 import { segmentName } from '../wal/segment-files.ts';
@@ -120,7 +121,7 @@ describe('recovery', () => {
     disk.put(FIRST, Buffer.concat([whole, Buffer.alloc(7, 1)]));
     const where = `${FIRST}, byte ${whole.length} of ${whole.length + 7}`;
     expect(recovered()).toBe(
-      `the log is corrupted at ${where}: a record is incomplete; restore this node from a copy`,
+      `the log is corrupted at ${where}: a record is incomplete; ${REPLACE_ADVICE}`,
     );
   });
 
@@ -169,9 +170,7 @@ describe('recovery', () => {
   it('names a missing segment', () => {
     putThreeSegments();
     disk.remove(SECOND, () => {});
-    expect(recovered()).toBe(
-      `${SECOND} is missing: entries 1 to 2 are lost; restore this node from a copy`,
-    );
+    expect(recovered()).toBe(`${SECOND} is missing: entries 1 to 2 are lost; ${REPLACE_ADVICE}`);
   });
 
   it.each([

@@ -11,7 +11,7 @@ import {
   segmentsAmong,
   separateStaleSegments,
 } from '../wal/segment-files.ts';
-import { readHeader } from '../wal/segment-reader.ts';
+import { readHeader, readSegment } from '../wal/segment-reader.ts';
 import { WAL_START, type WalPosition } from '../wal/wal.ts';
 import { WalReader } from '../wal/wal-reader.ts';
 import { findLogGap, LogReplay } from './log-replay.ts';
@@ -115,7 +115,10 @@ class Recovery {
       this.#header = header;
       this.#replay.startAfter(header);
     }
-    const result = this.#reader.read(name, bytes, isLast, (record) => this.#replay.add(record));
+    // The bug takes the first unreadable record for the end of the log.
+    const isBug = isLast && !this.#rules.node.refusesCorruptedLog;
+    const read = isBug ? bytes.subarray(0, readSegment(bytes, () => {}).validBytes) : bytes;
+    const result = this.#reader.read(name, read, isLast, (record) => this.#replay.add(record));
     if ('corruption' in result) {
       this.#isCorrupted = true;
       return this.#done(new CorruptionError(corruptionMessage('log', result.corruption)));

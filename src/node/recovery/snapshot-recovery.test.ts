@@ -3,6 +3,7 @@ import { snapshotName, temporaryName } from '../snapshots/snapshot-file.ts';
 import { FIRST_HEADER, makeSegment } from '../testing/segment.ts';
 import { makeSnapshot, snapshotFile } from '../testing/snapshot.ts';
 import { TestDisk } from '../testing/test-disk.ts';
+import { REPLACE_ADVICE } from '../wal/corruption.ts';
 import type { SegmentHeader, WalRecord } from '../wal/record-types.ts';
 import { segmentName } from '../wal/segment-files.ts';
 import { type RecoveredNode, recover } from './recovery.ts';
@@ -186,7 +187,7 @@ describe('a corrupted snapshot', () => {
     disk.put(snapshotName(2), bytes);
     disk.put(temporaryName(1), Buffer.from('x'));
     const where = `${snapshotName(2)}, byte ${second} of ${bytes.length}`;
-    const says = `the snapshot is corrupted at ${where}: a part is unreadable; restore this node from a copy`;
+    const says = `the snapshot is corrupted at ${where}: a part is unreadable; ${REPLACE_ADVICE}`;
     expect(recovered()).toBe(says);
     expect(disk.journal.filter((call) => !/^(list|read)/.test(call))).toEqual([]);
   });

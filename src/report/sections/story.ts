@@ -15,7 +15,7 @@ interface Row {
 }
 
 /** During these faults, a node does nothing. */
-const STOPPING: readonly string[] = ['crash', 'power-cut', 'pause'];
+const STOPPING: readonly string[] = ['crash', 'power-cut', 'damage', 'pause'];
 const MAX_EARLIER_FAULTS = 5;
 /** Nodes that do the same within this time share a row. */
 const TOGETHER_NS = 20e6;

@@ -181,6 +181,8 @@ export function verdictSection(
     ),
     verdict.refusals &&
       h('p', { class: 'note' }, `The simulator ${describeRefusals(verdict.refusals)}.`),
+    verdict.victim !== undefined &&
+      h('p', { class: 'note' }, `After the damage, ${verdict.victim}`),
     expectedViolation(run, verdict),
     simplestRun(simplest),
     // The clues tell the circumstances that matter.

@@ -103,6 +103,14 @@ export class Client {
     return (await this.#do(operation)).type === 'ok' ? operation.key : undefined;
   }
 
+  /** Writes numbers that nobody overwrites, if the workload can. */
+  async keep(numbers: readonly number[], stop: StopSignal): Promise<void> {
+    for (const number of numbers) {
+      const write = stop.stopped ? null : this.#context.generator.keep?.(number);
+      if (write) await this.#do(write);
+    }
+  }
+
   #steerTo(node: NodeId | null): void {
     if (node === this.#steeredTo) return;
     this.#steeredTo = node;

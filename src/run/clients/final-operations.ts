@@ -2,10 +2,11 @@ import type { Generator, Invocation, Workload } from '../../../workloads/index.t
 import { nodeName } from '../../base/network.ts';
 import { listNodesWithClients, listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
-import type { Cluster } from '../../contract/system.ts';
+import type { Cluster, NodeId } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import type { SystemRecord } from '../plan/config.ts';
 import { awaitConvergence, type Convergence } from '../verdict/convergence.ts';
+import type { VictimRecord } from '../verdict/damage.ts';
 import type { Client } from './client.ts';
 import { readThroughEachNode } from './read-each-node.ts';
 
@@ -25,6 +26,9 @@ export interface FinalOptions {
   readonly stop: StopSignal;
   /** Called with the number of keys that no client could read. */
   readonly onRead: (unreadKeys: number) => void;
+  /** The node whose files were damaged. It may be silent or behind, but not wrong. */
+  readonly victim?: NodeId | undefined;
+  readonly onVictim?: (victim: VictimRecord) => void;
 }
 
 /** All faults have healed by then, so a node that works answers long before this. */
@@ -33,6 +37,7 @@ const ANSWER_MS = 10_000;
 interface AskOptions {
   readonly system: SystemRecord;
   readonly cluster: Cluster;
+  readonly nodes: readonly NodeId[];
   /** At least one. They must be idle. */
   readonly clients: readonly Client[];
   readonly operations: readonly Invocation[];
@@ -44,6 +49,41 @@ interface AskOptions {
  * agree.
  */
 export async function doFinalOperations(options: FinalOptions): Promise<Convergence> {
+  const { cluster, victim, stop } = options;
+  const convergence = await readHealthyNodes(
+    options,
+    cluster.nodes.filter((node) => node !== victim),
+  );
+  if (victim === undefined || stop.stopped) return convergence;
+  const own = await readVictim(options, victim);
+  const exit = cluster.describeExit?.(victim) ?? null;
+  options.onVictim?.({ hasServed: own.reached || own.diverged, exit });
+  return own.diverged ? own : convergence;
+}
+
+/** Reads every key through the damaged node, also as the leader, and compares its state. */
+async function readVictim(options: FinalOptions, victim: NodeId): Promise<Convergence> {
+  const { cluster, system, workload, generator, stop } = options;
+  const [seen] = (await cluster.observe()).filter(({ node }) => node === victim);
+  if (!seen?.status) return { reached: false, diverged: false, detail: 'it does not answer' };
+  const [nodes, reads] = [[victim], generator.finalOperations()];
+  if (workload.guarantee !== undefined && workload.needs === undefined) {
+    return await askEachNode({ ...options, nodes, operations: reads });
+  }
+  const getEndNs = () => cluster.clock.nowNs() + ANSWER_MS * NS_PER_MS;
+  if (system.hasOnlyDriver && !system.evidence.includes('state')) {
+    return { reached: true, diverged: false, detail: 'it answers' };
+  }
+  const read = await readThroughEachNode({ ...options, nodes, reads, untilNs: getEndNs() });
+  if (!system.evidence.includes('state')) return read;
+  const replicas = listReplicas(system, cluster.nodes);
+  return await awaitConvergence(cluster, getEndNs(), stop, system.nodeNames, replicas);
+}
+
+async function readHealthyNodes(
+  options: FinalOptions,
+  nodes: readonly NodeId[],
+): Promise<Convergence> {
   const { workload, generator, clients, cluster, stop, onRead } = options;
   const { guarantee, needs } = workload;
   if (guarantee !== undefined) {
@@ -51,7 +91,7 @@ export async function doFinalOperations(options: FinalOptions): Promise<Converge
     const { clock } = cluster;
     await sleepUntil(clock, clock.nowNs() + (guarantee.settleMs ?? 0) * NS_PER_MS, stop);
     // A workload that builds on a store reads it like any other, because replicas may refuse.
-    if (needs === undefined) return await askUntilDone(options);
+    if (needs === undefined) return await askUntilDone(options, nodes);
   }
   const finalMs = Math.max(FINAL_MS, FINAL_TIMEOUTS * options.operationTimeoutMs);
   const untilNs = cluster.clock.nowNs() + finalMs * NS_PER_MS;
@@ -68,7 +108,7 @@ export async function doFinalOperations(options: FinalOptions): Promise<Converge
   onRead(unreadKeys);
   // Nodes have the same data according to the state that they report, or to what clients read.
   if (options.system.evidence.includes('state')) {
-    const replicas = listReplicas(options.system, cluster.nodes);
+    const replicas = listReplicas(options.system, nodes);
     return await awaitConvergence(cluster, untilNs, stop, options.system.nodeNames, replicas);
   }
   if (options.system.hasOnlyDriver) {
@@ -77,15 +117,15 @@ export async function doFinalOperations(options: FinalOptions): Promise<Converge
     return { reached: true, diverged: false, detail };
   }
   const readsEndNs = cluster.clock.nowNs() + finalMs * NS_PER_MS;
-  return await readThroughEachNode({ ...options, reads, untilNs: readsEndNs });
+  return await readThroughEachNode({ ...options, nodes, reads, untilNs: readsEndNs });
 }
 
 /** Asks each node, and again as long as the generator has operations left. */
-async function askUntilDone(options: FinalOptions): Promise<Convergence> {
+async function askUntilDone(options: FinalOptions, nodes: readonly NodeId[]): Promise<Convergence> {
   const { cluster, system, clients, generator, stop } = options;
   let operations = generator.finalOperations();
   for (;;) {
-    const convergence = await askEachNode({ cluster, system, clients, operations, stop });
+    const convergence = await askEachNode({ cluster, system, nodes, clients, operations, stop });
     operations = generator.remainingOperations?.() ?? [];
     if (!convergence.reached || operations.length === 0) return convergence;
   }
@@ -97,9 +137,9 @@ async function askUntilDone(options: FinalOptions): Promise<Convergence> {
  * the history, where the guarantee is checked.
  */
 async function askEachNode(options: AskOptions): Promise<Convergence> {
-  const { cluster, system, clients, operations, stop } = options;
+  const { cluster, system, nodes, clients, operations, stop } = options;
   const problems: string[] = [];
-  const queue = [...listNodesWithClients(system, cluster.nodes)];
+  const queue = [...listNodesWithClients(system, nodes)];
   const drain = async (client: Client) => {
     for (let node = queue.shift(); node !== undefined; node = queue.shift()) {
       client.pinTo(node);

@@ -23,6 +23,8 @@ const MAX_UNREAD = 3;
 export interface EachNodeOptions {
   readonly cluster: Cluster;
   readonly system: SystemRecord;
+  /** Default: all. */
+  readonly nodes?: readonly NodeId[];
   /** At least one. They must be idle. */
   readonly clients: readonly Client[];
   /** The reads of all keys in use. */
@@ -38,10 +40,10 @@ export interface EachNodeOptions {
  * wrong answers only then. All answers go into the history, so the checker finds the differences.
  */
 export async function readThroughEachNode(options: EachNodeOptions): Promise<Convergence> {
-  const { cluster, system, clients } = options;
+  const { cluster, system, clients, nodes = cluster.nodes } = options;
   const problems: string[] = [];
   const refusing: NodeId[] = [];
-  const queue = [...listNodesWithClients(system, cluster.nodes)];
+  const queue = [...listNodesWithClients(system, nodes)];
   const drain = async (client: Client) => {
     for (let node = queue.shift(); node !== undefined; node = queue.shift()) {
       if (await refusesReads(node, client, options)) refusing.push(node);
@@ -97,10 +99,10 @@ async function refusesReads(
 }
 
 async function readThroughEachLeader(client: Client, options: EachNodeOptions): Promise<string[]> {
-  const { cluster, system, untilNs, stop } = options;
+  const { cluster, system, untilNs, stop, nodes = cluster.nodes } = options;
   const problems: string[] = [];
   const [front = 1] = listNodesWithClients(system, cluster.nodes);
-  for (const node of listReplicas(system, cluster.nodes)) {
+  for (const node of listReplicas(system, nodes)) {
     const failure = await makeLead(cluster, node, untilNs, stop);
     if (failure !== null) {
       // No time is left for the other nodes.

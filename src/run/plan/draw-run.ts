@@ -223,7 +223,8 @@ function drawMajorities(
   kinds: readonly FaultKind[],
 ): Majorities | null {
   const ways = kinds.filter((kind) => kind === 'crash' || kind === 'partition' || kind === 'pause');
-  const isPossible = nodes.length > 2 && ways.length > 0 && !kinds.includes('membership');
+  const mayLoseVoters = kinds.includes('membership') || kinds.includes('damage');
+  const isPossible = nodes.length > 2 && ways.length > 0 && !mayLoseVoters;
   if (!isPossible || !random.chance(MAJORITIES_PERCENT)) return null;
   const [order, size] = [random.shuffle(nodes), minoritySize(nodes.length)];
   return {

@@ -9,6 +9,7 @@ import type { MajorityRecord } from '../../nemesis/majorities.ts';
 import type { RoundRecord } from '../../nemesis/nemesis.ts';
 import type { MachineRecord } from '../machine-watch.ts';
 import type { Convergence } from '../verdict/convergence.ts';
+import type { VictimRecord } from '../verdict/damage.ts';
 import type { NodeRoles } from '../verdict/service.ts';
 import type { ClockRecord, LeaderRecord, RestartRecord, RunFile, StreamRecord } from './results.ts';
 
@@ -56,6 +57,7 @@ export type RunObservation =
   | { readonly type: 'refusal'; readonly what: string }
   /** The final reads are over. */
   | { readonly type: 'final reads'; readonly unreadKeys: number }
+  | ({ readonly type: 'victim' } & VictimRecord)
   | ({ readonly type: 'convergence' } & Convergence)
   /** What each node was doing at the end. */
   | { readonly type: 'roles'; readonly roles: NodeRoles }

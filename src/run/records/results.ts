@@ -181,6 +181,8 @@ export interface VerdictFile {
   readonly faults: readonly FaultRecord[];
   /** Restarts that something else caused, such as an upgrade. Missing if there were none. */
   readonly restarts?: readonly RestartRecord[];
+  /** What became of the node whose files were damaged, as a phrase. Missing if there is none. */
+  readonly victim?: string;
   /** For each kind, how many faults were injected, and how many had an effect. */
   readonly effects: Readonly<
     Partial<Record<FaultKind, { readonly injected: number; readonly effective: number }>>

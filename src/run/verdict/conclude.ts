@@ -27,6 +27,7 @@ import { leaderChanges } from '../watch.ts';
 import { listAssumptions } from './assumptions.ts';
 import { findBypass } from './bypass.ts';
 import { type CheckLimits, checkHistory, wordOperations } from './check-history.ts';
+import { explainDamage, findDamage } from './damage.ts';
 import { judge } from './judge.ts';
 import { logOrderProblems } from './log-order.ts';
 import { measurePropagation } from './propagation.ts';
@@ -63,13 +64,9 @@ export function conclude(records: RunRecords, limits: CheckLimits = {}): Verdict
   const { config } = run;
   const ending = endingOf(records);
   const measured = latestRecords(ofType(observations, 'fault').map(({ fault }) => fault));
-  const { faults, failedRestarts } = explainFailedRestarts(
+  const { faults: injected, failedRestarts } = explainFailedRestarts(
     ofType(observations, 'failed restart'),
     measured,
-  );
-  const restarts = findOtherRestarts(
-    ofType(observations, 'restart').map(({ type, ...restart }) => restart),
-    faults,
   );
   const rounds = countRounds(ofType(observations, 'round'));
   const workload = describeWorkload(config.workload, run.operations?.read);
@@ -92,13 +89,23 @@ export function conclude(records: RunRecords, limits: CheckLimits = {}): Verdict
   const contradicting = config.consistency ? [] : wrongAnswersOf(history, check, misordered);
   const violatedNs = check?.counterexamples[0]?.atNs ?? contradicting.at(-1)?.time;
   const last = contradicting.at(-1);
-  const alone = knowsWrites ? acknowledgedAlone(history, faults, reads, last?.time) : null;
+  const alone = knowsWrites ? acknowledgedAlone(history, injected, reads, last?.time) : null;
   const onError = adviseOnError(findDoubtedErrors(history, check), contradicting);
   const staleRead =
     knowsWrites && (alone ?? onError) === null
       ? findStaleRead(history, contradicting, reads)
       : null;
-  const traces = readTraces(records, faults, ending, violatedNs, staleRead);
+  const traces = readTraces(records, injected, ending, violatedNs, staleRead);
+  const { faults, outcome } = explainDamage(
+    injected,
+    ofType(observations, 'victim').at(-1),
+    check?.verdict === 'valid' && !convergence?.diverged && !traces.invariants?.findings.length,
+    config.system.nodeNames,
+  );
+  const restarts = findOtherRestarts(
+    ofType(observations, 'restart').map(({ type, ...restart }) => restart),
+    faults,
+  );
   const clues = withRead(traces.clues, contradicting, staleRead);
   const background = traces.story.length > 0 ? traces.story : leadersBefore(leaders, last?.time);
   const named = addNamedAnswers(history, check, contradicting);
@@ -190,6 +197,7 @@ export function conclude(records: RunRecords, limits: CheckLimits = {}): Verdict
     rounds,
     faults,
     ...(restarts.length === 0 ? {} : { restarts }),
+    ...(outcome === null ? {} : { victim: outcome }),
     leaderChanges: config.system.evidence.includes('leader')
       ? {
           total: leaderChanges(leaders, () => true),
@@ -316,7 +324,10 @@ function readTraces(
   const { hasVirtualTime } = getTraits(run.config);
   const { traceNs, testsReading } = ofType(observations, 'start').at(-1) ?? {};
   const hasMoment = violatedNs !== undefined && traceNs !== undefined;
+  const isSkewed = !hasVirtualTime && faults.some(({ kind }) => kind === 'skew');
+  const damage = findDamage(faults);
   const traced = checkTraces({
+    damage: damage && { ...damage, atNs: isSkewed ? -Infinity : damage.atNs + (traceNs ?? 0) },
     ...(hasMoment && { violatedNs: violatedNs + traceNs }),
     ...(hasMoment &&
       read && {
@@ -336,7 +347,6 @@ function readTraces(
   });
   if (traced === null || traced.events === 0)
     return { invariants: null, story: [], clues: [], advice: null };
-  const isSkewed = !hasVirtualTime && faults.some(({ kind }) => kind === 'skew');
   const findings = traced.findings.map((finding) => {
     const atNs = traceNs === undefined || isSkewed ? null : brokenAtNs(finding) - traceNs;
     return { ...finding, atNs };

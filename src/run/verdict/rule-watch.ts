@@ -3,6 +3,7 @@ import { brokenAtNs, type TraceCheck, type TraceContext } from '../../contract/t
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { RunConfig } from '../plan/config.ts';
 import type { RunObservation } from '../records/records.ts';
+import { findDamage } from './damage.ts';
 
 /** The traces are checked again when the run is this much longer. So all checks cost five times the last. */
 const GROWTH = 1.25;
@@ -37,9 +38,11 @@ export class RuleWatch {
     if (nowNs < this.#nextNs || start?.type !== 'start') return;
     this.#nextNs = nowNs * GROWTH;
     const faults = observations.flatMap((one) => (one.type === 'fault' ? one.fault : []));
+    const damage = findDamage(faults);
     const [broken] =
       this.#checkTraces({
         ...{ nodes: this.#config.nodes, hasTrueTime: true, isComplete: true },
+        damage: damage && { ...damage, atNs: damage.atNs + start.traceNs },
         calmUntilNs: start.traceNs + findCalmEndNs(faults),
       })?.findings ?? [];
     if (broken === undefined || brokenAtNs(broken) - start.traceNs > nowNs - SETTLING_NS) return;

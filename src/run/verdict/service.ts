@@ -1,3 +1,4 @@
+import { onlyReads, TXN } from '../../../checker/history/steps.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { plural } from '../../../checker/plural.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
@@ -138,19 +139,21 @@ export function measureService(
   const maxGapNs = Math.max(MIN_GAP_MS * NS_PER_MS, USUAL_GAPS * usualGapNs);
   const recent = history.slice(history.findLastIndex(({ time = 0 }) => time < startNs) + 1);
   const open = new Set<HistoryEvent['process']>();
-  let [answered, unanswered, servedNs, lastNs] = [0, 0, 0, startNs];
-  for (const { process, type, f, error, time = 0 } of recent) {
+  let [answered, unanswered, written, servedNs, lastNs] = [0, 0, 0, 0, startNs];
+  for (const { process, type, f, value, error, time = 0 } of recent) {
     if (reads.includes(f)) continue;
     if (type === 'invoke') open.add(process);
     if (type === 'invoke' || !open.delete(process)) continue;
     if (type === 'ok' || error === 'mismatch') {
       answered += 1;
+      if (type === 'ok' && !(f === TXN && onlyReads(value))) written += 1;
       servedNs += Math.min(time - lastNs, maxGapNs);
       lastNs = time;
     } else unanswered += 1;
   }
   servedNs += Math.min(endNs - lastNs, maxGapNs);
-  return { answered, unanswered, share: endNs > startNs ? servedNs / (endNs - startNs) : 1 };
+  const share = endNs > startNs ? servedNs / (endNs - startNs) : 1;
+  return { answered, unanswered, written, share };
 }
 
 /** The most frequent error of the operations that ended in this time. A mismatch is an answer. */

@@ -2,6 +2,7 @@ import type { Timer } from '../../base/clock.ts';
 import type { DiskProblem } from '../../base/disk-problem.ts';
 import type { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import type { NodeDisk } from '../../contract/system.ts';
 import type { DiskMoment } from '../ambush.ts';
 import type { DiskState } from '../probes.ts';
 import type { SimClock } from '../sim-clock.ts';
@@ -66,6 +67,10 @@ export class SimProgramDisk {
   /** How many calls were delayed or refused because of a problem. */
   get affectedCalls(): number {
     return this.#affectedCalls;
+  }
+
+  get files(): NodeDisk {
+    return this.#volume;
   }
 
   get names(): readonly string[] {

@@ -1,4 +1,5 @@
 import type { Random } from '../../base/random.ts';
+import type { Files, NodeDisk } from '../../contract/system.ts';
 import type { DiskCall } from './disk-call.ts';
 import { ERRNO, WasiError } from './errno.ts';
 import { FileContent } from './file-content.ts';
@@ -7,7 +8,7 @@ import { type Entry, type File, type Folder, isFolder, Names, type ResolvedPath 
 const CAPACITY_BYTES = 1 << 30;
 
 /** The files and folders on a disk, and which of them a program has open. */
-export class Volume {
+export class Volume implements NodeDisk {
   readonly #names = new Names();
   /** Open files and folders by number, also those whose names were removed. */
   readonly #open = new Map<number, { readonly entry: Entry; count: number }>();
@@ -101,6 +102,24 @@ export class Volume {
     for (const file of this.#files()) file.content.cutPower(random);
   }
 
+  async readFiles(): Promise<Files> {
+    const files = [...this.#listFiles()];
+    return new Map(files.map(([path, { content }]) => [path, content.read(0, Infinity).slice()]));
+  }
+
+  async writeFile(path: string, bytes: Uint8Array): Promise<void> {
+    const content = this.#listFiles().get(path)?.content;
+    content?.resize(bytes.length);
+    content?.write(0, bytes);
+    content?.sync();
+    this.syncNames();
+  }
+
+  async wipe(): Promise<void> {
+    this.syncNames();
+    this.#names.root.entries.clear();
+  }
+
   #find(start: number, path: Uint8Array): ResolvedPath {
     const entry = this.entry(start);
     if (isFolder(entry)) return this.#names.find(entry, nameOf(path));
@@ -120,15 +139,19 @@ export class Volume {
 
   /** Each file once, even if it has several names. */
   #files(): File[] {
-    const files = new Set<File>();
-    const visit = ({ entries }: Folder) => {
-      for (const entry of entries.values()) {
-        if (isFolder(entry)) visit(entry);
-        else files.add(entry);
+    return [...new Set(this.#listFiles().values())];
+  }
+
+  #listFiles(): Map<string, File> {
+    const files = new Map<string, File>();
+    const visit = ({ entries }: Folder, prefix: string) => {
+      for (const [name, entry] of entries) {
+        if (isFolder(entry)) visit(entry, `${prefix}${name}/`);
+        else files.set(prefix + name, entry);
       }
     };
-    visit(this.#names.root);
-    return [...files];
+    visit(this.#names.root, '');
+    return files;
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Skew } from '../../base/clock.ts';
 import type { DiskProblem } from '../../base/disk-problem.ts';
 import type { Random } from '../../base/random.ts';
+import type { NodeDisk } from '../../contract/system.ts';
 import { DATA_FOLDER } from '../disk/disk-call.ts';
 import { SimProgramDisk } from '../disk/sim-program-disk.ts';
 import type { Machine, MachineEvents } from '../machine.ts';
@@ -60,6 +61,10 @@ export class SimMachine implements Machine {
 
   get affectedDiskCalls(): number {
     return this.#disk.affectedCalls;
+  }
+
+  get disk(): NodeDisk {
+    return this.#disk.files;
   }
 
   get diskState(): DiskState {

@@ -101,6 +101,7 @@ export const CONTAINER_CAPABILITIES: Capabilities = {
     'restart',
     'pause',
     'power-cut',
+    'damage',
     'skew-wall',
     'skew-rate',
   ]),

@@ -1,7 +1,13 @@
 import { closeSync, openSync, readFileSync, renameSync, rmSync, writeSync } from 'node:fs';
 import { mentionsFullDisk } from '../../base/failed-restart.ts';
 import { LineSplitter } from '../../base/line-splitter.ts';
-import { ABORTED_CODE, findUncaught, SEARCHED_LINES, type Uncaught } from '../../base/uncaught.ts';
+import {
+  ABORTED_CODE,
+  findLastWords,
+  findUncaught,
+  SEARCHED_LINES,
+  type Uncaught,
+} from '../../base/uncaught.ts';
 import type { ProgramExit } from '../../simulator/machine.ts';
 
 const FILE_BYTES = 1024 * 1024;
@@ -96,6 +102,12 @@ export class NodeLog {
     // A program in WebAssembly prints why it aborts, and the trap has the stack.
     const { reason, stack } = logged ?? { ...uncaught, stack: this.#lines.slice(-SHOWN_LINES) };
     return { reason, stack: [...stack, ...uncaught.stack] };
+  }
+
+  /** As `findLastWords`. */
+  findLastWords({ code = 0, uncaught }: ProgramExit): string {
+    this.#splitter.end();
+    return uncaught ? `: ${uncaught.reason}` : findLastWords(this.#lines, code);
   }
 
   /** Whether a line since the start says that the disk is full, however much of it is shown. */

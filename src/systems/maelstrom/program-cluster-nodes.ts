@@ -53,6 +53,8 @@ export class ClusterNodes {
   readonly failure: Promise<Error>;
   /** What the simulator has refused to any program. */
   readonly refusals: Set<string> = new Set();
+  /** The nodes whose files were damaged, and how each last ended by itself. They may stay down. */
+  readonly damaged: Map<NodeId, string | null> = new Map();
   readonly #config: NodesConfig;
   readonly #runtime: ProgramRuntime;
   readonly #owner: NodesOwner;
@@ -183,13 +185,18 @@ export class ClusterNodes {
     const problem = await program.start();
     // If it is down, a fault has stopped it, or its end was reported.
     if (problem === null || !program.machine.isUp) return;
-    if (isHealed) this.#fail(program.makeRestartError(`${problem} when it was started again`));
+    if (isHealed && !this.damaged.has(id))
+      this.#fail(program.makeRestartError(`${problem} when it was started again`));
     else await this.#owner.crash(id);
   }
 
   #onEnded(id: NodeId, exit: ProgramExit, servedMs: number | null): void {
     const program = this.get(id);
     this.#owner.breakConnections(id);
+    if (this.damaged.has(id) && !exit.mayBeMachine) {
+      this.damaged.set(id, program.describeEnd(exit));
+      return;
+    }
     if (this.#disksFailed.has(id)) return;
     const when = program.starts === 1 || exit.mayBeMachine ? null : describeStartMoment(servedMs);
     const uncaught = servedMs === null ? null : program.makeUncaughtError(exit);

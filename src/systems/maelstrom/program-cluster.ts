@@ -8,6 +8,7 @@ import { NS_PER_MS } from '../../base/time.ts';
 import type {
   Cluster,
   ClusterConfig,
+  NodeDisk,
   Observation,
   Order,
   OrderReply,
@@ -261,6 +262,25 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
 
   async setDiskProblem(id: NodeId, problem: DiskProblem): Promise<void> {
     this.#programs.setDiskProblem(id, problem);
+  }
+
+  getDisk(id: NodeId): NodeDisk | undefined {
+    const { disk } = this.#programs.get(id).machine;
+    const change = (done: Promise<void>) => {
+      this.#programs.damaged.set(id, null);
+      return done;
+    };
+    return (
+      disk && {
+        readFiles: () => disk.readFiles(),
+        writeFile: (path, bytes) => change(disk.writeFile(path, bytes)),
+        wipe: () => change(disk.wipe()),
+      }
+    );
+  }
+
+  describeExit(id: NodeId): string | null {
+    return this.#programs.damaged.get(id) ?? null;
   }
 
   async skew(id: NodeId, skew: Skew): Promise<void> {

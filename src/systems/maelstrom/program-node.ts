@@ -207,6 +207,11 @@ export class ProgramNode {
     return uncaught && !this.#hasFullRealDisk ? blameUncaught(this.id, this.name, uncaught) : null;
   }
 
+  /** How the program ended, in one line. */
+  describeEnd(exit: ProgramExit): string {
+    return `it ${exit.what}${this.#options.log.findLastWords(exit)}`;
+  }
+
   describeLog(): string {
     return this.#options.log.describe();
   }

@@ -31,6 +31,7 @@ const SIMULATOR: readonly Ability[] = [
   ...EVERYWHERE,
   'power-cut',
   'disk',
+  'damage',
   'skew-wall',
   'skew-rate',
 ];

@@ -39,6 +39,7 @@ const ABILITIES: ReadonlySet<Ability> = new Set<Ability>([
   'crash',
   'pause',
   'power-cut',
+  'damage',
   'skew-wall',
   'skew-rate',
   'transfer',

@@ -40,6 +40,35 @@ describe('membership', () => {
   );
 
   it(
+    'a follower that has lost its disk stops, and is replaced as its message says (seed 611)',
+    labTest(
+      611,
+      4,
+      async (lab) => {
+        const { cluster } = lab;
+        await lab.until('node 1 leads', async () => {
+          const leader = await lab.leader();
+          if (leader === 1) return true;
+          await cluster.order(leader, { type: 'transfer', to: 1 });
+        });
+        await lab.agree(3);
+        await cluster.crash(3);
+        await cluster.getDisk(3).wipe();
+        await cluster.restart(3);
+        await lab.agree(2);
+        await lab.sleep(500);
+        expect(cluster.describeExit(3)).toMatch(/lost data.*admin add-learner.*admin replace/);
+        await lab.change({ type: 'addLearner', node: 4 });
+        await lab.change({ type: 'replace', node: 3, by: 4 });
+        expect(await lab.members()).toEqual([1, 2, 4]);
+        await cluster.crash(1);
+        await lab.agree(2);
+      },
+      { spares: 1, victim: 3 },
+    ),
+  );
+
+  it(
     'a majority is replaced in one change, and the leader dies in the middle of it (seed 602)',
     labTest(
       602,

@@ -6,6 +6,7 @@ import { Random } from '../../../base/random.ts';
 import type {
   Cluster,
   DiskProblem,
+  NodeDisk,
   Observation,
   Session,
   SessionOptions,
@@ -59,6 +60,8 @@ export class SimCluster extends NetworkedCluster implements Cluster {
   readonly failure: Promise<Error> = new Promise(() => {});
   protected readonly network: SimNetwork;
   protected readonly probes: Probes = new Probes(true);
+  /** Why each node last ended by itself. */
+  readonly #exits = new Map<NodeId, string>();
   readonly #terms = new Map<NodeId, number>();
   readonly #simNodes = new Map<NodeId, SimNode>();
   readonly #open = new OpenRequests();
@@ -121,6 +124,7 @@ export class SimCluster extends NetworkedCluster implements Cluster {
         },
         trace: (from, record) => {
           this.#terms.set(from, record.term);
+          if ('message' in record) this.#exits.set(from, record.message);
           this.#promises.traced(from, record);
           noticeEvent(this.#ambush, from, record);
           this.#traces.write(from, this.clock.nowNs(), record);
@@ -190,6 +194,27 @@ export class SimCluster extends NetworkedCluster implements Cluster {
 
   async setDiskProblem(node: NodeId, problem: DiskProblem): Promise<void> {
     this.#node(node).disk.setProblem(problem);
+  }
+
+  getDisk(node: NodeId): NodeDisk {
+    const { content } = this.#node(node).disk;
+    return {
+      readFiles: async () =>
+        new Map(content.names.map((name) => [name, Uint8Array.from(content.open(name).bytes)])),
+      writeFile: async (name, bytes) => {
+        this.#exits.delete(node);
+        content.overwrite(name, bytes);
+      },
+      wipe: async () => {
+        this.#exits.delete(node);
+        for (const name of content.names) content.remove(name);
+        content.syncNames();
+      },
+    };
+  }
+
+  describeExit(node: NodeId): string | null {
+    return this.#exits.get(node) ?? null;
   }
 
   async ambush(nodes: readonly NodeId[]): Promise<void> {

@@ -25,6 +25,8 @@ export interface LabTestOptions {
   readonly snapshots?: Snapshots;
   /** The number of nodes that are not members at first. These are the last ones. */
   readonly spares?: number;
+  /** The node whose files the script damages. */
+  readonly victim?: NodeId;
   /** Settings that differ from those of other tests. */
   readonly settings?: Partial<StoreSettings>;
 }
@@ -50,7 +52,7 @@ export function labTest(
   options: LabTestOptions = {},
 ): () => Promise<void> {
   return async () => {
-    const { snapshots } = options;
+    const { snapshots, victim } = options;
     const folder = mkdtempSync(join(tmpdir(), 'splitbrain-lab-'));
     try {
       const lab = new Lab(seed, nodes, folder, options);
@@ -67,6 +69,7 @@ export function labTest(
         nodes: lab.cluster.nodes,
         hasTrueTime: true,
         isComplete: true,
+        damage: victim === undefined ? undefined : { node: victim, atNs: 0, isDataLost: true },
       });
       const [problem] = check.unread;
       if (problem !== undefined) throw new Error(problem);

@@ -1,0 +1,121 @@
+import type { Random } from '../../../base/random.ts';
+import type { Files } from '../../../contract/system.ts';
+
+export const DAMAGE_WAYS = ['flip', 'truncate', 'older', 'wipe'] as const;
+export type DamageWay = (typeof DAMAGE_WAYS)[number];
+
+/** A change of a node's files. */
+export interface FileDamage {
+  /** Null to remove all files. */
+  readonly file: { readonly path: string; readonly bytes: Uint8Array } | null;
+  /** What is done, as a phrase. */
+  readonly what: string;
+  /** Whether it certainly hits something that the node wrote on purpose, and why we think so. */
+  readonly hitsData: boolean;
+  readonly evidence: string;
+  /** False if intact records follow the damage, so that it cannot pass for a torn tail. */
+  readonly isDataLost: boolean;
+}
+
+export interface DamageChoice {
+  readonly how: DamageWay;
+  /** A part of the path. */
+  readonly file?: string | undefined;
+  /** The digits of numbers that clients have written, and that nobody overwrites. */
+  readonly values: readonly string[];
+  /** For `older`: the same files some time ago. */
+  readonly older: Files;
+}
+
+/** How often the file is one with kept values. The others may have a vote, or the newest entries. */
+const AIMED_PERCENT = 70;
+
+interface Candidate {
+  readonly path: string;
+  readonly bytes: Buffer;
+  /** The offset of the last digit of each value, in ascending order. */
+  readonly values: readonly number[];
+}
+
+/**
+ * Chooses bytes that matter. Stores reserve space that they fill with zeros, so a random offset
+ * hardly ever has an effect.
+ *
+ * @returns a phrase that says why, if there is nothing to damage
+ */
+export function chooseDamage(
+  files: Files,
+  { how, file = '', values, older }: DamageChoice,
+  random: Random,
+): FileDamage | string {
+  const used = [...files]
+    .filter(([path]) => path.includes(file))
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([path, { buffer, byteOffset, length }]) => {
+      const bytes = Buffer.from(buffer, byteOffset, length);
+      return { path, bytes, values: findValues(bytes, values) };
+    })
+    .filter(({ bytes }) => countUsed(bytes) > 0);
+  if (used.length === 0) return `it had no file with data${file && ` whose path has '${file}'`}`;
+  if (how === 'wipe') {
+    const evidence = `${used.length} of its files had data`;
+    return { file: null, what: 'wiped its disk', evidence, hitsData: true, isDataLost: true };
+  }
+  const changed = ({ path, bytes }: Candidate) => !bytes.equals(older.get(path) ?? bytes);
+  const possible = how === 'older' ? used.filter(changed) : used;
+  if (possible.length === 0) return 'none of its files had changed since the copy';
+  const withValues = possible.filter((one) => one.values.length > 0);
+  const isAimed = withValues.length > 0 && (file !== '' || random.chance(AIMED_PERCENT));
+  const chosen = random.pick(isAimed ? withValues : possible);
+  if (how === 'flip') return flipBit(chosen, random);
+  const { path, bytes } = chosen;
+  const usedBytes = countUsed(bytes);
+  const left = how === 'older' ? older.get(path) : bytes.subarray(0, random.int(usedBytes));
+  const rest = left ?? bytes;
+  return {
+    file: { path, bytes: rest },
+    what: how === 'older' ? `put back an older copy of ${path}` : `cut ${path} short`,
+    evidence: `the file had ${usedBytes} bytes in use, and then ${countUsed(rest)}`,
+    hitsData: true,
+    isDataLost: true,
+  };
+}
+
+/** The lowest bit turns a digit into another one, so that clients can still parse the value. */
+function flipBit({ path, bytes, values }: Candidate, random: Random): FileDamage {
+  const hitsData = values.length > 0;
+  let offset = hitsData ? random.pick(values) : random.int(countUsed(bytes));
+  while (bytes[offset] === 0) offset += 1;
+  const flipped = Buffer.from(bytes);
+  flipped.writeUInt8(bytes.readUInt8(offset) ^ (hitsData ? 1 : 1 << random.int(8)), offset);
+  return {
+    file: { path, bytes: flipped },
+    what: `flipped a bit in ${path}`,
+    evidence: `byte ${offset} was ${hitsData ? 'in' : 'not known to be in'} a value that a client had written`,
+    hitsData,
+    // A store may write a value twice in one record.
+    isDataLost: !hitsData || values.filter((later) => later > offset).length < 2,
+  };
+}
+
+function findValues(bytes: Buffer, values: readonly string[]): number[] {
+  const offsets: number[] = [];
+  for (const value of values) {
+    for (let at = bytes.indexOf(value); at >= 0; at = bytes.indexOf(value, at + 1)) {
+      offsets.push(at + value.length - 1);
+    }
+  }
+  return offsets.sort((a, b) => a - b);
+}
+
+const ZEROS = Buffer.alloc(4096);
+
+/** The length without the zeros at the end. */
+function countUsed(bytes: Uint8Array): number {
+  let end = bytes.length;
+  while (end >= ZEROS.length && ZEROS.equals(bytes.subarray(end - ZEROS.length, end))) {
+    end -= ZEROS.length;
+  }
+  while (end > 0 && bytes[end - 1] === 0) end -= 1;
+  return end;
+}

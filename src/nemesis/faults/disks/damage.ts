@@ -1,0 +1,81 @@
+import { z } from 'zod';
+import { endpointName } from '../../targets/links.ts';
+import { nodesPhrase, resolve, type Target } from '../../targets/target.ts';
+import { drawLeaderOrNode, type FaultType, type Timed } from '../fault-type.ts';
+import { target } from '../fields.ts';
+import { DAMAGE_WAYS, type DamageWay, type FileDamage } from './damage-files.ts';
+
+export interface DamageFault extends Timed {
+  readonly kind: 'damage';
+  readonly target: Target;
+  /** Default: `flip`. */
+  readonly how?: DamageWay | undefined;
+  /** A part of the path of the file. Default: the seed chooses. */
+  readonly file?: string | undefined;
+  /** Whether to damage the node even if the others may lack something that it has. */
+  readonly force?: boolean | undefined;
+}
+
+/** Not every store promises to survive this, so the seed never chooses the kind. */
+export const damage: FaultType<DamageFault> = {
+  describe:
+    'While one node is down, a bit is flipped, a file is cut short or replaced by an older copy, or the disk is wiped.',
+  fields: z.strictObject({
+    target,
+    how: z.enum(DAMAGE_WAYS).optional(),
+    file: z.string().min(1).optional(),
+    force: z.boolean().optional(),
+  }),
+  abilities: ['damage'],
+  evidence: [],
+  takes: 'node',
+  // A node may stop each time that it meets the damage.
+  restartsNodes: 'often',
+  problem: ({ target, how, file }) => {
+    if (target === 'all' || (typeof target === 'object' && 'nodes' in target)) {
+      return 'a run has one victim. Name one node.';
+    }
+    return how === 'wipe' && file !== undefined ? "'wipe' removes all files. Remove 'file'." : null;
+  },
+  plan: (fault, scene, changes) => {
+    const nodes = resolve(fault.target, scene);
+    const [node = 0] = nodes;
+    const name = nodesPhrase(nodes, fault.target, scene);
+    let result: FileDamage | string = 'the run ended first';
+    return {
+      get what() {
+        return `crashed ${name}${typeof result === 'string' ? '' : `, and ${result.what}`}`;
+      },
+      get damage() {
+        return typeof result === 'string' ? undefined : { isDataLost: result.isDataLost };
+      },
+      nodes,
+      unseatsLeader: false,
+      apply: async () => {
+        result = await changes.damages.apply(node, fault, () =>
+          changes.takeDown(fault.id, nodes, 'crash'),
+        );
+      },
+      heal: () => changes.bringUp(fault.id),
+      // The verdict adds what the node made of it.
+      effect: () => {
+        const victim = endpointName(node, scene.nodeNames);
+        return typeof result === 'string'
+          ? { hadEffect: false, evidence: `${victim} was not damaged, because ${result}` }
+          : { hadEffect: result.hitsData, evidence: result.evidence };
+      },
+    };
+  },
+  drawing: {
+    schedule: 'last',
+    needsReplicas: true,
+    nodesMin: 3,
+    begin:
+      (_, { nodes }) =>
+      (random, aim) => ({
+        kind: 'damage',
+        target: drawLeaderOrNode(random, aim, nodes),
+        how: random.pick(['flip', 'flip', ...DAMAGE_WAYS]),
+      }),
+  },
+};

@@ -1,0 +1,52 @@
+import { type NodeNames, nodeName } from '../../base/network.ts';
+import type { TraceContext } from '../../contract/trace-check.ts';
+import type { FaultRecord } from '../../nemesis/fault-record.ts';
+
+/** What became of the node whose files were damaged. */
+export interface VictimRecord {
+  /** How it last ended by itself, with its last words. Null if it never did. */
+  readonly exit: string | null;
+  /** Whether it answered the final reads, or had applied as much as the others. */
+  readonly hasServed: boolean;
+}
+
+/** The node whose files these faults have damaged, and since when on the run's clock. */
+export function findDamage(faults: readonly FaultRecord[]): TraceContext['damage'] {
+  const damages = faults.filter(({ damage }) => damage !== undefined);
+  const [first] = damages;
+  const [node] = first?.nodes ?? [];
+  if (node === undefined) return undefined;
+  const isDataLost = damages.some(({ damage }) => damage?.isDataLost);
+  return { node, atNs: first?.startNs ?? 0, isDataLost };
+}
+
+/**
+ * Adds to the last damage what its victim made of it. A refusal shows that the node has read it.
+ *
+ * @param isRight whether the answers of the run were right
+ */
+export function explainDamage(
+  faults: readonly FaultRecord[],
+  victim: VictimRecord | undefined,
+  isRight: boolean,
+  names: NodeNames,
+): { readonly faults: readonly FaultRecord[]; readonly outcome: string | null } {
+  const last = faults.findLast(({ damage }) => damage !== undefined);
+  if (last === undefined || victim === undefined) return { faults, outcome: null };
+  const outcome = `${nodeName(last.nodes[0] ?? 0, names)} ${describeVictim(victim, isRight)}`;
+  const hadEffect = last.hadEffect === true || victim.exit !== null || !victim.hasServed;
+  const explained = { ...last, hadEffect, evidence: `${last.evidence}; ${outcome}` };
+  return { faults: faults.map((fault) => (fault === last ? explained : fault)), outcome };
+}
+
+function describeVictim({ exit, hasServed }: VictimRecord, isRight: boolean): string {
+  if (!hasServed) {
+    return exit === null
+      ? 'started with the damaged files, but did not catch up'
+      : `refused to run with the damaged files: ${exit}`;
+  }
+  const how = isRight
+    ? 'repaired the damage, or does not need those bytes'
+    : 'started with the damaged files, and served';
+  return exit === null ? how : `${how}, after it had first stopped: ${exit}`;
+}
