@@ -147,10 +147,13 @@ function replayObserved(
     .filter((line) => line.ev === 'role')
     .filter(({ role }) => role === 'leader');
   const lacksVotes = !lines.some(({ ev }) => ev === 'vote');
-  const gaps = lacksVotes ? elections : lines.filter(({ ev }) => ev === 'gap');
+  const lineage = new Lineage(elections);
+  const gaps = [
+    ...(lacksVotes ? elections : lines.filter(({ ev }) => ev === 'gap')),
+    ...listPossibleWins(lines, nodes.length).filter(({ term }) => !lineage.findLeader(term)),
+  ];
   const shared = {
-    ...{ findings, facts, hasTrueTime },
-    lineage: new Lineage(elections),
+    ...{ findings, facts, hasTrueTime, lineage },
     configuration: allVoting(nodes),
     gaps: new Map(gaps.toReversed().map(({ term, time }) => [term, time])),
   };
@@ -158,6 +161,25 @@ function replayObserved(
   for (const line of lines) replays.get(line.node)?.next(line);
   if (context.isComplete) for (const replay of replays.values()) replay.finish();
   facts.finish(context);
+}
+
+/**
+ * The events after which a candidate may have led without a line that says so. A leader may send
+ * entries while it syncs them (thesis 10.2.1), and fail before it prints its state.
+ */
+function listPossibleWins(lines: readonly TraceLine[], nodeCount: number): readonly TraceLine[] {
+  if (lines[0]?.source === 'messages') return [];
+  const votes = lines.filter((line) => line.ev === 'vote');
+  if (votes.length === 0) {
+    return lines.filter((line) => line.ev === 'role' && line.role === 'candidate');
+  }
+  const voters = new Map<string, Set<number>>();
+  return votes.filter(({ voteTerm, votedFor, node }) => {
+    const key = `${voteTerm} ${votedFor}`;
+    const known = (voters.get(key) ?? new Set([votedFor])).add(node);
+    voters.set(key, known);
+    return 2 * known.size > nodeCount;
+  });
 }
 
 /** A server that never started has no incarnation. */

@@ -123,8 +123,9 @@ export class ObservedReplay {
     if (line.votedFor !== line.node && isElected) return;
     this.#terms.vote(line);
     // A vote may be repeated when the log has grown.
-    if (line.isCarried || this.#votedTerms.has(line.voteTerm)) return;
+    const isRepeated = this.#votedTerms.has(line.voteTerm);
     this.#votedTerms.add(line.voteTerm);
+    if (line.isCarried || isRepeated) return;
     const kept = this.#findKept(line.voteTerm - 1, line);
     if (kept !== null) facts.votes.addVote(line, kept, this.#held?.line);
   }

@@ -52,6 +52,35 @@ function check(...steps: readonly Step[]) {
   });
 }
 
+test('a second vote for the same node is not judged by the log after a restart', () => {
+  const { findings } = check(
+    [1, { term: 2, role: 'candidate' }],
+    [2, { term: 2 }],
+    [1, { role: 'leader', lastIndex: 3, lastTerm: 2 }],
+    [2, { lastIndex: 3, lastTerm: 2 }],
+    [2, 'restart'],
+    [2, {}],
+  );
+  expect(findings).toEqual([]);
+});
+
+test('a leader that fails before it prints its role may have replaced entries', () => {
+  const campaign: readonly Step[] = [
+    [3, { term: 1, lastIndex: 2, lastTerm: 1 }],
+    [1, { lastIndex: 4 }],
+    [3, { term: 2, votedFor: 3, role: 'candidate' }],
+  ];
+  const replaced: Step = [
+    1,
+    { term: 2, votedFor: null, role: 'follower', lastIndex: 3, lastTerm: 2 },
+  ];
+  expect(check(...campaign, [2, { term: 2, votedFor: 3 }], replaced).findings).toEqual([]);
+  // Without a majority, it has not led.
+  expect(check(...campaign, replaced).findings).toMatchObject([
+    { invariant: 'acknowledged entries stay' },
+  ]);
+});
+
 test.each<[string, ...Step[]]>([
   ['b restarted in term 1 without its vote for a', [2, 'restart'], [2, { votedFor: null }]],
   ['the term of b went from 1 back to 0', [2, 'restart'], [2, { term: 0 }]],
