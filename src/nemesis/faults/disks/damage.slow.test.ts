@@ -43,6 +43,14 @@ describe('damage of the bundled store', () => {
     );
   });
 
+  test('ends although the victim refuses to start with a read of its disk still open (seed 24)', async () => {
+    const plan = planRun({ seed: 24, faults: ['crash', 'damage'], durationMs: 15_000 });
+    expect(await simulate(plan)).toMatchObject({
+      verdict: 'valid',
+      victim: expect.stringContaining('the log is corrupted'),
+    });
+  });
+
   test('has one victim in a run', async () => {
     const { verdict, faults } = await run([
       damage({ target: 'leader', how: 'wipe' }),

@@ -32,6 +32,7 @@ describe('encoding requests', () => {
     { prevLogTerm: 0 },
     { leaderCommit: 2 },
     { readRound: 1 },
+    { acknowledgedIndex: 1 },
     { entries: [{ index: 2, term: 1, command: 'y' }] },
     { entries: [...entries, { index: 3, term: 1, command: 'y' }] },
     { entries: [] },

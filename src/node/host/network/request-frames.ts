@@ -19,14 +19,15 @@ export class RequestFrames {
   }
 }
 
-/** Entries are immutable, so comparing their references is enough. */
+/**
+ * Compares all fields, also those that the server adds to the core's. Entries are immutable, so
+ * comparing their references is enough.
+ */
 function isEqual(a: AppendRequest, b: AppendRequest): boolean {
+  const fields = Object.keys(a) as (keyof AppendRequest)[];
   return (
-    a.term === b.term &&
-    a.prevLogIndex === b.prevLogIndex &&
-    a.prevLogTerm === b.prevLogTerm &&
-    a.leaderCommit === b.leaderCommit &&
-    a.readRound === b.readRound &&
+    fields.length === Object.keys(b).length &&
+    fields.every((field) => field === 'entries' || a[field] === b[field]) &&
     a.entries.length === b.entries.length &&
     a.entries.every((entry, i) => entry === b.entries[i])
   );

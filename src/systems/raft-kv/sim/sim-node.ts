@@ -93,9 +93,10 @@ export class SimNode {
     };
     this.#server = new Server(this.#host(), this.#config, this.#environment.rules);
     this.#server.start((error) => {
-      if (error === null) this.#isServing = true;
-      else this.#end();
+      this.#isServing = error === null;
       this.#onStarted(error);
+      // Calls that it has left to its disk would block those of the next process.
+      if (error !== null) this.kill();
     });
   }
 
