@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -7,11 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Skew } from '../base/clock.ts';
 import { packageFolder } from '../base/package-folder.ts';
 import { skewVariables } from './clocks.ts';
-
-async function canRun(compiler: string): Promise<boolean> {
-  const { failed } = await execa(compiler, ['--version'], { reject: false });
-  return process.platform === 'linux' && !failed;
-}
+import { buildClocks, canRun } from './testing/build-clocks.ts';
 
 const hasCompiler = await canRun('gcc');
 /** In the Debian package musl-tools. */
@@ -64,11 +60,7 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
   const library = join(folder, 'clock.so');
 
   beforeAll(async () => {
-    const clockFile = join(folder, 'clock');
-    writeFileSync(clockFile, Buffer.alloc(4096));
-    const source = join(packageFolder(), 'docker/clock.c');
-    const flags = ['-O2', '-shared', '-fPIC', '-nostdlib', `-DCLOCK_FILE="${clockFile}"`];
-    await execa('gcc', [...flags, '-Wl,-Bsymbolic', '-o', library, source]);
+    await buildClocks(folder);
   });
 
   afterAll(() => rmSync(folder, { recursive: true }));
@@ -97,9 +89,11 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
   });
 
   test.skipIf(!hasArm)('on arm64, it needs nothing but the C library', async () => {
-    const source = join(packageFolder(), 'docker/clock.c');
+    const compiler = 'aarch64-linux-gnu-gcc';
+    await buildClocks(join(folder, 'arm'), compiler);
+    const source = join(packageFolder(), 'docker/clock/clock.c');
     const flags = ['-O2', '-shared', '-fPIC', '-nostdlib', '-Wl,--no-undefined'];
-    await execa('aarch64-linux-gnu-gcc', [...flags, '-o', join(folder, 'arm.so'), source, '-lc']);
+    await execa(compiler, [...flags, '-o', join(folder, 'arm.so'), source, '-lc']);
   });
 
   test('a program with its own clock_gettime gets the offset too', async () => {
@@ -162,6 +156,11 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
     }
     hurried.stdin.end();
     expect((await hurried).stdout).toBe('ready\n0');
+  });
+
+  test('a writer that dies halfway leaves clocks that can be read and changed', async () => {
+    await setClocks({ rate: 1, offsetMs: 0 });
+    expect(await run(await compile('dying-writer'))).toMatch(/^0[01]+1$/);
   });
 
   test('an offset is relative to the true time, and leaves the monotonic clock alone', async () => {

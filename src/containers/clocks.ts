@@ -7,7 +7,7 @@ import type { Holders } from './network/holders.ts';
 
 /**
  * The folder in a node's container with `clock.so`, which gives the node its time, and the file
- * `clock`, through which splitbrain sees the time that the node last read. See `docker/clock.c`.
+ * `clock`, through which splitbrain sees the time that the node last read. See `docker/clock/`.
  */
 export const CLOCK_FOLDER = '/splitbrain';
 
@@ -95,7 +95,7 @@ export class Clocks {
     }
   }
 
-  /** Reads the first numbers of `struct shared` in `docker/clock.c`. */
+  /** Reads the first numbers of `struct shared` in `docker/clock/file.h`. */
   async #file(node: NodeId): Promise<ClockFile> {
     const listed = await this.#holders.run(node, `od -An -v -w40 -N40 -td8 ${FILE}`);
     const numbers = listed.trim().split(/\s+/).map(Number);

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { packageFolder } from '../../base/package-folder.ts';
 import {
@@ -13,7 +13,6 @@ import {
 import type { Project } from './read-project.ts';
 
 const HOLDER_REPOSITORY = 'splitbrain-network';
-const HOLDER_FILES = ['network.Dockerfile', 'clock.c', 'clock-next.h', 'clock-waits.h'];
 
 export interface ImageNeeds {
   /** Whether clocks will be skewed. */
@@ -68,7 +67,8 @@ async function ensureOwnImage(
 ): Promise<string> {
   const folder = join(packageFolder(), 'docker');
   const hash = createHash('sha256').update(baseImage());
-  for (const file of HOLDER_FILES) hash.update(await readFile(join(folder, file)));
+  const sources = (await readdir(join(folder, 'clock'))).sort().map((name) => join('clock', name));
+  for (const file of ['network.Dockerfile', ...sources]) hash.update(await readFile(join(folder, file)));
   const image = `${HOLDER_REPOSITORY}:${target}-${hash.digest('hex').slice(0, 12)}`;
   if (await hasImage(image)) return image;
   await pull(baseImage(), needs);

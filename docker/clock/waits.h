@@ -21,7 +21,7 @@
 #define LONGEST 10000000000000000LL
 
 static void note_wait(void) {
-  if (!shared) open_shared();
+  struct shared *shared = open_shared();
   if (is_server && !shared->has_waited) shared->has_waited = 1;
 }
 
@@ -36,12 +36,11 @@ static int64_t slowed(int64_t length, int64_t ppm) {
 static int64_t true_length(int64_t length) {
   if (length <= 0) return length;
   note_wait();
-  return slowed(length, __atomic_load_n(&shared->ppm, __ATOMIC_RELAXED));
+  return slowed(length, read_ppm(open_shared()));
 }
 
 static int64_t shown_length(int64_t length) {
-  if (!shared) open_shared();
-  return length > LONGEST ? length : scaled(length, MILLION + shared->ppm, MILLION);
+  return length > LONGEST ? length : scaled(length, MILLION + read_ppm(open_shared()), MILLION);
 }
 
 static int true_ms(int ms) {
@@ -79,9 +78,9 @@ static struct timespec true_deadline(clockid_t clock, struct timespec deadline) 
   int64_t ns = deadline.tv_sec * SECOND + deadline.tv_nsec;
   if (source < 0 || !is_convertible(deadline) || ns == 0) return deadline;
   note_wait();
-  struct reading reading = read_clock(source);
-  int64_t length = ns - reading.since - reading.ahead;
-  int64_t result = reading.since + (length > 0 ? slowed(length, reading.ppm) : 0);
+  struct course course = read_clock(open_shared(), source).course;
+  int64_t length = ns - course.since - course.ahead;
+  int64_t result = course.since + (length > 0 ? slowed(length, course.ppm) : 0);
   return (struct timespec){result / SECOND, result % SECOND};
 }
 
