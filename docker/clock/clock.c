@@ -1,7 +1,7 @@
 /*
  * Gives a process clocks that are off, or run too fast or too slow. Both can change at any time. It is loaded with
  * LD_PRELOAD into the nodes of a user's store, and answers their questions for the time in place of the C library.
- * Timeouts and timers follow these clocks: see waits.h.
+ * Timeouts and timers follow these clocks: see waits.h. Go programs need more: see exec.h.
  *
  * Allocators ask for the time before the process is ready for much else, so the answer comes straight from the
  * kernel. The same file works with every version of glibc and with musl.
@@ -13,6 +13,7 @@
 #undef gettimeofday
 #include <unistd.h>
 #include "next.h"
+#include "programs.h"
 
 /* Whether this process or a parent listens on a port. */
 static int is_server;
@@ -55,7 +56,6 @@ int listen(int socket, int backlog) {
 }
 
 /* The headers would replace atoll by a function that only the newest C libraries have. */
-char *getenv(const char *name);
 long long atoll(const char *text);
 
 /*
@@ -81,3 +81,4 @@ __attribute__((constructor)) static void change_clocks(void) {
 }
 
 #include "waits.h"
+#include "exec.h"

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Skew } from '../base/clock.ts';
 import { packageFolder } from '../base/package-folder.ts';
 import { skewVariables } from './clocks.ts';
-import { buildClocks, canRun } from './testing/build-clocks.ts';
+import { buildClocks, canRun, compileC } from './testing/build-clocks.ts';
 
 const hasCompiler = await canRun('gcc');
 /** In the Debian package musl-tools. */
@@ -73,19 +73,8 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
     return (await execa(program, args, { env: { LD_PRELOAD: library, ...env } })).stdout;
   }
 
-  async function compile(
-    name: string,
-    flags: readonly string[] = [],
-    compiler = 'gcc',
-  ): Promise<string> {
-    const program = join(folder, `${name}-${compiler}`);
-    const source = join(packageFolder(), `src/containers/testing/${name}.c`);
-    await execa(compiler, ['-pthread', '-o', program, source, ...flags]);
-    return program;
-  }
-
   test('threads wake each other also on old versions of glibc', async () => {
-    await run(await compile('wait', ['-rdynamic', '-ldl']));
+    await run(await compileC('wait', folder, ['-rdynamic', '-ldl']));
   });
 
   test.skipIf(!hasArm)('on arm64, it needs nothing but the C library', async () => {
@@ -98,7 +87,7 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
 
   test('a program with its own clock_gettime gets the offset too', async () => {
     await setClocks({ offsetMs: 86_400_000 });
-    const seconds = Number(await run(await compile('own-clock', ['-rdynamic'])));
+    const seconds = Number(await run(await compileC('own-clock', folder, ['-rdynamic'])));
     expect(Math.round((seconds - Date.now() / 1000) / 3600)).toBe(24);
   });
 
@@ -122,13 +111,13 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
     'at $rate times the speed and $offsetMs ms off, whatever a program waits for follows its clocks',
     async ({ rate, offsetMs, fromMs }) => {
       await setClocks({ rate, offsetMs });
-      await checkWaits(await compile('waits'), fromMs);
+      await checkWaits(await compileC('waits', folder), fromMs);
     },
   );
 
   test.skipIf(!hasMusl)('this also works with musl', async () => {
     await setClocks({ rate: 0.8 });
-    await checkWaits(await compile('waits', [], 'musl-gcc'), 250);
+    await checkWaits(await compileC('waits', folder, [], 'musl-gcc'), 250);
   });
 
   test.each([
@@ -160,7 +149,7 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
 
   test('a writer that dies halfway leaves clocks that can be read and changed', async () => {
     await setClocks({ rate: 1, offsetMs: 0 });
-    expect(await run(await compile('dying-writer'))).toMatch(/^0[01]+1$/);
+    expect(await run(await compileC('dying-writer', folder))).toMatch(/^0[01]+1$/);
   });
 
   test('an offset is relative to the true time, and leaves the monotonic clock alone', async () => {

@@ -11,7 +11,11 @@ import type { Holders } from './network/holders.ts';
  */
 export const CLOCK_FOLDER = '/splitbrain';
 
+/** Starts a node's command, and gives Go programs the node's clocks. */
+export const LAUNCHER: string = `${CLOCK_FOLDER}/launch`;
+
 const FILE = `${CLOCK_FOLDER}/clock`;
+const OBSTACLES_FILE = `${CLOCK_FOLDER}/obstacles`;
 const POLL_MS = 20;
 /** How long to wait until a node uses a new offset. An idle node may do so only later. */
 const SKEW_TIMEOUT_MS = 1000;
@@ -37,6 +41,32 @@ export function skewVariables({ offsetMs, rate }: Skew): Record<string, string> 
     ...(offsetNs === undefined ? {} : { SPLITBRAIN_SET_OFFSET_NS: String(offsetNs) }),
     ...(ppm === undefined ? {} : { SPLITBRAIN_SET_PPM: String(ppm) }),
   };
+}
+
+/**
+ * What may keep a node from using its clocks, and the fix.
+ *
+ * @param notes the lines of `note_obstacle` in `docker/clock/launch.c`
+ */
+export function explainUnusedClocks(notes: string): string {
+  const obstacles = notes.split('\n').map((line) => line.split('\t'));
+  // A server starts after its helpers.
+  const [kind, , error] = obstacles.findLast((fields) => fields.length === 3) ?? [];
+  const paths = obstacles.flatMap(([each, path = '']) => (each === kind ? path : []));
+  const programs = [...new Set(paths)].join(', ');
+  switch (kind) {
+    case 'static':
+      return `A statically linked program keeps the true time, unless it is built with Go 1.13 or later. Link ${programs} dynamically`;
+    case 'forbidden':
+      return (
+        `The kernel or a security policy forbids ptrace for ${programs} (${error}). ` +
+        "Check the service's seccomp or AppArmor profile and kernel.yama.ptrace_scope"
+      );
+    case 'privileged':
+      return `Under ptrace, ${programs} would lose the rights of a setuid bit or of file capabilities. Remove them`;
+    default:
+      return 'Keep LD_PRELOAD in the environment of its programs';
+  }
 }
 
 /** The clocks of the nodes. */
@@ -69,8 +99,7 @@ export class Clocks {
 
   /**
    * @param profiles how the nodes' clocks will be skewed
-   * @throws UsageError if a node does not get its time from the C library, or does not wait through
-   * it
+   * @throws UsageError if the time or the timers of a node would not follow its clocks
    */
   async check(
     services: ReadonlyMap<NodeId, string>,
@@ -79,9 +108,9 @@ export class Clocks {
     for (const [node, name] of services) {
       const hasAsked = async () => (await this.#file(node)).hasAsked;
       if (!(await this.#until(FIRST_ANSWER_TIMEOUT_MS, hasAsked))) {
+        const advice = explainUnusedClocks(await this.#holders.run(node, `cat ${OBSTACLES_FILE}`));
         throw new UsageError(
-          `the clock of ${name} cannot be skewed, because its program does not ask the C library for the time. ` +
-            'Programs in Go never do, and statically linked ones cannot be changed. Choose other faults.',
+          `the clock of ${name} cannot be skewed, because its server does not read the skewed time. ${advice}, or choose other faults.`,
         );
       }
       if (profiles[node] !== 'rate') continue;

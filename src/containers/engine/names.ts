@@ -98,6 +98,6 @@ export function makeComposeLabels(owner: RunOwner): Record<string, string> {
 }
 
 /** Escapes dollar signs, which start a variable in a compose file. */
-function escapeDollars(text: string): string {
+export function escapeDollars(text: string): string {
   return text.replaceAll('$', '$$$$');
 }

@@ -11,6 +11,7 @@ import {
 } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
 import { fixedSubnet } from './check-services.ts';
+import { type ImageCommand, prefixLauncher } from './launcher.ts';
 import { isStoredElsewhere } from './mounts.ts';
 import { attachments, type Project, restartPolicy, type Service } from './read-project.ts';
 
@@ -31,6 +32,8 @@ interface DerivedInputs {
   readonly toxiproxyImage: string;
   /** Used in the names of images that are built from the user's files. */
   readonly systemName: string;
+  /** By service, for the nodes that start through the launcher. */
+  readonly imageCommands?: ReadonlyMap<string, ImageCommand>;
 }
 
 /**
@@ -187,15 +190,23 @@ function mounts({ layout }: DerivedInputs, { service, node }: NodeService): obje
   return added.length === 0 ? {} : { volumes: [...(service.volumes ?? []), ...added] };
 }
 
-/** Loads `clock.so` into the node's programs. */
-function clock({ layout }: DerivedInputs, { service }: NodeService): object {
+/** Loads `clock.so` into the node's programs, and starts them through the launcher. */
+function clock({ layout, imageCommands }: DerivedInputs, { name, service }: NodeService): object {
   if (!layout.hasClocks) return {};
+  const imageCommand = imageCommands?.get(name);
   const { environment = {} } = service;
   const others = environment.LD_PRELOAD;
   const libraries = [`${CLOCK_FOLDER}/clock.so`, ...(typeof others === 'string' ? [others] : [])];
   return {
     environment: { ...environment, LD_PRELOAD: libraries.join(':') },
+    ...(imageCommand && prefixLauncher(service, imageCommand)),
   };
+}
+
+/** The image of a service in the project of a run. */
+export function deriveImageName(systemName: string, name: string, service: Service): string {
+  const built = `splitbrain-built/${systemName}-${name}`.toLowerCase();
+  return service.build === undefined ? (service.image ?? built) : built;
 }
 
 /**
@@ -204,7 +215,7 @@ function clock({ layout }: DerivedInputs, { service }: NodeService): object {
  */
 function common({ labels, systemName }: DerivedInputs, { name, service }: NamedService): object {
   const { build, deploy } = service;
-  const image = `splitbrain-built/${systemName}-${name}`.toLowerCase();
+  const image = deriveImageName(systemName, name, service);
   return {
     // The tags belong to the user's own images.
     ...(build === undefined ? {} : { image, build: { ...build, tags: undefined } }),

@@ -68,7 +68,8 @@ async function ensureOwnImage(
   const folder = join(packageFolder(), 'docker');
   const hash = createHash('sha256').update(baseImage());
   const sources = (await readdir(join(folder, 'clock'))).sort().map((name) => join('clock', name));
-  for (const file of ['network.Dockerfile', ...sources]) hash.update(await readFile(join(folder, file)));
+  for (const file of ['network.Dockerfile', ...sources])
+    hash.update(await readFile(join(folder, file)));
   const image = `${HOLDER_REPOSITORY}:${target}-${hash.digest('hex').slice(0, 12)}`;
   if (await hasImage(image)) return image;
   await pull(baseImage(), needs);

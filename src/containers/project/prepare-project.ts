@@ -11,9 +11,10 @@ import { type ComposeTool, compose, findCompose } from '../engine/compose-tool.t
 import { makeComposeLabels, makeLabels } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
 import { checkAccess, checkServices } from './check-services.ts';
-import { deriveProject } from './derive-project.ts';
+import { deriveImageName, deriveProject } from './derive-project.ts';
 import { toEnvironment } from './environment.ts';
 import { ensureClusterImages, type ImageNeeds } from './images.ts';
+import { readImageCommands } from './launcher.ts';
 import { checkMounts, findNodeVolumes } from './mounts.ts';
 import { listPublishedPorts } from './published-ports.ts';
 import { type Project, readProject, restartPolicy } from './read-project.ts';
@@ -93,22 +94,30 @@ export async function prepareProject(
     diskImage === null
       ? null
       : await Disks.create(layout, volumes, { image: diskImage, labels: makeLabels(owner) });
-  const derived = deriveProject({
+  const inputs = {
     project,
     layout,
     labels: makeComposeLabels(owner),
     ...images,
     systemName,
     disks: disks?.volumes ?? new Map(),
-  });
+  };
   await mkdir(workFolder, { recursive: true });
   const file = join(workFolder, 'compose.json');
-  await writeFile(file, `${JSON.stringify(derived, null, 2)}\n`);
+  const write = (derived: object) => writeFile(file, `${JSON.stringify(derived, null, 2)}\n`);
+  await write(deriveProject(inputs));
   const services = Object.entries(project.services);
   if (services.some(([, { build }]) => build !== undefined)) {
     onDelay('building the images of the compose file');
     const options = { timeoutMs: BUILD_TIMEOUT_MS, signal, environment };
     await compose(tool, name, file, ['build'], options);
+  }
+  if (hasClocks) {
+    // Only now do all images exist.
+    const nodeImages = services
+      .filter(([service]) => definition.nodes.includes(service))
+      .map((named) => [named[0], deriveImageName(systemName, ...named)] as const);
+    await write(deriveProject({ ...inputs, imageCommands: await readImageCommands(nodeImages) }));
   }
   const restarting = services.filter(([, service]) => restartPolicy(service) !== 'no');
   const names = restarting.map(([service]) => service);

@@ -22,6 +22,8 @@ export interface Service {
   /** For an image of this operating system and processor, such as `linux/arm64`. */
   readonly platform?: string | undefined;
   readonly build?: Readonly<Record<string, unknown>> | undefined;
+  readonly entrypoint?: Command | null | undefined;
+  readonly command?: Command | null | undefined;
   readonly container_name?: string | undefined;
   readonly hostname?: string | undefined;
   readonly network_mode?: string | undefined;
@@ -36,6 +38,9 @@ export interface Service {
   readonly devices?: readonly Device[] | undefined;
   readonly device_cgroup_rules?: readonly string[] | undefined;
 }
+
+/** The compose tool splits a string into words. */
+export type Command = string | readonly string[];
 
 export interface Deploy {
   readonly [key: string]: unknown;
@@ -124,10 +129,14 @@ const deploy = z.looseObject({
     .optional(),
 });
 
+const command = z.union([z.string(), z.array(z.string())]).nullish();
+
 const service = z.looseObject({
   image: z.string().optional(),
   platform: z.string().optional(),
   build: z.looseObject({}).optional(),
+  entrypoint: command,
+  command,
   container_name: z.string().optional(),
   hostname: z.string().optional(),
   network_mode: z.string().optional(),

@@ -39,11 +39,7 @@ export const skew: FaultType<SkewFault> = {
   variantOf: ({ rate }) =>
     rate === undefined
       ? { ability: 'skew-wall', field: 'offset', fix: "Use 'rate' instead." }
-      : {
-          ability: 'skew-rate',
-          field: 'rate',
-          fix: "Use 'offset' instead, or another fault if the store is written in Go.",
-        },
+      : { ability: 'skew-rate', field: 'rate', fix: "Use 'offset' instead." },
   plan: (fault, scene, changes) => {
     const nodes = resolve(fault.target, scene);
     const name = nodesPhrase(nodes, fault.target, scene);

@@ -1,0 +1,40 @@
+import { LAUNCHER } from '../clocks.ts';
+import { docker } from '../engine/docker-cli.ts';
+import { escapeDollars } from '../engine/names.ts';
+import type { Command, Service } from './read-project.ts';
+
+/** What an image runs by default, as Docker reports it. */
+export interface ImageCommand {
+  readonly Entrypoint?: readonly string[] | null;
+  readonly Cmd?: readonly string[] | null;
+}
+
+/** @throws HarnessError if an image is missing */
+export async function readImageCommands(
+  images: readonly (readonly [service: string, image: string])[],
+): Promise<ReadonlyMap<string, ImageCommand>> {
+  const names = images.map(([, image]) => image);
+  const output = await docker(['image', 'inspect', '--format', '{{json .Config}}', ...names]);
+  const configs = output.split('\n').map((line) => JSON.parse(line) as ImageCommand);
+  return new Map(images.map(([service], i) => [service, configs[i] ?? {}]));
+}
+
+/**
+ * The keys of a service that runs the same words as before, but through the launcher. Docker drops
+ * the image's command if a service has an entrypoint, so this may have to repeat it.
+ */
+export function prefixLauncher(
+  service: Service,
+  { Entrypoint, Cmd }: ImageCommand,
+): { readonly entrypoint: Command; readonly command: Command } {
+  const entrypoint = service.entrypoint ?? (Entrypoint ?? []).map(escapeDollars);
+  const defaultCommand = service.entrypoint?.length ? [] : (Cmd ?? []).map(escapeDollars);
+  return {
+    entrypoint:
+      typeof entrypoint === 'string'
+        ? `${LAUNCHER} ${entrypoint}`
+        : // For Docker, [''] means no entrypoint.
+          [LAUNCHER, ...(entrypoint.join(' ') === '' ? [] : entrypoint)],
+    command: service.command?.length ? service.command : defaultCommand,
+  };
+}
