@@ -57,10 +57,12 @@ test('an older copy replaces a file that has changed since', () => {
   const older = toFiles({ same: 'a', grown: 'b', gone: 'c' });
   const damage = choose({ same: 'a', grown: 'bb', fresh: 'd' }, { how: 'older', older });
   expect([(damage as FileDamage).file?.path, textOf(damage)]).toEqual(['grown', 'b']);
+  expect(choose({ fresh: 'd' }, { how: 'older', older })).toMatchObject({
+    what: 'cut fresh short',
+  });
 });
 
 test('it says why there is nothing to damage', () => {
   expect(choose({ log: '\0\0' }, { how: 'wipe' })).toBe('it had no file with data');
   expect(choose({ log: 'a' }, { file: 'db' })).toBe("it had no file with data whose path has 'db'");
-  expect(choose({ log: 'a' }, { how: 'older' })).toMatch(/^none of its files had changed/);
 });

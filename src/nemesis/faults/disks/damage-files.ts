@@ -23,7 +23,7 @@ export interface DamageChoice {
   readonly file?: string | undefined;
   /** The digits of numbers that clients have written, and that nobody overwrites. */
   readonly values: readonly string[];
-  /** For `older`: the same files some time ago. */
+  /** For `older`: the same files some time ago. Otherwise none. */
   readonly older: Files;
 }
 
@@ -61,20 +61,20 @@ export function chooseDamage(
     const evidence = `${used.length} of its files had data`;
     return { file: null, what: 'wiped its disk', evidence, hitsData: true, isDataLost: true };
   }
-  const changed = ({ path, bytes }: Candidate) => !bytes.equals(older.get(path) ?? bytes);
-  const possible = how === 'older' ? used.filter(changed) : used;
-  if (possible.length === 0) return 'none of its files had changed since the copy';
+  const changed = used.filter(({ path, bytes }) => !bytes.equals(older.get(path) ?? bytes));
+  // All files may be new since the copy. Then one is cut short instead.
+  const possible = changed.length > 0 ? changed : used;
   const withValues = possible.filter((one) => one.values.length > 0);
   const isAimed = withValues.length > 0 && (file !== '' || random.chance(AIMED_PERCENT));
   const chosen = random.pick(isAimed ? withValues : possible);
   if (how === 'flip') return flipBit(chosen, random);
   const { path, bytes } = chosen;
   const usedBytes = countUsed(bytes);
-  const left = how === 'older' ? older.get(path) : bytes.subarray(0, random.int(usedBytes));
-  const rest = left ?? bytes;
+  const copy = changed.length > 0 ? older.get(path) : undefined;
+  const rest = copy ?? bytes.subarray(0, random.int(usedBytes));
   return {
     file: { path, bytes: rest },
-    what: how === 'older' ? `put back an older copy of ${path}` : `cut ${path} short`,
+    what: copy ? `put back an older copy of ${path}` : `cut ${path} short`,
     evidence: `the file had ${usedBytes} bytes in use, and then ${countUsed(rest)}`,
     hitsData: true,
     isDataLost: true,

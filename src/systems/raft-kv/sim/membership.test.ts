@@ -50,6 +50,7 @@ describe('membership', () => {
           const leader = await lab.leader();
           if (leader === 1) return true;
           await cluster.order(leader, { type: 'transfer', to: 1 });
+          return undefined;
         });
         await lab.agree(3);
         await cluster.crash(3);
