@@ -98,7 +98,7 @@ function pageOf(runs: readonly PublishedRun[]): Page {
     title: 'Known bugs that splitbrain finds',
     command: 'npm run bench -- track-record',
     other:
-      'unmodified releases, etcd and PostgreSQL in containers behind Toxiproxy 2.12.0, hashicorp/raft in the simulator',
+      'unmodified releases, etcd, NATS and PostgreSQL in containers behind Toxiproxy 2.12.0, hashicorp/raft in the simulator',
     intro: `Each bug has a scenario, a file
 that says step by step what happens to the store. It runs on a release that has the bug, and on one in which it is
 fixed; if there is none, on the same release without what the bug needs. A run lasts at most as long as the scenario says, and ends when a violation is found.

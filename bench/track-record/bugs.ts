@@ -7,6 +7,8 @@ export interface KnownBug {
   readonly what: string;
   /** For `run`; or a script (`.js`) that prints a history, which must be serializable. */
   readonly scenario: string;
+  /** For `fixedRelease`, if that is the same release with other faults. */
+  readonly controlScenario?: string;
   /** The options that choose a release. */
   optionsOf(release: string): readonly string[];
   /** What has to be built first: a folder with a program in Go, as WebAssembly. */
@@ -19,6 +21,7 @@ export interface KnownBug {
 
 const ETCD = 'examples/etcd';
 const HASHICORP_RAFT = 'examples/hashicorp-raft';
+const NATS = 'examples/nats';
 const POSTGRES = 'examples/postgres';
 const IN_ORDER = 'v1.7.3 with heartbeats in order';
 
@@ -47,6 +50,28 @@ export const BUGS: readonly KnownBug[] = [
     scenario: `${ETCD}/track-record/13766-lost-writes.yaml`,
     brokenRelease: 'v3.5.0',
     fixedRelease: 'v3.6.12',
+  },
+  {
+    id: 'etcd after a flipped bit',
+    url: `../../${ETCD}/track-record/README.md`,
+    what: 'a member whose database is damaged serves the wrong value, and does not notice',
+    optionsOf: () => releaseOf(ETCD)('v3.6.16'),
+    scenario: `${ETCD}/track-record/flipped-database.yaml`,
+    controlScenario: `${ETCD}/track-record/flipped-log.yaml`,
+    brokenRelease: 'v3.6.16',
+    fixedRelease: 'v3.6.16 with the bit in its log',
+    seeds: 5,
+  },
+  {
+    id: 'NATS after a flipped bit',
+    url: `../../${NATS}/README.md`,
+    what: 'a replica drops a damaged message, and leads without it',
+    optionsOf: () => releaseOf(NATS)('2.12.1'),
+    scenario: `${NATS}/flipped-bit.yaml`,
+    controlScenario: `${NATS}/crash.yaml`,
+    brokenRelease: '2.12.1',
+    fixedRelease: '2.12.1 without the damage',
+    seeds: 5,
   },
   {
     id: 'hashicorp/raft#695',

@@ -50,7 +50,9 @@ function runScript(root: string, bug: KnownBug, release: string) {
 }
 
 function argumentsOf(bug: KnownBug, release: string): readonly string[] {
-  return ['run', ...bug.optionsOf(release), '--scenario', bug.scenario];
+  const { scenario, controlScenario = scenario } = bug;
+  const file = release === bug.brokenRelease ? scenario : controlScenario;
+  return ['run', ...bug.optionsOf(release), '--scenario', file];
 }
 
 /**

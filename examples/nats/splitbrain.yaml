@@ -1,0 +1,9 @@
+name: nats
+compose: compose.yaml
+nodes: [n1, n2, n3]
+port: 4222
+client: client.js
+electionTimeout: 4s
+timeouts: { setup: 90s }
+settings:
+  version: [2.12.1, 2.15.4]
