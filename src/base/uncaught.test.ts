@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { blameUncaught, findUncaught } from './uncaught.ts';
+import { blameUncaught, findLastWords, findUncaught } from './uncaught.ts';
 
 const NODE = `file:///a.mjs:1
   throw new TypeError('no leader');
@@ -80,4 +80,13 @@ test('a long stack is shown with both ends', () => {
   const lines = blame(`${GO}${'\nmain.f()\n\t/a.go:1'.repeat(200)}\nmain.main()`, 2)?.split('\n');
   expect(lines).toHaveLength(41);
   expect(lines?.at(-1)).toBe('main.main()');
+});
+
+test.each([
+  [['starting', 'FATAL: bad checksum', 'bye', ''], ': FATAL: bad checksum'],
+  [['{"level":"fatal","error":"crc \\"a\\"","stacktrace":"main"}'], ': crc \\"a\\"'],
+  [['starting', 'bye'], ': bye'],
+  [[], ''],
+])('the last words of %j are %j', (log, words) => {
+  expect(findLastWords(log, 1)).toBe(words);
 });

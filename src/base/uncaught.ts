@@ -77,7 +77,9 @@ export function findLastWords(log: readonly string[], exitCode: number): string 
     findUncaught(log, exitCode)?.reason ??
     last.findLast((one) => COMPLAINT.test(one)) ??
     last.at(-1);
-  return line === undefined ? '' : `: ${line.slice(0, LINE_LENGTH)}`;
+  // A line of JSON has much else, such as its time and a stack.
+  const words = line?.match(/"(?:error|reason)":"((?:[^"\\]|\\.)+)"/)?.[1] ?? line;
+  return words === undefined ? '' : `: ${words.slice(0, LINE_LENGTH)}`;
 }
 
 /** The exit code of `abort()`. */

@@ -102,7 +102,7 @@ export class VolumeFiles implements NodeDisk {
 }
 
 /** The regular files in an archive of GNU tar, by their paths without the leading dot. */
-export function readTar(tar: Buffer): Files {
+function readTar(tar: Buffer): Files {
   const files = new Map<string, Uint8Array>();
   const readText = (bytes: Buffer) => bytes.toString().split('\0', 1)[0] ?? '';
   let longName: string | null = null;

@@ -181,8 +181,7 @@ export function verdictSection(
     ),
     verdict.refusals &&
       h('p', { class: 'note' }, `The simulator ${describeRefusals(verdict.refusals)}.`),
-    verdict.victim !== undefined &&
-      h('p', { class: 'note' }, `After the damage, ${verdict.victim}`),
+    verdict.victim !== undefined && h('p', { class: 'note' }, `${verdict.victim}.`),
     expectedViolation(run, verdict),
     simplestRun(simplest),
     // The clues tell the circumstances that matter.

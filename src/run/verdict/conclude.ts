@@ -27,7 +27,7 @@ import { leaderChanges } from '../watch.ts';
 import { listAssumptions } from './assumptions.ts';
 import { findBypass } from './bypass.ts';
 import { type CheckLimits, checkHistory, wordOperations } from './check-history.ts';
-import { explainDamage, findDamage } from './damage.ts';
+import { adviseOnDamage, explainDamage, findDamage } from './damage.ts';
 import { judge } from './judge.ts';
 import { logOrderProblems } from './log-order.ts';
 import { measurePropagation } from './propagation.ts';
@@ -123,7 +123,10 @@ export function conclude(records: RunRecords, limits: CheckLimits = {}): Verdict
     alone === null
       ? ofClients && { ...ofClients, ...(look !== null && { look }) }
       : ACKNOWLEDGED_ALONE;
-  const advice = traces.advice ?? (knowsWrites ? (onError ?? clientAdvice) : null);
+  const advice =
+    adviseOnDamage(faults, last, nodeNames) ??
+    traces.advice ??
+    (knowsWrites ? (onError ?? clientAdvice) : null);
   const traffic = ofType(observations, 'client traffic').at(-1);
   const majorities = ofType(observations, 'majority');
   const hasServed = (node: number) =>

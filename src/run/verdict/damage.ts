@@ -1,5 +1,6 @@
+import type { HistoryEvent } from '../../../checker/index.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
-import type { TraceContext } from '../../contract/trace-check.ts';
+import type { Advice, TraceContext } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 
 /** What became of the node whose files were damaged. */
@@ -37,6 +38,20 @@ export function explainDamage(
   const hadEffect = last.hadEffect === true || victim.exit !== null || !victim.hasServed;
   const explained = { ...last, hadEffect, evidence: `${last.evidence}; ${outcome}` };
   return { faults: faults.map((fault) => (fault === last ? explained : fault)), outcome };
+}
+
+/** Null unless the victim gave this wrong answer after its damage. */
+export function adviseOnDamage(
+  faults: readonly FaultRecord[],
+  { node = 0, time = 0 }: Pick<HistoryEvent, 'node' | 'time'> = {},
+  names?: NodeNames,
+): Advice | null {
+  const damage = findDamage(faults);
+  if (node !== damage?.node || time < damage.atNs) return null;
+  return {
+    rule: 'A node whose files are damaged repairs them, or refuses to serve.',
+    look: `${nodeName(node, names)} gave this answer after its files were damaged. Does it verify a checksum of all that it reads, and get from its peers what it has lost?`,
+  };
 }
 
 function describeVictim({ exit, hasServed }: VictimRecord, isRight: boolean): string {
