@@ -8,7 +8,7 @@ import type { SystemRecord } from '../plan/config.ts';
 import { awaitConvergence, type Convergence } from '../verdict/convergence.ts';
 import type { VictimRecord } from '../verdict/damage.ts';
 import type { Client } from './client.ts';
-import { readThroughEachNode } from './read-each-node.ts';
+import { findLastingError, readThroughEachNode } from './read-each-node.ts';
 
 /** How long the final reads may take, and then the comparison of the nodes. */
 const FINAL_MS = 30_000;
@@ -116,8 +116,14 @@ async function readHealthyNodes(
       'the nodes were not compared, because the driver chooses which one it reads from';
     return { reached: true, diverged: false, detail };
   }
-  const readsEndNs = cluster.clock.nowNs() + finalMs * NS_PER_MS;
-  return await readThroughEachNode({ ...options, nodes, reads, untilNs: readsEndNs });
+  const withTime = () => ({
+    ...options,
+    ...{ nodes, reads, untilNs: cluster.clock.nowNs() + finalMs * NS_PER_MS },
+  });
+  const convergence = await readThroughEachNode(withTime());
+  const hasTransferred = options.system.abilities.includes('transfer') && unreadKeys === 0;
+  const errors = !convergence.reached && hasTransferred ? await findLastingError(withTime()) : null;
+  return errors === null ? convergence : { ...convergence, stuck: { lastedMs: finalMs, errors } };
 }
 
 /** Asks each node, and again as long as the generator has operations left. */

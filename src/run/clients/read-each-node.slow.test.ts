@@ -74,3 +74,33 @@ it('sends nothing to a node without clients, and demands nothing from it', async
   expect(verdict.convergence.detail).toBe('every key was read through every node with clients');
   expect(used).toEqual(new Set([1, 3]));
 });
+
+it.each([
+  [
+    Infinity,
+    /^violation: no service: no read succeeded for 30 s after the last request .*\(busy\)/,
+  ],
+  [5000, /^inconclusive: .*could not be made the leader/],
+])('judges a store that a failed transfer blocks for %d ms', async (blockedMs, sentence) => {
+  const system = plainStore({ abilities: ['transfer'], evidence: ['leader'] }, (cluster) => {
+    const { clock } = cluster;
+    const open = cluster.session.bind(cluster);
+    let untilNs = 0;
+    cluster.order = async () => {
+      untilNs = clock.nowNs() + blockedMs * 1e6;
+      return { ok: true };
+    };
+    cluster.session = (i, options) => {
+      const original = open(i, options);
+      return {
+        invoke: async (operation) => {
+          if (clock.nowNs() >= untilNs) return await original.invoke(operation);
+          await clock.sleep(1);
+          return { type: 'fail', value: operation.value, error: 'busy' };
+        },
+      };
+    };
+  });
+  const { verdict } = await run({ seed: 1, system, faults: [], durationMs: 10_000 });
+  expect(verdict.sentence).toMatch(sentence);
+});

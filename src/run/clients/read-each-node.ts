@@ -19,6 +19,7 @@ const REFUSAL_S = 5;
 /** How long to try one key, and after how many failures to give up on a node. */
 const READ_MS = 3000;
 const MAX_UNREAD = 3;
+const MAX_ERRORS = 3;
 
 export interface EachNodeOptions {
   readonly cluster: Cluster;
@@ -59,6 +60,27 @@ export async function readThroughEachNode(options: EachNodeOptions): Promise<Con
   const isReached = problems.length === 0;
   const detail = isReached ? describeSuccess(refusing, canTransfer, options) : problems.join('; ');
   return { reached: isReached, diverged: false, detail };
+}
+
+/**
+ * Finds out whether the transfers have left the store unable to serve. Nobody gives orders meanwhile.
+ *
+ * @returns the errors if no node answers in time; null if one does
+ */
+export async function findLastingError(options: EachNodeOptions): Promise<string | null> {
+  const { cluster, system, clients, reads, untilNs, stop } = options;
+  const [[client], [read]] = [clients, reads];
+  if (client === undefined || read === undefined) return null;
+  const errors = new Set<string>();
+  while (cluster.clock.nowNs() < untilNs && !stop.stopped) {
+    for (const node of listNodesWithClients(system, cluster.nodes)) {
+      client.pinTo(node);
+      const answer = await client.doUntilOk(read, cluster.clock.nowNs() + 1000 * NS_PER_MS, stop);
+      if (answer?.type === 'ok') return null;
+      if (answer?.error !== undefined) errors.add(answer.error);
+    }
+  }
+  return stop.stopped ? null : [...errors].slice(0, MAX_ERRORS).join('; ');
 }
 
 function describeSuccess(

@@ -147,6 +147,7 @@ export function conclude(records: RunRecords, limits: CheckLimits = {}): Verdict
           reads,
           unreadKeys,
           convergence: config.system.evidence.includes('state') ? convergence : null,
+          stuck: convergence?.stuck,
           roles,
           warmUpMs: planPhases(config.durationMs).warmUpMs,
           electionTimeoutMs: config.electionTimeoutMs,

@@ -13,6 +13,8 @@ export interface Convergence {
   /** The two nodes that diverged. Missing in runs of older versions. */
   readonly nodes?: readonly NodeId[];
   readonly detail: string;
+  /** Set if no node answered a read for so long after the final transfers of leadership. */
+  readonly stuck?: { readonly lastedMs: number; readonly errors: string };
 }
 
 /** Waits until all replicas vote, have applied the same entries and have the same state. */

@@ -56,6 +56,7 @@ export interface ServiceRecords {
   readonly unreadKeys: number;
   /** Null if the system cannot compare the states of its nodes. */
   readonly convergence: Convergence | null;
+  readonly stuck?: Convergence['stuck'];
   readonly roles: NodeRoles;
   readonly nodeNames?: NodeNames;
   readonly electionTimeoutMs: number;
@@ -68,7 +69,7 @@ export interface ServiceRecords {
  * served. This is fair only if the machine was not too busy.
  */
 export function serviceProblems(records: ServiceRecords): readonly string[] {
-  const { phases, unreadKeys, convergence, roles, warmUpMs = Infinity } = records;
+  const { phases, unreadKeys, convergence, stuck, roles, warmUpMs = Infinity } = records;
   const phaseOf = (name: PhaseRecord['name']) => phases.find((phase) => phase.name === name);
   const [warmUp, healed, final] = [phaseOf('warm-up'), phaseOf('healed'), phaseOf('final')];
   if (healed === undefined || final === undefined) return [];
@@ -86,7 +87,13 @@ export function serviceProblems(records: ServiceRecords): readonly string[] {
   return [
     ...before.map((problem) => `${problem} before the first fault`),
     ...after.map((problem) => `${problem} after the last fault had healed; at the end, ${doing}`),
+    ...(stuck === undefined ? [] : [`${describeStuck(stuck)}; at the end, ${doing}`]),
   ];
+}
+
+function describeStuck({ lastedMs, errors }: NonNullable<Convergence['stuck']>): string {
+  const lasted = formatSeconds(lastedMs * NS_PER_MS, 0);
+  return `no read succeeded for ${lasted} after the last request to transfer leadership (${errors})`;
 }
 
 /**
