@@ -213,7 +213,13 @@ function withJitter(random: Random, fault: Fault, { electionTimeoutMs }: DrawOpt
 function withBlackout(faults: readonly Fault[], { system }: DrawOptions): readonly Fault[] {
   const isBlackout = (fault: Fault) => fault.kind === 'power-cut' && fault.target === 'all';
   if (system?.cluster !== 'docker' || faults.some(isBlackout)) return faults;
-  const last = faults.findLast(({ kind }) => kind === 'power-cut');
+  const outages = faults.filter((fault) => getFaultType(fault).drawing.schedule === 'outages');
+  // Outages that touch each other may overlap, and then they must hit different nodes.
+  const touches = (a: Fault, b: Fault) =>
+    a !== b && a.atMs <= b.atMs + b.forMs && b.atMs <= a.atMs + a.forMs;
+  const last = outages.findLast(
+    (fault) => fault.kind === 'power-cut' && !outages.some((other) => touches(fault, other)),
+  );
   return faults.map((fault) => {
     return fault === last && fault.kind === 'power-cut' ? { ...fault, target: 'all' } : fault;
   });

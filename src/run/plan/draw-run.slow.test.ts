@@ -48,7 +48,14 @@ describe('what a seed decides', () => {
   });
 
   it('stops nodes or their messages in every run in containers', () => {
-    const outages: readonly string[] = ['partition', 'hold', 'crash', 'power-cut', 'pause'];
+    const outages: readonly string[] = [
+      'partition',
+      'hold',
+      'crash',
+      'restart',
+      'power-cut',
+      'pause',
+    ];
     for (const { faults } of configs({ system: raftKv('docker') })) {
       expect(faults.filter((kind) => outages.includes(kind))).not.toEqual([]);
     }
@@ -146,14 +153,12 @@ it('draws bare majorities only for a store that needs no more, and with the faul
 });
 
 it('keeps all that it has drawn in the scenario file', () => {
-  for (const seed of SEEDS) {
-    const { scenario, config } = planRun({ seed, system: raftKv(seed % 2 ? 'sim' : 'docker') });
-    const again = planRun({
-      seed,
-      system: raftKv(seed % 2 ? 'sim' : 'docker'),
-      scenario: parseFile(toScenarioFile(scenario)),
-    });
-    expect(again.scenario).toEqual(scenario);
-    expect(again.config).toEqual({ ...config, drawn: [] });
+  for (const system of [raftKv('sim'), raftKv('docker')]) {
+    for (const seed of SEEDS) {
+      const { scenario, config } = planRun({ seed, system });
+      const again = planRun({ seed, system, scenario: parseFile(toScenarioFile(scenario)) });
+      expect(again.scenario).toEqual(scenario);
+      expect(again.config).toEqual({ ...config, drawn: [] });
+    }
   }
 });
