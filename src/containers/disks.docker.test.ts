@@ -28,7 +28,8 @@ describe.skipIf(isSkipped)('power cuts', () => {
     const a = {
       ...{ image: baseImage(), hostname: 'a', environment: { PEERS: 'a' } },
       command: ['sh', '-c', ENTRYPOINT],
-      stop_grace_period: '1s',
+      // The node ignores this signal, both while it starts and later.
+      ...{ stop_signal: 'SIGWINCH', stop_grace_period: '1s' },
       volumes: [`${dirname(CHATTER.composeFile)}/node.mjs:/chatter/node.mjs:ro`, 'data:/data'],
     };
     writeFileSync(composeFile, JSON.stringify({ services: { a }, volumes: { data: {} } }));
@@ -88,7 +89,6 @@ describe.skipIf(isSkipped)('power cuts', () => {
   test('keep what damage has changed, with the owner of the file', async () => {
     const path = `/data/a folder/${'long'.repeat(30)}`;
     await inNode('sh', '-c', `mkdir '/data/a folder' && echo old >'${path}' && chown 7 '${path}'`);
-    // The first process of a container ignores a signal for which it has no handler.
     expect(await cluster.shutDown(1)).toBe('killed');
     const disk = cluster.getDisk(1);
     expect(String((await disk?.readFiles())?.get(path))).toBe('old\n');
