@@ -59,9 +59,10 @@ const DEFAULT_KEPT_OPERATIONS = 10_000;
 const DEFAULT_CUT_EVERY = 64;
 
 /**
- * Checks a history while it is recorded. It gives the same verdict as `check`, but its memory does
- * not grow with the length of the history. Memory grows only with the size of the states, and with
- * the number of objects, crashed operations and crashed processes.
+ * Checks a history while it is recorded. Its memory does not grow with the length of the history,
+ * only with the size of the states, and with the number of objects, crashed operations and crashed
+ * processes. It never contradicts `check`, but it can be much slower, or end as `inconclusive`, where
+ * many orders remain possible, as in a queue with ten clients.
  *
  * `push` reports a wrong answer as soon as two things have happened: every operation that was
  * pending at that answer has completed, and an event with a later time has arrived. Events after
