@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { UsageError } from './base/errors.ts';
 import { packageFolder } from './base/package-folder.ts';
-import { temporaryFolder } from './simulator/wasi/testing/go-programs.ts';
+import { temporaryFolder } from './runtimes/simulator/wasi/testing/go-programs.ts';
 import { testNode } from './test-node.ts';
 
 const { folder, remove } = temporaryFolder();

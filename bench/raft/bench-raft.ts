@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { engineVersion } from '../../src/containers/engine/docker-cli.ts';
+import { engineVersion } from '../../src/runtimes/containers/engine/docker-cli.ts';
 import { ensureNodeImage } from '../../src/systems/raft-kv/containers/node-image.ts';
 import { median } from '../checker/measure.ts';
 import { NOT_RUN, Publisher } from '../page.ts';

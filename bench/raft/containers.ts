@@ -1,5 +1,5 @@
-import { docker } from '../../src/containers/engine/docker-cli.ts';
-import { OWN_LABEL, RUN_LABEL } from '../../src/containers/engine/names.ts';
+import { docker } from '../../src/runtimes/containers/engine/docker-cli.ts';
+import { OWN_LABEL, RUN_LABEL } from '../../src/runtimes/containers/engine/names.ts';
 import type { NodeProgram, Runtime } from './cluster.ts';
 
 const FIRST_PORT = 7001;

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { engineVersion } from '../../src/containers/engine/docker-cli.ts';
+import { engineVersion } from '../../src/runtimes/containers/engine/docker-cli.ts';
 import { NOT_RUN, Publisher } from '../page.ts';
 import { etcdWays } from './etcd.ts';
 import { compareWays, tableOf, type Way } from './ways.ts';

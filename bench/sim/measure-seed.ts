@@ -2,7 +2,7 @@ import { NS_PER_S } from '../../src/base/time.ts';
 import type { System } from '../../src/contract/system.ts';
 import type { PlannedRun } from '../../src/run/plan/plan.ts';
 import { simulate } from '../../src/run/simulate/simulate.ts';
-import { SimNetwork } from '../../src/simulator/network.ts';
+import { SimNetwork } from '../../src/runtimes/simulator/network.ts';
 
 /** What one run took. All parts are in seconds of CPU time. */
 export interface Measured {

@@ -31,7 +31,7 @@ static struct shared *shared;
 static pid_t go_processes[MAX_GO_PROCESSES];
 static int go_count;
 
-/* Lets the harness explain why a node does not use its clocks: see src/containers/clocks.ts. */
+/* Lets the harness explain why a node does not use its clocks: see src/runtimes/containers/clocks.ts. */
 static void note_obstacle(const char *kind, const char *program, const char *error) {
   int file = open(CLOCK_FOLDER "/obstacles", O_WRONLY | O_APPEND | O_CLOEXEC);
   if (file < 0) return;

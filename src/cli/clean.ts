@@ -1,6 +1,6 @@
 import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
-import { clean } from '../containers/leftovers/clean.ts';
+import { clean } from '../runtimes/containers/leftovers/clean.ts';
 import { print } from './terminal/print.ts';
 import { describeOptions, introduce } from './usage/help.ts';
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { skipsDocker } from '../containers/engine/testing/engine.ts';
 import { expectLecture } from '../run/testing/lecture-scenarios.ts';
 import { readTraced } from '../run/testing/traced.ts';
+import { skipsDocker } from '../runtimes/containers/engine/testing/engine.ts';
 import { command } from './testing/command.ts';
 import { dockerRuns } from './testing/docker-runs.ts';
 

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { skipsDocker } from '../containers/engine/testing/engine.ts';
 import type { PhaseRecord } from '../run/records/results.ts';
+import { skipsDocker } from '../runtimes/containers/engine/testing/engine.ts';
 import { command, eventually, start } from './testing/command.ts';
 import { dockerRuns } from './testing/docker-runs.ts';
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { skipsDocker } from '../containers/engine/testing/engine.ts';
+import { skipsDocker } from '../runtimes/containers/engine/testing/engine.ts';
 import { dockerRuns } from './testing/docker-runs.ts';
 import { startNight } from './testing/night.ts';
 

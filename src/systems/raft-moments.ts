@@ -1,6 +1,6 @@
 import type { NodeId } from '../base/network.ts';
 import type { TraceRecord } from '../invariants/events.ts';
-import type { Ambush, Moment } from '../simulator/ambush.ts';
+import type { Ambush, Moment } from '../runtimes/simulator/ambush.ts';
 
 /** Tells an ambush what an event of any Raft means for it. */
 export function noticeEvent(ambush: Ambush, node: NodeId, record: TraceRecord): void {

@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { planRun } from '../../run/plan/plan.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
-import { skipsGo, temporaryFolder } from '../../simulator/wasi/testing/go-programs.ts';
+import { skipsGo, temporaryFolder } from '../../runtimes/simulator/wasi/testing/go-programs.ts';
 import { loadProgram } from '../../systems/maelstrom/index.ts';
 import { writeLab } from '../testing/lab.ts';
 import { buildLab, prepareLab } from './init-lab.ts';

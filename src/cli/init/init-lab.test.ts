@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { temporaryFolder } from '../../simulator/wasi/testing/go-programs.ts';
+import { temporaryFolder } from '../../runtimes/simulator/wasi/testing/go-programs.ts';
 import { writeLab } from '../testing/lab.ts';
 import { prepareLab } from './init-lab.ts';
 

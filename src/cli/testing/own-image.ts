@@ -1,6 +1,6 @@
 import { execa } from 'execa';
 import { packageFolder } from '../../base/package-folder.ts';
-import { baseImage } from '../../containers/engine/images.ts';
+import { baseImage } from '../../runtimes/containers/engine/images.ts';
 
 /**
  * Builds the image of splitbrain itself, and returns its name. Several test files need it, so it stays for the next

@@ -1,6 +1,5 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { cleanKilledRun } from '../../containers/leftovers/clean.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { countSituations } from '../../contract/situations.ts';
 import type { System } from '../../contract/system.ts';
@@ -12,6 +11,7 @@ import { listRuns } from '../../run/records/list.ts';
 import type { Verdict, VerdictFile } from '../../run/records/results.ts';
 import { concludeFolder } from '../../run/records/run-records.ts';
 import { attemptRun, type RunRequest } from '../../run/run.ts';
+import { cleanKilledRun } from '../../runtimes/containers/leftovers/clean.ts';
 import type { RunResult } from '../records.ts';
 
 export interface FolderRequest

@@ -1,7 +1,7 @@
 import { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeId, RaftMessage } from '../../raft/index.ts';
-import { Timeline } from '../../simulator/timeline.ts';
+import { Timeline } from '../../runtimes/simulator/timeline.ts';
 import { type SimEnvironment, SimNode } from '../../systems/raft-kv/sim/sim-node.ts';
 import type {
   AdminOrder,

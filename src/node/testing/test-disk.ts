@@ -1,5 +1,9 @@
 import { Random } from '../../base/random.ts';
-import { type DiskFailure, type DiskOperation, SimDisk } from '../../simulator/sim-disk.ts';
+import {
+  type DiskFailure,
+  type DiskOperation,
+  SimDisk,
+} from '../../runtimes/simulator/sim-disk.ts';
 
 /**
  * A simulated disk that records its calls and fails on request. Without a clock, a test runs the

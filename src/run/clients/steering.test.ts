@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Random } from '../../base/random.ts';
-import { Timeline } from '../../simulator/timeline.ts';
+import { Timeline } from '../../runtimes/simulator/timeline.ts';
 import { Steering } from './steering.ts';
 
 const CLIENTS = 20;

@@ -1,10 +1,10 @@
 import { commitOf } from '../../base/commit.ts';
-import { ComposeCluster } from '../../containers/compose-cluster.ts';
-import { findCompose } from '../../containers/engine/compose-tool.ts';
-import { docker } from '../../containers/engine/docker-cli.ts';
-import { ensurePulled } from '../../containers/engine/images.ts';
-import { checkProject } from '../../containers/project/prepare-project.ts';
 import type { Ability, ClusterConfig, Settings, System } from '../../contract/system.ts';
+import { ComposeCluster } from '../../runtimes/containers/compose-cluster.ts';
+import { findCompose } from '../../runtimes/containers/engine/compose-tool.ts';
+import { docker } from '../../runtimes/containers/engine/docker-cli.ts';
+import { ensurePulled } from '../../runtimes/containers/engine/images.ts';
+import { checkProject } from '../../runtimes/containers/project/prepare-project.ts';
 import { describeBuilds } from '../describe-code.ts';
 import {
   type ClientFinding,

@@ -1,9 +1,9 @@
 import { UsageError } from '../../base/errors.ts';
-import { addAgent, ignoreConflict } from '../../kubernetes/agent/agent-container.ts';
-import { IDLE_S, LEASE_S } from '../../kubernetes/agent/scripts.ts';
-import { Kubectl } from '../../kubernetes/api/kubectl.ts';
-import type { Pod } from '../../kubernetes/api/resources.ts';
-import { KubernetesCluster } from '../../kubernetes/kubernetes-cluster.ts';
+import { addAgent, ignoreConflict } from '../../runtimes/kubernetes/agent/agent-container.ts';
+import { IDLE_S, LEASE_S } from '../../runtimes/kubernetes/agent/scripts.ts';
+import { Kubectl } from '../../runtimes/kubernetes/api/kubectl.ts';
+import type { Pod } from '../../runtimes/kubernetes/api/resources.ts';
+import { KubernetesCluster } from '../../runtimes/kubernetes/kubernetes-cluster.ts';
 import {
   describeMissingRights,
   describeRisks,
@@ -14,7 +14,7 @@ import {
   POD_FAULTS,
   type PodFault,
   requireLabel,
-} from '../../kubernetes/survey.ts';
+} from '../../runtimes/kubernetes/survey.ts';
 import type { ClientFinding } from '../own-store/check-client/check-client.ts';
 import { checkStore, type StoreCheck } from '../own-store/check-client/check-system.ts';
 import { withKeyPrefix } from '../own-store/client/index.ts';

@@ -4,16 +4,20 @@ import { join } from 'node:path';
 import { requireProcessGroups } from '../../base/process-groups.ts';
 import { getPort } from '../../base/roles.ts';
 import type { Ability, ClusterConfig, System } from '../../contract/system.ts';
-import { Kubectl } from '../../kubernetes/api/kubectl.ts';
-import { findStoreContainer, findStoreStatus, type Pod } from '../../kubernetes/api/resources.ts';
-import { KubernetesCluster } from '../../kubernetes/kubernetes-cluster.ts';
+import { Kubectl } from '../../runtimes/kubernetes/api/kubectl.ts';
+import {
+  findStoreContainer,
+  findStoreStatus,
+  type Pod,
+} from '../../runtimes/kubernetes/api/resources.ts';
+import { KubernetesCluster } from '../../runtimes/kubernetes/kubernetes-cluster.ts';
 import {
   describeRisks,
   findObstacles,
   findPods,
   POD_FAULTS,
   type PodFault,
-} from '../../kubernetes/survey.ts';
+} from '../../runtimes/kubernetes/survey.ts';
 import { requireFirstWrite } from '../own-store/client/first-write.ts';
 import {
   loadClient,

@@ -1,8 +1,12 @@
 import { UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
-import { Kubectl, type Namespace } from '../../kubernetes/api/kubectl.ts';
-import { listPodNames, type PodSpec, type StatefulSet } from '../../kubernetes/api/resources.ts';
-import { makeLabelCommand } from '../../kubernetes/survey.ts';
+import { Kubectl, type Namespace } from '../../runtimes/kubernetes/api/kubectl.ts';
+import {
+  listPodNames,
+  type PodSpec,
+  type StatefulSet,
+} from '../../runtimes/kubernetes/api/resources.ts';
+import { makeLabelCommand } from '../../runtimes/kubernetes/survey.ts';
 import { inline, type NewStore, writeNewStore } from '../own-store/new-store.ts';
 import { isResourceName } from './read-definition.ts';
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
-import type { KubernetesStore } from '../../kubernetes/kubernetes-store.ts';
+import type { KubernetesStore } from '../../runtimes/kubernetes/kubernetes-store.ts';
 import { problemIn, SHARED_FIELDS, textField } from '../definition-file.ts';
 import type { StoreDefinition } from '../own-store/definition.ts';
 import { defineStore, STORE_FIELDS } from '../own-store/read-definition.ts';

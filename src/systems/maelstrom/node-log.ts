@@ -8,7 +8,7 @@ import {
   SEARCHED_LINES,
   type Uncaught,
 } from '../../base/uncaught.ts';
-import type { ProgramExit } from '../../simulator/machine.ts';
+import type { ProgramExit } from '../../runtimes/simulator/machine.ts';
 
 const FILE_BYTES = 1024 * 1024;
 const SHOWN_LINES = 5;

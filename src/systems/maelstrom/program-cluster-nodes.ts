@@ -5,14 +5,14 @@ import { HarnessError } from '../../base/errors.ts';
 import { describeStartMoment } from '../../base/failed-restart.ts';
 import { type NodeId, nodeName } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
-import type { DiskMoment } from '../../simulator/ambush.ts';
+import type { DiskMoment } from '../../runtimes/simulator/ambush.ts';
 import {
   describeExit,
   type Machine,
   type MachineEvents,
   type ProgramExit,
   readRefusalLine,
-} from '../../simulator/machine.ts';
+} from '../../runtimes/simulator/machine.ts';
 import type { Message } from './messages.ts';
 import { NodeLog } from './node-log.ts';
 import { setupRequests } from './operations.ts';

@@ -16,10 +16,10 @@ import type {
   Session,
   SessionOptions,
 } from '../../contract/system.ts';
-import { Ambush } from '../../simulator/ambush.ts';
-import type { SimNetwork } from '../../simulator/network.ts';
-import { NetworkedCluster } from '../../simulator/networked-cluster.ts';
-import { Probes } from '../../simulator/probes.ts';
+import { Ambush } from '../../runtimes/simulator/ambush.ts';
+import type { SimNetwork } from '../../runtimes/simulator/network.ts';
+import { NetworkedCluster } from '../../runtimes/simulator/networked-cluster.ts';
+import { Probes } from '../../runtimes/simulator/probes.ts';
 import { noticeEvent } from '../raft-moments.ts';
 import { RareMessages } from './message-counts.ts';
 import { BoundedFile } from './node-log.ts';

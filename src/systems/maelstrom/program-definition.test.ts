@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { temporaryFolder } from '../../simulator/wasi/testing/go-programs.ts';
+import { temporaryFolder } from '../../runtimes/simulator/wasi/testing/go-programs.ts';
 import { makeGrid } from './operations.ts';
 import { listNodeNames, readProgramDefinition, sortNodeNames } from './program-definition.ts';
 

@@ -4,7 +4,7 @@ import { RestartError } from '../../base/failed-restart.ts';
 import type { NodeId } from '../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
 import { blameUncaught } from '../../base/uncaught.ts';
-import type { Machine, MachineEvents, ProgramExit } from '../../simulator/machine.ts';
+import type { Machine, MachineEvents, ProgramExit } from '../../runtimes/simulator/machine.ts';
 import { type Body, type Message, parseMessages } from './messages.ts';
 import type { NodeLog } from './node-log.ts';
 

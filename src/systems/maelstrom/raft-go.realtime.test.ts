@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { packageFolder } from '../../base/package-folder.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
-import { skipsGo, temporaryFolder } from '../../simulator/wasi/testing/go-programs.ts';
+import { skipsGo, temporaryFolder } from '../../runtimes/simulator/wasi/testing/go-programs.ts';
 import { loadProgram } from './index.ts';
 
 const { folder, remove } = temporaryFolder();

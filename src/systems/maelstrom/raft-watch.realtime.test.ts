@@ -7,7 +7,7 @@ import { readRecords } from '../../run/records/run-records.ts';
 import { executeRun } from '../../run/run.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
 import { conclude } from '../../run/verdict/conclude.ts';
-import { temporaryFolder } from '../../simulator/wasi/testing/go-programs.ts';
+import { temporaryFolder } from '../../runtimes/simulator/wasi/testing/go-programs.ts';
 import { loadProgramFrom } from './index.ts';
 
 const { folder, remove } = temporaryFolder();

@@ -13,8 +13,8 @@ import {
   type Machine,
   type MachineEvents,
   type ProgramExit,
-} from '../../simulator/machine.ts';
-import { Timeline } from '../../simulator/timeline.ts';
+} from '../../runtimes/simulator/machine.ts';
+import { Timeline } from '../../runtimes/simulator/timeline.ts';
 import { bundledSystem } from '../index.ts';
 import { ProgramCluster } from './program-cluster.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { clientHostOf } from '../../base/network.ts';
 import { Random } from '../../base/random.ts';
-import { Timeline } from '../../simulator/timeline.ts';
+import { Timeline } from '../../runtimes/simulator/timeline.ts';
 import { parseMessages } from './messages.ts';
 import type { ProgramNode } from './program-node.ts';
 import { ProgramSession } from './program-session.ts';

@@ -1,7 +1,7 @@
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { withSources } from '../../simulator/javascript/testing/script-machine.ts';
+import { withSources } from '../../runtimes/simulator/javascript/testing/script-machine.ts';
 import { runsInSimulator } from './runtimes.ts';
 
 const SHEBANG = '#!/usr/bin/env node\n';

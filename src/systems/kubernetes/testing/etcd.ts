@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { packageFolder } from '../../../base/package-folder.ts';
 import { importImages, type TestNamespace } from '../../../cli/testing/kubernetes.ts';
-import { buildImage } from '../../../containers/engine/images.ts';
-import type { Pod } from '../../../kubernetes/api/resources.ts';
+import { buildImage } from '../../../runtimes/containers/engine/images.ts';
+import type { Pod } from '../../../runtimes/kubernetes/api/resources.ts';
 
 export const AGENT_IMAGE = 'splitbrain-agent:test';
 export const PODS: readonly string[] = ['etcd-0', 'etcd-1', 'etcd-2'];

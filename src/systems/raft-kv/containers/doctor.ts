@@ -1,7 +1,7 @@
 import { shellWord } from '../../../base/command-line.ts';
 import { packageFolder } from '../../../base/package-folder.ts';
-import { type Check, check, checkDocker } from '../../../containers/engine/doctor.ts';
-import { hasImage } from '../../../containers/engine/images.ts';
+import { type Check, check, checkDocker } from '../../../runtimes/containers/engine/doctor.ts';
+import { hasImage } from '../../../runtimes/containers/engine/images.ts';
 import { nodeImageName } from './node-image.ts';
 
 /** Checks whether this machine can run the bundled store in containers. Never rejects. */

@@ -4,13 +4,13 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { shellWord } from '../../../base/command-line.ts';
 import { packageFolder } from '../../../base/package-folder.ts';
-import { PrerequisiteError, tryDocker } from '../../../containers/engine/docker-cli.ts';
+import { PrerequisiteError, tryDocker } from '../../../runtimes/containers/engine/docker-cli.ts';
 import {
   baseImage,
   buildImage,
   ensurePulled,
   hasImage,
-} from '../../../containers/engine/images.ts';
+} from '../../../runtimes/containers/engine/images.ts';
 
 const NODE_REPOSITORY = 'splitbrain-node';
 /** Set by docker/node.Dockerfile. */

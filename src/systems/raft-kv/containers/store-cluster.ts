@@ -1,9 +1,9 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { ComposeCluster } from '../../../containers/compose-cluster.ts';
-import type { ComposeProject } from '../../../containers/compose-project.ts';
-import { nodeName } from '../../../containers/engine/names.ts';
 import type { NodeId } from '../../../contract/system.ts';
+import { ComposeCluster } from '../../../runtimes/containers/compose-cluster.ts';
+import type { ComposeProject } from '../../../runtimes/containers/compose-project.ts';
+import { nodeName } from '../../../runtimes/containers/engine/names.ts';
 import { type StoreClusterConfig, serverConfigOf } from '../server-config.ts';
 import { StoreClients } from './clients.ts';
 import { ensureNodeImage } from './node-image.ts';

@@ -2,9 +2,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { HarnessError } from '../../../base/errors.ts';
-import { docker } from '../../../containers/engine/docker-cli.ts';
-import { skipsDocker } from '../../../containers/engine/testing/engine.ts';
-import { cleanRun } from '../../../containers/leftovers/clean.ts';
+import { docker } from '../../../runtimes/containers/engine/docker-cli.ts';
+import { skipsDocker } from '../../../runtimes/containers/engine/testing/engine.ts';
+import { cleanRun } from '../../../runtimes/containers/leftovers/clean.ts';
 import { storeCluster } from './store-cluster.ts';
 import { configOf, NODES, SETTINGS } from './testing/small-run.ts';
 

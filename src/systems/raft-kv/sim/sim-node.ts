@@ -12,9 +12,9 @@ import type {
 } from '../../../node/protocol.ts';
 import { Server, type ServerRules } from '../../../node/server.ts';
 import type { TraceRecord } from '../../../node/trace.ts';
-import { SimClock } from '../../../simulator/sim-clock.ts';
-import type { SimDisk } from '../../../simulator/sim-disk.ts';
-import type { Timeline } from '../../../simulator/timeline.ts';
+import { SimClock } from '../../../runtimes/simulator/sim-clock.ts';
+import type { SimDisk } from '../../../runtimes/simulator/sim-disk.ts';
+import type { Timeline } from '../../../runtimes/simulator/timeline.ts';
 
 /** What a simulated node needs from its environment. */
 export interface SimEnvironment {

@@ -1,7 +1,7 @@
 import type { Json } from '../../../../../checker/history/event.ts';
 import { within } from '../../../../base/within.ts';
-import { toEnvironment } from '../../../../containers/project/environment.ts';
 import type { Timeouts } from '../../../../contract/client-factory.ts';
+import { toEnvironment } from '../../../../runtimes/containers/project/environment.ts';
 import {
   type Body,
   isDefinite,

@@ -1,0 +1,356 @@
+import { dirname, join, resolve } from 'node:path';
+import type { SessionOptions } from '../../../workloads/workload.ts';
+import type { Clock } from '../../base/clock.ts';
+import type { NodeFacts } from '../../base/diagnosis.ts';
+import { HarnessError } from '../../base/errors.ts';
+import { clientHostOf } from '../../base/network.ts';
+import { OfferedRequests } from '../../base/offered-requests.ts';
+import { RealClock } from '../../base/real-clock.ts';
+import { listReplicas } from '../../base/roles.ts';
+import { NS_PER_MS } from '../../base/time.ts';
+import type { ClientFactory } from '../../contract/client-factory.ts';
+import type {
+  ClientTraffic,
+  Cluster,
+  ClusterConfig,
+  ClusterSession,
+  Link,
+  NodeDisk,
+  NodeId,
+  Observation,
+  Order,
+  OrderReply,
+  Skew,
+} from '../../contract/system.ts';
+import type { ComposeProject } from './compose-project.ts';
+import { type ContainerState, Containers } from './engine/containers.ts';
+import { proxyName } from './engine/names.ts';
+import { planCluster } from './layout.ts';
+import { cleanRun } from './leftovers/clean.ts';
+import { ToxiproxyWatch } from './network/toxiproxy-watch.ts';
+import { type Exit, NodeProcesses } from './node-processes.ts';
+import { Restarts, SIGKILL_EXIT_CODE } from './restarts.ts';
+import { saveNodes } from './save-nodes.ts';
+import {
+  type ClusterParts,
+  findAddress,
+  type RunningCluster,
+  startCluster,
+} from './start-cluster.ts';
+import { VolumeFiles } from './volume-files.ts';
+
+/**
+ * The services of any compose project, started again in a separate project, with Toxiproxy between
+ * the nodes. Call `stop` even if `start` fails. If the harness was killed, `clean` removes what it
+ * left behind.
+ */
+export class ComposeCluster implements Cluster {
+  readonly clock: Clock = new RealClock();
+  readonly nodes: readonly NodeId[];
+  readonly failure: Promise<Error>;
+  readonly #parts: ClusterParts;
+  readonly #nodesFolder: string;
+  readonly #clockProfiles: ClusterConfig['clockProfiles'];
+  readonly #onDelay: (reason: string) => void;
+  readonly #toxiproxyWatch: ToxiproxyWatch;
+  readonly #abort = new AbortController();
+  /** Closes what this process has opened. */
+  readonly #closers: (() => void)[] = [];
+  /** The last start or power cut of each node. */
+  readonly #turns = new Map<NodeId, Promise<unknown>>();
+  #fail: (error: Error) => void = () => {};
+  #starting: Promise<RunningCluster> | null = null;
+  #stopping: Promise<void> | null = null;
+  #running: RunningCluster | null = null;
+  #restarts: Restarts | null = null;
+  #hasContainers = false;
+  readonly #mayDamage: boolean;
+  #volumes: ReadonlyMap<NodeId, VolumeFiles> = new Map();
+
+  /** @param config next to its `nodesFolder`, the file `docker/compose.json` is created */
+  constructor(config: ClusterConfig, definition: ComposeProject, clients: ClientFactory) {
+    const layout = planCluster(definition, config);
+    const containers = new Containers(layout);
+    this.nodes = config.nodes;
+    this.#nodesFolder = resolve(config.nodesFolder);
+    this.#clockProfiles = config.clockProfiles;
+    this.#mayDamage = config.faults?.includes('damage') === true;
+    this.#onDelay = config.onDelay ?? (() => {});
+    this.#parts = {
+      definition,
+      settings: config.settings,
+      layout,
+      containers,
+      clients,
+      clock: this.clock,
+      processes: new NodeProcesses(layout, containers, (exit) => void this.#onExit(exit)),
+      offered: new OfferedRequests(),
+      workFolder: join(dirname(this.#nodesFolder), 'docker'),
+    };
+    this.#toxiproxyWatch = new ToxiproxyWatch(
+      async () => this.#running?.toxics.version(),
+      () => containers.toxiproxyState(),
+    );
+    const broken = new Promise<Error>((resolve) => {
+      this.#fail = resolve;
+    });
+    this.failure = Promise.race([broken, this.#toxiproxyWatch.failure]);
+  }
+
+  async start(): Promise<void> {
+    let createdNs = this.clock.nowNs();
+    this.#starting = startCluster(this.#parts, {
+      signal: this.#abort.signal,
+      onCreating: () => {
+        this.#hasContainers = true;
+      },
+      onOpened: (close) => {
+        // Images are ready by now.
+        createdNs = this.clock.nowNs();
+        this.#closers.push(close);
+      },
+      onDelay: this.#onDelay,
+      onFailure: (error) => {
+        if (this.#running === null) this.#abort.abort(error);
+        else if (this.#stopping === null) this.#fail(error);
+      },
+    });
+    const running = await this.#starting;
+    this.#abort.signal.throwIfAborted();
+    this.#running = running;
+    this.#restarts = this.#makeRestarts(running, (this.clock.nowNs() - createdNs) / NS_PER_MS);
+    this.#toxiproxyWatch.start();
+    if (!this.#mayDamage) return;
+    const { layout, definition } = this.#parts;
+    this.#volumes = await VolumeFiles.find(layout, listReplicas(definition, this.nodes));
+  }
+
+  /** Also saves the nodes' logs and data to `nodesFolder`. */
+  async stop(): Promise<void> {
+    this.#stopping ??= this.#stop();
+    try {
+      await this.#stopping;
+    } catch (error) {
+      // Let the next call try again.
+      this.#stopping = null;
+      throw error;
+    }
+  }
+
+  session(i: number, options: SessionOptions): ClusterSession {
+    const { layout, clients, offered } = this.#parts;
+    const running = this.#requireRunning();
+    const host = clientHostOf(i);
+    const addresses = this.nodes.map((node) =>
+      findAddress(layout, running, node, proxyName(host, node)),
+    );
+    return clients.session(addresses, options, (node) => offered.add(host, node));
+  }
+
+  async crash(node: NodeId): Promise<void> {
+    this.#requireRunning();
+    await this.#parts.processes.crash(node);
+  }
+
+  async shutDown(node: NodeId): Promise<'exited' | 'killed'> {
+    this.#requireRunning();
+    const { processes } = this.#parts;
+    await processes.crash(node, 'stop');
+    return processes.lastExitCode(node) === SIGKILL_EXIT_CODE ? 'killed' : 'exited';
+  }
+
+  async restart(node: NodeId): Promise<void> {
+    this.#requireRunning();
+    await this.#restarts?.restart(node, false);
+  }
+
+  async pause(node: NodeId): Promise<void> {
+    this.#requireRunning();
+    await this.#parts.processes.pause(node);
+  }
+
+  async resume(node: NodeId): Promise<void> {
+    this.#requireRunning();
+    await this.#parts.processes.resume(node);
+  }
+
+  /** @throws HarnessError unless the cluster was started with `ClusterConfig.powerCuts` */
+  async powerCut(node: NodeId): Promise<void> {
+    const { disks } = this.#requireRunning();
+    if (disks === null) throw new HarnessError('this cluster was started without power cuts');
+    const { processes } = this.#parts;
+    await this.#inTurn(node, async () => {
+      // All processes of the node are gone first, so none can see its disk fail.
+      await processes.crash(node);
+      await disks.cutPower(node);
+    });
+  }
+
+  getDisk(node: NodeId): NodeDisk | undefined {
+    const volumes = this.#volumes.get(node);
+    const change = (action: () => Promise<void>) => {
+      this.#restarts?.damaged.set(node, null);
+      return this.#inTurn(node, action);
+    };
+    return (
+      volumes && {
+        readFiles: () => this.#inTurn(node, () => volumes.readFiles()),
+        writeFile: (path, bytes) => change(() => volumes.writeFile(path, bytes)),
+        wipe: () => change(() => volumes.wipe()),
+      }
+    );
+  }
+
+  describeExit(node: NodeId): string | null {
+    return this.#restarts?.damaged.get(node) ?? null;
+  }
+
+  async skew(node: NodeId, skew: Skew): Promise<void> {
+    const { clocks } = this.#requireRunning();
+    if (clocks === null) throw new HarnessError('this cluster was started without clock skew');
+    await clocks.skew(node, skew);
+  }
+
+  /**
+   * Checks that the nodes' clocks can be skewed as planned. All nodes must already serve clients.
+   *
+   * @throws UsageError that names the first node whose clock cannot be skewed
+   */
+  async checkClocks(): Promise<void> {
+    await this.#requireRunning().clocks?.check(this.#parts.layout.services, this.#clockProfiles);
+  }
+
+  async block(links: readonly Link[]): Promise<void> {
+    await this.#requireRunning().links.inject(links, { kind: 'block' });
+  }
+
+  async unblock(links: readonly Link[], jitterMs = 0): Promise<void> {
+    await this.#requireRunning().links.heal(links, 'block', jitterMs);
+  }
+
+  async slow(links: readonly Link[], latencyMs: number, jitterMs = 0): Promise<void> {
+    await this.#requireRunning().links.inject(links, { kind: 'slow', latencyMs, jitterMs });
+  }
+
+  async unslow(links: readonly Link[]): Promise<void> {
+    await this.#requireRunning().links.heal(links, 'slow');
+  }
+
+  async hold(links: readonly Link[]): Promise<void> {
+    await this.#requireRunning().links.inject(links, { kind: 'hold' });
+  }
+
+  async release(links: readonly Link[], jitterMs = 0): Promise<void> {
+    await this.#requireRunning().links.heal(links, 'hold', jitterMs);
+  }
+
+  async heal(): Promise<void> {
+    const { links, clocks } = this.#requireRunning();
+    const inState = (state: ContainerState): readonly NodeId[] =>
+      this.nodes.filter((node) => this.#parts.processes.state(node) === state);
+    // Nodes resume first: Toxiproxy hangs when it releases a lot of data to a paused node.
+    await Promise.all(inState('paused').map((node) => this.resume(node)));
+    await Promise.all([
+      links.healAll(),
+      ...(clocks === null
+        ? []
+        : this.nodes.map((node) => clocks.skew(node, { offsetMs: 0, rate: 1 }))),
+    ]);
+    await Promise.all(inState('down').map((node) => this.#restarts?.restart(node, true)));
+  }
+
+  async waitForRestarts(stop: { readonly stopped: boolean }): Promise<void> {
+    await this.#restarts?.waitForAll(stop);
+  }
+
+  async order(node: NodeId, order: Order): Promise<OrderReply | null> {
+    return await this.#requireRunning().observer.order(node, order);
+  }
+
+  async observe(hasTraffic = false, hasState = false): Promise<readonly Observation[]> {
+    const seen = await this.#requireRunning().observer.observe(hasTraffic, hasState);
+    for (const { node, status } of seen) if (status !== null) this.#restarts?.noteServing(node);
+    return seen;
+  }
+
+  async inspect(): Promise<readonly NodeFacts[]> {
+    return this.nodes.map(this.#requireRunning().inspect);
+  }
+
+  async measureClients(): Promise<ClientTraffic | null> {
+    const { clients, layout } = this.#parts;
+    const otherAddresses = clients.listOtherAddresses?.();
+    if (otherAddresses === undefined) return null;
+    const { holders } = this.#requireRunning();
+    const traffic = await Promise.all(this.nodes.map((node) => holders.traffic(node)));
+    const counts = traffic.flatMap((one) =>
+      layout.clientHosts.map((host) => one.clients[host] ?? 0),
+    );
+    return { requests: counts.reduce((sum, count) => sum + count, 0), otherAddresses };
+  }
+
+  #makeRestarts(running: RunningCluster, firstStartMs: number): Restarts {
+    const { definition, layout, processes, containers } = this.#parts;
+    const { restarting, portWatch, observer, links } = running;
+    return new Restarts({
+      clock: this.clock,
+      services: layout.services,
+      restarting,
+      firstStartMs,
+      restartMs: definition.timeouts?.restartMs,
+      processes: {
+        start: (node) => this.#inTurn(node, () => processes.start(node)),
+        state: (node) => processes.state(node),
+      },
+      ask: async (node) => {
+        await portWatch.update(node);
+        return await observer.ask(node);
+      },
+      hasLinkFaults: () => links.hasFaults,
+      inspect: running.inspect,
+      readLog: (node) => containers.readLog(node),
+      fail: (error) => this.#fail(error),
+    });
+  }
+
+  /**
+   * Keeps the starts and power cuts of a node apart. Otherwise it could start on a disk that is
+   * being shut down.
+   */
+  #inTurn<T>(node: NodeId, action: () => Promise<T>): Promise<T> {
+    const done = (this.#turns.get(node) ?? Promise.resolve()).then(action, action);
+    this.#turns.set(node, done);
+    return done;
+  }
+
+  async #stop(): Promise<void> {
+    const { layout, clients } = this.#parts;
+    this.#abort.abort(new HarnessError('the cluster was stopped while it was starting'));
+    this.#toxiproxyWatch.stop();
+    await this.#starting?.catch(() => null);
+    for (const close of this.#closers.splice(0)) close();
+    await clients.close();
+    if (!this.#hasContainers) return;
+    try {
+      await saveNodes(layout, this.#nodesFolder);
+    } finally {
+      await cleanRun(layout.runId);
+    }
+  }
+
+  /** Reports a node that exited unexpectedly. During the start, `start` does this. */
+  async #onExit(exit: Exit): Promise<void> {
+    if (this.#running === null || this.#stopping !== null) return;
+    const isTraced = this.#parts.layout.trace?.exitCodes.includes(exit.exitCode);
+    if (isTraced && !this.#restarts?.damaged.has(exit.node)) return;
+    await this.#restarts?.onExit(exit);
+  }
+
+  /** @throws HarnessError if the cluster has not started, is stopping, or has lost its Toxiproxy */
+  #requireRunning(): RunningCluster {
+    this.#toxiproxyWatch.assertRunning();
+    if (this.#stopping !== null) throw new HarnessError('the cluster is stopping');
+    if (this.#running === null) throw new HarnessError('the cluster has not started yet');
+    return this.#running;
+  }
+}

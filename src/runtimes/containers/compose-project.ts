@@ -1,0 +1,36 @@
+import type { Roles } from '../../base/roles.ts';
+import type { Timeouts } from '../../contract/client-factory.ts';
+
+/** A compose file, some services of which are the nodes of a store. */
+export interface ComposeProject {
+  /** The name of the store. */
+  readonly name: string;
+  /** Absolute path. */
+  readonly composeFile: string;
+  /** Services under test; node 1 is the first. */
+  readonly nodes: readonly string[];
+  /** The port inside the container to which clients connect, unless a role has its own. */
+  readonly port: number;
+  readonly roles?: Roles | undefined;
+  /** Missing for a store whose timeouts the user cannot set. */
+  readonly timeouts?: Pick<Timeouts, 'startMs' | 'restartMs'>;
+  /** The port on which nodes report their status and take orders. Default: `port`. */
+  readonly adminPort?: number;
+  /** Creates the compose file and its images, if they do not exist before a run. */
+  readonly prepare?: (signal: AbortSignal) => Promise<void>;
+  /** Set if nodes write traces, for `System.checkTraces`. */
+  readonly trace?: NodeTrace;
+}
+
+export interface NodeTrace {
+  /**
+   * A file in the node's container. Its folder becomes a volume of its own, which no power cut
+   * affects.
+   */
+  readonly file: string;
+  /**
+   * If a node exits with one of these codes, its trace says why. The run goes on, and the node
+   * stays down.
+   */
+  readonly exitCodes: readonly number[];
+}

@@ -1,0 +1,108 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { Random } from '../../base/random.ts';
+import { ComposeCluster } from './compose-cluster.ts';
+import { docker, tryDocker } from './engine/docker-cli.ts';
+import { baseImage } from './engine/images.ts';
+import { skipsDocker } from './engine/testing/engine.ts';
+import { findRuns } from './leftovers/engine-runs.ts';
+import { CHATTER, chatterClients, type NodeReport } from './testing/chatter/chatter.ts';
+
+const isSkipped = await skipsDocker('power cuts');
+const RUN_ID = `test-${process.pid}-disks`;
+
+/** Creates a file only once, and never syncs it. A second process reports if the disk fails under it. */
+const ENTRYPOINT = `
+[ -e /configured ] || { echo configured > /data/configuration; touch /configured; }
+(while :; do ls /data >/dev/null && : >> /data/probe; sleep 0.01; done) &
+exec node /chatter/node.mjs`;
+
+describe.skipIf(isSkipped)('power cuts', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-disks-'));
+  let cluster: ComposeCluster;
+
+  beforeAll(async () => {
+    const composeFile = join(folder, 'compose.yaml');
+    const a = {
+      ...{ image: baseImage(), hostname: 'a', environment: { PEERS: 'a' } },
+      command: ['sh', '-c', ENTRYPOINT],
+      // The node ignores this signal, both while it starts and later.
+      ...{ stop_signal: 'SIGWINCH', stop_grace_period: '1s' },
+      volumes: [`${dirname(CHATTER.composeFile)}/node.mjs:/chatter/node.mjs:ro`, 'data:/data'],
+    };
+    writeFileSync(composeFile, JSON.stringify({ services: { a }, volumes: { data: {} } }));
+    const config = {
+      ...{ runId: RUN_ID, nodes: [1], nodesFolder: join(folder, 'nodes'), seed: 1, clients: 1 },
+      ...{ settings: {}, clockProfiles: {}, powerCuts: true, faults: ['damage'] },
+    };
+    const definition = { ...CHATTER, composeFile, nodes: ['a'] };
+    cluster = new ComposeCluster(config, definition, chatterClients);
+    await cluster.start();
+  });
+
+  afterAll(async () => {
+    await cluster?.stop();
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  /** How often the node has started, according to a file that it never syncs. */
+  async function starts(): Promise<number | undefined> {
+    const options = { pinnedTo: 1, home: 1, timeoutMs: 2000, random: new Random(1) };
+    const { value } = await cluster.session(0, options).invoke({ f: 'ask', value: null });
+    return (value as NodeReport | null)?.starts;
+  }
+
+  const node = `splitbrain-${RUN_ID}-n1`;
+  const inNode = (...command: readonly string[]) => docker(['exec', node, ...command]);
+  const sync = () => inNode('sync', '-f', '/data/starts');
+
+  test('keep what was written before the clients started', async () => {
+    await cluster.powerCut(1);
+    await cluster.restart(1);
+    expect((await inNode('cat', '/data/configuration')).trim()).toBe('configured');
+    expect(await starts()).toBe(2);
+  });
+
+  test('lose what was not synced, and nothing else', async () => {
+    await sync();
+    await cluster.crash(1);
+    await cluster.restart(1);
+    expect(await starts()).toBe(3);
+    // The third start was never synced.
+    await cluster.powerCut(1);
+    await cluster.restart(1);
+    expect(await starts()).toBe(3);
+  });
+
+  test('are never seen by a process, even if the node is paused or restarted meanwhile', async () => {
+    await cluster.pause(1);
+    await cluster.powerCut(1);
+    // Only a node that is down can be restarted.
+    await Promise.all([cluster.powerCut(1), cluster.restart(1)]);
+    await inNode('touch', '/data/alive');
+    const { stdout, stderr } = await tryDocker(['logs', node]);
+    expect(stdout + stderr).not.toMatch(/Input\/output error|I\/O error|EIO/);
+  });
+
+  test('keep what damage has changed, with the owner of the file', async () => {
+    const path = `/data/a folder/${'long'.repeat(30)}`;
+    await inNode('sh', '-c', `mkdir '/data/a folder' && echo old >'${path}' && chown 7 '${path}'`);
+    expect(await cluster.shutDown(1)).toBe('killed');
+    const disk = cluster.getDisk(1);
+    expect(String((await disk?.readFiles())?.get(path))).toBe('old\n');
+    await disk?.writeFile(path, Buffer.from('new'));
+    await cluster.powerCut(1);
+    await cluster.restart(1);
+    expect(await inNode('sh', '-c', `cat '${path}'; stat -c %u '${path}'`)).toBe('new7');
+    await cluster.crash(1);
+    await disk?.wipe();
+    expect(await disk?.readFiles()).toEqual(new Map());
+  });
+
+  test('leave nothing behind', async () => {
+    await cluster.stop();
+    expect(await findRuns(RUN_ID)).toEqual([]);
+  });
+});

@@ -1,0 +1,169 @@
+import { posix } from 'node:path';
+import { shellWord } from '../../base/command-line.ts';
+import { HarnessError, messageOf } from '../../base/errors.ts';
+import type { NodeId } from '../../contract/system.ts';
+import type { RemoteShell } from '../remote/shell.ts';
+import { docker } from './engine/docker-cli.ts';
+import type { ClusterLayout } from './layout.ts';
+import { openShell } from './network/holders.ts';
+
+/** Only what a store writes takes space on this machine. */
+const SIZE = '8G';
+/** How often Linux commits data that no program has synced. By default it does so after 5 s. */
+const COMMIT_S = 300;
+const MOUNT_OPTIONS = `commit=${COMMIT_S}`;
+
+/** What it takes to create block devices, to mount them, and to open the folders of any user. */
+const CAPABILITIES = ['SYS_ADMIN', 'MKNOD', 'DAC_OVERRIDE'];
+
+export interface DiskOptions {
+  /** Has the programs that make file systems. */
+  readonly image: string;
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+/** A named volume of a node. */
+export interface NodeVolume {
+  readonly node: NodeId;
+  readonly volume: string;
+}
+
+interface Disk extends NodeVolume {
+  /** Such as `/dev/loop3`. */
+  readonly device: string;
+}
+
+/**
+ * Disks of their own for the nodes' volumes: files that Linux uses as block devices, with a file
+ * system each. If a file system is shut down without notice, everything that was not synced is
+ * lost, whatever the store is written in.
+ *
+ * A container keeps the file systems mounted. Otherwise Linux would sync one as soon as its node is
+ * killed. When the container is gone, and no node uses the devices any more, Linux removes them.
+ */
+export class Disks {
+  readonly #shell: RemoteShell;
+  readonly #disks: readonly Disk[];
+
+  private constructor(shell: RemoteShell, disks: readonly Disk[]) {
+    this.#shell = shell;
+    this.#disks = disks;
+  }
+
+  /**
+   * Creates an empty disk for each volume.
+   *
+   * @throws HarnessError if the engine does not allow it; the container may exist nevertheless
+   */
+  static async create(
+    layout: Pick<ClusterLayout, 'project'>,
+    volumes: readonly NodeVolume[],
+    options: DiskOptions,
+  ): Promise<Disks> {
+    try {
+      return await Disks.#create(layout, volumes, options);
+    } catch (error) {
+      throw new HarnessError(
+        `this Docker engine cannot cut the power of nodes: ${messageOf(error)}. That takes an engine on Linux that runs as root and has loop devices. Choose faults without power-cut, for example --faults partition,crash,pause`,
+        { cause: error },
+      );
+    }
+  }
+
+  static async #create(
+    layout: Pick<ClusterLayout, 'project'>,
+    volumes: readonly NodeVolume[],
+    { image, labels }: DiskOptions,
+  ): Promise<Disks> {
+    const name = `${layout.project}-disks`;
+    await docker([
+      ...['run', '--detach', '--name', name, '--network', 'none', '--restart', 'no'],
+      ...Object.entries(labels).flatMap(([label, value]) => ['--label', `${label}=${value}`]),
+      ...['--cap-drop', 'ALL', ...CAPABILITIES.flatMap((one) => ['--cap-add', one])],
+      ...['--security-opt', 'apparmor=unconfined', '--device', '/dev/loop-control'],
+      ...['--device-cgroup-rule', 'b 7:* rmw', image, 'sleep', 'infinity'],
+    ]);
+    const shell = openShell(name);
+    const disks: Disk[] = [];
+    for (const [number, volume] of volumes.entries()) {
+      const device = (await shell.run(newDisk(number))).trim();
+      await shell.run(`mkdir -p /mnt${device} && ${mount(device)}`);
+      disks.push({ ...volume, device });
+    }
+    return new Disks(shell, disks);
+  }
+
+  /** What a compose file says about the volumes, by name. */
+  get volumes(): ReadonlyMap<string, object> {
+    return new Map(
+      this.#disks.map(({ volume, device }) => [
+        volume,
+        { driver: 'local', driver_opts: { type: 'ext4', device, o: MOUNT_OPTIONS } },
+      ]),
+    );
+  }
+
+  /** Makes everything durable that was written so far. */
+  async sync(): Promise<void> {
+    for (const { device } of this.#disks) await this.#shell.run(`sync --file-system /mnt${device}`);
+  }
+
+  /**
+   * Loses what was not synced. The node must be down, and stay down until this is done.
+   *
+   * @throws HarnessError if something else keeps a disk mounted
+   */
+  async cutPower(node: NodeId): Promise<void> {
+    const disks = this.#disks.filter((disk) => disk.node === node);
+    for (const { device } of disks) {
+      await this.#shell.run(`xfs_io -x -c shutdown /mnt${device} && umount /mnt${device}`);
+    }
+    for (const disk of disks) await this.#shell.run(recover(disk));
+  }
+
+  close(): void {
+    this.#shell.close();
+  }
+}
+
+function mount(device: string): string {
+  return `mount -t ext4 -o ${MOUNT_OPTIONS} ${device} /mnt${device}`;
+}
+
+/**
+ * Shell commands that start a file system again after its shutdown. That works only after its last
+ * mount is gone: until then, a new mount gets the dead one, in which every call fails.
+ */
+function recover({ volume, device }: Disk): string {
+  const isInUse = `[ -e /proc/fs/ext4/${posix.basename(device)} ]`;
+  const problem = `something keeps the volume '${volume}' mounted, so its disk cannot start again`;
+  return [
+    `for attempt in $(seq 100); do ${isInUse} || break; sleep 0.1; done`,
+    `if ${isInUse}; then echo ${shellWord(problem)}; false; else ${mount(device)}; fi`,
+  ].join('\n');
+}
+
+/**
+ * Shell commands that make a disk and print its device. Without `lost+found`, as some stores want
+ * an empty folder.
+ */
+function newDisk(number: number): string {
+  return [
+    '(set -e',
+    `file=/disk-${number}`,
+    `truncate -s ${SIZE} $file`,
+    'mkfs.ext4 -q -m 0 -J size=64 -E lazy_itable_init=1,lazy_journal_init=1,nodiscard $file',
+    "debugfs -w -R 'rmdir lost+found' $file 2>/dev/null",
+    // Another run may take the free device first.
+    'for attempt in 1 2 3 4 5; do',
+    'free=$(losetup --find)',
+    `[ -e $free ] || mknod $free b 7 \${free#/dev/loop}`,
+    'device=$(losetup --find --show $file) && break',
+    'done',
+    // While somebody has the device open, `--detach` only says that it ends with its last user.
+    'exec 3<$device',
+    'sleep infinity >/dev/null 2>&1 &',
+    'losetup --detach $device',
+    'echo $device)',
+  ].join('\n');
+}

@@ -1,0 +1,121 @@
+import { HarnessError } from '../../../base/errors.ts';
+import type { NodeId } from '../../../base/network.ts';
+import { SEARCHED_LINES } from '../../../base/uncaught.ts';
+import { describeLogEnd } from '../../remote/log-end.ts';
+import { docker, lastLine, tryDocker } from './docker-cli.ts';
+import { type Layout, nodeContainer, toxiproxyContainer } from './names.ts';
+
+export type ContainerState = 'running' | 'paused' | 'down';
+
+/** A pause fails if a process keeps waiting for its disk, which can take long on a busy machine. */
+const PAUSE_ATTEMPTS = 10;
+
+/** A compose file may give a node a long grace period. */
+const STOP_TIMEOUT_MS = 3_600_000;
+
+type Command = 'kill' | 'stop' | 'start' | 'pause' | 'unpause';
+
+/**
+ * The state that each command leads to. If the container is already in it, a failed command is not
+ * an error.
+ */
+const IS_DONE: Readonly<Record<Command, (state: ContainerState) => boolean>> = {
+  kill: (state) => state === 'down',
+  stop: (state) => state === 'down',
+  start: (state) => state !== 'down',
+  pause: (state) => state !== 'running',
+  unpause: (state) => state !== 'paused',
+};
+
+/** The containers of one run, by node. */
+export class Containers {
+  readonly #layout: Layout;
+
+  constructor(layout: Layout) {
+    this.#layout = layout;
+  }
+
+  /**
+   * Runs a Docker command on a node's container. `kill` and `stop` resolve when the process is gone.
+   *
+   * @throws HarnessError if the engine fails
+   */
+  async control(node: NodeId, command: Command): Promise<void> {
+    const name = nodeContainer(this.#layout, node);
+    const options = command === 'stop' ? { timeoutMs: STOP_TIMEOUT_MS } : {};
+    let result = await tryDocker([command, name], options);
+    for (let i = 1; i < PAUSE_ATTEMPTS && result.stderr.includes('unable to freeze'); i++) {
+      result = await tryDocker([command, name]);
+    }
+    if (result.ok) return;
+    const state = (await this.states()).get(node);
+    if (state !== undefined && IS_DONE[command](state)) return;
+    throw new HarnessError(`'docker ${command} ${name}' failed: ${lastLine(result)}`);
+  }
+
+  /** @throws HarnessError if the engine fails, or somebody removed a container */
+  async states(): Promise<ReadonlyMap<NodeId, ContainerState>> {
+    const { nodes } = this.#layout;
+    const names = nodes.map((node) => nodeContainer(this.#layout, node));
+    const lines = (await docker(['inspect', '--format', '{{.State.Status}}', ...names])).split(
+      '\n',
+    );
+    return new Map(nodes.map((node, i) => [node, asState(lines[i])]));
+  }
+
+  /**
+   * The last lines that a node printed, for an error message. Begins with a sentence that
+   * introduces them.
+   */
+  async describeLog(node: NodeId): Promise<string> {
+    return describeLogEnd(await this.readLog(node));
+  }
+
+  /** The last lines of both streams; none if the engine fails. */
+  async readLog(node: NodeId): Promise<readonly string[]> {
+    const name = nodeContainer(this.#layout, node);
+    const result = await tryDocker([
+      'logs',
+      '--timestamps',
+      '--tail',
+      String(SEARCHED_LINES),
+      name,
+    ]).catch(() => null);
+    const stamped = result?.ok
+      ? `${result.stdout}\n${result.stderr}`.split('\n').filter(Boolean)
+      : [];
+    // Merges the two streams. The times have a fixed width.
+    const lines = stamped.map((line) => ({ time: line.split(' ', 1)[0] ?? '', line }));
+    lines.sort((a, b) => Number(a.time > b.time) - Number(a.time < b.time));
+    return lines.map(({ time, line }) => line.slice(time.length + 1));
+  }
+
+  /**
+   * Maps the ports in Toxiproxy's container to the published ports on this machine.
+   *
+   * @throws HarnessError if the engine fails
+   */
+  async publishedPorts(): Promise<ReadonlyMap<number, number>> {
+    const name = toxiproxyContainer(this.#layout);
+    const json = await docker(['inspect', '--format', '{{json .NetworkSettings.Ports}}', name]);
+    const bindings = JSON.parse(json) as Record<string, { HostPort: string }[] | null>;
+    const ports = Object.entries(bindings).map(([inside, outside]): [number, number] => [
+      Number.parseInt(inside, 10),
+      Number(outside?.[0]?.HostPort),
+    ]);
+    return new Map(ports.filter(([, outside]) => outside > 0));
+  }
+
+  /** The state of Toxiproxy's container, for an error message. */
+  async toxiproxyState(): Promise<string> {
+    const name = toxiproxyContainer(this.#layout);
+    const format = '{{.State.Status}}, exit code {{.State.ExitCode}}';
+    const result = await tryDocker(['inspect', '--format', format, name]).catch(() => null);
+    return result?.ok ? result.stdout.trim() : 'its container is gone';
+  }
+}
+
+function asState(status: string | undefined): ContainerState {
+  if (status === 'running' || status === 'paused') return status;
+  return 'down';
+}

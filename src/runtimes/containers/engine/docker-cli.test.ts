@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { HarnessError } from '../../../base/errors.ts';
+import { docker, lastLine, tryCommand } from './docker-cli.ts';
+import { withFakeDocker } from './testing/fake-docker.ts';
+
+test('a cancelled command rejects with the reason', async () => {
+  const reason = new HarnessError('n2 exited');
+  const command = tryCommand('sleep', ['60'], { signal: AbortSignal.abort(reason) });
+  await expect(command).rejects.toBe(reason);
+});
+
+test('if a failed command printed nothing, the error says so', () => {
+  expect(lastLine({ ok: false, stdout: '\n', stderr: '' })).toBe('no error message');
+});
+
+test.each([
+  [
+    'Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?',
+    'no Docker engine answers',
+  ],
+  [
+    'failed to connect to the docker API at unix:///var/run/docker.sock; check if the path is correct and if the daemon is running: dial unix /var/run/docker.sock: connect: no such file or directory',
+    'no Docker engine answers',
+  ],
+  [
+    'permission denied while trying to connect to the docker API at unix:///var/run/docker.sock',
+    'this user has no access to the Docker engine',
+  ],
+])('if docker says "%s", the error says how to fix it', (stderr, expected) =>
+  withFakeDocker(`echo '${stderr}' >&2; exit 1`, async () => {
+    await expect(docker(['ps'])).rejects.toThrow(expected);
+  }),
+);

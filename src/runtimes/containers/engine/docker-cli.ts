@@ -1,0 +1,135 @@
+import { join } from 'node:path';
+import { shellWord } from '../../../base/command-line.ts';
+import { HarnessError } from '../../../base/errors.ts';
+import { packageFolder } from '../../../base/package-folder.ts';
+
+const DEFAULT_TIMEOUT_MS = 60_000;
+
+export interface CommandOptions {
+  readonly timeoutMs?: number;
+  /** Ends the command early; it then rejects with the signal's reason. */
+  readonly signal?: AbortSignal;
+  readonly cwd?: string;
+  /** Its standard input. Default: none. */
+  readonly input?: Uint8Array | undefined;
+  /** Added to the environment of this process. */
+  readonly environment?: Readonly<Record<string, string>>;
+}
+
+export interface CommandResult {
+  readonly ok: boolean;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** A prerequisite of runs in containers is missing. */
+export class PrerequisiteError extends HarnessError {
+  readonly problem: string;
+  /** The command that fixes it, for `splitbrain doctor`. Undefined if the usual fix applies. */
+  readonly fix: string | undefined;
+
+  /** @param advice what to do, as the end of the message */
+  constructor(problem: string, advice: string, fix?: string) {
+    super(`${problem}; ${advice}`);
+    this.problem = problem;
+    this.fix = fix;
+  }
+}
+
+export class MissingProgramError extends PrerequisiteError {
+  constructor(file: string) {
+    const fix = 'apt-get install docker.io docker-compose';
+    super(`there is no '${file}' command`, `install Docker (on Debian: ${fix})`, fix);
+  }
+}
+
+/**
+ * Runs one command to its end. If the command fails, this returns `ok: false` and does not throw.
+ *
+ * @throws MissingProgramError
+ * @throws HarnessError if it took too long
+ */
+export async function tryCommand(
+  file: string,
+  args: readonly string[],
+  options: CommandOptions = {},
+): Promise<CommandResult> {
+  const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
+  // Loaded here, because most commands of splitbrain do not need it, and it delays their start.
+  const { execa } = await import('execa');
+  const result = await execa(file, args, {
+    reject: false,
+    timeout: timeoutMs,
+    ...(options.input === undefined ? { stdin: 'ignore' } : { input: options.input }),
+    // Ctrl-C in a terminal must reach only the harness, which then stops its commands in an orderly
+    // way.
+    detached: true,
+    ...(options.signal === undefined ? {} : { cancelSignal: options.signal }),
+    ...(options.cwd === undefined ? {} : { cwd: options.cwd }),
+    env: options.environment ?? {},
+  });
+  const line = `${file} ${args.slice(0, 3).join(' ')}`;
+  if (result.code === 'ENOENT') throw new MissingProgramError(file);
+  if (result.isCanceled) throw options.signal?.reason;
+  if (result.timedOut) throw new HarnessError(`'${line} …' timed out after ${timeoutMs} ms`);
+  return { ok: result.exitCode === 0, stdout: result.stdout, stderr: result.stderr };
+}
+
+/** Runs `docker` with these arguments; see `tryCommand`. */
+export function tryDocker(
+  args: readonly string[],
+  options: CommandOptions = {},
+): Promise<CommandResult> {
+  return tryCommand('docker', args, options);
+}
+
+/**
+ * Runs `docker` with these arguments and resolves with its output.
+ *
+ * @throws HarnessError with the engine's message, if the command fails
+ */
+export async function docker(
+  args: readonly string[],
+  options: CommandOptions = {},
+): Promise<string> {
+  const result = await tryDocker(args, options);
+  if (result.ok) return result.stdout;
+  if (isEngineGone(result.stderr)) throw explainEngineFailure(result.stderr);
+  throw new HarnessError(`'docker ${args.slice(0, 3).join(' ')} …' failed: ${lastLine(result)}`);
+}
+
+/** @throws HarnessError that says how to fix it, if there is no docker command or no engine */
+export async function engineVersion(): Promise<string> {
+  const result = await tryDocker(['version', '--format', '{{.Server.Version}}'], {
+    timeoutMs: 15_000,
+  });
+  if (!result.ok) throw explainEngineFailure(result.stderr);
+  return result.stdout.trim();
+}
+
+/** The last line that a failed command printed, which usually names the problem. */
+export function lastLine({ stderr, stdout }: CommandResult): string {
+  return (stderr.trim() || stdout.trim()).split('\n').at(-1) || 'no error message';
+}
+
+/** Since version 29, docker says `failed to connect to the docker API`. */
+function isEngineGone(stderr: string): boolean {
+  return /cannot connect to the docker daemon|failed to connect to the docker api|permission denied while trying to connect/i.test(
+    stderr,
+  );
+}
+
+function explainEngineFailure(stderr: string): PrerequisiteError {
+  if (/permission denied/i.test(stderr)) {
+    return new PrerequisiteError(
+      'this user has no access to the Docker engine',
+      "join the group 'docker', or run as root",
+      'usermod --append --groups docker <user>',
+    );
+  }
+  const script = shellWord(join(packageFolder(), 'docker/engine.sh'));
+  return new PrerequisiteError(
+    'no Docker engine answers',
+    `start it with: systemctl start docker (without systemd: ${script} start)`,
+  );
+}

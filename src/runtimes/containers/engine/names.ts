@@ -1,0 +1,103 @@
+import { type ClientHost, MAX_CLIENT_HOSTS, type NodeId } from '../../../base/network.ts';
+import type { ProcessIdentity } from '../../../base/process-identity.ts';
+
+/**
+ * The names and labels of everything that a run creates in Docker. They are known before anything
+ * exists.
+ */
+
+export const RUN_LABEL = 'splitbrain.run';
+/** Marks everything that splitbrain creates, in every run. */
+export const OWN_LABEL = 'splitbrain=1';
+/** The process that started the run, as JSON. While it is alive, `clean` does not touch the run. */
+export const HARNESS_LABEL = 'splitbrain.harness';
+/** The run's results folder. `clean` saves the traces of a killed run there. */
+export const FOLDER_LABEL = 'splitbrain.folder';
+/** Labels a node's volume with the path of the trace file in the container. */
+export const TRACE_LABEL = 'splitbrain.trace';
+
+export const TOXIPROXY_API_PORT = 8474;
+
+export interface Layout {
+  readonly runId: string;
+  readonly project: string;
+  readonly nodes: readonly NodeId[];
+  readonly clientHosts: readonly ClientHost[];
+}
+
+/** @param clients number of client processes; they share the client hosts */
+export function planLayout(runId: string, nodes: readonly NodeId[], clients: number): Layout {
+  const hosts = Math.min(MAX_CLIENT_HOSTS, Math.max(1, clients));
+  const clientHosts = Array.from({ length: hosts }, (_, i): ClientHost => `c${i + 1}`);
+  return { runId, project: projectName(runId), nodes, clientHosts };
+}
+
+/** The proxy for connections that `from` opens to `to`. */
+export function proxyName(from: NodeId | ClientHost, to: NodeId): string {
+  return `${typeof from === 'number' ? nodeName(from) : from}-${nodeName(to)}`;
+}
+
+/** The proxy that the harness uses to control a node. No fault affects it. */
+export function controlProxyName(node: NodeId): string {
+  return `control-${nodeName(node)}`;
+}
+
+export function nodeName(node: NodeId): string {
+  return `n${node}`;
+}
+
+/** The container that runs a node's process. It stops when the process dies. */
+export function nodeContainer({ project }: Layout, node: NodeId): string {
+  return `${project}-${nodeName(node)}`;
+}
+
+/**
+ * The service that holds a node's network and keeps running when the node dies. So connections to a
+ * dead node are refused at once, as on a machine whose process has died. If the address disappeared
+ * too, Toxiproxy would hang while connecting (measured: 72 s) and block the whole link.
+ */
+export function networkService(node: NodeId): string {
+  return `${nodeName(node)}-net`;
+}
+
+export function networkContainer({ project }: Layout, node: NodeId): string {
+  return `${project}-${networkService(node)}`;
+}
+
+export function toxiproxyContainer({ project }: Layout): string {
+  return `${project}-toxiproxy`;
+}
+
+function projectName(runId: string): string {
+  return `splitbrain-${runId.toLowerCase().replaceAll(/[^a-z0-9_-]+/g, '-')}`;
+}
+
+interface RunOwner {
+  readonly runId: string;
+  readonly harness: ProcessIdentity;
+  /** The run's results folder on this machine. */
+  readonly runFolder: string;
+}
+
+/** The labels of everything that a run creates. `clean` uses them to find killed runs. */
+export function makeLabels({ runId, harness, runFolder }: RunOwner): Record<string, string> {
+  const [own = OWN_LABEL, value = ''] = OWN_LABEL.split('=');
+  return {
+    [RUN_LABEL]: runId,
+    [own]: value,
+    [HARNESS_LABEL]: JSON.stringify(harness),
+    [FOLDER_LABEL]: runFolder,
+  };
+}
+
+/** The same labels, for a compose file. */
+export function makeComposeLabels(owner: RunOwner): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(makeLabels(owner)).map(([name, value]) => [name, escapeDollars(value)]),
+  );
+}
+
+/** Escapes dollar signs, which start a variable in a compose file. */
+export function escapeDollars(text: string): string {
+  return text.replaceAll('$', '$$$$');
+}

@@ -1,0 +1,114 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { mkdir, open, rename, rm } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { HarnessError, messageOf } from '../../../base/errors.ts';
+import { docker, lastLine, tryDocker } from '../engine/docker-cli.ts';
+import { toxiproxyImage } from '../engine/images.ts';
+import { RUN_LABEL, TRACE_LABEL } from '../engine/names.ts';
+import { type EngineRun, findRuns, whyInUse } from './engine-runs.ts';
+
+/** The errors of `docker cp` if the node died before it wrote a trace. */
+const NO_SUCH_FILE = /no such container:path|could not find the file/i;
+
+/**
+ * Saves the traces of a run whose harness was killed, so that they exist only in Docker. Does
+ * nothing if there are none, no engine answers, or the run may still be going on.
+ *
+ * @param nodesFolder gets `<node>.jsonl` and `<node>.log`
+ * @throws HarnessError if there are traces, but they cannot be saved
+ */
+export async function saveTraces(runId: string, nodesFolder: string): Promise<void> {
+  const [run] = await findRuns(runId).catch(() => []);
+  if (run !== undefined && whyInUse(run) === null) await collectTraces(run, nodesFolder);
+}
+
+/**
+ * Saves each node's trace as `<folder>/<node>.jsonl` and its output as `<folder>/<node>.log`. Kills
+ * the nodes first, so that the copies do not end in the middle of a line. It is not an error if a
+ * node never started and so left no trace.
+ *
+ * @throws HarnessError if something cannot be saved
+ */
+export async function collectTraces(run: EngineRun, folder: string): Promise<void> {
+  const nodes = [...run.containers.keys()].filter((name) => /-n\d+$/.test(name));
+  if (nodes.length > 0) await tryDocker(['kill', ...nodes]);
+  try {
+    await mkdir(folder, { recursive: true });
+    await Promise.all(
+      nodes.map((container) => saveLog(container, join(folder, `${nodeIn(container)}.log`))),
+    );
+    const traces = await findTraces(run);
+    await Promise.all(traces.map((trace) => saveTrace(run, trace, folder)));
+  } catch (error) {
+    throw new HarnessError(`cannot save the nodes' traces in ${folder}: ${messageOf(error)}`);
+  }
+}
+
+/** The number at the end of the name of a node's container or volume. */
+function nodeIn(name: string): string {
+  return /\d+$/.exec(name)?.[0] ?? '';
+}
+
+/**
+ * Saves a container's output. Each line begins with its time, such as
+ * 2026-01-02T03:04:05.123456789Z.
+ */
+export async function saveLog(container: string, file: string): Promise<void> {
+  // Both streams go directly to the file. So they stay in order, and may be larger than this
+  // process's memory.
+  const output = await open(file, 'w');
+  const stdio = ['ignore', output.fd, output.fd] as const;
+  const logs = spawn('docker', ['logs', '--timestamps', container], { stdio: [...stdio] });
+  await once(logs, 'close').finally(() => output.close());
+}
+
+interface StoredTrace {
+  readonly volume: string;
+  /** In the node's container. */
+  readonly file: string;
+}
+
+/** Finds the traces by the labels of the volumes. Not all stores write traces. */
+async function findTraces({ runId }: EngineRun): Promise<readonly StoredTrace[]> {
+  const filters = [`label=${RUN_LABEL}=${runId}`, `label=${TRACE_LABEL}`];
+  const format = `{{.Name}} {{.Label "${TRACE_LABEL}"}}`;
+  const options = filters.flatMap((filter) => ['--filter', filter]);
+  const lines = (await docker(['volume', 'ls', ...options, '--format', format])).split('\n');
+  return lines.flatMap((line) => {
+    const [volume = '', file = ''] = line.split(' ');
+    return volume === '' ? [] : [{ volume, file }];
+  });
+}
+
+async function saveTrace(run: EngineRun, trace: StoredTrace, folder: string): Promise<void> {
+  const { volume } = trace;
+  const node = nodeIn(volume);
+  const own = [...run.containers.keys()].find((name) => name.endsWith(`-n${node}`));
+  const reader = own ?? (await containerOn(trace, run.runId));
+  try {
+    await copyTrace(reader, trace.file, join(folder, `${node}.jsonl`));
+  } finally {
+    if (own === undefined) await tryDocker(['rm', reader]);
+  }
+}
+
+/**
+ * Copies a trace out of a container that is not running. Does nothing if there is none.
+ *
+ * @throws HarnessError if that fails
+ */
+export async function copyTrace(container: string, trace: string, file: string): Promise<void> {
+  const partial = `${file}.tmp`;
+  const copied = await tryDocker(['cp', `${container}:${trace}`, partial]);
+  if (copied.ok && existsSync(partial)) return await rename(partial, file);
+  await rm(partial, { force: true });
+  if (!NO_SUCH_FILE.test(copied.stderr)) throw new HarnessError(lastLine(copied));
+}
+
+/** Creates a container, without starting it, to read a volume whose own container was removed. */
+async function containerOn({ volume, file }: StoredTrace, runId: string): Promise<string> {
+  const options = ['--label', `${RUN_LABEL}=${runId}`, '--volume', `${volume}:${dirname(file)}`];
+  return (await docker(['create', ...options, toxiproxyImage()])).trim();
+}

@@ -1,0 +1,207 @@
+import { HarnessError } from '../../../base/errors.ts';
+import { hashOf } from '../../../base/random.ts';
+import type { Link, NodeId } from '../../../contract/system.ts';
+import { proxyName } from '../engine/names.ts';
+import { FIRST_PROXY_PORT, LAST_PROXY_PORT, type PeerRoute, type Route } from '../layout.ts';
+import type { Holders } from './holders.ts';
+import { acceptRules, cutRules, delayRules, NO_DELAYS, redirectRule } from './rules.ts';
+import {
+  faultKey,
+  findStreams,
+  type LinkFault,
+  type Stream,
+  streamKey,
+  type Toxics,
+} from './toxics.ts';
+
+export interface LinksOptions {
+  readonly toxics: Toxics;
+  /** Its address in the nodes' network. */
+  readonly toxiproxyAddress: string;
+  readonly holders: Holders;
+}
+
+/**
+ * All links between nodes, and from clients to nodes. A link between two nodes has one route
+ * through Toxiproxy for each port on which the other node listens.
+ */
+export class Links {
+  readonly #options: LinksOptions;
+  readonly #routes: Route[] = [];
+  readonly #openPorts = new Set<string>();
+  /**
+   * The faults in force, by stream and kind. They are also injected on routes that are opened
+   * later.
+   */
+  readonly #inForce = new Map<string, readonly [Stream, LinkFault]>();
+  /** How often connections were delayed. */
+  #delays = 0;
+  #turn: Promise<void> = Promise.resolve();
+
+  constructor(options: LinksOptions) {
+    this.#options = options;
+  }
+
+  get hasFaults(): boolean {
+    return this.#inForce.size > 0;
+  }
+
+  /** Opens routes for which the nodes already have rules. */
+  open(routes: readonly Route[]): Promise<void> {
+    return this.#inTurn(() => this.#open(routes));
+  }
+
+  /** Opens the missing routes from all other nodes to these ports of a node. */
+  async openPorts(to: NodeId, ports: Iterable<number>): Promise<void> {
+    const findFresh = () => [...ports].filter((port) => !this.#openPorts.has(`${to}:${port}`));
+    // A restarted node need not wait for faults that begin or end meanwhile.
+    if (findFresh().length === 0) return;
+    await this.#inTurn(async () => {
+      const { holders, toxiproxyAddress } = this.#options;
+      const fresh = findFresh();
+      if (fresh.length === 0) return;
+      const peers = holders.nodes.filter(({ node }) => node !== to);
+      // Toxiproxy refuses an empty list.
+      if (peers.length === 0) return;
+      const routes = fresh
+        .flatMap((port) => peers.map(({ node: from }) => ({ from, to, port })))
+        .map((route, i) => this.#addProxyPort(route, i));
+      await this.#open(routes);
+      const target = holders.find(to);
+      const accept = routes.flatMap((route) => acceptRules(route, holders.find(route.from)));
+      await holders.setRules(to, accept.join('\n'));
+      const redirect = peers.map(({ node }) => {
+        const own = routes.filter(({ from }) => from === node);
+        const rules = own.map((route) => redirectRule(route, target, toxiproxyAddress));
+        return holders.setRules(node, rules.join('\n'));
+      });
+      await Promise.all(redirect);
+      for (const port of fresh) this.#openPorts.add(`${to}:${port}`);
+    });
+  }
+
+  /**
+   * Injects a fault on all routes of these links. UDP and other protocols can only be blocked, not
+   * slowed.
+   */
+  inject(links: readonly Link[], fault: LinkFault): Promise<void> {
+    return this.#inTurn(async () => {
+      const streams = findStreams(links);
+      for (const stream of streams)
+        this.#inForce.set(faultKey(stream, fault.kind), [stream, fault]);
+      await this.#options.toxics.inject(findRouteStreams(streams, this.#routes), fault);
+      if (fault.kind === 'block') await this.#setCutRules();
+    });
+  }
+
+  /**
+   * @param jitterMs each connection carries data again after a part of this time. Default: at once
+   */
+  heal(links: readonly Link[], kind: LinkFault['kind'], jitterMs = 0): Promise<void> {
+    return this.#inTurn(async () => {
+      const streams = findStreams(links);
+      for (const stream of streams) this.#inForce.delete(faultKey(stream, kind));
+      if (jitterMs > 0) await this.#delayConnections(streams, jitterMs);
+      // The rules go first. They would drop the packets with which Toxiproxy closes the connections
+      // of healed links.
+      if (kind === 'block') await this.#setCutRules();
+      await this.#options.toxics.heal(findRouteStreams(streams, this.#routes), kind);
+    });
+  }
+
+  healAll(): Promise<void> {
+    return this.#inTurn(async () => {
+      this.#inForce.clear();
+      const { holders, toxics } = this.#options;
+      await Promise.all(holders.nodes.map(({ node }) => holders.setRules(node, NO_DELAYS)));
+      await this.#setCutRules();
+      await toxics.healAll();
+    });
+  }
+
+  async #open(routes: readonly Route[]): Promise<void> {
+    const { toxics, holders } = this.#options;
+    const proxies = routes.map(({ name, to, proxyPort: port }) => ({
+      name,
+      port,
+      upstream: `${holders.find(to).address}:${port}`,
+    }));
+    await toxics.populate({ proxies });
+    this.#routes.push(...routes);
+    for (const [stream, fault] of this.#inForce.values()) {
+      await toxics.inject(findRouteStreams([stream], routes), fault);
+    }
+    if ([...this.#inForce.values()].some(([, { kind }]) => kind === 'block')) {
+      await this.#setCutRules();
+    }
+  }
+
+  /** Lets each connection on these streams carry data only after a time of its own. */
+  async #delayConnections(streams: readonly Stream[], jitterMs: number): Promise<void> {
+    const { holders } = this.#options;
+    this.#delays += 1;
+    const healed = new Set(findRouteStreams(streams, this.#routes).map(streamKey));
+    const delays = holders.nodes.map(async ({ node }) => {
+      // Data arrives at the node that accepted the connection, or at the one that opened it.
+      const arriving = this.#routes.filter(
+        ({ name: proxy, from, to }) =>
+          (to === node && healed.has(streamKey({ proxy, stream: 'upstream' }))) ||
+          (from === node && healed.has(streamKey({ proxy, stream: 'downstream' }))),
+      );
+      if (arriving.length === 0) return;
+      const ports = arriving.map(({ proxyPort }) => proxyPort);
+      await holders.setRules(node, delayRules(ports, jitterMs, hashOf(this.#delays, node)));
+    });
+    await Promise.all(delays);
+  }
+
+  #addProxyPort(route: Pick<PeerRoute, 'from' | 'to' | 'port'>, offset: number): PeerRoute {
+    const proxyPort = FIRST_PROXY_PORT + this.#routes.length + offset;
+    if (proxyPort > LAST_PROXY_PORT) {
+      throw new HarnessError(`the nodes listen on too many ports; the last one is ${route.port}`);
+    }
+    return { ...route, name: `${proxyName(route.from, route.to)}:${route.port}`, proxyPort };
+  }
+
+  async #setCutRules(): Promise<void> {
+    const { holders } = this.#options;
+    const isCut = (from: NodeId, to: NodeId, stream: Stream['stream']): boolean =>
+      this.#inForce.has(faultKey({ proxy: proxyName(from, to), stream }, 'block'));
+    const ports = (from: NodeId, to: NodeId): readonly number[] =>
+      this.#routes
+        .filter((route) => route.from === from && route.to === to)
+        .map(({ proxyPort }) => proxyPort);
+    const setRules = holders.nodes.map(({ node }) => {
+      const peers = holders.nodes.filter((peer) => peer.node !== node);
+      const cuts = peers.map((peer) => ({
+        peer,
+        losesRequests: isCut(peer.node, node, 'upstream'),
+        requestPorts: ports(peer.node, node),
+        losesReplies: isCut(node, peer.node, 'downstream'),
+        replyPorts: ports(node, peer.node),
+        isUnheard: isCut(node, peer.node, 'upstream'),
+      }));
+      return holders.setRules(node, cutRules(cuts));
+    });
+    await Promise.all(setRules);
+  }
+
+  /**
+   * Makes one change at a time. Otherwise a route that is opened while its link is cut could escape
+   * the fault.
+   */
+  #inTurn(work: () => Promise<void>): Promise<void> {
+    const done = this.#turn.then(work);
+    this.#turn = done.catch(() => {});
+    return done;
+  }
+}
+
+/** Translates streams of links into the streams of all their routes. */
+function findRouteStreams(streams: readonly Stream[], routes: readonly Route[]): readonly Stream[] {
+  return streams.flatMap(({ proxy, stream }) =>
+    routes
+      .filter(({ from, to }) => from !== 'control' && proxyName(from, to) === proxy)
+      .map(({ name }) => ({ proxy: name, stream })),
+  );
+}

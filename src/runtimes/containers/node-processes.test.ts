@@ -1,0 +1,25 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { eventually, temporaryFolder } from '../../cli/testing/command.ts';
+import { watchContainers } from './node-processes.ts';
+
+test('watching events ends also if docker is a script that starts the real command', async () => {
+  const { path, remove } = temporaryFolder();
+  const pidFile = join(path, 'pid');
+  const script = `#!/bin/sh\nsleep 600 &\necho $! >"${pidFile}.new"\nmv "${pidFile}.new" "${pidFile}"\nwait\n`;
+  writeFileSync(join(path, 'docker'), script, { mode: 0o755 });
+  vi.stubEnv('PATH', `${path}:${process.env.PATH}`);
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    remove();
+  });
+  const stop = watchContainers('run', vi.fn(), vi.fn());
+  await eventually('the script runs', () => existsSync(pidFile));
+  const pid = readFileSync(pidFile, 'utf8').trim();
+  const readState = async () => (await execa('ps', ['-o', 'stat=', pid], { reject: false })).stdout;
+  expect(await readState()).toMatch(/^[RSD]/);
+  stop();
+  await expect.poll(readState, { timeout: 50_000 }).toMatch(/^(Z|$)/);
+});

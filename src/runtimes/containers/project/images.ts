@@ -1,0 +1,79 @@
+import { createHash } from 'node:crypto';
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { packageFolder } from '../../../base/package-folder.ts';
+import {
+  baseImage,
+  buildImage,
+  ensurePulled,
+  hasImage,
+  type PullOptions,
+  toxiproxyImage,
+} from '../engine/images.ts';
+import type { Project } from './read-project.ts';
+
+const HOLDER_REPOSITORY = 'splitbrain-network';
+
+export interface ImageNeeds {
+  /** Whether clocks will be skewed. */
+  readonly hasClocks: boolean;
+  /** Whether the power will be cut. */
+  readonly hasPowerCuts: boolean;
+  readonly signal: AbortSignal;
+  readonly onDelay: (reason: string) => void;
+}
+
+export interface ClusterImages {
+  readonly holderImage: string;
+  /** Null if the power will not be cut. */
+  readonly diskImage: string | null;
+  readonly toxiproxyImage: string;
+}
+
+/**
+ * Pulls or builds all missing images of a cluster, except those that compose builds.
+ *
+ * @throws HarnessError if one cannot be pulled or built, with the fix
+ */
+export async function ensureClusterImages(
+  project: Project,
+  needs: ImageNeeds,
+): Promise<ClusterImages> {
+  await pull(toxiproxyImage(), needs);
+  const holderImage = await ensureOwnImage(needs.hasClocks ? 'clock' : 'network', needs);
+  const diskImage = needs.hasPowerCuts ? await ensureOwnImage('disk', needs) : null;
+  for (const [name, { image, platform, build }] of Object.entries(project.services)) {
+    if (image === undefined || build !== undefined) continue;
+    const fix = `check the image of ${name} in the compose file, or build it first`;
+    await pull(image, needs, { platform, fix });
+  }
+  return { holderImage, diskImage, toxiproxyImage: toxiproxyImage() };
+}
+
+async function pull(
+  image: string,
+  { signal, onDelay }: ImageNeeds,
+  options: PullOptions = {},
+): Promise<void> {
+  if (await hasImage(image)) return;
+  onDelay(`pulling ${image}`);
+  await ensurePulled(image, signal, options);
+}
+
+/** @param target the stage in `network.Dockerfile` */
+async function ensureOwnImage(
+  target: 'network' | 'clock' | 'disk',
+  needs: ImageNeeds,
+): Promise<string> {
+  const folder = join(packageFolder(), 'docker');
+  const hash = createHash('sha256').update(baseImage());
+  const sources = (await readdir(join(folder, 'clock'))).sort().map((name) => join('clock', name));
+  for (const file of ['network.Dockerfile', ...sources])
+    hash.update(await readFile(join(folder, file)));
+  const image = `${HOLDER_REPOSITORY}:${target}-${hash.digest('hex').slice(0, 12)}`;
+  if (await hasImage(image)) return image;
+  await pull(baseImage(), needs);
+  needs.onDelay('building an image for the network, which is needed only once');
+  await buildImage(image, join(folder, 'network.Dockerfile'), folder, needs.signal, target);
+  return image;
+}

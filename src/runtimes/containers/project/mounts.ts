@@ -1,0 +1,138 @@
+import { posix } from 'node:path';
+import type { NodeId } from '../../../contract/system.ts';
+import type { NodeVolume } from '../disks.ts';
+import type { ComposeFile } from './check-services.ts';
+import type { Mount, Project } from './read-project.ts';
+
+/** What is mounted. A volume without a source is new for each container. */
+interface ParsedMount {
+  readonly kind: 'folder' | 'volume' | 'empty' | 'unknown';
+  readonly source: string | undefined;
+  readonly isReadOnly: boolean;
+}
+
+/**
+ * A service with access to such a socket can stop and remove any container, also through a
+ * read-only mount.
+ */
+const ENGINE_SOCKET = /\/(?:docker|podman|containerd)\.sock$/;
+/** The folders that usually hold one. */
+const SOCKET_FOLDERS = ['/', '/run', '/var', '/var/run', '/run/containerd', '/run/podman'];
+/** Mounts that are empty at the start, or cannot be written to. */
+const EMPTY_TYPES = ['tmpfs', 'image'];
+
+/**
+ * Refuses mounts through which a service could change real data, and volumes that nodes share.
+ *
+ * @throws UsageError with line and fix
+ */
+export function checkMounts(project: Project, nodes: readonly string[], file: ComposeFile): void {
+  for (const [name, service] of Object.entries(project.services)) {
+    for (const mount of (service.volumes ?? []).map(parseMount)) {
+      const problem = findProblem(project, name, mount);
+      if (problem !== null) throw file.error(['services', name, 'volumes'], problem);
+    }
+  }
+  const owners = new Map<string, string>();
+  for (const node of nodes) {
+    for (const { kind, source, isReadOnly } of (project.services[node]?.volumes ?? []).map(
+      parseMount,
+    )) {
+      if (kind !== 'volume' || source === undefined || isReadOnly) continue;
+      const other = owners.get(source);
+      if (other !== undefined && other !== node) {
+        const shared = `${other} and ${node} share the volume '${source}'`;
+        const message = `${shared}. Give each node its own volume.`;
+        throw file.error(['services', node, 'volumes'], message);
+      }
+      owners.set(source, node);
+    }
+  }
+}
+
+/**
+ * The volumes in which nodes keep their data.
+ *
+ * @param nodes service names by node
+ * @throws UsageError with line and fix, if a node has none, or does not have it for itself
+ */
+export function findNodeVolumes(
+  { services }: Project,
+  nodes: ReadonlyMap<NodeId, string>,
+  file: ComposeFile,
+): NodeVolume[] {
+  const mounted = Object.entries(services).flatMap(([service, { volumes = [] }]) =>
+    volumes.map(parseMount).flatMap(({ kind, source, isReadOnly }) => {
+      return kind === 'volume' && source !== undefined ? [{ service, source, isReadOnly }] : [];
+    }),
+  );
+  return [...nodes].flatMap(([node, name]) => {
+    const written = mounted.filter(({ service, isReadOnly }) => service === name && !isReadOnly);
+    const own = [...new Set(written.map(({ source }) => source))];
+    if (own.length === 0) {
+      const fix = `Mount a named volume where ${name} keeps its data, such as ${name}-data:/data. If it has none, give it a role with 'disk: false'.`;
+      throw file.error(['services', name], `a power cut needs to know the data of ${name}. ${fix}`);
+    }
+    return own.map((volume) => {
+      // Even a read-only mount would keep the disk from starting again.
+      const other = mounted.find(({ service, source }) => source === volume && service !== name);
+      if (other === undefined) return { node, volume };
+      const problem = `${other.service} uses the volume '${volume}' of ${name} too, and would lose power with it`;
+      throw file.error(
+        ['services', other.service, 'volumes'],
+        `${problem}. Remove it there, even if it is read-only.`,
+      );
+    });
+  });
+}
+
+function findProblem(project: Project, service: string, mount: ParsedMount): string | null {
+  const { kind, source = '', isReadOnly } = mount;
+  if (kind === 'folder' && (ENGINE_SOCKET.test(source) || SOCKET_FOLDERS.includes(source))) {
+    return `${service} can control Docker through ${source}, and with it other projects. Remove this mount.`;
+  }
+  if (isReadOnly || kind === 'empty') return null;
+  const readOnly = `If ${service} only reads it, add ':ro' to the mount.`;
+  if (kind === 'folder') {
+    return (
+      `${service} can write to ${source}, which may hold real data. Use a named volume instead: ` +
+      `it is empty at the start of each run. ${readOnly}`
+    );
+  }
+  if (kind === 'volume' && !isStoredElsewhere(project, source)) return null;
+  return (
+    `${service} can write to the volume '${source}', which exists outside of this project and may hold ` +
+    `real data. Remove 'external' and 'driver_opts' from it, so that each run gets an empty one. ${readOnly}`
+  );
+}
+
+/** Whether a named volume may hold data from before the run. */
+export function isStoredElsewhere(project: Project, name: string): boolean {
+  const { external, driver = 'local', driver_opts: options = {} } = project.volumes[name] ?? {};
+  if (external) return true;
+  // The options of other drivers may name a server or a folder.
+  if (driver !== 'local') return Object.keys(options).length > 0;
+  return options.device !== undefined && options.type !== 'tmpfs';
+}
+
+function parseMount(mount: Mount): ParsedMount {
+  if (typeof mount !== 'string') {
+    const { type, source, read_only: isReadOnly = false, bind } = mount;
+    if (EMPTY_TYPES.includes(type)) return { kind: 'empty', source, isReadOnly };
+    if (type === 'volume') return { kind: 'volume', source, isReadOnly };
+    if (type !== 'bind') return { kind: 'unknown', source, isReadOnly };
+    // Otherwise, other disks that are mounted below the folder stay writable.
+    const isAllReadOnly = isReadOnly && bind?.recursive !== 'writable';
+    return { kind: 'folder', source: normalize(source), isReadOnly: isAllReadOnly };
+  }
+  const [first = '', target, mode = ''] = mount.split(':');
+  if (target === undefined) return { kind: 'volume', source: undefined, isReadOnly: false };
+  const isReadOnly = mode.split(',').includes('ro');
+  if (!first.startsWith('/')) return { kind: 'volume', source: first, isReadOnly };
+  return { kind: 'folder', source: normalize(first), isReadOnly };
+}
+
+/** Without a slash at the end. */
+function normalize(folder = ''): string {
+  return posix.join('/', folder, '.');
+}

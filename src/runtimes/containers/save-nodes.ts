@@ -1,0 +1,122 @@
+import { spawn } from 'node:child_process';
+import { createWriteStream } from 'node:fs';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { dirname, join, posix } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { constants, createGzip } from 'node:zlib';
+import type { NodeId } from '../../contract/system.ts';
+import { CLOCK_FOLDER } from './clocks.ts';
+import { docker, tryDocker } from './engine/docker-cli.ts';
+import { networkService, RUN_LABEL } from './engine/names.ts';
+import type { ClusterLayout } from './layout.ts';
+import { copyTrace, saveLog } from './leftovers/collect.ts';
+import { TOXIPROXY_SERVICE } from './project/derive-project.ts';
+
+/** The limit for one volume or folder, before it is compressed. */
+const MAX_SIZE = 256 * 1024 * 1024;
+
+/**
+ * Kills all services and saves their logs, and the files of nodes. For node 1, these are
+ * `<folder>/1.log`, its trace in `<folder>/1.jsonl` if it writes one, and, for example,
+ * `<folder>/1-var-lib-redis.tar.gz` for `/var/lib/redis`. The logs of other services have their
+ * names. If a folder is too large, a text file says so instead.
+ *
+ * @throws HarnessError if the engine fails
+ */
+export async function saveNodes(layout: ClusterLayout, folder: string): Promise<void> {
+  const { trace } = layout;
+  const notData = [CLOCK_FOLDER, ...(trace === null ? [] : [posix.dirname(trace.file)])];
+  const nodes = new Map([...layout.services].map(([node, name]) => [name, node]));
+  const services = (await listContainers(layout)).filter(({ service }) => !isOurs(layout, service));
+  if (services.length === 0) return;
+  // Files that change while they are copied would be inconsistent.
+  await tryDocker(['kill', ...services.map(({ container }) => container)]);
+  await mkdir(folder, { recursive: true });
+  await Promise.all(
+    services.map(async ({ service, container }) => {
+      const node = nodes.get(service);
+      await saveLog(container, join(folder, `${node ?? service}.log`));
+      if (node === undefined) return;
+      if (trace !== null) await copyTrace(container, trace.file, join(folder, `${node}.jsonl`));
+      const paths = (await dataPaths(container)).filter((path) => !notData.includes(path));
+      await saveData(node, container, paths, folder);
+    }),
+  );
+}
+
+interface ServiceContainer {
+  readonly service: string;
+  readonly container: string;
+}
+
+async function listContainers({ runId }: ClusterLayout): Promise<readonly ServiceContainer[]> {
+  const format = '{{.Label "com.docker.compose.service"}} {{.Names}}';
+  const filter = ['--filter', `label=${RUN_LABEL}=${runId}`];
+  const lines = (await docker(['ps', '--all', ...filter, '--format', format])).split('\n');
+  return lines
+    .filter((line) => line !== '')
+    .map((line) => {
+      const [service = '', container = ''] = line.split(' ');
+      return { service, container };
+    });
+}
+
+/** Only splitbrain starts containers without a service. */
+function isOurs({ nodes }: ClusterLayout, service: string): boolean {
+  return (
+    service === '' ||
+    service === TOXIPROXY_SERVICE ||
+    nodes.some((node) => service === networkService(node))
+  );
+}
+
+async function saveData(
+  node: NodeId,
+  container: string,
+  paths: readonly string[],
+  folder: string,
+): Promise<void> {
+  for (const path of paths) {
+    const name = join(folder, `${node}${path.replaceAll('/', '-')}`);
+    if (await copy(`${container}:${path}`, `${name}.tar.gz`)) continue;
+    await rm(`${name}.tar.gz`, { force: true });
+    const size = `larger than ${MAX_SIZE / 1024 / 1024} MB`;
+    await writeFile(
+      `${name}.txt`,
+      `The files in ${path} were not saved, because they are ${size}.\n`,
+    );
+  }
+}
+
+/** The paths of a container's volumes, and of files and folders that it created outside of them. */
+async function dataPaths(container: string): Promise<readonly string[]> {
+  const format = '{{range .Mounts}}{{println .Type .Destination}}{{end}}';
+  const [mounted, changed] = await Promise.all([
+    docker(['inspect', '--format', format, container]),
+    docker(['diff', container]),
+  ]);
+  const mounts = mounted.split('\n').map((line) => line.split(' '));
+  const volumes = mounts.flatMap(([type, path]) => (type === 'volume' && path ? path : []));
+  const made = changed.split('\n').flatMap((line) => (line.startsWith('A ') ? line.slice(2) : []));
+  // The folders in which something is mounted were created by Docker, not by the store.
+  const isMount = (path: string) => mounts.some(([, mount]) => `${mount}/`.startsWith(`${path}/`));
+  return [...volumes, ...made.filter((path) => !made.includes(dirname(path)) && !isMount(path))];
+}
+
+/** @returns false if it is too large */
+async function copy(from: string, file: string): Promise<boolean> {
+  let size = 0;
+  const tar = spawn('docker', ['cp', from, '-'], { stdio: ['ignore', 'pipe', 'ignore'] });
+  const count = async function* (chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+    for await (const chunk of chunks) {
+      size += chunk.length;
+      if (size > MAX_SIZE) return;
+      yield chunk;
+    }
+  };
+  // Most of what stores reserve on a disk is zeros, and any level removes them.
+  const gzip = createGzip({ level: constants.Z_BEST_SPEED });
+  await pipeline(tar.stdout, count, gzip, createWriteStream(file));
+  tar.kill();
+  return size <= MAX_SIZE;
+}

@@ -1,0 +1,119 @@
+import { promisify } from 'node:util';
+import { gunzip, gzip } from 'node:zlib';
+import { HarnessError, UsageError } from '../../base/errors.ts';
+import type { Files, NodeDisk, NodeId } from '../../contract/system.ts';
+import { CLOCK_FOLDER } from './clocks.ts';
+import { docker } from './engine/docker-cli.ts';
+import { networkContainer, nodeContainer } from './engine/names.ts';
+import type { ClusterLayout } from './layout.ts';
+
+/** All files of a node are in memory while one is chosen. */
+const MAX_BYTES = 1 << 30;
+const BLOCK_BYTES = 512;
+/** Where the helper mounts the volumes, each under the path that it has in the node. */
+const ROOT = '/disk';
+
+interface Mount {
+  readonly Type: string;
+  readonly Name?: string;
+  readonly Destination: string;
+  readonly RW: boolean;
+}
+
+/**
+ * The files in a node's volumes, through a short-lived container of ours. A node can write only to
+ * volumes that the run has created: see `checkMounts`.
+ */
+export class VolumeFiles implements NodeDisk {
+  readonly #image: string;
+  readonly #volumes: readonly Mount[];
+
+  private constructor(image: string, volumes: readonly Mount[]) {
+    this.#image = image;
+    this.#volumes = volumes;
+  }
+
+  /**
+   * @param nodes those that have a disk. Their containers must exist
+   * @throws UsageError if one has no volume for itself
+   */
+  static async find(
+    layout: ClusterLayout,
+    nodes: readonly NodeId[],
+  ): Promise<ReadonlyMap<NodeId, VolumeFiles>> {
+    const containers = layout.nodes.map((node) => nodeContainer(layout, node));
+    const [lines, image] = await Promise.all([
+      docker(['inspect', '--format', '{{json .Mounts}}', ...containers]),
+      docker(['inspect', '--format', '{{.Image}}', networkContainer(layout, 1)]),
+    ]);
+    const mounts = lines.split('\n').map((line): readonly Mount[] => JSON.parse(line));
+    const isData = ({ Type, Name, Destination, RW }: Mount) =>
+      Type === 'volume' &&
+      RW &&
+      Destination !== CLOCK_FOLDER &&
+      !layout.trace?.file.startsWith(`${Destination}/`) &&
+      mounts.filter((all) => all.some((other) => other.Name === Name)).length === 1;
+    return new Map(
+      nodes.map((node) => {
+        const volumes = mounts[layout.nodes.indexOf(node)]?.filter(isData) ?? [];
+        if (volumes.length > 0) return [node, new VolumeFiles(image.trim(), volumes)];
+        const name = layout.services.get(node);
+        throw new UsageError(
+          `damage needs to know the data of ${name}. Mount a volume that no other node uses where it keeps its data, such as ${name}-data:/data.`,
+        );
+      }),
+    );
+  }
+
+  /** @throws HarnessError if they are too large */
+  async readFiles(): Promise<Files> {
+    // The exit code of tar is ignored, because a running node may change files meanwhile.
+    const text = await this.#run(`tar --create --format=gnu -C ${ROOT} . | gzip -1 | base64 -w0`);
+    const options = { maxOutputLength: MAX_BYTES };
+    const tar = await promisify(gunzip)(Buffer.from(text, 'base64'), options).catch((cause) => {
+      throw new HarnessError('damage cannot read the files of a node; its limit is 1 GiB', {
+        cause,
+      });
+    });
+    return readTar(tar);
+  }
+
+  /** In place, so that the file keeps its owner and its mode. */
+  async writeFile(path: string, bytes: Uint8Array): Promise<void> {
+    const input = await promisify(gzip)(bytes, { level: 1 });
+    await this.#run('gzip -d >"$1" && sync -f "$1"', [ROOT + path], input);
+  }
+
+  async wipe(): Promise<void> {
+    const folders = this.#volumes.map(({ Destination }) => ROOT + Destination);
+    // A volume may be mounted in another one, and must stay.
+    const empty = 'find "$1" -xdev -mindepth 1 ! -exec mountpoint -q {} \\; -delete 2>/dev/null';
+    await this.#run(`while [ $# -gt 0 ]; do ${empty}; sync -f "$1"; shift; done`, folders);
+  }
+
+  #run(script: string, args: readonly string[] = [], input?: Uint8Array): Promise<string> {
+    const mounts = this.#volumes.flatMap(({ Name, Destination }) => [
+      '--volume',
+      `${Name}:${ROOT}${Destination}:nocopy`,
+    ]);
+    const run = ['run', '--rm', '--interactive', '--network', 'none', '--log-driver', 'none'];
+    return docker([...run, ...mounts, this.#image, 'sh', '-c', script, 'sh', ...args], { input });
+  }
+}
+
+/** The regular files in an archive of GNU tar, by their paths without the leading dot. */
+function readTar(tar: Buffer): Files {
+  const files = new Map<string, Uint8Array>();
+  const readText = (bytes: Buffer) => bytes.toString().split('\0', 1)[0] ?? '';
+  let longName: string | null = null;
+  for (let at = 0; at < tar.length && tar[at] !== 0; ) {
+    const size = Number.parseInt(tar.toString('latin1', at + 124, at + 136), 8);
+    const type = tar.toString('latin1', at + 156, at + 157);
+    const content = tar.subarray(at + BLOCK_BYTES, at + BLOCK_BYTES + size);
+    const name: string = longName ?? readText(tar.subarray(at, at + 100));
+    if (type === '0') files.set(name.slice(1), content);
+    longName = type === 'L' ? readText(content) : null;
+    at += BLOCK_BYTES * (1 + Math.ceil(size / BLOCK_BYTES));
+  }
+  return files;
+}

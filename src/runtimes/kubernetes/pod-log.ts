@@ -1,0 +1,71 @@
+import { createWriteStream, type WriteStream } from 'node:fs';
+import { finished } from 'node:stream/promises';
+import { SEARCHED_LINES } from '../../base/uncaught.ts';
+import { describeLogEnd } from '../remote/log-end.ts';
+import type { Kubectl, Stream } from './api/kubectl.ts';
+
+/** So many lines from before the run are saved. */
+const TAIL_LINES = 20;
+
+/** Saves what a node prints while it does, because the log of a deleted pod is gone. */
+export class PodLog {
+  readonly #kubectl: Pick<Kubectl, 'follow'>;
+  readonly #pod: string;
+  readonly #file: WriteStream;
+  readonly #tail: string[] = [];
+  #stream: Stream | null = null;
+  #hasFollowed = false;
+  /** The time of the last line, as Kubernetes wrote it. */
+  #lastTime: string | null = null;
+
+  constructor(kubectl: Pick<Kubectl, 'follow'>, pod: string, file: string) {
+    this.#kubectl = kubectl;
+    this.#pod = pod;
+    this.#file = createWriteStream(file, { flags: 'a' }).on('error', () => {});
+  }
+
+  /** Continues after the last line, unless it is still following an earlier container. */
+  follow(container: string): void {
+    if (this.#stream !== null) return;
+    const since = this.#lastTime;
+    const first = this.#hasFollowed ? [] : [`--tail=${TAIL_LINES}`];
+    const from = since === null ? first : [`--since-time=${since}`];
+    const args = ['logs', '--follow', '--timestamps', ...from, '--container', container, this.#pod];
+    this.#hasFollowed = true;
+    // Kubernetes starts at a whole second. A vote that appeared twice would look like a second one.
+    const savedNs = since === null ? null : parseTimeNs(since);
+    this.#stream = this.#kubectl.follow(args, (line) => {
+      const [time = ''] = line.split(' ', 1);
+      const atNs = parseTimeNs(time);
+      if (atNs === null || (savedNs !== null && atNs <= savedNs)) return;
+      this.#lastTime = time;
+      this.#file.write(`${line}\n`);
+      this.#tail.push(line.slice(time.length + 1));
+      this.#tail.splice(0, this.#tail.length - SEARCHED_LINES);
+    });
+    void this.#stream.ended.then(() => {
+      this.#stream = null;
+    });
+  }
+
+  /** The last lines, with a sentence that introduces them. */
+  describe(): string {
+    return describeLogEnd(this.#tail);
+  }
+
+  async close(): Promise<void> {
+    this.#stream?.stop();
+    await this.#stream?.ended;
+    await finished(this.#file.end()).catch(() => {});
+  }
+}
+
+/** Reads a time such as `2026-03-01T10:00:00.123456789Z`. Null if the text is none. */
+function parseTimeNs(text: string): bigint | null {
+  const [, second, fraction = '', zone] =
+    /^([\d-]{10}T[\d:]{8})(?:\.(\d{1,9}))?(Z|[+-][\d:]{5})$/.exec(text) ?? [];
+  const timeMs = Date.parse(`${second}${zone}`);
+  return Number.isNaN(timeMs)
+    ? null
+    : BigInt(timeMs) * 1_000_000n + BigInt(fraction.padEnd(9, '0'));
+}

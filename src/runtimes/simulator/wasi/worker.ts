@@ -1,0 +1,74 @@
+import { workerData } from 'node:worker_threads';
+import { messageOf } from '../../../base/errors.ts';
+import { ABORTED_CODE } from '../../../base/uncaught.ts';
+import { exitWithCode, type ProgramExit } from '../machine.ts';
+import type { ProgramStart, Request } from '../thread/messages.ts';
+import { announceThread, ProgramHost, Stopped } from '../thread/program-host.ts';
+import type { ThreadData } from '../thread/shared-memory.ts';
+import { type Host, ProgramMemory } from './calls/host.ts';
+import { wasiCalls } from './calls/imports.ts';
+import { Exit } from './calls/process-calls.ts';
+
+const BUSY_NS = 10e9;
+const BUSY_HINT =
+  'splitbrain: this program has worked for 10 s of simulated time without waiting for anything. Programs that wait in a loop may never read their input here. In Go, use channels or time.Sleep with at least 1 ms instead of runtime.Gosched.\n';
+
+class WasiHost extends ProgramHost implements Host {
+  readonly memory = new ProgramMemory();
+  #hasHint = false;
+
+  override spend(ns: number): void {
+    super.spend(ns);
+    if (this.#hasHint || this.clock.busyNs <= BUSY_NS) return;
+    this.#hasHint = true;
+    this.write(2, Buffer.from(BUSY_HINT));
+  }
+}
+
+const { shared, program: module } = workerData as ThreadData<WebAssembly.Module>;
+// The innermost frames of a panic belong to the runtime of the language.
+Error.stackTraceLimit = 30;
+announceThread(shared);
+for (;;) {
+  const host = new WasiHost(shared);
+  const { order } = host;
+  host.end(order.kind === 'start' ? run(host, order.program) : { kind: 'stopped' });
+}
+
+function run(host: WasiHost, program: ProgramStart): Request {
+  try {
+    const imports = { wasi_snapshot_preview1: wasiCalls(host, program) };
+    const { exports } = new WebAssembly.Instance(module, imports);
+    host.memory.attach(exports.memory as WebAssembly.Memory);
+    (exports._start as () => void)();
+    return { kind: 'ended', exit: exitWithCode(0) };
+  } catch (error) {
+    if (error instanceof Stopped) return { kind: 'stopped' };
+    return { kind: 'ended', exit: toExit(error) };
+  }
+}
+
+function toExit(error: unknown): ProgramExit {
+  if (error instanceof Exit) return exitWithCode(error.exitCode);
+  const detail = explainTrap(error);
+  if (!isTrap(error)) return { what: 'crashed', detail };
+  // The other frames are ours, and differ between machines.
+  const stack = (error.stack ?? '').split('\n').filter((line) => line.includes('wasm://'));
+  const uncaught = { reason: `a trap: ${detail}`, stack };
+  return { what: 'crashed', detail, code: ABORTED_CODE, uncaught };
+}
+
+function isTrap(error: unknown): error is Error {
+  return error instanceof WebAssembly.RuntimeError || isStackOverflow(error);
+}
+
+function isStackOverflow(error: unknown): boolean {
+  return error instanceof RangeError && error.message.includes('call stack');
+}
+
+function explainTrap(error: unknown): string {
+  const message = messageOf(error);
+  if (isStackOverflow(error)) return 'stack overflow. Does a function call itself without end?';
+  if (message === 'unreachable') return 'it reached "unreachable", as after a panic or abort()';
+  return message;
+}
