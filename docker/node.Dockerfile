@@ -13,8 +13,7 @@ RUN mkdir /data /trace && chown node:node /data /trace
 WORKDIR /store
 COPY package.json ./
 COPY dist/src/base ./dist/src/base
-COPY dist/src/raft ./dist/src/raft
-COPY dist/src/kv ./dist/src/kv
+COPY dist/src/store ./dist/src/store
 COPY dist/src/node ./dist/src/node
 
 USER node

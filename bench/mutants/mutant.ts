@@ -1,6 +1,6 @@
 import type { FaultKind } from '../../src/nemesis/faults/list.ts';
-import type { ServerRules } from '../../src/node/rules.ts';
-import type * as profiles from '../../src/raft/testing/profiles.ts';
+import type * as profiles from '../../src/store/raft/testing/profiles.ts';
+import type { ServerRules } from '../../src/store/server/rules.ts';
 
 export const GROUPS = [
   'elections',

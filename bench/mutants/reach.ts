@@ -1,6 +1,6 @@
-import { KvStore } from '../../src/kv/index.ts';
-import { type ServerRules, withDefaults } from '../../src/node/rules.ts';
 import type { PlannedRun } from '../../src/run/plan/plan.ts';
+import { KvStore } from '../../src/store/kv/index.ts';
+import { type ServerRules, withDefaults } from '../../src/store/server/rules.ts';
 import type { Mutant } from './mutant.ts';
 import { runWith } from './search.ts';
 

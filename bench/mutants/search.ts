@@ -1,8 +1,8 @@
-import type { ServerRules } from '../../src/node/rules.ts';
 import type { PlannedRun } from '../../src/run/plan/plan.ts';
 import type { Verdict, VerdictFile } from '../../src/run/records/results.ts';
 import { simulate } from '../../src/run/simulate/simulate.ts';
 import { evidenceIn } from '../../src/run/verdict/evidence.ts';
+import type { ServerRules } from '../../src/store/server/rules.ts';
 import { flawedStore } from '../../src/systems/raft-kv/raft-kv.ts';
 
 /** The result of runs with one seed after another. */

@@ -1,5 +1,5 @@
-import type { ServerRules } from '../../src/node/rules.ts';
 import type { VerdictFile } from '../../src/run/records/results.ts';
+import type { ServerRules } from '../../src/store/server/rules.ts';
 import { LEGAL, MUTANTS } from './catalogue/index.ts';
 import { planNightly } from './nightly-plan.ts';
 import { runWith, type SearchResult, search } from './search.ts';

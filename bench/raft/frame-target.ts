@@ -1,6 +1,6 @@
 import { connect, type Socket } from 'node:net';
-import { encodeFrame, FrameDecoder } from '../../src/node/host/network/frames.ts';
-import type { ClientReply, ClientRequest } from '../../src/node/protocol.ts';
+import { encodeFrame, FrameDecoder } from '../../src/store/server/host/network/frames.ts';
+import type { ClientReply, ClientRequest } from '../../src/store/server/protocol.ts';
 import { LOAD, type Target } from './load.ts';
 
 /** One client: a connection with one request at a time. */

@@ -1,10 +1,10 @@
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { listen } from '../node/host/network/listen.ts';
-import { freePort } from '../node/host/network/testing/free-port.ts';
-import { type RunningNode, runNode } from '../node/host/node.ts';
-import { Server } from '../node/server.ts';
+import { listen } from '../store/server/host/network/listen.ts';
+import { freePort } from '../store/server/host/network/testing/free-port.ts';
+import { type RunningNode, runNode } from '../store/server/host/node.ts';
+import { Server } from '../store/server/server.ts';
 import { temporaryFolder } from './testing/command.ts';
 import { commandHere } from './testing/command-here.ts';
 

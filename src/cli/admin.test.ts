@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Status } from '../node/protocol.ts';
+import type { Status } from '../store/server/protocol.ts';
 import { formatStatus } from './admin.ts';
 
 const configuration = {

@@ -1,7 +1,11 @@
 import type { ArgumentsCamelCase, CommandModule, Options } from 'yargs';
 import { parseDurationMs } from '../base/duration.ts';
-import { type AddressedStatus, AdminClient, findLeader } from '../node/host/http/admin-client.ts';
-import type { AdminOrder, ConfigurationStatus } from '../node/protocol.ts';
+import {
+  type AddressedStatus,
+  AdminClient,
+  findLeader,
+} from '../store/server/host/http/admin-client.ts';
+import type { AdminOrder, ConfigurationStatus } from '../store/server/protocol.ts';
 import { ORDERS, parseAddress, parseNode } from './admin/orders.ts';
 import { EXIT_CODES } from './process/exit-codes.ts';
 import { print, printJson, tell } from './terminal/print.ts';

@@ -2,9 +2,9 @@ import { readFileSync, rmSync, symlinkSync, truncateSync, writeFileSync } from '
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { flipByte, writeLog } from '../node/host/testing/log-folder.ts';
-import { snapshotName } from '../node/snapshots/snapshot-file.ts';
-import { makeSnapshot } from '../node/testing/snapshot.ts';
+import { flipByte, writeLog } from '../store/server/host/testing/log-folder.ts';
+import { snapshotName } from '../store/server/snapshots/snapshot-file.ts';
+import { makeSnapshot } from '../store/server/testing/snapshot.ts';
 import { BIN, temporaryFolder } from './testing/command.ts';
 import { commandHere } from './testing/command-here.ts';
 

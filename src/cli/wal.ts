@@ -1,7 +1,12 @@
 import type { CommandModule } from 'yargs';
 import { plural } from '../../checker/plural.ts';
-import { readSnapshots, readWal, type SnapshotFile, type WalFile } from '../node/host/inspect.ts';
-import type { WalRecord } from '../node/wal/record-types.ts';
+import {
+  readSnapshots,
+  readWal,
+  type SnapshotFile,
+  type WalFile,
+} from '../store/server/host/inspect.ts';
+import type { WalRecord } from '../store/server/wal/record-types.ts';
 import { print, printJson, printWhileRead, tell } from './terminal/print.ts';
 import { describeOptions, introduce, listing } from './usage/help.ts';
 

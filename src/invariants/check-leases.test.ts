@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceEvent } from '../node/trace.ts';
+import type { TraceEvent } from '../store/server/trace.ts';
 import type { InvariantName } from './finding.ts';
 import { append, durable, LEADER, role, START, type Trace, writeTraces } from './testing/traces.ts';
 import { tracesFolder } from './testing/traces-folder.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { NODE_RULES } from '../node/rules.ts';
-import { RULES } from '../raft/index.ts';
+import { RULES } from '../store/raft/index.ts';
+import { NODE_RULES } from '../store/server/rules.ts';
 import { flawedRun } from './testing/flawed-run.ts';
 
 const OPTIONS = { seed: 1, faults: ['partition', 'crash'], durationMs: 20_000 } as const;

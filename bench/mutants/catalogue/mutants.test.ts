@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { RULES } from '../../../src/raft/index.ts';
+import { RULES } from '../../../src/store/raft/index.ts';
 import { brokenInvariantOf, DETECTED, MASKED, SLOW_TEST_SEEDS } from './testing.ts';
 
 /**

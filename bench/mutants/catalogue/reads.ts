@@ -1,4 +1,4 @@
-import type { Host } from '../../../src/node/host.ts';
+import type { Host } from '../../../src/store/server/host.ts';
 import { MISTAKES } from '../../../src/systems/raft-kv/mistakes.ts';
 import type { Mutant } from '../mutant.ts';
 

@@ -1,4 +1,4 @@
-import { KvStore } from '../../../src/kv/index.ts';
+import { KvStore } from '../../../src/store/kv/index.ts';
 import type { Mutant } from '../mutant.ts';
 
 function linesOf(store: KvStore): string[] {

@@ -1,7 +1,7 @@
-import { RaftAssertionError, type Rules } from '../../../src/raft/index.ts';
-import { InvariantBroken } from '../../../src/raft/testing/invariants.ts';
-import * as profiles from '../../../src/raft/testing/profiles.ts';
-import { type BrokenSeed, findBrokenSeed } from '../../../src/raft/testing/seeds.ts';
+import { RaftAssertionError, type Rules } from '../../../src/store/raft/index.ts';
+import { InvariantBroken } from '../../../src/store/raft/testing/invariants.ts';
+import * as profiles from '../../../src/store/raft/testing/profiles.ts';
+import { type BrokenSeed, findBrokenSeed } from '../../../src/store/raft/testing/seeds.ts';
 import type { Detection, Masking, Mutant } from '../mutant.ts';
 import { CORE_ONLY, LEGAL, MUTANTS } from './index.ts';
 

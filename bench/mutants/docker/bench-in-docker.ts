@@ -91,9 +91,9 @@ const MISTAKES = 'src/systems/raft-kv/mistakes.js';
 function copyWithBug(root: string, folder: string, id: string): void {
   for (const part of PARTS) cpSync(join(root, part), join(folder, part), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
-  const node = join(folder, 'dist/src/node');
+  const node = join(folder, 'dist/src/store/server');
   // From here, the catalogue's imports lead to dist/src, as they do in dist-bench/.
-  const catalogue = join(node, 'mutants');
+  const catalogue = join(node, '../mutants');
   cpSync(join(root, 'dist-bench/bench/mutants/catalogue'), catalogue, { recursive: true });
   // A node's image has no src/systems.
   cpSync(join(root, 'dist', MISTAKES), join(catalogue, 'mistakes.js'));
@@ -107,7 +107,7 @@ function copyWithBug(root: string, folder: string, id: string): void {
 
 function flawedServer(id: string): string {
   return `import { Server as CorrectServer } from './correct-server.js';
-import { MUTANTS } from './mutants/index.js';
+import { MUTANTS } from '../mutants/index.js';
 
 const { rules } = Object.values(MUTANTS).flat().find(({ id }) => id === '${id}');
 

@@ -1,5 +1,5 @@
 import { UsageError } from '../../base/errors.ts';
-import type { AdminOrder, NodeId } from '../../node/protocol.ts';
+import type { AdminOrder, NodeId } from '../../store/server/protocol.ts';
 
 /** A subcommand of `admin` that changes a cluster. */
 interface OrderCommand {

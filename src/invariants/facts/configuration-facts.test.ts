@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { TraceEvent } from '../../node/trace.ts';
-import { type Configuration, configurationOf } from '../../raft/index.ts';
+import { type Configuration, configurationOf } from '../../store/raft/index.ts';
+import type { TraceEvent } from '../../store/server/trace.ts';
 import type { Finding } from '../finding.ts';
 import { tracesFolder } from '../testing/traces-folder.ts';
 

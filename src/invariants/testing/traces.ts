@@ -1,7 +1,7 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { TraceEvent } from '../../node/trace.ts';
-import { configurationOf } from '../../raft/index.ts';
+import { configurationOf } from '../../store/raft/index.ts';
+import type { TraceEvent } from '../../store/server/trace.ts';
 
 /**
  * The events of one node in order, each after the node's term. A restart begins a new incarnation,

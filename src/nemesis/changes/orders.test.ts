@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Status } from '../../node/protocol.ts';
+import type { Status } from '../../store/server/protocol.ts';
 import type { Fault } from '../faults/list.ts';
 import type { FlawedCluster, Flaws } from '../testing/flawed-cluster.ts';
 import { at, runFaults } from '../testing/run-faults.ts';

@@ -9,7 +9,7 @@ import type {
   Skew,
 } from '../../contract/system.ts';
 import { TraceMemory } from '../../invariants/write-trace.ts';
-import type { Status } from '../../node/protocol.ts';
+import type { Status } from '../../store/server/protocol.ts';
 import { SimCluster } from '../../systems/raft-kv/sim/sim-cluster.ts';
 import { listStreams, streamName } from '../targets/links.ts';
 

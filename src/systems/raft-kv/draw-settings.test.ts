@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../base/random.ts';
-import { makeRaftConfig } from '../../node/server-parts.ts';
-import { RULES } from '../../raft/index.ts';
+import { RULES } from '../../store/raft/index.ts';
+import { makeRaftConfig } from '../../store/server/server-parts.ts';
 import { drawSettings } from './draw-settings.ts';
 import { serverConfigOf } from './server-config.ts';
 import { chooseSettings } from './settings.ts';

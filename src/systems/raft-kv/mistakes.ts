@@ -1,4 +1,4 @@
-import type { ServerRules } from '../../node/rules.ts';
+import type { ServerRules } from '../../store/server/rules.ts';
 
 interface Mistake {
   /** For `--help` and reports. */

@@ -1,7 +1,7 @@
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { Settings } from '../../contract/system.ts';
-import type { ServerConfig } from '../../node/protocol.ts';
+import type { ServerConfig } from '../../store/server/protocol.ts';
 import type { MistakeName } from './mistakes.ts';
 
 /** Server settings that are usually drawn from the seed. Clients see no difference. */

@@ -2,7 +2,7 @@ import type { Ability, ClusterConfig, Evidence, System } from '../../contract/sy
 import { checkTraces } from '../../invariants/check-traces.ts';
 import { tracesIn } from '../../invariants/read-trace.ts';
 import { TraceMemory } from '../../invariants/write-trace.ts';
-import type { PeerMessage } from '../../node/peer-messages.ts';
+import type { PeerMessage } from '../../store/server/peer-messages.ts';
 import { IMPOSSIBLE_ERRORS } from './client/impossible-errors.ts';
 import { nodeImageName } from './containers/node-image.ts';
 import { storeCluster } from './containers/store-cluster.ts';

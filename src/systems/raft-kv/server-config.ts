@@ -1,5 +1,5 @@
 import type { ClusterConfig } from '../../contract/system.ts';
-import type { NodeId, ServerConfig } from '../../node/protocol.ts';
+import type { NodeId, ServerConfig } from '../../store/server/protocol.ts';
 import type { StoreSettings } from './settings.ts';
 
 /** What a cluster of the bundled store is built from. */

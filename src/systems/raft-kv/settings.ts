@@ -2,7 +2,7 @@ import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { Settings, SettingsNotes } from '../../contract/system.ts';
-import { type NodeId, READ_MODES, type ReadMode } from '../../node/protocol.ts';
+import { type NodeId, READ_MODES, type ReadMode } from '../../store/server/protocol.ts';
 import { MISTAKE_NAMES, MISTAKES } from './mistakes.ts';
 import {
   chooseOtherSettings,

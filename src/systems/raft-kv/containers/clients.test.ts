@@ -2,9 +2,9 @@ import { createServer, type Server } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { OfferedRequests } from '../../../base/offered-requests.ts';
 import { RealClock } from '../../../base/real-clock.ts';
-import { ClientPort } from '../../../node/host/network/client-port.ts';
-import { listen } from '../../../node/host/network/listen.ts';
-import type { ClientReply, ClientRequest } from '../../../node/protocol.ts';
+import { ClientPort } from '../../../store/server/host/network/client-port.ts';
+import { listen } from '../../../store/server/host/network/listen.ts';
+import type { ClientReply, ClientRequest } from '../../../store/server/protocol.ts';
 import { DockerClient } from './clients.ts';
 
 const HOST = '127.0.0.1';

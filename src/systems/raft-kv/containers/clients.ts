@@ -9,8 +9,8 @@ import type {
   Session,
   SessionOptions,
 } from '../../../contract/system.ts';
-import { sendOrder } from '../../../node/host/http/admin-client.ts';
-import type { Status } from '../../../node/protocol.ts';
+import { sendOrder } from '../../../store/server/host/http/admin-client.ts';
+import type { Status } from '../../../store/server/protocol.ts';
 import { openSession } from '../client/operations.ts';
 import type { StoreClient, StoreReply, StoreRequest } from '../client/store-client.ts';
 import { Connection, type RequestOutcome } from './connection.ts';

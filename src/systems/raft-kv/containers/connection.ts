@@ -4,8 +4,8 @@ import {
   FrameWriter,
   type Hello,
   parseHello,
-} from '../../../node/host/network/frames.ts';
-import type { ClientReply } from '../../../node/protocol.ts';
+} from '../../../store/server/host/network/frames.ts';
+import type { ClientReply } from '../../../store/server/protocol.ts';
 import type { StoreRequest } from '../client/store-client.ts';
 
 /** An idle connection is closed after this time, because its client process may have ended. */

@@ -16,7 +16,7 @@ const NODE_REPOSITORY = 'splitbrain-node';
 /** Set by docker/node.Dockerfile. */
 const IMAGE_LABEL = 'splitbrain.image=node';
 /** The folders of dist/src/ that a node needs. */
-const PARTS = ['base', 'raft', 'kv', 'node'];
+const PARTS = ['base', 'store', 'node'];
 
 /**
  * Builds the image of a node if it is missing or its code has changed.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseSettings } from '../../../node/host/settings.ts';
+import { parseSettings } from '../../../store/server/host/settings.ts';
 import { composeFile } from './store-cluster.ts';
 
 test('each node knows the others by the names of their services, and has its own data', () => {

@@ -9,7 +9,7 @@ import { StoreClients } from './clients.ts';
 import { ensureNodeImage } from './node-image.ts';
 
 /**
- * Of `src/node/host/main.ts`: a node that found a bug or a broken disk, and one that could not
+ * Of `src/store/server/host/main.ts`: a node that found a bug or a broken disk, and one that could not
  * start.
  */
 const EXIT_CODES = [70, 71];
@@ -66,7 +66,7 @@ function nodeService(config: Config, node: NodeId, image: string): object {
   };
 }
 
-/** In the format that src/node/host/settings.ts reads. */
+/** In the format that src/store/server/host/settings.ts reads. */
 function nodeSettings(config: Config, node: NodeId): object {
   const peers = config.nodes.filter((peer) => peer !== node);
   return {

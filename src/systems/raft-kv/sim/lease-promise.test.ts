@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AppendReply, AppendRequest, RaftMessage } from '../../../raft/messages.ts';
+import type { AppendReply, AppendRequest, RaftMessage } from '../../../store/raft/messages.ts';
 import { LeasePromise } from './lease-promise.ts';
 
 const LEADER = 1;

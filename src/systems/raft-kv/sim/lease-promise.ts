@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../base/network.ts';
-import type { PeerMessage } from '../../../node/peer-messages.ts';
+import type { PeerMessage } from '../../../store/server/peer-messages.ts';
 
 /**
  * The promise that a leader's lease relies on (thesis 6.4.1): a node that answers a heartbeat votes

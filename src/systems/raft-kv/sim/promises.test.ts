@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { TraceRecord } from '../../../node/trace.ts';
-import type { AppendReply, SnapshotReply } from '../../../raft/messages.ts';
+import type { AppendReply, SnapshotReply } from '../../../store/raft/messages.ts';
+import type { TraceRecord } from '../../../store/server/trace.ts';
 import { Promises } from './promises.ts';
 
 const START: TraceRecord = {

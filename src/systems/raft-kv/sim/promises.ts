@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../base/network.ts';
 import type { TraceRecord as CheckedRecord, PromiseName } from '../../../invariants/events.ts';
-import type { PeerMessage } from '../../../node/peer-messages.ts';
-import type { TraceRecord } from '../../../node/trace.ts';
+import type { PeerMessage } from '../../../store/server/peer-messages.ts';
+import type { TraceRecord } from '../../../store/server/trace.ts';
 import { LeasePromise } from './lease-promise.ts';
 
 /** What a node told others about its disk. */

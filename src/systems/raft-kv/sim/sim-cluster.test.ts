@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Link, NodeId } from '../../../base/network.ts';
-import type { Status } from '../../../node/protocol.ts';
+import type { Status } from '../../../store/server/protocol.ts';
 import type { StoreCommand, StoreReply } from '../client/store-client.ts';
 import { SimCluster, type SimFlaws } from './sim-cluster.ts';
 

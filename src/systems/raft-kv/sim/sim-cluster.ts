@@ -12,8 +12,6 @@ import type {
   SessionOptions,
 } from '../../../contract/system.ts';
 import { TraceFiles, type TraceMemory } from '../../../invariants/write-trace.ts';
-import type { AdminOrder, AdminReply, Status } from '../../../node/protocol.ts';
-import type { ServerRules } from '../../../node/server.ts';
 import { Ambush } from '../../../runtimes/simulator/ambush.ts';
 import { SimNetwork } from '../../../runtimes/simulator/network.ts';
 import { NetworkedCluster } from '../../../runtimes/simulator/networked-cluster.ts';
@@ -21,6 +19,8 @@ import { OpenRequests } from '../../../runtimes/simulator/open-requests.ts';
 import { Probes } from '../../../runtimes/simulator/probes.ts';
 import { type DiskFailureRates, SimDisk } from '../../../runtimes/simulator/sim-disk.ts';
 import { Timeline } from '../../../runtimes/simulator/timeline.ts';
+import type { AdminOrder, AdminReply, Status } from '../../../store/server/protocol.ts';
+import type { ServerRules } from '../../../store/server/server.ts';
 import { noticeEvent } from '../../raft-moments.ts';
 import { openSession } from '../client/operations.ts';
 import type { StoreClient } from '../client/store-client.ts';

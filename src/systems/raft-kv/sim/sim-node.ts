@@ -1,6 +1,9 @@
 import type { Random } from '../../../base/random.ts';
-import type { Disk, Host, Timer } from '../../../node/host.ts';
-import { isReply, type PeerMessage } from '../../../node/peer-messages.ts';
+import { SimClock } from '../../../runtimes/simulator/sim-clock.ts';
+import type { SimDisk } from '../../../runtimes/simulator/sim-disk.ts';
+import type { Timeline } from '../../../runtimes/simulator/timeline.ts';
+import type { Disk, Host, Timer } from '../../../store/server/host.ts';
+import { isReply, type PeerMessage } from '../../../store/server/peer-messages.ts';
 import type {
   AdminOrder,
   AdminReply,
@@ -9,12 +12,9 @@ import type {
   NodeId,
   ServerConfig,
   Status,
-} from '../../../node/protocol.ts';
-import { Server, type ServerRules } from '../../../node/server.ts';
-import type { TraceRecord } from '../../../node/trace.ts';
-import { SimClock } from '../../../runtimes/simulator/sim-clock.ts';
-import type { SimDisk } from '../../../runtimes/simulator/sim-disk.ts';
-import type { Timeline } from '../../../runtimes/simulator/timeline.ts';
+} from '../../../store/server/protocol.ts';
+import { Server, type ServerRules } from '../../../store/server/server.ts';
+import type { TraceRecord } from '../../../store/server/trace.ts';
 
 /** What a simulated node needs from its environment. */
 export interface SimEnvironment {

@@ -1,14 +1,14 @@
 import type { NodeId } from '../../../base/network.ts';
 import type { Random } from '../../../base/random.ts';
-import { encodeFrame, FrameDecoder } from '../../../node/host/network/frames.ts';
+import { isReply, type RaftMessage } from '../../../store/raft/messages.ts';
+import { encodeFrame, FrameDecoder } from '../../../store/server/host/network/frames.ts';
 import {
   MalformedRequest,
   makeRefusal,
   parseRequest,
-} from '../../../node/host/network/parse-request.ts';
-import { RequestFrames } from '../../../node/host/network/request-frames.ts';
-import type { ClientReply, ClientRequest } from '../../../node/protocol.ts';
-import { isReply, type RaftMessage } from '../../../raft/messages.ts';
+} from '../../../store/server/host/network/parse-request.ts';
+import { RequestFrames } from '../../../store/server/host/network/request-frames.ts';
+import type { ClientReply, ClientRequest } from '../../../store/server/protocol.ts';
 
 /**
  * Sends everything through the code that servers use for sockets: what arrives is what they would

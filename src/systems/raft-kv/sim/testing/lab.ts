@@ -5,8 +5,13 @@ import type { Link, NodeId } from '../../../../base/network.ts';
 import { Random } from '../../../../base/random.ts';
 import { checkTraces } from '../../../../invariants/check-traces.ts';
 import { tracesIn } from '../../../../invariants/read-trace.ts';
-import type { AdminErrorCode, AdminOrder, AdminReply, Status } from '../../../../node/protocol.ts';
-import type { TraceRecord } from '../../../../node/trace.ts';
+import type {
+  AdminErrorCode,
+  AdminOrder,
+  AdminReply,
+  Status,
+} from '../../../../store/server/protocol.ts';
+import type { TraceRecord } from '../../../../store/server/trace.ts';
 import type { StoreSettings } from '../../settings.ts';
 import { SimCluster } from '../sim-cluster.ts';
 import { LabClient } from './lab-client.ts';
