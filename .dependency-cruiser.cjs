@@ -53,7 +53,7 @@ const folders = {
     'src/report',
     contract,
   ],
-  'src/serve': ['src/base', 'src/run', 'src/report', 'src/nightly'],
+  'src/cli/serve': ['src/base', 'src/run', 'src/report', 'src/nightly'],
 };
 
 const allowed = Object.entries(folders).map(([folder, mayImport]) => ({
@@ -97,7 +97,7 @@ module.exports = {
       comment: 'What tests any store imports none of them, only the contract.',
       severity: 'error',
       from: {
-        path: '^src/(nemesis|run|report|nightly|serve)/',
+        path: '^src/(nemesis|run|report|nightly|cli/serve)/',
         pathNot: ['\\.test\\.ts$', '/testing/'],
       },
       to: { path: '^src/(systems|store)/' },

@@ -16,7 +16,7 @@ function defineProject(name: string, include: string, timeoutMs: number, options
   return { test: { name, include: [include], tags: TAGS, experimental, ...shared, ...options } };
 }
 
-const filesEndingIn = (suffix: string) => `{bench,checker,workloads,src}/**/*.${suffix}`;
+const filesEndingIn = (suffix: string) => `{bench,checker,docs,workloads,src}/**/*.${suffix}`;
 
 /** The name of a test file says which project it is in. CONTRIBUTING.md says when each runs. */
 const config: ViteUserConfig = defineConfig({

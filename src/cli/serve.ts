@@ -1,9 +1,9 @@
 import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
-import { type PageServer, serveResults } from '../serve/serve.ts';
 import { isUnderNohup } from './process/nohup.ts';
 import { watchNpm } from './process/npm-parent.ts';
+import { type PageServer, serveResults } from './serve/page-server.ts';
 import { printLine, tell } from './terminal/print.ts';
 import { describeOptions, introduce, RESULTS_OPTION } from './usage/help.ts';
 

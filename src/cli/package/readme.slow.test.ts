@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { check } from '../../../checker/index.ts';
-import { CHECK_FIELDS, RUN_FIELDS, RUN_FOLDER } from '../../reference/testing/files.ts';
+import { CHECK_FIELDS, RUN_FIELDS, RUN_FOLDER } from '../../../docs/generator/files.ts';
 import { temporaryFolder } from '../testing/command.ts';
 import { commandHere } from '../testing/command-here.ts';
 

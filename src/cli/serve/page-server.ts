@@ -3,9 +3,9 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { messageOf } from '../base/errors.ts';
-import { NIGHT_FILE } from '../nightly/night-folder.ts';
-import { RUN_FILES } from '../run/records/folder.ts';
+import { messageOf } from '../../base/errors.ts';
+import { NIGHT_FILE } from '../../nightly/night-folder.ts';
+import { RUN_FILES } from '../../run/records/folder.ts';
 import { frontPage } from './front-page.ts';
 
 const HTML = 'text/html; charset=utf-8';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
-import { packageFolder } from '../../base/package-folder.ts';
+import { packageFolder } from '../../src/base/package-folder.ts';
 
 /** An export of the package, or another declaration that a page describes. */
 export interface Declared {
@@ -107,5 +107,5 @@ export function listDescendants(root: ts.Node): ts.Node[] {
 function expectOne<T>(found: readonly T[], what: string): T {
   const [first] = found;
   if (first !== undefined && found.length === 1) return first;
-  throw new Error(`there are ${found.length} ${what}, but src/reference/testing/ expects one`);
+  throw new Error(`there are ${found.length} ${what}, but docs/generator/ expects one`);
 }

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { packageFolder } from '../base/package-folder.ts';
-import { makeAnchors } from './testing/markdown.ts';
+import { packageFolder } from '../../src/base/package-folder.ts';
+import { makeAnchors } from './markdown.ts';
 
 const ROOT = packageFolder();
 /** Folders that are not ours, or that builds and runs write. */

@@ -1,7 +1,7 @@
 /** A page of the reference. Empty blocks are left out. */
 export function renderPage(title: string, blocks: readonly string[]): string {
   const note =
-    '<!-- Generated. To update it, run: npx vitest run --project fast src/reference -u -->';
+    '<!-- Generated. To update it, run: npx vitest run --project fast docs/generator -u -->';
   return `${joinBlocks([`# ${title}`, note, ...blocks])}\n`;
 }
 
@@ -58,7 +58,7 @@ export function matchDescriptions(
 ): [name: string, description: string][] {
   const missing = names.filter((name) => !(name in descriptions));
   const outdated = Object.keys(descriptions).filter((name) => !names.includes(name));
-  const fix = `${subject}: in src/reference/testing/,`;
+  const fix = `${subject}: in docs/generator/,`;
   if (missing.length > 0) throw new Error(`${fix} describe ${missing.join(', ')}`);
   if (outdated.length > 0) throw new Error(`${fix} remove ${outdated.join(', ')}`);
   return Object.entries(descriptions);

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type PageServer, serveResults } from './serve.ts';
+import { type PageServer, serveResults } from './page-server.ts';
 
 const SECRET = 'a file that is no report';
 const REPORT = '<!doctype html>the report';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { packageFolder } from '../../base/package-folder.ts';
+import { packageFolder } from '../../src/base/package-folder.ts';
 import { code, matchDescriptions, renderPage, renderTable } from './markdown.ts';
 import { renderKeys } from './store-file.ts';
 

@@ -1,17 +1,17 @@
 import { existsSync } from 'node:fs';
 import { basename, join, posix } from 'node:path';
-import { forReader } from '../base/command-line.ts';
-import { type ListedNight, listNights, NIGHT_PAGE } from '../nightly/night-folder.ts';
-import { asset } from '../report/assets.ts';
-import { countNoun, date } from '../report/format.ts';
-import { type Html, h } from '../report/html.ts';
-import { claimsTable } from '../report/night/claims.ts';
-import { renderPage } from '../report/page.ts';
-import { type Row, section, table } from '../report/sections/parts.ts';
-import { badge } from '../report/sections/verdict.ts';
-import { omitVerdict } from '../run/findings/wording.ts';
-import { RUN_FILES } from '../run/records/folder.ts';
-import { describeResult, type ListedRun, listSingleRuns } from '../run/records/list.ts';
+import { forReader } from '../../base/command-line.ts';
+import { type ListedNight, listNights, NIGHT_PAGE } from '../../nightly/night-folder.ts';
+import { asset } from '../../report/assets.ts';
+import { countNoun, date } from '../../report/format.ts';
+import { type Html, h } from '../../report/html.ts';
+import { claimsTable } from '../../report/night/claims.ts';
+import { renderPage } from '../../report/page.ts';
+import { type Row, section, table } from '../../report/sections/parts.ts';
+import { badge } from '../../report/sections/verdict.ts';
+import { omitVerdict } from '../../run/findings/wording.ts';
+import { RUN_FILES } from '../../run/records/folder.ts';
+import { describeResult, type ListedRun, listSingleRuns } from '../../run/records/list.ts';
 
 const COLUMNS = [{ title: 'Verdict' }, { title: 'Started' }, { title: 'Result' }];
 

@@ -1,6 +1,6 @@
 import type { CommandModule, Options } from 'yargs';
-import { forReader } from '../../base/command-line.ts';
-import { commandsFor } from '../../cli/commands.ts';
+import { forReader } from '../../src/base/command-line.ts';
+import { commandsFor } from '../../src/cli/commands.ts';
 import { code, fence, joinBlocks, makeAnchors, renderPage, renderTable } from './markdown.ts';
 
 /** What a command declares to yargs. */

@@ -1,11 +1,11 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { packageFolder } from '../base/package-folder.ts';
-import { DESCRIBED_VARIABLES, findOwnVariables, findReadVariables } from './testing/environment.ts';
-import { matchDescriptions } from './testing/markdown.ts';
-import { renderReference } from './testing/pages.ts';
-import { Source } from './testing/source.ts';
+import { packageFolder } from '../../src/base/package-folder.ts';
+import { DESCRIBED_VARIABLES, findOwnVariables, findReadVariables } from './environment.ts';
+import { matchDescriptions } from './markdown.ts';
+import { renderReference } from './pages.ts';
+import { Source } from './source.ts';
 
 const FOLDER = join(packageFolder(), 'docs/reference');
 /** Parsing the product takes seconds, and much longer on a busy machine. */

@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { saveNight } from '../nightly/night-folder.ts';
-import { pageOf } from '../nightly/page.ts';
-import type { NightRecord } from '../nightly/records.ts';
-import { nightOf, PROMISE, tallyOf, VALID } from '../nightly/testing/nights.ts';
+import { saveNight } from '../../nightly/night-folder.ts';
+import { pageOf } from '../../nightly/page.ts';
+import type { NightRecord } from '../../nightly/records.ts';
+import { nightOf, PROMISE, tallyOf, VALID } from '../../nightly/testing/nights.ts';
 import { frontPage } from './front-page.ts';
 
 it('shows the claims of each store as they are after its latest night', () => {
