@@ -27,6 +27,16 @@ const KINDS: readonly (readonly [string, (node: ts.Node) => boolean])[] = [
 ];
 
 const OTHER_TYPES = 'types.md';
+/** Users write or read values of these types, although the package does not export them. */
+const USED_TYPES = [
+  'CheckedHistory',
+  'Engine',
+  'GeneratorOptions',
+  'HistorySource',
+  'Meaning',
+  'Monotonic',
+  'Random',
+];
 
 /** The pages that describe declarations, and the links between them. */
 export class Api {
@@ -46,13 +56,11 @@ export class Api {
     );
     for (const [entry, exports] of this.#exports) this.#addLinks(formatFileName(entry), exports);
     // A Map also iterates over the entries that the loop adds.
-    const roots = [...[...this.#exports.values()].flat(), ...stored];
+    const roots = [...stored, ...USED_TYPES.map((name) => source.findType(name))];
     const reached = new Map(roots.map((one) => [one.node, one]));
     for (const node of reached.keys()) {
-      // Following every method would lead through all internals, so this follows only data from there.
-      const isExported = this.#links.has(node);
-      if (!isExported && ts.isClassDeclaration(node)) continue;
-      for (const used of listUsedTypes(source, node, !isExported)) reached.set(used.node, used);
+      if (ts.isClassDeclaration(node)) continue;
+      for (const used of listUsedTypes(source, node, true)) reached.set(used.node, used);
     }
     this.#others = [...reached.values()]
       .filter(({ node }) => !this.#links.has(node))
@@ -77,7 +85,7 @@ export class Api {
       this.#renderEntryPoint(entry, exports),
     ]);
     const others = renderPage('Other types', [
-      'These types appear in the API, in [files and in the output of `--json`](files.md). The package does not export them, so their names may change.',
+      'These types appear in [files and in the output of `--json`](files.md), or in arguments that you write. The package does not export them, so their names may change. Any other type that the reference does not describe is internal.',
       '## From A to Z',
       ...this.#others.map((one) => this.#render(one)),
     ]);

@@ -59,15 +59,20 @@ export class Source {
   }
 
   /**
-   * Finds an interface or a type alias.
+   * Finds an interface, a type alias or a class.
    *
    * @param word text in its declaration, if several types have the name
    */
   findType(name: string, word = ''): Declared {
     const found = this.files
       .flatMap((file) => file.statements)
-      .filter((node) => ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node))
-      .filter((node) => node.name.text === name && node.getText().includes(word));
+      .filter(
+        (node) =>
+          ts.isInterfaceDeclaration(node) ||
+          ts.isTypeAliasDeclaration(node) ||
+          ts.isClassDeclaration(node),
+      )
+      .filter((node) => node.name?.text === name && node.getText().includes(word));
     return { name, node: expectOne(found, `types named ${name}`) };
   }
 
