@@ -75,7 +75,7 @@ function rarePart({ mutants }: Matrix): string {
   });
   return `## Rare bugs
 
-Only these show whether one method is better than another. Each is searched for ${FIRST_SEEDS.length} times, with other seeds.
+Only these show whether one method is better than another. Each is searched for up to ${FIRST_SEEDS.length} times, with other seeds, while there is time.
 
 ${table(['id', 'bug', 'found by', 'found in', 'median CPU s'], rows)}`;
 }
