@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Json } from '../checker/history/event.ts';
-import type { Step } from '../checker/history/steps.ts';
+import type { TransactionStep } from '../checker/history/steps.ts';
 import { workloadByName } from './index.ts';
 import { drive } from './testing/drive.ts';
 import type { Invocation } from './workload.ts';
@@ -21,7 +21,7 @@ function makeLists(lost: number) {
   const lists = new Map<Json, Json[]>();
   let appends = 0;
   return ({ value }: Invocation): Json =>
-    (value as readonly Step[]).map(([f, key, element = null]) => {
+    (value as readonly TransactionStep[]).map(([f, key, element = null]) => {
       const list = lists.get(key) ?? [];
       if (f === 'r') return [f, key, list];
       if (++appends !== lost) lists.set(key, [...list, element]);

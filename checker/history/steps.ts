@@ -2,7 +2,7 @@ import type { Json } from './event.ts';
 import { isList, sameJson } from './json.ts';
 
 /** One operation of a transaction: `["append","x",1]`, `["w","x",1]` or `["r","x",[1]]`. */
-export type Step = readonly [f: string, key: Json, value: Json];
+export type TransactionStep = readonly [f: string, key: Json, value: Json];
 
 /** The operation name that marks an event as a transaction: `"f":"txn"`. */
 export const TXN = 'txn';
@@ -30,7 +30,7 @@ export function kindOf(step: unknown): number | undefined {
 }
 
 /** True if the value is a non-empty list of transaction steps. */
-export function areSteps(value: unknown): value is readonly Step[] {
+export function areSteps(value: unknown): value is readonly TransactionStep[] {
   return (
     Array.isArray(value) && value.length > 0 && value.every((step) => kindOf(step) !== undefined)
   );
@@ -41,14 +41,14 @@ export function areSteps(value: unknown): value is readonly Step[] {
  * Writes and appends must be equal. The read `["r","x",5]` matches `["r","x",null]`, and also
  * `["r",null,null]`, which leaves the key open.
  */
-export function repeats(step: Step, kind: number, asked: Json): boolean {
+export function repeats(step: TransactionStep, kind: number, asked: Json): boolean {
   if (kind !== READ) return sameJson(asked, step);
   if (!isList(asked) || (asked[0] !== step[0] && kindOf(asked) !== READ)) return false;
   return asked[1] === null || sameJson(asked[1] as Json, step[1]);
 }
 
 /** Returns a transaction's steps as they were invoked: `["r","x",5]` becomes `["r","x",null]`. */
-export function stripAnswers(steps: readonly Step[]): readonly Step[] {
+export function stripAnswers(steps: readonly TransactionStep[]): readonly TransactionStep[] {
   return steps.map((step) => (kindOf(step) === READ ? [step[0], step[1], null] : step));
 }
 
@@ -61,7 +61,7 @@ export function isWithoutAnswers(asked: Json | undefined, steps: Json | undefine
   if (!isList(asked) || !isList(steps) || asked.length !== steps.length) return false;
   for (let at = 0; at < steps.length; at++) {
     const one = asked[at];
-    const step = steps[at] as Step;
+    const step = steps[at] as TransactionStep;
     const kind = kindOf(step);
     if (kind === undefined || !isList(one) || one.length !== 3) return false;
     const value = kind === READ ? null : step[2];

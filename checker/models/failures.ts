@@ -1,7 +1,7 @@
 import type { Operation } from '../history/operation.ts';
 
 /** What the error of a failed operation says about the object. */
-export type Finding =
+export type FailureMeaning =
   /** The queue was empty. */
   | 'empty'
   /** There was no such key or element. */
@@ -23,7 +23,7 @@ export type Finding =
  * Error names that clients and Jepsen tests use. Matching ignores case, spaces, hyphens and
  * underscores, so `KeyNotFound` matches `key-not-found`.
  */
-const FINDINGS: ReadonlyMap<string, Finding> = new Map<string, Finding>([
+const FINDINGS: ReadonlyMap<string, FailureMeaning> = new Map<string, FailureMeaning>([
   ['empty', 'empty'],
   ['queue-empty', 'empty'],
   ['queue-is-empty', 'empty'],
@@ -73,7 +73,7 @@ const FINDINGS_BY_NAME = new Map(
  *
  * @returns null if it reveals nothing, for example if the connection was lost
  */
-export function interpretFailure(operation: Operation): Finding | null {
+export function interpretFailure(operation: Operation): FailureMeaning | null {
   const { outcome, output, error } = operation;
   if (outcome === 'ok')
     return output === false || output === 0 ? interpretFalsyAnswer(operation) : null;
@@ -84,11 +84,11 @@ export function interpretFailure(operation: Operation): Finding | null {
  * Returns what the error of a failed operation reveals about the object, or null. The error
  * `precondition-failed` reveals nothing: a Maelstrom server may send it without comparing values.
  */
-export function findingInFailure(error: string): Finding | null {
+export function findingInFailure(error: string): FailureMeaning | null {
   return headOfError(error) === 'precondition-failed' ? null : findingIn(error);
 }
 
-function interpretFalsyAnswer({ f, input, output }: Operation): Finding | null {
+function interpretFalsyAnswer({ f, input, output }: Operation): FailureMeaning | null {
   // The answer may simply echo the argument, as in `add(0)` returning 0.
   if (input === output) return null;
   if (f === 'delete' || f === 'remove') return 'not found';
@@ -97,7 +97,7 @@ function interpretFalsyAnswer({ f, input, output }: Operation): Finding | null {
 }
 
 /** Returns what an error message reveals about the object; null if it reveals nothing. */
-export function findingIn(error: string): Finding | null {
+export function findingIn(error: string): FailureMeaning | null {
   const letters = normalizeErrorName(headOfError(error));
   // Strip the usual prefixes and suffixes, as in `ErrKeyNotFound` and `KeyNotFoundException`.
   const bare = letters.replace(/^err(?:or)?|(?:error|exception)$/g, '');

@@ -11,7 +11,7 @@ interface StepObserver {
  * operations are linearized. The object's state is stored elsewhere. The search mutates this
  * instance in place, and backtracks with `undoTo`.
  */
-export class Configuration {
+export class SearchConfiguration {
   /** The index of the next return in `Timeline.returnOrder`. */
   event = 0;
   /** One bit per pending or crashed operation, set if it is linearized. See `Timeline.slotOf`. */

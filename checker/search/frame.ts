@@ -1,4 +1,4 @@
-import type { Configuration } from './configuration.ts';
+import type { SearchConfiguration } from './configuration.ts';
 import type { Insertions } from './insertions.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
@@ -35,7 +35,7 @@ export class Frame {
    * @param withCrashed false to skip crashed operations
    */
   nextCandidate(
-    current: Configuration,
+    current: SearchConfiguration,
     { pureSlots, slots, crashed }: Timeline,
     withCrashed: boolean,
   ): number {

@@ -1,5 +1,5 @@
 import type { Operation } from '../history/operation.ts';
-import type { Configuration } from './configuration.ts';
+import type { SearchConfiguration } from './configuration.ts';
 import { listTrailIds, NONE, type Timeline } from './timeline.ts';
 
 /** The partial linearization that explains the most answers so far. On a tie, the longer wins. */
@@ -31,7 +31,7 @@ export class FurthestOrder {
    * Saves the search's current order if it beats the best order so far. Copies only the part that
    * differs, so that all updates together take linear time.
    */
-  update({ event, trail }: Configuration, start: number): void {
+  update({ event, trail }: SearchConfiguration, start: number): void {
     if (event < this.event) return;
     // If both orders explain equally many returns, keep the one with more operations.
     if (event === this.event && trail.length <= this.#trail.length) return;

@@ -1,4 +1,4 @@
-import type { Configuration } from './configuration.ts';
+import type { SearchConfiguration } from './configuration.ts';
 import type { CrashedClasses } from './crashed-classes.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
@@ -20,7 +20,7 @@ const STEPS_PER_PAUSE = 500;
 export class Insertions {
   /** True if only single crashed operations were tried, although several in a row might help. */
   isCut = false;
-  readonly #current: Configuration;
+  readonly #current: SearchConfiguration;
   readonly #timeline: Timeline;
   readonly #classes: CrashedClasses;
   /** The positions of the read-only operations that can be linearized next. */
@@ -38,7 +38,12 @@ export class Insertions {
   #steps = 0;
   #all: Generator<readonly number[] | null, undefined> | null = null;
 
-  constructor(current: Configuration, timeline: Timeline, classes: CrashedClasses, state: number) {
+  constructor(
+    current: SearchConfiguration,
+    timeline: Timeline,
+    classes: CrashedClasses,
+    state: number,
+  ) {
     this.#current = current;
     this.#timeline = timeline;
     this.#classes = classes;

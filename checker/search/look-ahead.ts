@@ -1,6 +1,6 @@
 import type { Operation } from '../history/operation.ts';
 import type { Growth } from '../models/hints.ts';
-import type { Configuration } from './configuration.ts';
+import type { SearchConfiguration } from './configuration.ts';
 import type { States } from './states.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
@@ -40,7 +40,7 @@ export class LookAhead {
    * Returns the position of the next read, whose result has to begin with the current state.
    * Returns NONE if no read is left, or if an operation may overwrite the state first.
    */
-  nextAnswer(current: Configuration): number {
+  nextAnswer(current: SearchConfiguration): number {
     const { returnOrder, kindOf, calledBefore } = this.#timeline;
     const calledNow = calledBefore[current.event] ?? 0;
     for (let event = current.event; event < returnOrder.length; event++) {
@@ -89,7 +89,7 @@ export class LookAhead {
   }
 
   /** True if `read` may have seen a pending overwrite: put("a") fits a read of "ab". */
-  #canReplace(current: Configuration, read: Operation): boolean {
+  #canReplace(current: SearchConfiguration, read: Operation): boolean {
     const leadsThere = (position: number) =>
       this.#isReplacing(position) &&
       this.#growth.leadsTo(this.#growth.becomes(this.#operation(position)), read);

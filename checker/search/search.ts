@@ -3,7 +3,7 @@ import type { Operation } from '../history/operation.ts';
 import type { Memory } from '../memory.ts';
 import type { Model } from '../models/model.ts';
 import { possibleStarts } from '../models/unknown-start.ts';
-import { Configuration } from './configuration.ts';
+import { SearchConfiguration } from './configuration.ts';
 import { ConfigurationSet } from './configuration-set.ts';
 import { CrashedClasses } from './crashed-classes.ts';
 import { Frame } from './frame.ts';
@@ -93,7 +93,7 @@ export class Search {
   /** How many nodes of the search tree ("configurations") the search has entered. */
   entered = 0;
   readonly #timeline: Timeline;
-  readonly #current: Configuration;
+  readonly #current: SearchConfiguration;
   readonly #visited: ConfigurationSet;
   readonly #states: States;
   /** Caches the effects of crashed operations. Null until the search restarts with pruning. */
@@ -135,7 +135,7 @@ export class Search {
     this.#bytes = fits ? bytes : 0;
     this.#timeline = buildTimeline(fits ? operations : [], model);
     this.furthest = new FurthestOrder(this.#timeline);
-    this.#current = new Configuration(this.#timeline);
+    this.#current = new SearchConfiguration(this.#timeline);
     const { slotWords, crashedWords, kinds } = this.#timeline;
     this.#visited = new ConfigurationSet(
       slotWords,

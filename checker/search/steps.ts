@@ -1,5 +1,5 @@
 import type { Model } from '../models/model.ts';
-import type { Configuration } from './configuration.ts';
+import type { SearchConfiguration } from './configuration.ts';
 import { LookAhead } from './look-ahead.ts';
 import { Pruning } from './pruning/pruning.ts';
 import type { States } from './states.ts';
@@ -10,11 +10,11 @@ export class Steps {
   readonly #model: Model;
   readonly #timeline: Timeline;
   readonly #states: States;
-  readonly #current: Configuration;
+  readonly #current: SearchConfiguration;
   readonly #ahead: LookAhead | null;
   #pruning: Pruning | null = null;
 
-  constructor(model: Model, timeline: Timeline, states: States, current: Configuration) {
+  constructor(model: Model, timeline: Timeline, states: States, current: SearchConfiguration) {
     this.#model = model;
     this.#timeline = timeline;
     this.#states = states;
@@ -84,7 +84,7 @@ export class Steps {
  * @returns how many returns it moved past. If this is `maxReturns`, more steps may be left.
  */
 export function takeForcedSteps(
-  current: Configuration,
+  current: SearchConfiguration,
   timeline: Timeline,
   states: States,
   state: number,
@@ -106,7 +106,7 @@ export function takeForcedSteps(
  * may be needed later.
  */
 function linearizePure(
-  current: Configuration,
+  current: SearchConfiguration,
   { pureSlots, kindOf, sequences }: Timeline,
   states: States,
   state: number,

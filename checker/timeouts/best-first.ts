@@ -2,7 +2,7 @@ import type { Json } from '../history/event.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Memory } from '../memory.ts';
 import type { Model } from '../models/model.ts';
-import { type Configuration, type Positions, Visited } from './configurations.ts';
+import { type Positions, type TimeoutSearchConfiguration, Visited } from './configurations.ts';
 import { Echoes } from './echoes.ts';
 import { Moves } from './moves.ts';
 import type { Schedule } from './schedule.ts';
@@ -29,7 +29,7 @@ const MAX_SWEEP_COST = 63;
 
 /** A configuration, and the moves that have not been tried from it. */
 interface Choice {
-  readonly from: Configuration;
+  readonly from: TimeoutSearchConfiguration;
   /** What the crashed operations have cost since the order last set a record. */
   readonly cost: number;
   /** The next operation to try: -1 is the one that is due, others are indexes into `pending`. */
@@ -62,7 +62,7 @@ export class BestFirstSearch {
   #minMark = 0;
   #minPriority: number;
   #hasDroppedChoices = false;
-  #furthest: Configuration;
+  #furthest: TimeoutSearchConfiguration;
   #tries = 0;
   #stepsAtRecord = 0;
 
@@ -81,7 +81,7 @@ export class BestFirstSearch {
     this.#echoes = strategy === 'dive' ? new Echoes(schedule) : null;
     this.#minPriority = strategy === 'dive' ? -HORIZON : Number.NEGATIVE_INFINITY;
     const roots = starts.map((state) => this.#moves.begin(state));
-    this.#furthest = roots[0] as Configuration;
+    this.#furthest = roots[0] as TimeoutSearchConfiguration;
     for (const root of roots) if (this.status === 'running') this.#enter(root, 0);
   }
 
@@ -155,7 +155,7 @@ export class BestFirstSearch {
    * Tries answered operations until one can take effect. If a read is waiting, goes on until one
    * explains a read: a write that comes too early dooms the read, which shows only much later.
    */
-  #tryAnswered(choice: Choice): Configuration[] {
+  #tryAnswered(choice: Choice): TimeoutSearchConfiguration[] {
     const { operations, due, isPure } = this.#schedule;
     const { from } = choice;
     const required = due[from.mark] as number;
@@ -178,7 +178,7 @@ export class BestFirstSearch {
     return found;
   }
 
-  #enter(from: Configuration, cost: number): void {
+  #enter(from: TimeoutSearchConfiguration, cost: number): void {
     const isRecord = from.mark > this.#furthest.mark;
     if (isRecord) {
       this.#furthest = from;
@@ -250,6 +250,6 @@ export class BestFirstSearch {
   }
 }
 
-function score({ mark, earlyReads }: Configuration): number {
+function score({ mark, earlyReads }: TimeoutSearchConfiguration): number {
   return mark + READ_SCORE * earlyReads;
 }

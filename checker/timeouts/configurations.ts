@@ -10,7 +10,7 @@ const BYTES_PER_CONFIGURATION = 400;
 export type Positions = { readonly first: number; readonly rest: Positions } | null;
 
 /** How far an order has got, and what may come next. */
-export interface Configuration {
+export interface TimeoutSearchConfiguration {
   /** The first mark whose operation has not taken effect. */
   readonly mark: number;
   readonly state: Json;
@@ -43,7 +43,7 @@ export function hasPosition(list: Positions, position: number): boolean {
  * The configurations of a mark that have the same hash of their pending operations. Most are alone,
  * so the key of a state, which is expensive, is computed only when a second one arrives.
  */
-type Group = Configuration | Map<JsonKey, Configuration[]>;
+type Group = TimeoutSearchConfiguration | Map<JsonKey, TimeoutSearchConfiguration[]>;
 
 /** The configurations that a search has visited. It forgets them mark by mark. */
 export class Visited {
@@ -64,7 +64,7 @@ export class Visited {
    * Adds a configuration. Returns false if an earlier one can do all that this one can: it is equal,
    * except that it may have more unused operations.
    */
-  add(configuration: Configuration): boolean {
+  add(configuration: TimeoutSearchConfiguration): boolean {
     let known = this.#marks.get(configuration.mark);
     if (known === undefined) {
       known = { groups: new Map(), bytes: 0 };
@@ -86,7 +86,7 @@ export class Visited {
     for (const mark of this.#marks.keys()) this.forget(mark);
   }
 
-  #addTo(groups: Map<number, Group>, configuration: Configuration): boolean {
+  #addTo(groups: Map<number, Group>, configuration: TimeoutSearchConfiguration): boolean {
     const hash = hashPositions(configuration.pending);
     let group = groups.get(hash);
     if (group === undefined) {
@@ -121,7 +121,7 @@ function hashPositions(positions: readonly number[]): number {
 }
 
 /** For two configurations with the same mark and state. */
-function dominates(one: Configuration, other: Configuration): boolean {
+function dominates(one: TimeoutSearchConfiguration, other: TimeoutSearchConfiguration): boolean {
   if (one.pending.length !== other.pending.length) return false;
   if (one.pending.some((position, index) => position !== other.pending[index])) return false;
   let more = one.unused;

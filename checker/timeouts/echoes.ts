@@ -1,5 +1,5 @@
 import type { Json } from '../history/event.ts';
-import type { Configuration } from './configurations.ts';
+import type { TimeoutSearchConfiguration } from './configurations.ts';
 import type { Schedule } from './schedule.ts';
 
 /** The answers are indexed in blocks of this many marks. "Soon" reaches to the end of the next block. */
@@ -23,7 +23,7 @@ export class Echoes {
   }
 
   /** Whether a part of the state that the step has changed appears in one of the next answers. */
-  isSeenSoon({ mark, state }: Configuration, next: Json): boolean {
+  isSeenSoon({ mark, state }: TimeoutSearchConfiguration, next: Json): boolean {
     if (typeof next !== 'object') return false;
     return hasNewPartIn(this.#indexAnswers(Math.floor(mark / MARKS_PER_BLOCK)), state, next);
   }

@@ -1,11 +1,13 @@
 import type { Json } from '../history/event.ts';
 import type { Operation } from '../history/operation.ts';
 import { type Model, REFUSED } from '../models/model.ts';
-import { type Configuration, hasPosition, removePosition } from './configurations.ts';
+import { hasPosition, removePosition, type TimeoutSearchConfiguration } from './configurations.ts';
 import type { Schedule } from './schedule.ts';
 
 /** A configuration that is still being built. */
-type Draft = { -readonly [Name in keyof Configuration]: Configuration[Name] } & {
+type Draft = {
+  -readonly [Name in keyof TimeoutSearchConfiguration]: TimeoutSearchConfiguration[Name];
+} & {
   pending: number[];
 };
 
@@ -21,7 +23,7 @@ export class Moves {
     this.#model = model;
   }
 
-  begin(state: Json): Configuration {
+  begin(state: Json): TimeoutSearchConfiguration {
     return this.#settle(
       { mark: 0, state, pending: [], unused: null, order: null, earlyReads: 0 },
       0,
@@ -29,7 +31,7 @@ export class Moves {
   }
 
   /** Lets a pending or unused operation take effect. Returns null if it cannot do so now. */
-  apply(from: Configuration, position: number): Configuration | null {
+  apply(from: TimeoutSearchConfiguration, position: number): TimeoutSearchConfiguration | null {
     const { operations, called, numbers } = this.#schedule;
     const { mark, state, pending, unused } = from;
     const operation = operations[position] as Operation;
@@ -53,7 +55,14 @@ export class Moves {
   }
 
   /** Decides that the crashed operation whose deadline has come never takes effect. */
-  expire({ mark, state, pending, unused, order, earlyReads }: Configuration): Configuration {
+  expire({
+    mark,
+    state,
+    pending,
+    unused,
+    order,
+    earlyReads,
+  }: TimeoutSearchConfiguration): TimeoutSearchConfiguration {
     const { due, called } = this.#schedule;
     const left = removePosition(unused, due[mark] as number);
     const draft = { mark, state, pending: [...pending], unused: left, order, earlyReads };
@@ -61,7 +70,7 @@ export class Moves {
   }
 
   /** The unused operation that is known to have caused the number after the state's, or -1. */
-  findNextCause({ state, unused }: Configuration): number {
+  findNextCause({ state, unused }: TimeoutSearchConfiguration): number {
     const { causes } = this.#schedule;
     if (causes.size === 0) return -1;
     const position = causes.get((this.#model.monotonic?.inState(state) ?? 0) + 1) ?? -1;
@@ -79,7 +88,7 @@ export class Moves {
   }
 
   /** The lowest number that an answer still has to show. No state may exceed it. */
-  #findLowestNumber({ mark, pending }: Configuration): number {
+  #findLowestNumber({ mark, pending }: TimeoutSearchConfiguration): number {
     if (this.#model.monotonic === undefined) return Number.POSITIVE_INFINITY;
     const { called, numbers, lowestFrom } = this.#schedule;
     let lowest = lowestFrom[called[mark] as number] as number;
@@ -101,7 +110,7 @@ export class Moves {
    *
    * @param seen how many operations had been called before
    */
-  #settle(draft: Draft, seen: number): Configuration {
+  #settle(draft: Draft, seen: number): TimeoutSearchConfiguration {
     const { operations, due, called, isPure } = this.#schedule;
     const { pending, state } = draft;
     for (let next = seen, tested = 0; draft.mark < due.length; draft.mark++) {

@@ -38,7 +38,7 @@ export interface Cycle {
   readonly support: readonly Edge[];
 }
 
-export type Finding = WrongRead | Cycle;
+export type AnomalyEvidence = WrongRead | Cycle;
 
 /**
  * Chooses the cycle to show from those of a proof: the first in which a read misses a write. The

@@ -1,5 +1,5 @@
 import { MISMATCH, OK } from '../history/table/outcomes.ts';
-import type { Finding } from './anomalies.ts';
+import type { AnomalyEvidence } from './anomalies.ts';
 import { type Consistency, RULES, type Rules, readsAtLeast } from './consistency.ts';
 import { type Decision, judgeReplay, type Task } from './decision.ts';
 import {
@@ -86,7 +86,7 @@ function addKeys(graph: Graph, task: Task, committed: Uint8Array, rules: Rules) 
   const { history, wantsExamples } = task;
   const hasSnapshots = readsAtLeast(rules, 'snapshot');
   /** The first finding of each kind. */
-  const findings = new Map<string, Finding>();
+  const findings = new Map<string, AnomalyEvidence>();
   const unordered: Chain[][] = [];
   const kept: Writes[] = [];
   let doubt: string | null = null;

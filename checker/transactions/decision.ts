@@ -1,4 +1,4 @@
-import type { Finding } from './anomalies.ts';
+import type { AnomalyEvidence } from './anomalies.ts';
 import type { Transactions } from './transactions.ts';
 
 /** A history to decide, and how much effort to spend on it. */
@@ -17,7 +17,7 @@ export interface Task {
 
 export type Decision =
   | { readonly verdict: 'valid'; readonly order: Int32Array }
-  | { readonly verdict: 'violation'; readonly findings: readonly Finding[] }
+  | { readonly verdict: 'violation'; readonly findings: readonly AnomalyEvidence[] }
   | { readonly verdict: 'inconclusive'; readonly reason: string };
 
 export function hasTime({ nowMs, untilMs }: Task): boolean {

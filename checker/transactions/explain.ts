@@ -1,5 +1,11 @@
 import { valueText } from '../history/text.ts';
-import { type Cycle, type Edge, type Finding, nameCycle, READ_ANOMALIES } from './anomalies.ts';
+import {
+  type AnomalyEvidence,
+  type Cycle,
+  type Edge,
+  nameCycle,
+  READ_ANOMALIES,
+} from './anomalies.ts';
 import { type Consistency, RULES } from './consistency.ts';
 import type { Anomaly, Dependency } from './result.ts';
 import type { Transactions } from './transactions.ts';
@@ -35,7 +41,7 @@ export class Explainer {
     this.#consistency = consistency;
   }
 
-  explain(finding: Finding): Explanation {
+  explain(finding: AnomalyEvidence): Explanation {
     if ('edges' in finding) return this.#explainCycle(finding);
     const { name, sentence, rows } = finding;
     const anomaly = { name, meaning: READ_ANOMALIES[name], cycle: [] };
@@ -43,7 +49,7 @@ export class Explainer {
   }
 
   /** Returns the name of a finding's anomaly, which takes less time than to explain it. */
-  name(finding: Finding): string {
+  name(finding: AnomalyEvidence): string {
     return 'edges' in finding ? this.#nameCycle(this.#shorten(finding.edges)).name : finding.name;
   }
 

@@ -1,7 +1,7 @@
 import type { Json } from '../history/event.ts';
 import { type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
-import { areSteps, isTransaction, type Step } from '../history/steps.ts';
+import { areSteps, isTransaction, type TransactionStep } from '../history/steps.ts';
 import type { OperationTable } from '../history/table/table.ts';
 import { casRegister } from '../models/register/registers.ts';
 
@@ -39,20 +39,20 @@ export class SingleOperations {
   }
 
   /** Returns the steps of an operation, without reads whose result is unknown. */
-  getSteps(row: number): readonly Step[] {
+  getSteps(row: number): readonly TransactionStep[] {
     const { f, key, input = null, output = null, outcome } = this.table.at(row);
     if (f === 'read') return outcome === 'ok' ? [['r', key, output]] : [];
     if (f === 'write') return [['w', key, input]];
     if (f !== 'cas' || outcome === 'mismatch' || !Array.isArray(input)) return [];
     const [from = null, to = null] = input as readonly Json[];
-    const write: Step = ['w', key, to];
+    const write: TransactionStep = ['w', key, to];
     return outcome === 'ok' || this.casWitnesses.has(row) ? [['r', key, from], write] : [write];
   }
 
   /** A crashed cas that took effect has seen its old value, which may come from another one. */
   #findCasWitnesses(): void {
     const { table } = this;
-    const nameValue = ([, key, value]: Step) => jsonKey([key, value]);
+    const nameValue = ([, key, value]: TransactionStep) => jsonKey([key, value]);
     const crashed = new Map<JsonKey, number>();
     for (let row = 0; row < table.length; row++) {
       const { f, outcome } = table.at(row);

@@ -9,8 +9,8 @@ import {
   kindOf,
   READ,
   repeats,
-  type Step,
   swapNumberAndString,
+  type TransactionStep,
   WRITE,
 } from '../history/steps.ts';
 import { OK } from '../history/table/outcomes.ts';
@@ -80,7 +80,7 @@ export class Transactions {
       const operation = table.at(row);
       for (const step of this.#getSteps(operation, row)) {
         const kind = this.isSingle ? kindOf(step) : this.#checkStep(row, operation, step);
-        if (kind !== undefined) this.#add(row, operation, step as Step, kind);
+        if (kind !== undefined) this.#add(row, operation, step as TransactionStep, kind);
       }
       this.firstSteps[row + 1] = this.#count;
     }
@@ -137,7 +137,7 @@ export class Transactions {
   /** Returns the positions of a transaction's reads or writes of a key, in its list of steps. */
   findSteps(row: number, key: number, areReads: boolean): number[] {
     const operation = this.table.at(row);
-    return (this.#getSteps(operation, row) as readonly Step[]).flatMap((step, at) => {
+    return (this.#getSteps(operation, row) as readonly TransactionStep[]).flatMap((step, at) => {
       const isOfKey = this.#numbers.get(jsonKey(this.#nameKey(operation, step))) === key;
       return isOfKey && (kindOf(step) === READ) === areReads ? at : [];
     });
@@ -183,7 +183,7 @@ export class Transactions {
         `expected a step with r, w or append, a key and a value, got ${valueText(step)}`,
       );
     }
-    const value = (step as Step)[2];
+    const value = (step as TransactionStep)[2];
     if (kind === READ && this.table.outcomes[row] !== OK) return undefined;
     if (kind === READ && (value === undefined || !operation.output)) {
       this.refuse(row, `expected the ok of ${operation.f} to repeat its steps with what they read`);
@@ -191,7 +191,7 @@ export class Transactions {
     const input = this.#getInvokedSteps(operation, row);
     if (isList(input) && operation.output) {
       const asked = input[this.#count - (this.firstSteps[row] as number)];
-      if (asked !== undefined && !repeats(step as Step, kind, asked)) {
+      if (asked !== undefined && !repeats(step as TransactionStep, kind, asked)) {
         const problem = `expected the ok to repeat ${valueText(asked)} of its invoke`;
         this.refuse(row, `${problem}, got ${valueText(step)}`);
       }
@@ -199,11 +199,11 @@ export class Transactions {
     return kind;
   }
 
-  #nameKey(operation: Operation, step: Step): Json {
+  #nameKey(operation: Operation, step: TransactionStep): Json {
     return this.#areKeysSets ? [operation.key, step[1]] : step[1];
   }
 
-  #add(row: number, operation: Operation, step: Step, kind: number): void {
+  #add(row: number, operation: Operation, step: TransactionStep, kind: number): void {
     const name = this.#nameKey(operation, step);
     const at = this.#count++;
     let number = this.#numbers.get(jsonKey(name));

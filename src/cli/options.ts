@@ -15,7 +15,7 @@ import {
 import { readSeed } from '../nemesis/scenario/read-scenario.ts';
 import type { PlanOptions } from '../run/plan/plan.ts';
 import { DRAWN, STORE_OPTIONS, type StoreArguments } from './run/store-options.ts';
-import { type Target, type TargetArguments, targetWords } from './run/target.ts';
+import { type TargetArguments, type TestedStore, targetWords } from './run/target.ts';
 import { describeOptions, listing, RESULTS_OPTION } from './usage/help.ts';
 
 const USUAL_DURATION = '60s';
@@ -157,7 +157,11 @@ function seedOfScenario(scenario: string | undefined): number | undefined {
 }
 
 /** @throws UsageError if a value is not valid for its option */
-export function runOptionsOf(args: CommonArguments, seed: number, target: Target): PlanOptions {
+export function runOptionsOf(
+  args: CommonArguments,
+  seed: number,
+  target: TestedStore,
+): PlanOptions {
   const { nodes, workload, consistency, scenario, concurrency, rate, keys, duration } = args;
   const durationMs = duration === undefined ? undefined : parseDurationMs(duration, '--duration');
   const faults = args.faults === undefined ? undefined : parseKinds(args.faults);

@@ -34,8 +34,8 @@ import { shrinkFailure } from './run/shrink-failure.ts';
 import {
   chooseTarget,
   TARGET_OPTIONS,
-  type Target,
   type TargetArguments,
+  type TestedStore,
   targetWords,
 } from './run/target.ts';
 import { print, printJson, printLine, tell } from './terminal/print.ts';
@@ -158,7 +158,7 @@ async function shrinkOnce(args: RunArguments, { planned, outcome }: FinishedRun)
 
 async function runOnce(
   args: RunArguments,
-  chosen: Target,
+  chosen: TestedStore,
   seed: number,
   isSilent: boolean,
   seriesInterrupt?: Interrupt,

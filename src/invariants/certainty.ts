@@ -1,11 +1,11 @@
 import { nodeName } from '../base/network.ts';
 import { brokenAtNs, type TraceContext } from '../contract/trace-check.ts';
 import { isUnclear, type Line, type TraceLine } from './events.ts';
-import type { Finding } from './finding.ts';
+import type { BrokenInvariant } from './finding.ts';
 
 /** The findings that do not rest on a doubtful reading of the messages. */
 export interface CertainFindings {
-  readonly found: readonly Finding[];
+  readonly found: readonly BrokenInvariant[];
   /** What was not checked, and why. */
   readonly limits: readonly string[];
   /** Whether no rule of the messages counts. */
@@ -19,11 +19,11 @@ export interface CertainFindings {
  * @param all earliest first
  */
 export function keepCertain(
-  all: readonly Finding[],
+  all: readonly BrokenInvariant[],
   lines: readonly TraceLine[],
   { calmUntilNs = Number.NEGATIVE_INFINITY, violatedNs, nodeNames }: TraceContext,
 ): CertainFindings {
-  const isRead = ({ events }: Finding) => events[0]?.source === 'messages';
+  const isRead = ({ events }: BrokenInvariant) => events[0]?.source === 'messages';
   const lost = lines.find((line) => line.ev === 'lostTrack');
   const found = all.filter(
     (one) => !isRead(one) || !lost || brokenAtNs(one) < lost.time || needsNothingElse(one),
@@ -45,7 +45,7 @@ export function keepCertain(
 }
 
 /** Whether two events contradict each other, whatever else happened. */
-function needsNothingElse({ invariant, events }: Finding): boolean {
+function needsNothingElse({ invariant, events }: BrokenInvariant): boolean {
   const isRoles = events.length === 2 && events.every(({ ev }) => ev === 'role');
   return invariant === 'terms never decrease' || (invariant === 'election safety' && isRoles);
 }

@@ -10,7 +10,7 @@ import type { TraceLine } from './events.ts';
 import { ClusterFacts } from './facts/cluster-facts.ts';
 import { allVoting } from './facts/configuration-facts.ts';
 import { Lineage } from './facts/lineage.ts';
-import { type Finding, Findings, wrongAmong } from './finding.ts';
+import { type BrokenInvariant, Findings, wrongAmong } from './finding.ts';
 import type { NodeTrace } from './read-trace.ts';
 import { NodeReplay } from './replay/node-replay.ts';
 import { ObservedReplay } from './replay/observed-replay.ts';
@@ -25,7 +25,7 @@ const CONSEQUENCES: readonly string[] = ['leader completeness', 'committed entri
 
 /** What the events of a Raft showed. */
 export interface StoreTraceCheck extends TraceCheck {
-  readonly findings: readonly Finding[];
+  readonly findings: readonly BrokenInvariant[];
 }
 
 /**
@@ -99,7 +99,7 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
     }
   }
   // If one event breaks several rules, those that follow from the others come last.
-  const rank = ({ invariant }: Finding) => Number(CONSEQUENCES.includes(invariant));
+  const rank = ({ invariant }: BrokenInvariant) => Number(CONSEQUENCES.includes(invariant));
   const all = findings
     .inOrder()
     .toSorted((a, b) => brokenAtNs(a) - brokenAtNs(b) || rank(a) - rank(b));
@@ -129,7 +129,7 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
   };
 }
 
-function nameGroup(finding: Finding): Finding {
+function nameGroup(finding: BrokenInvariant): BrokenInvariant {
   const group = finding.events[0]?.group;
   return group === undefined
     ? finding
@@ -183,7 +183,7 @@ function listPossibleWins(lines: readonly TraceLine[], nodeCount: number): reado
 }
 
 /** A server that never started has no incarnation. */
-function markRefusal(finding: Finding): Finding {
+function markRefusal(finding: BrokenInvariant): BrokenInvariant {
   const isAtStart = finding.events.every(({ incarnation }) => incarnation === 0);
   return isAtStart && finding.events.length > 0 ? { ...finding, isAtStart } : finding;
 }
@@ -194,7 +194,7 @@ function markRefusal(finding: Finding): Finding {
  */
 function tellFirst(
   traces: Iterable<NodeTrace>,
-  findings: readonly Finding[],
+  findings: readonly BrokenInvariant[],
   context: TraceContext,
 ): Pick<TraceCheck, 'story' | 'clues' | 'advice'> {
   const { violatedNs = Number.POSITIVE_INFINITY, wrongRead, hasTrueTime, nodeNames } = context;

@@ -4,7 +4,7 @@ import type { TraceSource } from '../contract/trace-check.ts';
 export type Role = 'follower' | 'candidate' | 'leader';
 
 /** Who votes. During a joint configuration, `outgoing` has the old voters (§6). */
-export interface Configuration {
+export interface VoterConfiguration {
   readonly voters: readonly NodeId[];
   readonly outgoing: readonly NodeId[];
   readonly learners: readonly NodeId[];
@@ -69,7 +69,7 @@ type CommonEvent =
       readonly ev: 'start';
       /** Null if it has no vote. Missing if the source does not show that. */
       readonly votedFor?: NodeId | null;
-      readonly configuration?: Configuration;
+      readonly configuration?: VoterConfiguration;
       /** Bytes of a torn tail that were dropped. */
       readonly repairedBytes?: number;
       /** Whether its machine lost power since the last start. Missing if that is unknown. */
@@ -88,7 +88,7 @@ type CommonEvent =
   | ({
       readonly ev: 'role';
       readonly role: Role;
-      readonly configuration?: Configuration;
+      readonly configuration?: VoterConfiguration;
       /** For a leader, the last replies to its requests for votes, of any term. */
       readonly heard?: readonly HeardReply[];
       /** For a candidate, the last entry that it names, if it cannot have that entry. */
@@ -155,7 +155,7 @@ type EntryEvent =
         index: number,
         term: number,
         hash: string,
-        configuration?: Configuration,
+        configuration?: VoterConfiguration,
       ])[];
     }
   /** The entry at `from` and all after it were removed. */
@@ -173,7 +173,7 @@ type EntryEvent =
       readonly index: number;
       readonly lastTerm: number;
       readonly keepsSuffix: boolean;
-      readonly configuration: Configuration;
+      readonly configuration: VoterConfiguration;
     }
   | { readonly ev: 'transfer'; readonly to: NodeId }
   /** The leader confirmed reads by a round of heartbeats. Each follower had answered some round. */

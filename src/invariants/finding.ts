@@ -32,7 +32,7 @@ export type InvariantName =
   | 'corrupted log';
 
 /** A broken invariant, and the events that contradict each other. */
-export interface Finding {
+export interface BrokenInvariant {
   readonly invariant: InvariantName;
   /** What happened, in a sentence. */
   readonly message: string;
@@ -56,7 +56,7 @@ const MAX_PER_INVARIANT = 5;
 
 /** Collects findings, and keeps the earliest few for each invariant. */
 export class Findings {
-  readonly #byInvariant = new Map<InvariantName, Finding[]>();
+  readonly #byInvariant = new Map<InvariantName, BrokenInvariant[]>();
   readonly #counts = new Map<InvariantName, number>();
   readonly #wrong = new Map<InvariantName, Set<string>>();
   readonly #nodeNames: NodeNames;
@@ -102,7 +102,7 @@ export class Findings {
   }
 
   /** Like `add`, for a finding with more facts. */
-  addAbout(facts: Omit<Finding, 'events'>, ...lines: (TraceLine | null)[]): void {
+  addAbout(facts: Omit<BrokenInvariant, 'events'>, ...lines: (TraceLine | null)[]): void {
     const { invariant } = facts;
     const events = [...new Set(lines)].filter((line) => line !== null);
     if (this.#isExcused(invariant, events)) return;
@@ -120,7 +120,7 @@ export class Findings {
   }
 
   /** All findings, earliest first. */
-  inOrder(): readonly Finding[] {
+  inOrder(): readonly BrokenInvariant[] {
     const all = [...this.#byInvariant].flatMap(([invariant, findings]) => {
       const more = (this.#counts.get(invariant) ?? 0) - findings.length;
       const last = findings.at(-1);
@@ -130,6 +130,6 @@ export class Findings {
   }
 }
 
-function byTime(findings: readonly Finding[]): Finding[] {
+function byTime(findings: readonly BrokenInvariant[]): BrokenInvariant[] {
   return findings.toSorted((a, b) => brokenAtNs(a) - brokenAtNs(b));
 }

@@ -1,9 +1,9 @@
 import type { Advice } from '../contract/trace-check.ts';
 import type { RaftEvent } from './events.ts';
-import type { Finding, InvariantName } from './finding.ts';
+import type { BrokenInvariant, InvariantName } from './finding.ts';
 
 /** The rule that a finding breaks, and what to look at first. */
-export function ruleBehind({ invariant, events }: Finding): Advice | undefined {
+export function ruleBehind({ invariant, events }: BrokenInvariant): Advice | undefined {
   const [first, last] = [events[0], events.at(-1)];
   const isAfterRestart = last?.ev === 'start' || first?.incarnation !== last?.incarnation;
   if (invariant === 'one vote per term' && isAfterRestart) return FORGOTTEN_VOTE;

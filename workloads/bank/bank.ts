@@ -1,5 +1,5 @@
 import { bank as model } from '../../checker/guarantees/bank.ts';
-import type { Step } from '../../checker/history/steps.ts';
+import type { TransactionStep } from '../../checker/history/steps.ts';
 import { toGuarantee } from '../guarantee.ts';
 import { KeyedGenerator, type Mix, OPERATIONS_PER_KEY } from '../keyed-generator.ts';
 import { transactionOf } from '../transactions/transactions.ts';
@@ -48,18 +48,18 @@ async function transfer(store: Session, { key, value }: Invocation): Promise<Com
   const { from, to, amount, id } = value as Transfer;
   // The last digit of an entry is its amount. The others make it unique.
   const entry = 10 * id + amount;
-  const debit: Step = ['append', `${key}${from}`, -entry];
-  const credit: Step = ['append', `${key}${to}`, entry];
+  const debit: TransactionStep = ['append', `${key}${from}`, -entry];
+  const credit: TransactionStep = ['append', `${key}${to}`, entry];
   // All transfers take their locks in the same order, which avoids deadlocks.
   const steps = from < to ? [debit, credit] : [credit, debit];
   return { ...(await store.invoke(transactionOf(...steps))), value };
 }
 
 async function read(store: Session, { key }: Invocation): Promise<Completion> {
-  const steps = ACCOUNTS.map((account): Step => ['r', `${key}${account}`, null]);
+  const steps = ACCOUNTS.map((account): TransactionStep => ['r', `${key}${account}`, null]);
   const answer = await store.invoke(transactionOf(...steps));
   if (answer.type !== 'ok') return { ...answer, value: null };
-  const balances = (answer.value as readonly Step[]).map(([, , entries]) =>
+  const balances = (answer.value as readonly TransactionStep[]).map(([, , entries]) =>
     (entries as readonly number[]).reduce((sum, entry) => sum + (entry % 10), OPENING_BALANCE),
   );
   return { ...answer, value: Object.fromEntries(balances.entries()) };

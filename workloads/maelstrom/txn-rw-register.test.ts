@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { Step } from '../../checker/history/steps.ts';
+import type { TransactionStep } from '../../checker/history/steps.ts';
 import { Random } from '../../src/base/random.ts';
 import { txnRwRegister } from './txn-rw-register.ts';
 
 test('each value is written once, none is 0, and keys are replaced', () => {
   const generator = txnRwRegister.generator(new Random(1), { keys: 2 });
-  const draw = (only?: 'reads') => generator.next(0, only).value as readonly Step[];
+  const draw = (only?: 'reads') => generator.next(0, only).value as readonly TransactionStep[];
   const writes = Array.from({ length: 200 }, () => draw())
     .flat()
     .filter(([f]) => f === 'w');

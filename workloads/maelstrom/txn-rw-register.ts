@@ -1,5 +1,5 @@
 import type { Json } from '../../checker/history/event.ts';
-import { type Step, TXN } from '../../checker/history/steps.ts';
+import { type TransactionStep, TXN } from '../../checker/history/steps.ts';
 import type { Random } from '../../src/base/random.ts';
 import { transactionOf } from '../transactions/transactions.ts';
 import type { Generator, Workload } from '../workload.ts';
@@ -22,7 +22,7 @@ function makeGenerator(random: Random, keys: number): Generator {
   let [keysMade, written] = [0, 0];
   const freshKey = () => ({ name: `k${++keysMade}`, writes: 0 });
   const live = Array.from({ length: keys }, freshKey);
-  const drawStep = (only?: 'reads' | 'writes'): Step => {
+  const drawStep = (only?: 'reads' | 'writes'): TransactionStep => {
     const slot = random.int(live.length);
     const key = live[slot] as (typeof live)[number];
     if (only === undefined ? random.chance(50) : only === 'reads') return ['r', key.name, null];
@@ -48,10 +48,10 @@ export function answeredRegisters(
   asked: Json,
   answer: Json | undefined,
   keyOf: (key: string) => Json,
-): readonly Step[] | undefined {
-  const steps = asked as readonly Step[];
+): readonly TransactionStep[] | undefined {
+  const steps = asked as readonly TransactionStep[];
   if (!Array.isArray(answer) || answer.length !== steps.length) return undefined;
-  const answered = steps.map(([f, key, value], at): Step | undefined => {
+  const answered = steps.map(([f, key, value], at): TransactionStep | undefined => {
     const step: unknown = answer[at];
     if (!Array.isArray(step) || step[0] !== f || step[1] !== keyOf(String(key))) return undefined;
     if (f !== 'r') return [f, key, value];

@@ -1,5 +1,5 @@
 import type { Json } from '../../checker/history/event.ts';
-import type { Step } from '../../checker/history/steps.ts';
+import type { TransactionStep } from '../../checker/history/steps.ts';
 
 /**
  * The steps of a transaction with what a store has read.
@@ -12,10 +12,10 @@ export function answeredSteps(
   asked: Json,
   answer: unknown,
   keyOf: (key: string) => Json = String,
-): readonly Step[] | undefined {
-  const steps = asked as readonly Step[];
+): readonly TransactionStep[] | undefined {
+  const steps = asked as readonly TransactionStep[];
   if (!Array.isArray(answer) || answer.length !== steps.length) return undefined;
-  const answered: Step[] = [];
+  const answered: TransactionStep[] = [];
   for (const [at, [f, key, value]] of steps.entries()) {
     const step: unknown = answer[at];
     if (!Array.isArray(step) || step[0] !== f || step[1] !== keyOf(String(key))) return undefined;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Step } from '../../checker/history/steps.ts';
+import type { TransactionStep } from '../../checker/history/steps.ts';
 import { Random } from '../../src/base/random.ts';
 import { answeredSteps } from './answer.ts';
 import { transactions } from './transactions.ts';
@@ -12,12 +12,13 @@ test('values are unique, and every committed append is read later, also after an
     const operation = generator.next(0);
     const type = n < 2000 && random.chance(60) ? 'ok' : 'fail';
     generator.completed(operation, { type, value: operation.value });
-    for (const [f, key, value] of operation.value as Step[]) {
+    for (const [f, key, value] of operation.value as TransactionStep[]) {
       if (f === 'append') values.push(value);
       if (type === 'ok') unread[f === 'r' ? 'delete' : 'add'](key);
     }
   }
-  for (const { value } of generator.finalOperations()) unread.delete((value as Step[])[0]?.[1]);
+  for (const { value } of generator.finalOperations())
+    unread.delete((value as TransactionStep[])[0]?.[1]);
   expect([new Set(values).size, unread.size]).toEqual([values.length, 0]);
 });
 

@@ -1,4 +1,4 @@
-import type { Step } from '../../checker/history/steps.ts';
+import type { TransactionStep } from '../../checker/history/steps.ts';
 import { TXN } from '../../checker/history/steps.ts';
 import type { Random } from '../../src/base/random.ts';
 import type { Completion, Generator, Invocation, Workload } from '../workload.ts';
@@ -33,7 +33,7 @@ export function hasTransactions(workload: string | undefined): boolean {
   return workload === transactions.name || workload === txnListAppend.name;
 }
 
-export function transactionOf(...steps: readonly Step[]): Invocation {
+export function transactionOf(...steps: readonly TransactionStep[]): Invocation {
   return { f: TXN, value: steps };
 }
 
@@ -71,7 +71,7 @@ class TransactionGenerator implements Generator {
   }
 
   completed({ value }: Invocation, { type }: Completion): void {
-    for (const [f, key] of value as readonly Step[]) {
+    for (const [f, key] of value as readonly TransactionStep[]) {
       const needsRead =
         f === 'r' ? this.#checking.delete(String(key)) && type !== 'ok' : type === 'ok';
       if (needsRead) this.#unchecked.add(String(key));
@@ -86,7 +86,7 @@ class TransactionGenerator implements Generator {
     return [...new Set(names)].map((key) => transactionOf(['r', key, null]));
   }
 
-  #step(only?: 'reads' | 'writes'): Step {
+  #step(only?: 'reads' | 'writes'): TransactionStep {
     // Lower slots are drawn more often, so their keys are hot.
     const slot = Math.min(this.#random.int(this.#live.length), this.#random.int(this.#live.length));
     const key = this.#live[slot] as LiveKey;

@@ -1,4 +1,4 @@
-import { type Finding, findingIn } from '../../models/failures.ts';
+import { type FailureMeaning, findingIn } from '../../models/failures.ts';
 import { memoize } from '../values/memoize.ts';
 
 /**
@@ -39,7 +39,7 @@ export const toRegisterOperation: Lookup<string> = createLookup({
 });
 
 /** Maps each known error to its keyword in `--fields`, such as `not-found` in `not-found=404`. */
-export const ERRORS: Readonly<Record<Finding, string>> = {
+export const ERRORS: Readonly<Record<FailureMeaning, string>> = {
   'other value': 'mismatch',
   empty: 'empty',
   'not found': 'not-found',

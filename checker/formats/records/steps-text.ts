@@ -1,5 +1,5 @@
 import type { RecordedEvent } from '../../history/event.ts';
-import type { Step } from '../../history/steps.ts';
+import type { TransactionStep } from '../../history/steps.ts';
 
 const STEP = /^\s*([rw])\(\s*(-?\d+)\s*,\s*(-?\d+)\s*,\s*(\d+)\s*,\s*(-1|\d+)\s*\)\s*$/;
 /** The transaction of a write that was rolled back. */
@@ -19,7 +19,10 @@ export function isStepLine(text: string): boolean {
  */
 export class StepsText {
   readonly expected = 'lines like r(key,value,session,transaction) or w(6,1,0,2)';
-  readonly #transactions = new Map<string, { readonly session: string; readonly steps: Step[] }>();
+  readonly #transactions = new Map<
+    string,
+    { readonly session: string; readonly steps: TransactionStep[] }
+  >();
 
   /**
    * Returns both events of a transaction at its first line. Any later line may still add to their
@@ -40,7 +43,7 @@ export class StepsText {
     const [, f, key = '', value = '', session = '', id = ''] = STEP.exec(text) ?? [];
     if (f === undefined)
       throw new SyntaxError(`expected r(key,value,session,transaction), got ${text.slice(0, 60)}`);
-    const step: Step = [f, parseInteger(key), parseInteger(value) || null];
+    const step: TransactionStep = [f, parseInteger(key), parseInteger(value) || null];
     const known = this.#transactions.get(id);
     if (known !== undefined && known.session !== session) {
       const problem = `expected transaction ${id} to stay in session ${known.session}`;

@@ -4,7 +4,7 @@ import type { Extras } from '../../history/paired.ts';
 import { valueText } from '../../history/text.ts';
 import { type Context, describeEnd } from '../guarantee-model.ts';
 import type { Log, Position } from './log.ts';
-import type { Entry, Send, Step } from './steps.ts';
+import type { Entry, KafkaStep, Send } from './steps.ts';
 
 /** The last offset that a client has reached in a key. */
 interface Mark {
@@ -28,7 +28,7 @@ export class Client {
   }
 
   /** Call this for each operation of the process, in order. */
-  follow(operation: Operation, steps: readonly Step[]): void {
+  follow(operation: Operation, steps: readonly KafkaStep[]): void {
     const { id, f, input, outcome } = operation;
     if ((f === 'assign' || f === 'subscribe') && outcome !== 'fail') {
       const seeks = this.#context.extras?.get(id)?.['seek-to-beginning?'];
@@ -60,7 +60,7 @@ export class Client {
   }
 
   /** Returns how far the polls of an operation moved the consumer in each key. */
-  #followPolls(operation: Operation, steps: readonly Step[]): Map<string, Mark> {
+  #followPolls(operation: Operation, steps: readonly KafkaStep[]): Map<string, Mark> {
     const marks = new Map<string, Mark>();
     const rebalanced = listRebalancedKeys(this.#context.extras?.get(operation.id));
     for (const { from, entries } of steps.filter((step) => step.f === 'poll')) {

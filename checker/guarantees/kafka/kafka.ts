@@ -12,7 +12,7 @@ import { Client } from './client.ts';
 import { checkCommitOrder } from './commit-order.ts';
 import { COMMIT, checkCommits, LIST_COMMITTED } from './commits.ts';
 import { Log, type Message } from './log.ts';
-import { type Poll, parseSteps, type Step } from './steps.ts';
+import { type KafkaStep, type Poll, parseSteps } from './steps.ts';
 
 interface KafkaFacts {
   readonly logs: number;
@@ -104,7 +104,11 @@ function judge(operations: readonly Operation[], context: Context): Judgement<Ka
   return { facts, doubt: unseen ?? nothing, isVacuous: unseen === null };
 }
 
-function addSends(operation: Operation, steps: readonly Step[], logOf: (key: string) => Log): void {
+function addSends(
+  operation: Operation,
+  steps: readonly KafkaStep[],
+  logOf: (key: string) => Log,
+): void {
   for (const step of steps) {
     if (step.f === 'send' && step.offset !== null)
       logOf(step.key).addAnswer([step.offset, step.value], operation, false);

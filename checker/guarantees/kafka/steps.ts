@@ -24,7 +24,7 @@ export interface Poll {
   readonly entries: readonly (readonly [key: string, entries: readonly Entry[]])[];
 }
 
-export type Step = Send | Poll;
+export type KafkaStep = Send | Poll;
 export type Entry = readonly [offset: number, message: Json];
 export type Offsets = ReadonlyMap<string, number>;
 
@@ -35,7 +35,7 @@ const ANSWERED = {
 };
 
 /** The steps of a `send`, a `poll` or a `txn`. Even one that is not `ok` may have some answers. */
-export function parseSteps(operation: Operation, { refuse, extras }: Context): Step[] {
+export function parseSteps(operation: Operation, { refuse, extras }: Context): KafkaStep[] {
   const { id, f, input, outcome, output = extras?.get(id)?.value } = operation;
   const expect = (event: string, expected: string, got: Json | undefined) =>
     refuse(operation, `expected the ${event} of ${f} to carry ${expected}, got ${valueText(got)}`);
@@ -65,7 +65,7 @@ export function isPolled(value: Json): value is Readonly<Record<string, readonly
   return isMap(value) && Object.values(value).every(areEntries);
 }
 
-function parseAsked([word, key = null, value, ...rest]: readonly Json[]): Step | undefined {
+function parseAsked([word, key = null, value, ...rest]: readonly Json[]): KafkaStep | undefined {
   const f = stripColon(word);
   if (f === 'send' && value !== undefined && rest.length === 0)
     return { f, key: nameOf(key), value, offset: null };
@@ -74,7 +74,7 @@ function parseAsked([word, key = null, value, ...rest]: readonly Json[]): Step |
   return from === undefined ? undefined : { f, from, entries: [] };
 }
 
-function addAnswer(step: Step, answer: Json | undefined): Step | undefined {
+function addAnswer(step: KafkaStep, answer: Json | undefined): KafkaStep | undefined {
   if (!isList(answer) || stripColon(answer[0]) !== step.f) return undefined;
   const [, second = null, third = null] = answer;
   if (step.f === 'poll') {

@@ -1,6 +1,6 @@
 import type { Json } from '../event.ts';
 import type { Operation } from '../operation.ts';
-import { type Step, stripAnswers } from '../steps.ts';
+import { stripAnswers, type TransactionStep } from '../steps.ts';
 
 /**
  * Stored in place of a transaction's input, to save memory. `readInput` rebuilds the input from the
@@ -98,7 +98,7 @@ function extend<T>(list: T[] | undefined, length: number): T[] {
 
 export function readInput({ inputs, outputs }: Columns, row: number): Json | undefined {
   const input = inputs[row];
-  return input === IN_OUTPUT ? stripAnswers(outputs[row] as readonly Step[]) : input;
+  return input === IN_OUTPUT ? stripAnswers(outputs[row] as readonly TransactionStep[]) : input;
 }
 
 export function setLogPosition(

@@ -1,6 +1,6 @@
 import type { Outlook } from '../../models/hints.ts';
 import type { Model } from '../../models/model.ts';
-import type { Configuration } from '../configuration.ts';
+import type { SearchConfiguration } from '../configuration.ts';
 import type { States } from '../states.ts';
 import { NONE, type Timeline } from '../timeline.ts';
 import { RequiredValues } from './required-values.ts';
@@ -55,7 +55,7 @@ export class Pruning {
   }
 
   /** True if the operation can wait, because an identical pending operation returns earlier. */
-  canPostpone(position: number, current: Configuration): boolean {
+  canPostpone(position: number, current: SearchConfiguration): boolean {
     return this.#identical.canPostpone(position, current);
   }
 
@@ -74,7 +74,12 @@ export class Pruning {
    * this first linearizes all pending writes whose values nobody reads. They are overwritten at
    * once, so they do no harm.
    */
-  insertUnreadWrites(state: number, position: number, next: number, current: Configuration): void {
+  insertUnreadWrites(
+    state: number,
+    position: number,
+    next: number,
+    current: SearchConfiguration,
+  ): void {
     this.#requiredValues?.insertUnreadWrites(state, position, next, current);
   }
 }
@@ -109,7 +114,7 @@ class IdenticalOperations {
   }
 
   /** True if an identical operation can be linearized instead, and returns before this one. */
-  canPostpone(position: number, current: Configuration): boolean {
+  canPostpone(position: number, current: SearchConfiguration): boolean {
     const called = this.#timeline.calledBefore[current.event] as number;
     for (let other = this.#earlier[position] as number; other !== NONE; ) {
       if ((this.#eventOf[other] as number) < current.event) return false;

@@ -1,6 +1,6 @@
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Holding } from '../../models/hints.ts';
-import type { Configuration } from '../configuration.ts';
+import type { SearchConfiguration } from '../configuration.ts';
 import type { States } from '../states.ts';
 import { NONE, type Timeline } from '../timeline.ts';
 
@@ -111,7 +111,12 @@ export class RequiredValues {
    *
    * @param next the state after the operation at `position`
    */
-  insertUnreadWrites(state: number, position: number, next: number, current: Configuration): void {
+  insertUnreadWrites(
+    state: number,
+    position: number,
+    next: number,
+    current: SearchConfiguration,
+  ): void {
     if (!this.#mayInsert || !this.#isWrite(position)) return;
     const { pureSlots, slots } = this.#timeline;
     let before = state;

@@ -1,9 +1,9 @@
 import type { Operation } from '../../history/operation.ts';
 
 /** A linearized operation, with a link to the one before it. */
-export interface Step {
+export interface OrderLink {
   readonly operation: Operation;
-  readonly before: Step | null;
+  readonly before: OrderLink | null;
 }
 
 /**
@@ -11,7 +11,7 @@ export interface Step {
  * state, and which pending operations have taken effect. If two orders agree on both, they can
  * continue in the same ways, so only one of them is kept.
  */
-export interface Configuration {
+export interface FrontierConfiguration {
   /** The id of the object's state in `LiveStates`. */
   state: number;
   /**
@@ -21,13 +21,13 @@ export interface Configuration {
   /** How many of the bits set in `mask` belong to crashed operations. */
   readonly used: number;
   /** The linearized operations that are not verified yet, as a linked list, newest first. */
-  steps: Step | null;
+  steps: OrderLink | null;
   /** The starting point of `steps`, as an index into `Frontier.starts`. */
   from: number;
 }
 
 /** The ids of the operations, in the order in which they were linearized. */
-export function listStepIds(steps: Step | null): number[] {
+export function listStepIds(steps: OrderLink | null): number[] {
   const ids: number[] = [];
   for (let step = steps; step !== null; step = step.before) ids.push(step.operation.id);
   return ids.reverse();

@@ -5,7 +5,7 @@ import type { Model } from '../../models/model.ts';
 import { ConfigurationSet } from '../../search/configuration-set.ts';
 import type { StreamContext } from '../context.ts';
 import type { ExhaustedBudget } from '../stream-engine.ts';
-import type { Configuration } from './configuration.ts';
+import type { FrontierConfiguration } from './configuration.ts';
 import type { LiveStates } from './live-states.ts';
 import { flip, isSet, type PendingOperations } from './pending-operations.ts';
 
@@ -23,7 +23,7 @@ const REGISTERS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Advances all candidate orders (`Configuration`) past the return of one operation (Lowe, "Testing
+ * Advances all candidate orders (`FrontierConfiguration`) past the return of one operation (Lowe, "Testing
  * for Linearizability", 2017).
  *
  * - The returning operation must be linearized. Any other pending operation may go before it.
@@ -39,8 +39,8 @@ export class Expansion {
   readonly #expanded: ConfigurationSet;
   readonly #kept: ConfigurationSet;
   /** The candidate orders to examine. `#todo[n]` has those that use n crashed operations. */
-  readonly #todo: Configuration[][] = [];
-  readonly #after: Configuration[] = [];
+  readonly #todo: FrontierConfiguration[][] = [];
+  readonly #after: FrontierConfiguration[] = [];
   #bytesTaken = 0;
   #isFull = false;
 
@@ -70,7 +70,7 @@ export class Expansion {
    * Extends the candidate orders in `before` so that they include the returning operation. The
    * result is empty if no order explains that operation's answer.
    */
-  run(before: readonly Configuration[]): Configuration[] | ExhaustedBudget {
+  run(before: readonly FrontierConfiguration[]): FrontierConfiguration[] | ExhaustedBudget {
     for (const one of before) this.#add(one);
     const exhausted = this.#examineAll();
     this.#expanded.clear();
@@ -103,7 +103,7 @@ export class Expansion {
   }
 
   /** Linearizes every pending read-only operation whose answer fits the configuration's state. */
-  #linearizePure(one: Configuration): void {
+  #linearizePure(one: FrontierConfiguration): void {
     const { slots, isPure } = this.#pending;
     for (let slot = 0; slot < slots.length; slot++) {
       const operation = slots[slot] ?? null;
@@ -118,7 +118,7 @@ export class Expansion {
   }
 
   /** Extends the order `one` by each possible state-changing operation, and queues the results. */
-  #expand(one: Configuration): void {
+  #expand(one: FrontierConfiguration): void {
     const { slots, isPure } = this.#pending;
     for (const [slot, operation] of slots.entries()) {
       if (operation === null || isPure[slot] === true) continue;
@@ -131,7 +131,7 @@ export class Expansion {
     }
   }
 
-  #try(one: Configuration, operation: Operation, bit: number, isCrashed: 0 | 1): void {
+  #try(one: FrontierConfiguration, operation: Operation, bit: number, isCrashed: 0 | 1): void {
     const state = this.#states.after(one.state, operation);
     // Do not use up a crashed operation where it has no effect: it may be needed later.
     if (state === -1 || (isCrashed === 1 && state === one.state)) return;
@@ -141,7 +141,7 @@ export class Expansion {
     this.#add({ state, mask, used: one.used + isCrashed, steps, from: one.from });
   }
 
-  #add(one: Configuration): void {
+  #add(one: FrontierConfiguration): void {
     if (!this.#context.memory.take(CONFIGURATION_BYTES)) {
       this.#isFull = true;
       return;
@@ -152,7 +152,7 @@ export class Expansion {
   }
 
   /** Adds `one` to the results. Clears the returning operation's bit, so that it can be reused. */
-  #passReturn(one: Configuration): void {
+  #passReturn(one: FrontierConfiguration): void {
     const mask = one.mask.slice();
     flip(mask, this.#returningSlot);
     if (!this.#kept.add(0, one.state, mask)) return;

@@ -3,7 +3,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { StreamContext } from '../context.ts';
 import { findSegmentProblem, type SegmentStart } from '../segment/segment.ts';
 import type { ReturnResult, StreamEngine } from '../stream-engine.ts';
-import { type Configuration, listStepIds } from './configuration.ts';
+import { type FrontierConfiguration, listStepIds } from './configuration.ts';
 import { Expansion } from './expansion.ts';
 import { LiveStates } from './live-states.ts';
 import { flip, isSet, PendingOperations } from './pending-operations.ts';
@@ -18,7 +18,7 @@ const POSTPONE_FACTOR = 16;
 
 /**
  * The streaming engine that works for every model. It tracks all ways in which the history so far
- * can be linearized, and updates them at each return. Each way is a `Configuration`: a state, plus
+ * can be linearized, and updates them at each return. Each way is a `FrontierConfiguration`: a state, plus
  * the pending operations that have taken effect. Memory use depends only on the number of pending
  * and crashed operations, and on the size of a state.
  *
@@ -30,7 +30,7 @@ export class Frontier implements StreamEngine {
   readonly #context: StreamContext;
   readonly #pending: PendingOperations;
   readonly #states: LiveStates;
-  #configurations: Configuration[];
+  #configurations: FrontierConfiguration[];
   #bytes = 0;
   #starts: SegmentStart[];
   #window: Operation[] = [];
@@ -130,7 +130,7 @@ export class Frontier implements StreamEngine {
    * Replays one candidate order from the last checkpoint. Returns where that order ends: the
    * object's state, and the pending operations that have taken effect.
    */
-  #verify(one: Configuration): SegmentStart {
+  #verify(one: FrontierConfiguration): SegmentStart {
     const start = this.#starts[one.from] as SegmentStart;
     const order = listStepIds(one.steps);
     const end = this.#states.at(one.state);

@@ -5,7 +5,7 @@ import { recordedId } from '../../history/sub-operations.ts';
 const WORD_BITS = 32;
 
 /**
- * Assigns a bit to every pending operation. Each candidate order (`Configuration`) has a bit mask
+ * Assigns a bit to every pending operation. Each candidate order (`FrontierConfiguration`) has a bit mask
  * that says which pending operations it has linearized.
  *
  * An operation that did not crash borrows a bit, called its slot, until it returns. The bits of

@@ -1,12 +1,12 @@
 import type { Json } from '../../history/event.ts';
 import type { Operation } from '../../history/operation.ts';
-import type { Step } from '../../history/steps.ts';
+import type { TransactionStep } from '../../history/steps.ts';
 import type { Consistency } from '../consistency.ts';
 
 /** An operation with the steps that count if it commits. `not` is a read of any other value. */
 interface Transaction
   extends Pick<Operation, 'id' | 'process' | 'outcome' | 'callAt' | 'returnAt'> {
-  readonly steps: readonly Step[];
+  readonly steps: readonly TransactionStep[];
 }
 
 type Order = readonly Transaction[];
@@ -98,8 +98,8 @@ function toTransaction(operation: Operation, isTimed: boolean): Transaction {
   const { id, process, callAt, returnAt, f, key, input = null, output, outcome } = operation;
   const isMismatch = outcome === 'mismatch';
   const [from = null, to = null] = f === 'cas' ? (input as readonly Json[]) : [];
-  const steps: Record<string, readonly Step[]> = {
-    txn: (output ?? input) as readonly Step[],
+  const steps: Record<string, readonly TransactionStep[]> = {
+    txn: (output ?? input) as readonly TransactionStep[],
     read: [['r', key, output ?? null]],
     write: [['w', key, input]],
     cas: isMismatch
@@ -145,7 +145,7 @@ function someSubset(order: Order, test: (subset: Order) => boolean): boolean {
   return false;
 }
 
-function isWrite([kind]: Step): boolean {
+function isWrite([kind]: TransactionStep): boolean {
   return kind === 'w' || kind === 'append';
 }
 
@@ -155,11 +155,11 @@ function conflicts(a: Transaction, b: Transaction): boolean {
 
 /** Whether a step gets its result from the visible transactions, followed by its own writes. */
 function fits({ steps }: Transaction, at: number, visible: Order, isRegister: IsRegister): boolean {
-  const step = steps[at] as Step;
+  const step = steps[at] as TransactionStep;
   if (isWrite(step)) return true;
   const [kind, key, result] = step;
   const values: Json[] = [];
-  const apply = (one: Step) => one[1] === key && isWrite(one) && values.push(one[2]);
+  const apply = (one: TransactionStep) => one[1] === key && isWrite(one) && values.push(one[2]);
   for (const other of visible) other.steps.forEach(apply);
   steps.slice(0, at).forEach(apply);
   if (isRegister(key)) return (result === (values.at(-1) ?? null)) === (kind === 'r');
@@ -167,12 +167,12 @@ function fits({ steps }: Transaction, at: number, visible: Order, isRegister: Is
   return list.length === values.length && list.every((one, index) => one === values[index]);
 }
 
-function listElements([, key, value]: Step, isRegister: IsRegister): readonly Json[] {
+function listElements([, key, value]: TransactionStep, isRegister: IsRegister): readonly Json[] {
   if (value === null) return [];
   return isRegister(key) ? [value] : (value as readonly Json[]);
 }
 
-function writes(step: Step, key: Json, value: Json): boolean {
+function writes(step: TransactionStep, key: Json, value: Json): boolean {
   return isWrite(step) && step[1] === key && step[2] === value;
 }
 
@@ -228,7 +228,11 @@ function hasNoDirtyWrites(all: Order, isRegister: IsRegister): boolean {
     ),
   );
   // An append that no read shows follows what the longest read has from other transactions.
-  const isTooEarly = ([kind, key, value]: Step, steps: readonly Step[], next: Transaction) => {
+  const isTooEarly = (
+    [kind, key, value]: TransactionStep,
+    steps: readonly TransactionStep[],
+    next: Transaction,
+  ) => {
     const ofKey = reads.filter((read) => read.key === key);
     const [longest] = ofKey.toSorted((a, b) => b.elements.length - a.elements.length);
     if (kind !== 'append' || ofKey.some(({ elements }) => elements.includes(value))) return false;

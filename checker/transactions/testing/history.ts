@@ -1,5 +1,5 @@
 import type { EventType, RecordedEvent } from '../../history/event.ts';
-import type { Step } from '../../history/steps.ts';
+import type { TransactionStep } from '../../history/steps.ts';
 
 const NAMES: Readonly<Record<string, string>> = { '+': 'append', '=': 'w', '?': 'r' };
 
@@ -13,7 +13,11 @@ export function parseTransactions(...texts: readonly string[]): RecordedEvent[] 
   return texts.flatMap((text, at): RecordedEvent[] => {
     const process = /@(\w+)/.exec(text)?.[1] ?? at;
     const steps = [...text.matchAll(/(\w+)([+=?])(\S+)/g)].map(
-      ([, key = '', sign = '', value = '']): Step => [NAMES[sign] ?? '', key, JSON.parse(value)],
+      ([, key = '', sign = '', value = '']): TransactionStep => [
+        NAMES[sign] ?? '',
+        key,
+        JSON.parse(value),
+      ],
     );
     const asked = steps.map(([f, key, value]) => [f, key, f === 'r' ? null : value]);
     const type = (/fail|info/.exec(text)?.[0] ?? 'ok') as EventType;

@@ -1,5 +1,5 @@
 import type { EventType, Json, RecordedEvent } from '../../history/event.ts';
-import type { Step } from '../../history/steps.ts';
+import type { TransactionStep } from '../../history/steps.ts';
 import type { Chance } from '../../testing/histories/chance.ts';
 
 export interface Plan {
@@ -33,9 +33,9 @@ const KEPT_GENERATIONS = 1000;
 
 interface Running {
   readonly process: number;
-  readonly steps: readonly Step[];
+  readonly steps: readonly TransactionStep[];
   /** The steps with their read results. Null if the transaction failed; undefined until it runs. */
-  answer?: readonly Step[] | null;
+  answer?: readonly TransactionStep[] | null;
 }
 
 /** Generates the history of clients that run random transactions on a simulated database. */
@@ -88,9 +88,9 @@ class ToyDatabase {
     this.#plan = plan;
   }
 
-  draw(): Step[] {
+  draw(): TransactionStep[] {
     const { keys, writesPerKey, isRegister, maxSteps = 4 } = this.#plan;
-    return Array.from({ length: 1 + this.#chance.int(maxSteps) }, (): Step => {
+    return Array.from({ length: 1 + this.#chance.int(maxSteps) }, (): TransactionStep => {
       const slot = this.#chance.int(keys);
       const drawn = this.#drawn[slot] ?? 0;
       const key = slot + keys * Math.floor(drawn / writesPerKey);
@@ -101,7 +101,7 @@ class ToyDatabase {
     });
   }
 
-  run(steps: readonly Step[]): Step[] | null {
+  run(steps: readonly TransactionStep[]): TransactionStep[] | null {
     const { lag, lagging, isRegister } = this.#plan;
     const changes = steps.filter(([f]) => f !== 'r');
     const commit = ++this.#commits;
@@ -114,7 +114,7 @@ class ToyDatabase {
     );
     if (hasConflict && lagging === 'checked') return null;
     const extra = lagging === 'gaps' ? this.#chance.int(2 ** lag) : 0;
-    return steps.map((step): Step => {
+    return steps.map((step): TransactionStep => {
       const [f, key, value] = step;
       const writes = this.#writesTo(key);
       if (f !== 'r') {

@@ -2,7 +2,7 @@ import type { Json, RecordedEvent } from '../../history/event.ts';
 import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { paired, toOperations } from '../../history/operations.ts';
-import type { Step } from '../../history/steps.ts';
+import type { TransactionStep } from '../../history/steps.ts';
 import { Chance } from '../../testing/histories/chance.ts';
 import { checkTransactions } from '../check-transactions.ts';
 import { CONSISTENCIES, type Consistency } from '../consistency.ts';
@@ -95,7 +95,7 @@ function randomHistory(
     lagging: chance.pick(['gaps', 'gaps', 'checked', 'steps']),
   };
   const wrongPercent = isCrowded ? 0 : chance.pick([0, 0, 10, 30]);
-  const spoil = ([f, key, value]: Step): Step => [
+  const spoil = ([f, key, value]: TransactionStep): TransactionStep => [
     ...([f, key] as const),
     f === 'r' && chance.percent(wrongPercent) ? wrongRead(chance, value) : value,
   ];
@@ -108,7 +108,7 @@ function randomHistory(
     ...event,
     index,
     ...(isCoarse && { time: index >> 1, recorder: event.process }),
-    ...(event.type === 'ok' && { value: (event.value as readonly Step[]).map(spoil) }),
+    ...(event.type === 'ok' && { value: (event.value as readonly TransactionStep[]).map(spoil) }),
   }));
 }
 
@@ -123,7 +123,7 @@ function toSingleOperations(
   const expected = new Map<number | string, Json | undefined>();
   return events.map((event) => {
     const { process, type } = event;
-    const [[kind, name, value]] = event.value as [Step];
+    const [[kind, name, value]] = event.value as [TransactionStep];
     const single = { ...event, key: `k${name}`, value: fold(value) };
     if (kind === 'r') return { ...single, f: 'read' };
     if (type === 'invoke') {

@@ -1,5 +1,5 @@
 import type { Json, RecordedEvent } from '../../history/event.ts';
-import { type Step, stripAnswers } from '../../history/steps.ts';
+import { stripAnswers, type TransactionStep } from '../../history/steps.ts';
 import type { Chance } from '../../testing/histories/chance.ts';
 
 export interface UntimedPlan {
@@ -13,8 +13,8 @@ export interface UntimedPlan {
 interface Session {
   /** How often the session does something when it has a turn, in percent. */
   readonly speed: number;
-  readonly committed: (readonly Step[])[];
-  running: { readonly snapshot: number; readonly steps: readonly Step[] } | null;
+  readonly committed: (readonly TransactionStep[])[];
+  running: { readonly snapshot: number; readonly steps: readonly TransactionStep[] } | null;
 }
 
 /**
@@ -37,7 +37,7 @@ export function* untimedHistory(chance: Chance, plan: UntimedPlan): Generator<Re
 function runSessions(chance: Chance, plan: UntimedPlan): Session[] {
   const latest = new Map<Json, { readonly value: Json; readonly commit: number }>();
   let [commits, writes] = [0, 0];
-  const drawStep = (key: number): Step =>
+  const drawStep = (key: number): TransactionStep =>
     chance.percent(50) ? ['w', key, ++writes] : ['r', key, latest.get(key)?.value ?? null];
   const sessions = Array.from(
     { length: plan.sessions },

@@ -3,7 +3,7 @@ import { isList, sameJson } from '../../history/json.ts';
 import { READ } from '../../history/steps.ts';
 import { INFO } from '../../history/table/outcomes.ts';
 import { valueText } from '../../history/text.ts';
-import type { Cycle, Finding, WrongRead } from '../anomalies.ts';
+import type { AnomalyEvidence, Cycle, WrongRead } from '../anomalies.ts';
 import { RULES, type Rules, readsAtLeast } from '../consistency.ts';
 import type { Key, Transactions } from '../transactions.ts';
 import { formatList, ListReads } from './list-reads.ts';
@@ -18,7 +18,7 @@ const NOTHING: readonly Json[] = [];
  *
  * @returns an anomaly that involves only this key, or null
  */
-export function addReads(writes: Writes, rules: Rules): Finding | null {
+export function addReads(writes: Writes, rules: Rules): AnomalyEvidence | null {
   const isRepeatable = readsAtLeast(rules, 'atomic');
   const { keys, kinds, rows, values, nextOfKey } = writes.history;
   const lists = writes.isList ? new ListReads(writes, rules.reads === 'causal') : null;

@@ -3,7 +3,7 @@ import { type JsonKey, jsonKey } from '../../history/json.ts';
 import { READ } from '../../history/steps.ts';
 import { OK } from '../../history/table/outcomes.ts';
 import { valueText } from '../../history/text.ts';
-import type { Edge, Finding, WrongRead } from '../anomalies.ts';
+import type { AnomalyEvidence, Edge, WrongRead } from '../anomalies.ts';
 import { type Decision, judgeReplay, type Task } from '../decision.ts';
 import { Graph, WW } from '../graph/graph.ts';
 import { findComponents, findCycles } from '../graph/paths.ts';
@@ -37,7 +37,7 @@ export function decideReadUncommitted({ history, wantsExamples = false }: Task):
   const committed = findRows(table.length, (row) => table.outcomes[row] === OK);
   const byReturn = sortRows(committed, table.returnsAt);
   const components = findComponents(graph, byReturn);
-  const findings: Finding[] = [...wrongReads.values()];
+  const findings: AnomalyEvidence[] = [...wrongReads.values()];
   for (const edges of findCycles(graph, components, byReturn, wantsExamples)) {
     const proven = edges.map((edge) => ({ ...edge, ...proofs[edge.index as number] }));
     findings.push({ edges: proven, support: [] });

@@ -54,7 +54,7 @@ export const TARGET_OPTIONS: Readonly<Record<keyof TargetArguments, Options>> = 
 };
 
 /** The store to test, and its settings. */
-export interface Target {
+export interface TestedStore {
   readonly system: System;
   readonly settings: Settings;
 }
@@ -62,7 +62,7 @@ export interface Target {
 /** @throws UsageError if the options do not fit the store */
 export async function chooseTarget(
   given: TargetArguments & StoreArguments & Pick<RunNeeds, 'workload' | 'consistency'>,
-): Promise<Target> {
+): Promise<TestedStore> {
   const { consistency } = given;
   const implied = isForSingleOperations(consistency) ? undefined : consistency && transactions.name;
   const args = { ...given, workload: given.workload ?? implied };

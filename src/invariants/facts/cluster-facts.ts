@@ -1,6 +1,6 @@
 import type { NodeId } from '../../base/network.ts';
 import type { TraceContext } from '../../contract/trace-check.ts';
-import type { Configuration, LogEnd, TraceLine } from '../events.ts';
+import type { LogEnd, TraceLine, VoterConfiguration } from '../events.ts';
 import type { Findings } from '../finding.ts';
 import type { TracedEntry } from '../replay/traced-log.ts';
 import { ConfigurationFacts, findHalfWithoutMajority } from './configuration-facts.ts';
@@ -25,7 +25,7 @@ interface LeaderCommit {
   readonly index: number;
   readonly entryTerm: number;
   /** The leader's configuration when it committed. */
-  readonly configuration: Configuration;
+  readonly configuration: VoterConfiguration;
   /** The term under which `disks` lists the copies that count. */
   readonly syncTerm: number;
   /** The event in which the node became leader. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { type Configuration, configurationOf } from '../../store/raft/index.ts';
 import type { TraceEvent } from '../../store/server/trace.ts';
-import type { Finding } from '../finding.ts';
+import type { BrokenInvariant } from '../finding.ts';
 import { tracesFolder } from '../testing/traces-folder.ts';
 
 const traces = tracesFolder();
@@ -14,7 +14,7 @@ const NODES = [1, 2, 3, 4, 5];
 type Trace = readonly (readonly [time: number, event: TraceEvent])[];
 
 /** Checks the traces of five nodes. A node that is not listed only started. */
-function findings(events: Readonly<Record<number, Trace>>): readonly Finding[] {
+function findings(events: Readonly<Record<number, Trace>>): readonly BrokenInvariant[] {
   for (const node of NODES) {
     const lines = [[0, start(THREE)] as const, ...(events[node] ?? [])].map(([time, event]) =>
       // Any higher number will do for a restart.

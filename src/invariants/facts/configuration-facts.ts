@@ -1,5 +1,5 @@
 import type { NodeId } from '../../base/network.ts';
-import type { Configuration, TraceLine } from '../events.ts';
+import type { TraceLine, VoterConfiguration } from '../events.ts';
 import type { Findings } from '../finding.ts';
 
 type Vote = TraceLine & { readonly ev: 'vote' };
@@ -12,11 +12,11 @@ interface HalfWithoutMajority {
 }
 
 /** The configuration of a cluster in which all nodes vote. */
-export function allVoting(nodes: readonly NodeId[]): Configuration {
+export function allVoting(nodes: readonly NodeId[]): VoterConfiguration {
   return { voters: nodes.toSorted((a, b) => a - b), outgoing: [], learners: [] };
 }
 
-export function isSameConfiguration(one: Configuration, other: Configuration): boolean {
+export function isSameConfiguration(one: VoterConfiguration, other: VoterConfiguration): boolean {
   return (['voters', 'outgoing', 'learners'] as const).every(
     (group) => differences(one[group], other[group]) === 0,
   );
@@ -29,7 +29,7 @@ export function isSameConfiguration(one: Configuration, other: Configuration): b
  * @returns the first half without a majority; null if there is none
  */
 export function findHalfWithoutMajority(
-  { voters, outgoing }: Configuration,
+  { voters, outgoing }: VoterConfiguration,
   hasAgreed: (node: NodeId) => boolean,
 ): HalfWithoutMajority | null {
   for (const half of [voters, outgoing]) {
@@ -45,8 +45,8 @@ export function findHalfWithoutMajority(
  * That is certain if both need a majority of the same voters, or of voters that differ by one
  * server (thesis 4.1).
  */
-export function haveCommonVoters(one: Configuration, next: Configuration): boolean {
-  const halves = ({ voters, outgoing }: Configuration) =>
+export function haveCommonVoters(one: VoterConfiguration, next: VoterConfiguration): boolean {
+  const halves = ({ voters, outgoing }: VoterConfiguration) =>
     [voters, outgoing].filter((half) => half.length > 0);
   return halves(one).some((old) => halves(next).some((half) => differences(old, half) <= 1));
 }
@@ -65,11 +65,12 @@ export class ConfigurationFacts {
   readonly #findings: Findings;
   /** By term, then by voter. */
   readonly #votes = new Map<number, Map<NodeId, Vote>>();
-  readonly #elections: { readonly configuration: Configuration; readonly line: TraceLine }[] = [];
+  readonly #elections: { readonly configuration: VoterConfiguration; readonly line: TraceLine }[] =
+    [];
   /** Committed configurations by the index of their entry. */
   readonly #committed = new Map<
     number,
-    { readonly configuration: Configuration; readonly line: TraceLine }
+    { readonly configuration: VoterConfiguration; readonly line: TraceLine }
   >();
   readonly #installs: Install[] = [];
 
@@ -84,12 +85,12 @@ export class ConfigurationFacts {
   }
 
   /** @param configuration the one in the new leader's log */
-  addElection(configuration: Configuration, line: TraceLine): void {
+  addElection(configuration: VoterConfiguration, line: TraceLine): void {
     this.#elections.push({ configuration, line });
   }
 
   /** @param configuration undefined if the entry does not change it */
-  addCommit(index: number, configuration: Configuration | undefined, line: TraceLine): void {
+  addCommit(index: number, configuration: VoterConfiguration | undefined, line: TraceLine): void {
     if (configuration !== undefined) this.#committed.set(index, { configuration, line });
   }
 

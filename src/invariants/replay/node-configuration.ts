@@ -1,4 +1,4 @@
-import type { Configuration, TraceLine } from '../events.ts';
+import type { TraceLine, VoterConfiguration } from '../events.ts';
 import { haveCommonVoters, isSameConfiguration } from '../facts/configuration-facts.ts';
 import type { Findings } from '../finding.ts';
 import type { LogPosition } from './log-position.ts';
@@ -9,11 +9,11 @@ export class NodeConfiguration {
   readonly #findings: Findings;
   readonly #log: TracedLog;
   /** The one that applies if no log entry has one. */
-  #first: Configuration;
-  #current: Configuration;
+  #first: VoterConfiguration;
+  #current: VoterConfiguration;
 
   /** @param first applies until the trace reports another one */
-  constructor(findings: Findings, log: TracedLog, first: Configuration) {
+  constructor(findings: Findings, log: TracedLog, first: VoterConfiguration) {
     this.#findings = findings;
     this.#log = log;
     this.#first = first;
@@ -21,7 +21,7 @@ export class NodeConfiguration {
   }
 
   /** The configuration in force. */
-  get current(): Configuration {
+  get current(): VoterConfiguration {
     return this.#current;
   }
 
@@ -38,14 +38,14 @@ export class NodeConfiguration {
    * A node uses the last configuration in its log, or else that of its snapshot, or its initial
    * one.
    */
-  checkUse(used: Configuration | undefined, logLine: TraceLine | null, line: TraceLine): void {
+  checkUse(used: VoterConfiguration | undefined, logLine: TraceLine | null, line: TraceLine): void {
     if (used === undefined || isSameConfiguration(used, this.#current)) return;
     const message = `${this.#findings.name(line.node)} uses the configuration ${JSON.stringify(used)}, but its log has ${JSON.stringify(this.#current)}`;
     this.#findings.add('configuration follows the log', message, logLine, line);
   }
 
   /** The node appends an entry with this configuration, so it is in force. */
-  append(next: Configuration): void {
+  append(next: VoterConfiguration): void {
     this.#current = next;
   }
 
@@ -55,7 +55,7 @@ export class NodeConfiguration {
   }
 
   /** A snapshot replaced the log. */
-  install(configuration: Configuration): void {
+  install(configuration: VoterConfiguration): void {
     this.#first = configuration;
     this.#current = configuration;
   }
@@ -64,7 +64,12 @@ export class NodeConfiguration {
    * A leader changes the members step by step. It commits each step before the next one, and no two
    * majorities can decide without a common server (§6).
    */
-  checkChange(next: Configuration, index: number, committed: LogPosition, line: TraceLine): void {
+  checkChange(
+    next: VoterConfiguration,
+    index: number,
+    committed: LogPosition,
+    line: TraceLine,
+  ): void {
     const before = this.#log.configurationIndex;
     if (before > committed.index) {
       const message = `${this.#findings.name(line.node)} changed the members in entry ${index}, before it had committed the change in entry ${before}`;

@@ -1,4 +1,4 @@
-import type { Configuration, TraceLine } from '../events.ts';
+import type { TraceLine, VoterConfiguration } from '../events.ts';
 import type { ClusterFacts } from '../facts/cluster-facts.ts';
 import { LogEnds } from '../facts/vote-facts.ts';
 import type { Findings, InvariantName } from '../finding.ts';
@@ -29,7 +29,7 @@ export class NodeReplay {
   readonly #durableSnapshot = new LogPosition();
 
   /** @param configuration applies until the trace reports another one */
-  constructor(findings: Findings, facts: ClusterFacts, configuration: Configuration) {
+  constructor(findings: Findings, facts: ClusterFacts, configuration: VoterConfiguration) {
     this.#findings = findings;
     this.#facts = facts;
     this.#terms = new NodeTerms(findings);
@@ -180,7 +180,7 @@ export class NodeReplay {
     }
   }
 
-  #changeMembers(next: Configuration, index: number, line: TraceLine): void {
+  #changeMembers(next: VoterConfiguration, index: number, line: TraceLine): void {
     const { leadingSince } = this.#terms;
     if (leadingSince !== null) this.#configuration.checkChange(next, index, this.#committed, line);
     this.#configuration.append(next);

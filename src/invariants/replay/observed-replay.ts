@@ -1,10 +1,10 @@
 import type { NodeId } from '../../base/network.ts';
 import {
-  type Configuration,
   findLogEnd,
   type Line,
   type LogEnd,
   type TraceLine,
+  type VoterConfiguration,
 } from '../events.ts';
 import type { ClusterFacts } from '../facts/cluster-facts.ts';
 import { findHalfWithoutMajority } from '../facts/configuration-facts.ts';
@@ -18,7 +18,7 @@ export interface Observations {
   readonly findings: Findings;
   readonly facts: ClusterFacts;
   readonly lineage: Lineage;
-  readonly configuration: Configuration;
+  readonly configuration: VoterConfiguration;
   /** The terms of which some events may be missing, each with the time from which that is so. */
   readonly gaps: ReadonlyMap<number, number>;
   /** Whether the times of different nodes give the order of their events. */

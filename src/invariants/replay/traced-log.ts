@@ -1,4 +1,4 @@
-import type { Configuration, LogEnd } from '../events.ts';
+import type { LogEnd, VoterConfiguration } from '../events.ts';
 
 /** What a trace says about a log entry. */
 export interface TracedEntry {
@@ -6,7 +6,7 @@ export interface TracedEntry {
   /** Of its command. */
   readonly hash: string;
   /** Only if the entry changes the configuration. */
-  readonly configuration?: Configuration;
+  readonly configuration?: VoterConfiguration;
 }
 
 /** Stands for the term of an entry that a snapshot covers. */
@@ -51,7 +51,7 @@ export class TracedLog {
   }
 
   /** The configuration of the last entry that has one; undefined if none has. */
-  get configuration(): Configuration | undefined {
+  get configuration(): VoterConfiguration | undefined {
     return this.entryAt(this.configurationIndex)?.configuration;
   }
 

@@ -1,6 +1,6 @@
 import type { Json } from '../../../checker/history/event.ts';
 import { isList } from '../../../checker/history/json.ts';
-import { type Step, TXN } from '../../../checker/history/steps.ts';
+import { type TransactionStep, TXN } from '../../../checker/history/steps.ts';
 import { Random } from '../../base/random.ts';
 import type { Session, System } from '../../contract/system.ts';
 
@@ -48,7 +48,7 @@ function readingOld(
     if (old === undefined) firstRead.set(String(key), value);
     return old === undefined || !random.chance(OLD_READS_PERCENT) ? value : old;
   };
-  const spoilStep = ([f, key, value]: Step): Step => [
+  const spoilStep = ([f, key, value]: TransactionStep): TransactionStep => [
     f,
     key,
     f === 'r' ? spoil(key, value) : value,
@@ -68,7 +68,8 @@ function readingOld(
       const { type, value } = completion;
       if (type !== 'ok') return completion;
       if (f === 'poll') return { ...completion, value: spoilPoll(value) };
-      if (f === TXN) return { ...completion, value: (value as readonly Step[]).map(spoilStep) };
+      if (f === TXN)
+        return { ...completion, value: (value as readonly TransactionStep[]).map(spoilStep) };
       return reads.includes(f) ? { ...completion, value: spoil(key, value) } : completion;
     },
   };

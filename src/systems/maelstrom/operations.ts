@@ -1,7 +1,7 @@
 import { isPolled, parseOffsets } from '../../../checker/guarantees/kafka/steps.ts';
 import type { Json } from '../../../checker/history/event.ts';
 import { isList } from '../../../checker/history/json.ts';
-import { onlyReads, type Step, TXN } from '../../../checker/history/steps.ts';
+import { onlyReads, type TransactionStep, TXN } from '../../../checker/history/steps.ts';
 import { answeredRegisters } from '../../../workloads/maelstrom/txn-rw-register.ts';
 import { answeredSteps } from '../../../workloads/transactions/answer.ts';
 import type { Completion, Invocation } from '../../../workloads/workload.ts';
@@ -81,7 +81,7 @@ const COUNTER: Exchanges = {
 };
 
 const toTransaction = ({ value }: Invocation) => ({
-  txn: (value as readonly Step[]).map(([f, key, element]) => [
+  txn: (value as readonly TransactionStep[]).map(([f, key, element]) => [
     f,
     toProgramKey(String(key)),
     element,

@@ -1,13 +1,16 @@
 import { plural } from '../../../../checker/plural.ts';
 import type { HeardReply, Line } from '../../events.ts';
-import type { Finding } from '../../finding.ts';
+import type { BrokenInvariant } from '../../finding.ts';
 import { type Diagnosis, listFitting, type Records } from './records.ts';
 
 /** A wrong test for a majority breaks the rule at once, and many times in each term. */
 const MISCOUNT = { withinCommits: 2, timesPerLeader: 3 };
 
 /** For `leader commits own term`. */
-export function diagnoseOldCommit({ events, entry }: Finding, records: Records): Diagnosis | null {
+export function diagnoseOldCommit(
+  { events, entry }: BrokenInvariant,
+  records: Records,
+): Diagnosis | null {
   const [election, commit] = events;
   if (election === undefined || commit?.ev !== 'commit' || entry === undefined) return null;
   const name = records.name(commit.node);
@@ -22,7 +25,10 @@ export function diagnoseOldCommit({ events, entry }: Finding, records: Records):
 }
 
 /** For `committed on a majority`: what a leader counted instead of copies. */
-export function diagnoseEarlyCommit({ events }: Finding, records: Records): Diagnosis | null {
+export function diagnoseEarlyCommit(
+  { events }: BrokenInvariant,
+  records: Records,
+): Diagnosis | null {
   const commit = events.at(-1);
   if (commit?.ev !== 'commit' || commit.heard === undefined) return null;
   const election = records.findRole('leader', commit.node, commit.term, commit.time);

@@ -1,5 +1,5 @@
 import type { Advice, TraceCheck, WrongRead } from '../../../contract/trace-check.ts';
-import { type Finding, type InvariantName, wrongAmong } from '../../finding.ts';
+import { type BrokenInvariant, type InvariantName, wrongAmong } from '../../finding.ts';
 import { ruleBehind } from '../../rules.ts';
 import { diagnoseEarlyCommit, diagnoseOldCommit } from './commits.ts';
 import { diagnoseElection } from './elections.ts';
@@ -14,7 +14,7 @@ type Explanation = Pick<TraceCheck, 'clues' | 'advice'>;
 
 /** Each returns null if the events of the finding's source do not have the values that it needs. */
 const DIAGNOSES: Readonly<
-  Partial<Record<InvariantName, (finding: Finding, records: Records) => Diagnosis | null>>
+  Partial<Record<InvariantName, (finding: BrokenInvariant, records: Records) => Diagnosis | null>>
 > = {
   'terms never decrease': diagnoseOldTerm,
   'one vote per term': diagnoseSecondVote,
@@ -35,7 +35,7 @@ const READ_RULE =
   'A read includes every write that was acknowledged before it. So only a leader that a majority has just confirmed knows the answer (§8).';
 
 /** The deciding events of a broken rule, and the mistake that they point at. */
-export function explainFinding(finding: Finding, records: Records): Explanation {
+export function explainFinding(finding: BrokenInvariant, records: Records): Explanation {
   const diagnosis =
     DIAGNOSES[finding.invariant]?.(finding, records) ?? listContradiction(finding, records);
   const general = ruleBehind(finding);
@@ -50,7 +50,7 @@ export function explainRead(read: WrongRead, records: Records): Explanation {
 }
 
 /** The events that contradict each other, and the restarts between them. */
-function listContradiction({ events }: Finding, records: Records): Diagnosis {
+function listContradiction({ events }: BrokenInvariant, records: Records): Diagnosis {
   const wrong = wrongAmong(events);
   if (wrong === undefined) return { clues: [], guesses: [] };
   const others = events.filter((line) => line !== wrong);

@@ -1,13 +1,13 @@
 import { plural } from '../../../../checker/plural.ts';
 import type { HeardReply, Line } from '../../events.ts';
-import type { Finding } from '../../finding.ts';
+import type { BrokenInvariant } from '../../finding.ts';
 import { type Diagnosis, listFitting, type Records, withReason } from './records.ts';
 
 /** More replies would hide those that matter. */
 const MAX_SHOWN = 4;
 
 /** For `election safety`: what a leader counted instead of a majority of its term. */
-export function diagnoseElection({ events }: Finding, records: Records): Diagnosis | null {
+export function diagnoseElection({ events }: BrokenInvariant, records: Records): Diagnosis | null {
   const listVotes = ({ node, term, time }: Line<'role'>) =>
     records
       .list('vote', null, time)

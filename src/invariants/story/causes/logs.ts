@@ -1,10 +1,13 @@
 import { findLogEnd, type Line, type TraceLine } from '../../events.ts';
-import type { Finding } from '../../finding.ts';
+import type { BrokenInvariant } from '../../finding.ts';
 import { guessLoss } from './losses.ts';
 import { type Diagnosis, listFitting, type Records } from './records.ts';
 
 /** For `acknowledged entries stay`. */
-export function diagnoseLostEntries({ events }: Finding, records: Records): Diagnosis | null {
+export function diagnoseLostEntries(
+  { events }: BrokenInvariant,
+  records: Records,
+): Diagnosis | null {
   const [held, shown] = events;
   const end = (shown?.ev === 'log' || shown?.ev === 'role') && findLogEnd(shown);
   if (held === undefined || shown === undefined || !end) return null;
@@ -51,7 +54,7 @@ export function guessCut(records: Records, { node, index }: Line<'acknowledge'>)
 }
 
 /** For `log matching`, if a follower accepted entries after one that it cannot have. */
-export function diagnoseMismatch({ events }: Finding, records: Records): Diagnosis | null {
+export function diagnoseMismatch({ events }: BrokenInvariant, records: Records): Diagnosis | null {
   const wrong = events.at(-1);
   if (wrong?.ev !== 'acknowledge' || wrong.lacks === undefined || wrong.campaignTerm) return null;
   const { node, time, lacks } = wrong;

@@ -1,7 +1,7 @@
 import { type NodeId, nodeName } from '../../../base/network.ts';
 import type { Clue, TraceContext } from '../../../contract/trace-check.ts';
 import { keyOf, type Line, type RaftEvent, type TraceLine } from '../../events.ts';
-import type { Finding, InvariantName } from '../../finding.ts';
+import type { BrokenInvariant, InvariantName } from '../../finding.ts';
 import type { NodeTrace } from '../../read-trace.ts';
 import { messageText, textOf } from '../wording.ts';
 
@@ -37,13 +37,13 @@ export class Records {
   readonly nodes: readonly NodeId[];
   readonly majority: number;
   readonly #context: TraceContext;
-  readonly #findings: readonly Finding[];
+  readonly #findings: readonly BrokenInvariant[];
   readonly #lines: readonly TraceLine[];
 
   /** @param findings all of the run, earliest first */
   constructor(
     traces: Iterable<NodeTrace>,
-    findings: readonly Finding[],
+    findings: readonly BrokenInvariant[],
     momentNs: number,
     context: TraceContext,
   ) {
@@ -107,7 +107,7 @@ export class Records {
     return (last?.time ?? time) - time;
   }
 
-  listFindings(invariant: InvariantName): readonly Finding[] {
+  listFindings(invariant: InvariantName): readonly BrokenInvariant[] {
     return this.#findings.filter((finding) => finding.invariant === invariant);
   }
 

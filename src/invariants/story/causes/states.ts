@@ -1,5 +1,5 @@
 import type { Line, TraceLine } from '../../events.ts';
-import type { Finding } from '../../finding.ts';
+import type { BrokenInvariant } from '../../finding.ts';
 import { isRecord } from '../../sources/message-fields.ts';
 import { type Diagnosis, listFitting, type Records } from './records.ts';
 
@@ -7,7 +7,10 @@ const MAX_PARTS = 3;
 const MAX_LENGTH = 80;
 
 /** For `state machine safety`: which part differs, and what happened since the nodes agreed. */
-export function diagnoseDivergence({ events }: Finding, records: Records): Diagnosis | null {
+export function diagnoseDivergence(
+  { events }: BrokenInvariant,
+  records: Records,
+): Diagnosis | null {
   const [one, other] = events.toSorted((a, b) => a.time - b.time);
   if (one?.ev !== 'apply' || other?.ev !== 'apply') return null;
   const listApplied = ({ node, time, index }: Line<'apply'>) =>
@@ -57,7 +60,7 @@ export function diagnoseDivergence({ events }: Finding, records: Records): Diagn
 }
 
 /** For `snapshot label equals state`: which part of the snapshot differs. */
-export function diagnoseSnapshot({ events }: Finding, records: Records): Diagnosis | null {
+export function diagnoseSnapshot({ events }: BrokenInvariant, records: Records): Diagnosis | null {
   const [known, snapshot] = events
     .filter((line) => 'stateHash' in line)
     .toSorted((a, b) => Number(a.ev !== 'apply') - Number(b.ev !== 'apply'));

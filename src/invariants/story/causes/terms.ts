@@ -1,10 +1,10 @@
 import { findLogEnd } from '../../events.ts';
-import type { Finding } from '../../finding.ts';
+import type { BrokenInvariant } from '../../finding.ts';
 import { guessLoss } from './losses.ts';
 import { type Diagnosis, listFitting, type Records } from './records.ts';
 
 /** For `terms never decrease`. */
-export function diagnoseOldTerm({ events }: Finding, records: Records): Diagnosis | null {
+export function diagnoseOldTerm({ events }: BrokenInvariant, records: Records): Diagnosis | null {
   const [before, after] = events;
   if (before === undefined || after === undefined || after.term >= before.term) return null;
   const [promise, deed] = [records.findDeed(before), records.findDeed(after)];

@@ -1,6 +1,6 @@
 import { findLogEnd, type Line, type LogEnd, type TraceLine } from '../../events.ts';
 import { nameEntry } from '../../facts/vote-facts.ts';
-import type { Finding } from '../../finding.ts';
+import type { BrokenInvariant } from '../../finding.ts';
 import { diagnoseWithoutCampaign } from './elections.ts';
 import { findLateRequest, guessCut } from './logs.ts';
 import { guessLoss } from './losses.ts';
@@ -10,7 +10,10 @@ import { type Diagnosis, listFitting, type Records, withReason } from './records
 const MIN_SHOWN_LOGS = 4;
 
 /** For `one vote per term`. */
-export function diagnoseSecondVote({ events }: Finding, records: Records): Diagnosis | null {
+export function diagnoseSecondVote(
+  { events }: BrokenInvariant,
+  records: Records,
+): Diagnosis | null {
   // Messages show a node's own vote only when it leads, but it gave that vote as a candidate.
   const findMoment = (line: TraceLine) =>
     (line.source === 'messages' &&
@@ -65,7 +68,7 @@ function isOwnVote(line: TraceLine): boolean {
 }
 
 /** For `election restriction`. */
-export function diagnoseBadVote(finding: Finding, records: Records): Diagnosis | null {
+export function diagnoseBadVote(finding: BrokenInvariant, records: Records): Diagnosis | null {
   const bad = readBadVote(finding);
   if (bad === null) return null;
   const { lines, guesses } = examineVoter(records, bad);
@@ -76,7 +79,7 @@ export function diagnoseBadVote(finding: Finding, records: Records): Diagnosis |
   };
 }
 
-function readBadVote({ events, entry }: Finding): BadVote | null {
+function readBadVote({ events, entry }: BrokenInvariant): BadVote | null {
   const [vote, candidate, shown] = events.toReversed();
   if (vote?.ev !== 'vote' || candidate?.ev !== 'role' || entry === undefined) return null;
   const { index = candidate.lastIndex, entryTerm = candidate.lastTerm } = { ...vote.cause };
@@ -85,7 +88,10 @@ function readBadVote({ events, entry }: Finding): BadVote | null {
 }
 
 /** For `leader completeness`: some node of the new majority had the entry. */
-export function diagnoseLostCommit({ events, entry }: Finding, records: Records): Diagnosis | null {
+export function diagnoseLostCommit(
+  { events, entry }: BrokenInvariant,
+  records: Records,
+): Diagnosis | null {
   const [commit, election] = events;
   const offered = election?.ev === 'role' && findLogEnd(election);
   if (commit === undefined || election === undefined || entry === undefined || !offered)

@@ -25,7 +25,7 @@ export type ChangeRefusal =
   | 'unchanged';
 
 /** The members after a change. */
-export interface Target {
+export interface WantedMembers {
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
 }
@@ -34,7 +34,7 @@ export interface Target {
 export function applyChange(
   { voters, learners }: Configuration,
   change: MembershipChange,
-): Target | ChangeRefusal {
+): WantedMembers | ChangeRefusal {
   switch (change.type) {
     case 'addLearner':
       if (voters.includes(change.node)) return 'already_voter';
@@ -59,21 +59,21 @@ export function applyChange(
 }
 
 /** The voters in `target` that were not voters before. */
-export function addedVoters(before: Configuration, { voters }: Target): readonly NodeId[] {
+export function addedVoters(before: Configuration, { voters }: WantedMembers): readonly NodeId[] {
   return voters.filter((id) => !isVoter(before, id));
 }
 
 function withPromoted(
-  from: Target,
+  from: WantedMembers,
   node: NodeId,
   otherVoters: readonly NodeId[],
-): Target | ChangeRefusal {
+): WantedMembers | ChangeRefusal {
   if (from.voters.includes(node)) return 'already_voter';
   if (!from.learners.includes(node)) return 'not_learner';
   return { voters: ascending([...otherVoters, node]), learners: without(from.learners, node) };
 }
 
-function withVoters(from: Target, voters: readonly NodeId[]): Target | ChangeRefusal {
+function withVoters(from: WantedMembers, voters: readonly NodeId[]): WantedMembers | ChangeRefusal {
   if (voters.length === 0) return 'last_voter';
   if (isSameList(voters, from.voters)) return 'unchanged';
   const isKnown = (id: NodeId) => from.voters.includes(id) || from.learners.includes(id);

@@ -10,7 +10,7 @@ import {
   applyChange,
   type ChangeRefusal,
   type MembershipChange,
-  type Target,
+  type WantedMembers,
 } from './membership.ts';
 import { Quorum } from './quorum.ts';
 
@@ -56,14 +56,18 @@ export function changeMembership(state: RaftState, change: MembershipChange): Ch
 function firstConfiguration(
   { rules }: RaftState,
   from: Configuration,
-  target: Target,
+  target: WantedMembers,
 ): Configuration {
   const needsJoint = rules.needsJoint(from.voters, target.voters);
   return { ...target, outgoing: needsJoint ? from.voters : [] };
 }
 
 /** Whether a majority of the new voters responds. Otherwise C-old,new would never commit. */
-function isMajorityActive(state: RaftState, from: Configuration, { voters }: Target): boolean {
+function isMajorityActive(
+  state: RaftState,
+  from: Configuration,
+  { voters }: WantedMembers,
+): boolean {
   const { rules, config, progress, nowMs } = state;
   if (isSameList(from.voters, voters)) return true;
   const isResponding = (id: NodeId) =>

@@ -7,7 +7,7 @@ import type { ConnectOptions, UserClient } from '../client/user-client.ts';
 import { ANSWER_CHECKS } from './check-answers.ts';
 import { ERROR_CHECKS } from './check-errors.ts';
 import { TRANSACTION_CHECKS } from './check-transactions.ts';
-import { type Check, type Patience, type Target, Trial } from './trial.ts';
+import { type Check, type Patience, Trial, type TrialConnection } from './trial.ts';
 
 /** A run keeps the connection of a driver. One that stays broken would look like an outage. */
 const RECOVERY_CHECK: Check = {
@@ -39,7 +39,7 @@ export interface ClientFinding {
  */
 export async function checkClient(
   client: UserClient,
-  targets: readonly Target[],
+  targets: readonly TrialConnection[],
   patience: Patience,
   transacts = false,
 ): Promise<readonly ClientFinding[]> {
@@ -107,7 +107,7 @@ export async function checkRefusals(
 /** Finds a node that accepts writes. In many stores, followers refuse them. */
 async function findWritable(
   client: UserClient,
-  targets: readonly Target[],
+  targets: readonly TrialConnection[],
   patience: Patience,
   transacts: boolean,
 ): Promise<{ readonly trial: Trial } | { readonly problem: string }> {

@@ -1,5 +1,5 @@
 import { sameJson } from '../../../../checker/history/json.ts';
-import type { Step } from '../../../../checker/history/steps.ts';
+import type { TransactionStep } from '../../../../checker/history/steps.ts';
 import type { Completion } from '../../../../workloads/workload.ts';
 import { explainSuccess } from '../../../base/diagnosis.ts';
 import type { Check, Trial } from './trial.ts';
@@ -22,7 +22,7 @@ export const TRANSACTION_CHECKS: readonly Check[] = [
     name: 'a transaction reads a missing key as empty, and then its own append',
     async run(trial, key) {
       const answer = await trial.transact(['r', key, null], ['append', key, 1], ['r', key, null]);
-      const expected: Step[] = [
+      const expected: TransactionStep[] = [
         ['r', key, []],
         ['append', key, 1],
         ['r', key, [1]],
@@ -81,7 +81,11 @@ async function checkOutcome(
   return `the error '${error}' has definite: true, but the transaction committed. Never set it if the answer to the commit is missing.`;
 }
 
-function difference(answer: Completion, expected: readonly Step[], fix: string): string | null {
+function difference(
+  answer: Completion,
+  expected: readonly TransactionStep[],
+  fix: string,
+): string | null {
   if (answer.type !== 'ok') return `transact failed: ${answer.error}.`;
   if (sameJson(answer.value, expected)) return null;
   return `transact returned ${JSON.stringify(answer.value)} instead of ${JSON.stringify(expected)}. ${fix}`;

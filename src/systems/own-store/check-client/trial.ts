@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Json } from '../../../../checker/history/event.ts';
 import { sameJson } from '../../../../checker/history/json.ts';
-import type { Step } from '../../../../checker/history/steps.ts';
+import type { TransactionStep } from '../../../../checker/history/steps.ts';
 import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
 import type { Completion, Invocation, Session } from '../../../../workloads/workload.ts';
 import type { NodeAddress, Timeouts } from '../../../contract/client-factory.ts';
@@ -29,7 +29,7 @@ export interface Check {
 }
 
 /** What a trial uses: one node through `connect`, or all nodes through `connectCluster`. */
-export type Target = ConnectOptions | ClusterOptions;
+export type TrialConnection = ConnectOptions | ClusterOptions;
 
 /** How long a trial waits. */
 export type Patience = Pick<Timeouts, 'operationMs' | 'connectMs'>;
@@ -37,13 +37,13 @@ export type Patience = Pick<Timeouts, 'operationMs' | 'connectMs'>;
 /** Uses a client over connections that can be disturbed. */
 export class Trial {
   readonly #client: UserClient;
-  readonly #target: Target;
+  readonly #target: TrialConnection;
   readonly #wire: Wire;
   readonly #patience: Patience;
   #session: Session & { close(): unknown };
   #transacts = false;
 
-  private constructor(client: UserClient, target: Target, wire: Wire, patience: Patience) {
+  private constructor(client: UserClient, target: TrialConnection, wire: Wire, patience: Patience) {
     this.#client = client;
     this.#target = target;
     this.#wire = wire;
@@ -51,7 +51,7 @@ export class Trial {
     this.#session = this.#openSession();
   }
 
-  static async on(client: UserClient, target: Target, patience: Patience): Promise<Trial> {
+  static async on(client: UserClient, target: TrialConnection, patience: Patience): Promise<Trial> {
     const wire = new Wire();
     const disturb = async <T extends NodeAddress>(node: T) => ({
       ...node,
@@ -75,7 +75,7 @@ export class Trial {
     return this.#session.invoke(operation);
   }
 
-  transact(...steps: readonly Step[]): Promise<Completion> {
+  transact(...steps: readonly TransactionStep[]): Promise<Completion> {
     return this.#session.invoke(transactionOf(...steps));
   }
 

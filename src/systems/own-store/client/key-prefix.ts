@@ -1,5 +1,5 @@
 import type { Json } from '../../../../checker/history/event.ts';
-import type { Step } from '../../../../checker/history/steps.ts';
+import type { TransactionStep } from '../../../../checker/history/steps.ts';
 import type { Connection, UserClient } from './user-client.ts';
 
 /**
@@ -24,7 +24,7 @@ function prefixKeys(connection: Connection, prefix: string): Connection {
     write: (key, value) => connection.write(prefix + key, value),
     cas: async (key, from, to) => (await connection.cas?.(prefix + key, from, to)) as boolean,
     transact: async (steps) => {
-      const prefixed = (steps as readonly Step[]).map(([f, key, value]) => [
+      const prefixed = (steps as readonly TransactionStep[]).map(([f, key, value]) => [
         f,
         prefix + key,
         value,

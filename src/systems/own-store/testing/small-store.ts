@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect, createServer, type Server } from 'node:net';
 import { createInterface } from 'node:readline';
 import type { Json } from '../../../../checker/history/event.ts';
-import type { Step } from '../../../../checker/history/steps.ts';
+import type { TransactionStep } from '../../../../checker/history/steps.ts';
 import type { Connection, ConnectOptions } from '../client/user-client.ts';
 
 type Request =
@@ -17,13 +17,13 @@ type Request =
  */
 export async function startStore(): Promise<{ readonly port: number; readonly server: Server }> {
   const values = new Map<string, Json>();
-  const step = ([f, key, element]: Step): Step => {
+  const step = ([f, key, element]: TransactionStep): TransactionStep => {
     const list = (values.get(String(key)) ?? []) as readonly Json[];
     if (f === 'append') values.set(String(key), [...list, element]);
     return [f, key, f === 'r' ? list : element];
   };
   const answer = (request: Request): Json => {
-    if (request.f === 'txn') return (request.steps as readonly Step[]).map(step);
+    if (request.f === 'txn') return (request.steps as readonly TransactionStep[]).map(step);
     const { f, key } = request;
     const value = values.get(key) ?? null;
     if (f === 'read') return value;
