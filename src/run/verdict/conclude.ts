@@ -1,33 +1,24 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { isForSingleOperations } from '../../../checker/transactions/consistency.ts';
 import { describeWorkload } from '../../../workloads/own/own.ts';
-import { listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Situations } from '../../contract/situations.ts';
 import type { Evidence } from '../../contract/system.ts';
-import { type Advice, brokenAtNs, type WrongRead } from '../../contract/trace-check.ts';
+import { brokenAtNs } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { latestRecords } from '../../nemesis/nemesis.ts';
-import { ACKNOWLEDGED_ALONE, adviceFor, adviceOnOrder, adviseOnError } from '../findings/advice.ts';
-import type { CheckSummary } from '../findings/check-summary.ts';
 import { wasIdleEnough } from '../machine-watch.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { needsReads, phasesOf, planPhases } from '../plan/phases.ts';
 import type { RunObservation, RunRecords } from '../records/records.ts';
-import type {
-  ClueLine,
-  Ending,
-  InvariantsRecord,
-  RestartRecord,
-  StoryLine,
-  VerdictFile,
-} from '../records/results.ts';
+import type { Ending, InvariantsRecord, RestartRecord, VerdictFile } from '../records/results.ts';
 import { leaderChanges } from '../watch.ts';
 import { listAssumptions } from './assumptions.ts';
 import { findBypass } from './bypass.ts';
-import { type CheckLimits, checkHistory, wordOperations } from './check-history.ts';
-import { adviseOnDamage, explainDamage, findDamage } from './damage.ts';
+import { type CheckLimits, checkHistory } from './check-history.ts';
+import { explainDamage, findDamage } from './damage.ts';
+import { type Contradiction, type Explanation, explain, findContradiction } from './explain.ts';
 import { judge } from './judge.ts';
 import { logOrderProblems } from './log-order.ts';
 import { measurePropagation } from './propagation.ts';
@@ -41,17 +32,6 @@ import {
 } from './service.ts';
 import { findLeaderSituations } from './situations.ts';
 import { countRounds, rateShortfall, withoutServiceMs } from './statistics.ts';
-import {
-  acknowledgedAlone,
-  addNamedAnswers,
-  explainCutOffRead,
-  findDoubtedErrors,
-  findStaleRead,
-  leadersBefore,
-  withAnswers,
-  withRead,
-  wrongAnswersOf,
-} from './story.ts';
 import { findTimeouts } from './timeouts.ts';
 import { wrongAnswers } from './wrong-answers.ts';
 
@@ -85,17 +65,9 @@ export function conclude(records: RunRecords, limits: CheckLimits = {}): Verdict
   // Only the user's model knows what their operations read and write.
   const knowsWrites = isLinearizable && own === undefined;
   const misordered = knowsWrites ? logOrderProblems(history, reads) : [];
-  // The cycle is the story of transactions.
-  const contradicting = config.consistency ? [] : wrongAnswersOf(history, check, misordered);
-  const violatedNs = check?.counterexamples[0]?.atNs ?? contradicting.at(-1)?.time;
-  const last = contradicting.at(-1);
-  const alone = knowsWrites ? acknowledgedAlone(history, injected, reads, last?.time) : null;
-  const onError = adviseOnError(findDoubtedErrors(history, check), contradicting);
-  const staleRead =
-    knowsWrites && (alone ?? onError) === null
-      ? findStaleRead(history, contradicting, reads)
-      : null;
-  const traces = readTraces(records, injected, ending, violatedNs, staleRead);
+  const checked = { check, misordered, reads, knowsWrites };
+  const contradiction = findContradiction(records, checked, injected);
+  const traces = readTraces(records, injected, ending, contradiction);
   const { faults, outcome } = explainDamage(
     injected,
     ofType(observations, 'victim').at(-1),
@@ -106,27 +78,6 @@ export function conclude(records: RunRecords, limits: CheckLimits = {}): Verdict
     ofType(observations, 'restart').map(({ type, ...restart }) => restart),
     faults,
   );
-  const clues = withRead(traces.clues, contradicting, staleRead);
-  const background = traces.story.length > 0 ? traces.story : leadersBefore(leaders, last?.time);
-  const named = addNamedAnswers(history, check, contradicting);
-  const story = withAnswers(background, named, alone, makeAnswerWording(records, check));
-  const isOrder = last !== undefined && check?.verdict !== 'violation';
-  const answers = hideProxies(contradicting, config);
-  const ofClients = isOrder
-    ? adviceOnOrder(answers, reads, config.system.nodeNames)
-    : adviceFor(hideProxies(history, config), answers, reads, {
-        nodeNames: config.system.nodeNames,
-      });
-  const { nodeNames } = config.system;
-  const look = isOrder ? null : explainCutOffRead(history, answers, { faults, reads, nodeNames });
-  const clientAdvice =
-    alone === null
-      ? ofClients && { ...ofClients, ...(look !== null && { look }) }
-      : ACKNOWLEDGED_ALONE;
-  const advice =
-    adviseOnDamage(faults, last, nodeNames) ??
-    traces.advice ??
-    (knowsWrites ? (onError ?? clientAdvice) : null);
   const traffic = ofType(observations, 'client traffic').at(-1);
   const majorities = ofType(observations, 'majority');
   const hasServed = (node: number) =>
@@ -134,7 +85,7 @@ export function conclude(records: RunRecords, limits: CheckLimits = {}): Verdict
   const facts = {
     stuckMajorities: majorities
       .filter((one) => one.hasServed === false && !traces.invariants?.hasUnknownVoters)
-      .map((one) => describeStuckMajority(one, nodeNames)),
+      .map((one) => describeStuckMajority(one, config.system.nodeNames)),
     bypass: findBypass(history, traffic, own || workload.guarantee ? null : reads),
     wrongAnswers: [
       ...wrongAnswers(history, { ...config.system.impossibleErrors, ...impossibleErrors }),
@@ -185,6 +136,7 @@ export function conclude(records: RunRecords, limits: CheckLimits = {}): Verdict
     faultPhase !== undefined && atNs >= faultPhase.startNs && atNs < faultPhase.endNs;
   const refusals = ofType(observations, 'refusal').map(({ what }) => what);
   const judgement = judge(facts);
+  const { story, clues, advice } = explain(records, contradiction, traces, { faults, leaders });
   const repeated = ofType(observations, 'repeated').flatMap(({ requests }) => requests);
   const assumptions = listAssumptions(facts, config, repeated);
   return {
@@ -234,19 +186,6 @@ export function conclude(records: RunRecords, limits: CheckLimits = {}): Verdict
       workload.guarantee && phases.find(({ name }) => name === 'final')?.startNs,
     ),
     wallDurationMs: end?.wallDurationMs ?? null,
-  };
-}
-
-/** Words an answer as the user's own model does. */
-function makeAnswerWording(
-  { history, ownOperations }: RunRecords,
-  check: CheckSummary | null,
-): ((answer: HistoryEvent) => string | undefined) | undefined {
-  if (ownOperations === undefined || check?.verdict !== 'violation') return undefined;
-  const words = wordOperations(history, check, ownOperations);
-  return ({ process, index }) => {
-    const call = history.findLast((event) => event.process === process && event.index < index);
-    return call && words.get(call.index)?.text;
   };
 }
 
@@ -308,11 +247,8 @@ function leadersSeen(
   return leaders.map((leader) => ({ ...leader, term: null }));
 }
 
-interface ReadTraces {
+interface ReadTraces extends Explanation {
   readonly invariants: InvariantsRecord | null;
-  readonly story: readonly StoryLine[];
-  readonly clues: readonly ClueLine[];
-  readonly advice: Advice | null;
   readonly situations?: Situations | undefined;
 }
 
@@ -321,8 +257,7 @@ function readTraces(
   { run, observations, checkTraces }: RunRecords,
   faults: readonly FaultRecord[],
   { how }: Ending,
-  violatedNs: number | undefined,
-  read: WrongRead | null,
+  { violatedNs, staleRead: read }: Contradiction,
 ): ReadTraces {
   const { nodes } = run.config;
   const { hasVirtualTime } = getTraits(run.config);
@@ -362,16 +297,4 @@ function readTraces(
   });
   const told = { story: story.map(onRunClock), clues: clues.map(onRunClock), advice };
   return { invariants: { ...rest, findings }, situations, ...told };
-}
-
-/** An answer that came through a proxy does not say which replica gave it. */
-function hideProxies(
-  events: readonly HistoryEvent[],
-  { system, nodes }: RunRecords['run']['config'],
-): readonly HistoryEvent[] {
-  const replicas = listReplicas(system, nodes);
-  if (replicas.length === nodes.length) return events;
-  return events.map(({ node, ...rest }) => {
-    return node !== undefined && replicas.includes(node) ? { ...rest, node } : rest;
-  });
 }
