@@ -102,7 +102,7 @@ function pageOf(runs: readonly PublishedRun[]): Page {
     intro: `Each bug has a scenario, a file
 that says step by step what happens to the store. It runs on a release that has the bug, and on one in which it is
 fixed; if there is none, on the same release without what the bug needs. A run lasts at most as long as the scenario says, and ends when a violation is found.
-Each row says how many runs were made, with the seeds from 1 on, and at which commit.`,
+Each row says how many runs were made, with the seeds from 1 on, and at which commit. The machine below is that of the newest rows.`,
     body: formatBody(runs),
     data: { runs },
   };

@@ -140,7 +140,7 @@ export class NodeReplay {
     const { node, lastIndex = 0, lastTerm = 0 } = line;
     const { durableIndex } = this.#log;
     if (this.#findings.hasForgotten(line)) {
-      // An older copy may have a log from before the last start, whose entries are no longer known.
+      // Damage may bring back entries that the node had replaced. The replay does not keep those.
       if (!this.#log.restart(lastIndex, lastTerm)) this.#log.install(lastIndex, lastTerm, false);
     } else if (lastIndex < durableIndex) {
       const message = `${this.#findings.name(node)} restarted with a log up to entry ${lastIndex}, but it had reported entry ${durableIndex} as synced`;

@@ -20,7 +20,7 @@ export async function readImageCommands(
 }
 
 /**
- * The keys of a service that runs the same words as before, but through the launcher. Docker drops
+ * The compose keys that start a service's own command through the launcher. Docker drops
  * the image's command if a service has an entrypoint, so this may have to repeat it.
  */
 export function prefixLauncher(
