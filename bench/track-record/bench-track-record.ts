@@ -8,13 +8,13 @@ import { BUGS, type KnownBug } from './bugs.ts';
 import { formatBody, type PublishedRun } from './page.ts';
 import { runBug } from './run-bug.ts';
 
-const SEEDS = 10;
+const SEEDS = 5;
 
 interface TrackRecordOptions {
   readonly quick?: boolean | undefined;
   /** Beginnings of ids, separated by commas. Default: all bugs. */
   readonly only?: string | undefined;
-  /** At most so many runs of each release. */
+  /** The number of runs of each release. */
   readonly seeds?: string | undefined;
   /** No run begins later than this. */
   readonly minutes?: string | undefined;
@@ -22,7 +22,7 @@ interface TrackRecordOptions {
 
 /**
  * `npm run bench -- track-record`: looks for known bugs in releases of other stores that have them,
- * and in releases that do not, with up to ten seeds each. Takes about an hour, and writes its page
+ * and in releases that do not, with five seeds each. Takes about an hour, and writes its page
  * after each run. So the same command continues after an interruption. A bug's runs are replaced if
  * the code has changed since; the rows of other bugs stay. With `--quick`, it makes one run of each
  * release and writes no page.
@@ -71,7 +71,7 @@ function chooseBugs(only = ''): readonly KnownBug[] {
 /** The bugs take turns, so each has its share if the time is up. */
 function* planRuns(bugs: readonly KnownBug[], maxSeeds: number) {
   for (let seed = 1; seed <= maxSeeds; seed++) {
-    for (const bug of bugs.filter(({ seeds = SEEDS }) => seed <= seeds)) {
+    for (const bug of bugs) {
       for (const release of [bug.brokenRelease, bug.fixedRelease]) yield { bug, release, seed };
     }
   }

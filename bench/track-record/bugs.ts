@@ -15,8 +15,6 @@ export interface KnownBug {
   readonly program?: string;
   readonly brokenRelease: string;
   readonly fixedRelease: string;
-  /** How many runs each release gets. Default: 10 */
-  readonly seeds?: number;
 }
 
 const ETCD = 'examples/etcd';
@@ -60,7 +58,6 @@ export const BUGS: readonly KnownBug[] = [
     controlScenario: `${ETCD}/track-record/flipped-log.yaml`,
     brokenRelease: 'v3.6.16',
     fixedRelease: 'v3.6.16 with the bit in its log',
-    seeds: 5,
   },
   {
     id: 'NATS after a flipped bit',
@@ -71,7 +68,6 @@ export const BUGS: readonly KnownBug[] = [
     controlScenario: `${NATS}/crash.yaml`,
     brokenRelease: '2.12.1',
     fixedRelease: '2.12.1 without the damage',
-    seeds: 5,
   },
   {
     id: 'hashicorp/raft#695',
@@ -95,7 +91,6 @@ export const BUGS: readonly KnownBug[] = [
     scenario: `${POSTGRES}/track-record/contention.yaml`,
     brokenRelease: '12.3',
     fixedRelease: '15',
-    seeds: 5,
   },
   {
     id: 'PostgreSQL 18.6 in fixed steps',
@@ -106,7 +101,6 @@ export const BUGS: readonly KnownBug[] = [
     brokenRelease: '18.6',
     // No release without the bug is known.
     fixedRelease: '18.6 with only 1,000 others',
-    seeds: 5,
   },
   {
     id: 'PostgreSQL 18.6 under load',
@@ -119,6 +113,5 @@ export const BUGS: readonly KnownBug[] = [
     scenario: `${POSTGRES}/track-record/contention.yaml`,
     brokenRelease: '18.6',
     fixedRelease: '18.6 with the others READ COMMITTED',
-    seeds: 5,
   },
 ];
