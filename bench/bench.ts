@@ -5,7 +5,6 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { UsageError } from '../src/base/errors.ts';
 import { benchChecker } from './checker/bench-checker.ts';
-import { benchHardHistories } from './hard-histories/bench-hard-histories.ts';
 import { benchFalseAlarms } from './mutants/bench-false-alarms.ts';
 import { benchMutants } from './mutants/bench-mutants.ts';
 import { refuse } from './mutants/options.ts';
@@ -24,13 +23,11 @@ const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const OPTIONS = {
   quick: { type: 'boolean', default: false },
   full: { type: 'boolean' },
-  'skip-growth': { type: 'boolean' },
   seeds: { type: 'string' },
   only: { type: 'string' },
   budget: { type: 'string' },
   minutes: { type: 'string' },
   json: { type: 'boolean' },
-  docker: { type: 'boolean' },
   node: { type: 'boolean' },
 } as const;
 
@@ -49,12 +46,8 @@ interface Benchmark {
  */
 const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   checker: {
-    usage: ['[--quick | --full | --only SHAPE] [--skip-growth]'],
+    usage: ['[--quick | --full | --only SHAPE]'],
     run: (folder, options) => benchChecker(ROOT, folder, options),
-  },
-  'hard-histories': {
-    usage: ['[--quick]'],
-    run: (folder, { quick }) => benchHardHistories(ROOT, folder, quick),
   },
   transactions: { usage: ['[--quick]'], run: (_, { quick }) => benchTransactions(ROOT, quick) },
   raft: { usage: ['[--quick]'], run: (folder, { quick }) => benchRaft(ROOT, folder, quick) },
@@ -71,15 +64,9 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     run: (folder, options) => benchTrackRecord(ROOT, folder, options),
   },
   mutants: {
-    usage: [
-      '[--only ID | rare] [--budget SECONDS] [--minutes N] [--json]',
-      '--docker [--only ID,…] [--minutes N]',
-      '--node [--only ID,…]',
-    ],
+    usage: ['[--only ID | rare] [--budget SECONDS] [--minutes N] [--json]', '--node [--only ID,…]'],
     run: (folder, options) =>
-      options.node
-        ? benchPrograms(ROOT, folder, options.only)
-        : benchMutants(ROOT, folder, options),
+      options.node ? benchPrograms(ROOT, folder, options.only) : benchMutants(ROOT, options),
   },
   'false-alarms': {
     usage: ['[--minutes N]'],

@@ -130,3 +130,15 @@ export function table(
   const lines = [head, head.map(() => '---'), ...rows];
   return lines.map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
+
+export function formatMs(ms: number): string {
+  return ms >= 1_000 ? `${round(ms / 1_000)} s` : `${round(ms)} ms`;
+}
+
+export function formatRatio(ratio: number): string {
+  return `${round(ratio)}x`;
+}
+
+function round(value: number): string {
+  return value.toLocaleString('en', { maximumSignificantDigits: 3 });
+}

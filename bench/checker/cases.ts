@@ -26,10 +26,8 @@ export type Case = Input & {
   readonly model: string;
   /** The model in `bench/porcupine/models.go`. */
   readonly porcupine: string;
-  /** Whether to skip minimizing the counterexamples. */
-  readonly decisionOnly?: boolean;
-  /** Whether to compare each history by itself, too. */
-  readonly comparesEach?: boolean;
+  /** For the etcd logs: the row is about the decision only, and more rows follow. */
+  readonly hasDetails?: boolean;
   /** `not quick`: without `--quick`; `full`: only with `--full`. */
   readonly when: 'always' | 'not quick' | 'full';
   /** The limit of the check. Its verdict may then be `inconclusive`. */
@@ -66,13 +64,11 @@ function publishedCases(folder: string): Case[] {
   });
   return [
     {
-      ...{ name: '102 etcd logs, one pass, warm, decision only', model: 'etcd-log' },
-      ...{ porcupine: 'etcd', when: 'always' },
-      ...{ decisionOnly: true, comparesEach: true, histories: () => read(etcdFiles(folder)) },
-    },
-    {
-      ...{ name: '102 etcd logs, one pass, warm, with counterexamples', model: 'etcd-log' },
-      ...{ porcupine: 'etcd', when: 'always' },
+      name: '102 etcd logs, decision only',
+      model: 'etcd-log',
+      porcupine: 'etcd',
+      when: 'always',
+      hasDetails: true,
       histories: () => read(etcdFiles(folder)),
     },
     kv('Kv50 ok', 'c50-ok.txt', 'kv'),
@@ -94,13 +90,13 @@ function registerCases(): Case[] {
     ...madeOf({ operations, clients, crashedPerMille, keys: 1, seed: 7 }, isStale),
   });
   return [
-    one('unique register, 1k operations, 50 clients', [1_000, 50, 0], 'always'),
-    one('the same with a stale read', [1_000, 50, 0], 'always', true),
-    one('100k operations, 10 clients', [100_000, 10, 0], 'always'),
-    one('100k operations, 50 clients, 5 % crashed', [100_000, 50, 50], 'always'),
-    one('1M operations, 10 clients', [1_000_000, 10, 0], 'not quick'),
-    one('1M operations, 50 clients, 5 % crashed', [1_000_000, 50, 50], 'not quick'),
-    one('10M operations, 10 clients', [10_000_000, 10, 0], 'full'),
+    one('register with unique values, 1k operations, 50 clients', [1_000, 50, 0], 'always'),
+    one('… with a stale read', [1_000, 50, 0], 'always', true),
+    one('register, 100k operations, 10 clients', [100_000, 10, 0], 'always'),
+    one('register, 100k operations, 50 clients, 5 % unknown', [100_000, 50, 50], 'always'),
+    one('register, 1M operations, 10 clients', [1_000_000, 10, 0], 'not quick'),
+    one('register, 1M operations, 50 clients, 5 % unknown', [1_000_000, 50, 50], 'not quick'),
+    one('register, 10M operations, 10 clients', [10_000_000, 10, 0], 'full'),
   ];
 }
 

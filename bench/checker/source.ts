@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readOperations } from '../../checker/formats/history-file.ts';
 import type { HistoryEvent, Json } from '../../checker/history/event.ts';
-import { isList } from '../../checker/history/json.ts';
+import { isList, nameOf } from '../../checker/history/json.ts';
 import { paired } from '../../checker/history/operations.ts';
 import type { Paired } from '../../checker/history/paired.ts';
 import type { Synthetic } from '../../checker/testing/histories/synthetic.ts';
@@ -79,6 +79,13 @@ export function formatEdn({
   const more =
     error === undefined ? '' : `, :error {:type :${error}, :node "n1", :definite? false}`;
   return `{:index ${index}, :time ${time}, :type :${type}, :process ${client}, :f :${f}, :value ${tuple}${more}}`;
+}
+
+export const CSV_COLUMNS = ['index', 'time', 'type', 'process', 'f', 'key', 'value'] as const;
+
+export function formatCsv(event: HistoryEvent): string {
+  const cells = CSV_COLUMNS.map((column) => nameOf(event[column] ?? ''));
+  return cells.map((cell) => (/[",]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell)).join();
 }
 
 function formatEdnValue(value: Json): string {

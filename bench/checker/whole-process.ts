@@ -5,10 +5,10 @@ import {
   type SyntheticStore,
   syntheticHistory,
 } from '../../checker/testing/histories/synthetic.ts';
-import { NOT_RUN } from '../page.ts';
+import { formatMs, formatRatio, NOT_RUN, table } from '../page.ts';
 import { median } from './measure.ts';
 import type { Porcupine } from './porcupine.ts';
-import { formatEdn, TIME_FACTOR, writeHistory } from './source.ts';
+import { CSV_COLUMNS, formatCsv, formatEdn, TIME_FACTOR, writeHistory } from './source.ts';
 
 const ROUNDS = 5;
 const VALUES = 5;
@@ -16,7 +16,7 @@ const OPERATIONS_PER_KEY = 200;
 const KEYS_AT_A_TIME = 2;
 
 export const COMMAND_INTRO: string = `\`splitbrain check FILE\`, from the start of the process to its verdict. Porcupine gets a
-small Go program, \`bench/porcupine/whole.go\`, that reads the same JSON Lines; it cannot read EDN.
+small Go program, \`bench/porcupine/whole.go\`, that reads the same JSON Lines. The ratio is that of their times for JSON Lines.
 
 * The history is valid. 10 clients read, write and cas ${VALUES} values. They use ${KEYS_AT_A_TIME} keys at a time, each for about
   ${OPERATIONS_PER_KEY} operations, and 0.2 % of the operations time out.
@@ -37,9 +37,9 @@ export interface Cost {
 
 export interface CommandRow {
   readonly operations: number;
-  readonly format: 'JSON Lines' | 'EDN';
-  readonly splitbrain: Cost;
-  /** For JSON Lines, in both rows. Null if Porcupine was not built. */
+  readonly jsonl: Cost;
+  readonly edn: Cost;
+  readonly csv: Cost;
   readonly porcupine: Cost | null;
 }
 
@@ -54,45 +54,45 @@ export function measureCommands(
   porcupine: Porcupine | null,
   sizes: readonly number[],
 ): CommandRow[] {
-  const [jsonl, edn] = [join(folder, 'whole.jsonl'), join(folder, 'whole.edn')];
-  return sizes.flatMap((operations): CommandRow[] => {
+  const name = join(folder, 'whole');
+  const [jsonl, edn, csv] = [`${name}.jsonl`, `${name}.edn`, `${name}.csv`];
+  return sizes.map((operations) => {
     const history = createHistory(operations);
     writeHistory(jsonl, history);
     writeHistory(edn, history, formatEdn);
+    writeHistory(csv, history, formatCsv, `${CSV_COLUMNS.join()}\n`);
     const rounds = Array.from({ length: ROUNDS }, () => ({
       peer: porcupine === null ? [] : [measureProcess(porcupine.program, jsonl)],
       jsonl: measureCheck(root, jsonl),
       edn: measureCheck(root, edn),
+      csv: measureCheck(root, csv),
     }));
-    const both = {
+    return {
       operations,
+      jsonl: summarize(rounds.map((round) => round.jsonl)),
+      edn: summarize(rounds.map((round) => round.edn)),
+      csv: summarize(rounds.map((round) => round.csv)),
       porcupine: porcupine && summarize(rounds.flatMap(({ peer }) => peer)),
     };
-    return [
-      { ...both, format: 'JSON Lines', splitbrain: summarize(rounds.map((one) => one.jsonl)) },
-      { ...both, format: 'EDN', splitbrain: summarize(rounds.map((one) => one.edn)) },
-    ];
   });
 }
 
 export function commandTable(rows: readonly CommandRow[]): string {
-  const show = ({ cpuSeconds, peakMiB }: Cost) => [
-    `${cpuSeconds.toPrecision(3)} s`,
-    `${peakMiB.toFixed(0)} MiB`,
-  ];
-  const body = rows.map(({ operations, format, splitbrain, porcupine }) => {
-    const peer =
-      porcupine === null
-        ? [NOT_RUN, '', '']
-        : [...show(porcupine), `${(porcupine.cpuSeconds / splitbrain.cpuSeconds).toPrecision(3)}x`];
-    return `| ${[operations.toLocaleString('en'), format, ...show(splitbrain), ...peer].join(' | ')} |`;
-  });
-  const head =
-    '| operations | format | splitbrain | its memory | Porcupine | its memory | ratio of times |';
-  return [head, '|---|---|---|---|---|---|---|', ...body].join('\n');
+  const show = (cost: Cost | null) =>
+    cost === null
+      ? NOT_RUN
+      : `${formatMs(1_000 * cost.cpuSeconds)}, ${cost.peakMiB.toFixed(0)} MiB`;
+  return table(
+    ['operations', 'CSV', 'EDN', 'JSON Lines', 'Porcupine', 'ratio'],
+    rows.map(({ operations, jsonl, edn, csv, porcupine }) => [
+      operations.toLocaleString('en'),
+      ...[csv, edn, jsonl, porcupine].map(show),
+      porcupine === null ? '' : formatRatio(porcupine.cpuSeconds / jsonl.cpuSeconds),
+    ]),
+  );
 }
 
-export function summarize(runs: readonly Cost[]): Cost {
+function summarize(runs: readonly Cost[]): Cost {
   return {
     cpuSeconds: median(runs.map(({ cpuSeconds }) => cpuSeconds)),
     peakMiB: Math.max(...runs.map(({ peakMiB }) => peakMiB)),
@@ -104,7 +104,7 @@ export function summarize(runs: readonly Cost[]): Cost {
  *
  * @throws Error unless the verdict is `valid`
  */
-export function measureCheck(root: string, file: string): Cost {
+function measureCheck(root: string, file: string): Cost {
   const command = join(root, 'bin', 'splitbrain.js');
   return measureProcess(process.execPath, '--import', PRINT_USAGE, command, 'check', file);
 }

@@ -2,8 +2,6 @@ import { plural } from '../../checker/plural.ts';
 import { notOneOf } from '../../src/cli/usage/one-of.ts';
 import { Publisher } from '../page.ts';
 import { MUTANTS, RARE } from './catalogue/index.ts';
-import { benchInDocker } from './docker/bench-in-docker.ts';
-import { dockerPart, IN_DOCKER, readResults } from './docker/results.ts';
 import type { Mutant } from './mutant.ts';
 import { planNightly } from './nightly-plan.ts';
 import { refuse, toDeadlineMs } from './options.ts';
@@ -25,29 +23,21 @@ export interface MutantOptions {
   /** No search begins later than this. Default: all bugs are searched for. */
   readonly minutes?: string | undefined;
   readonly json?: boolean | undefined;
-  /** Search in containers instead of the simulator, for some of the bugs. */
-  readonly docker?: boolean | undefined;
 }
 
 /**
  * `npm run bench -- mutants`: measures which realistic bugs `nightly` finds with default options,
  * how fast, and how. Writes the page to `results/benchmarks/` if it searched for all of them.
  */
-export async function benchMutants(
-  root: string,
-  folder: string,
-  options: MutantOptions,
-): Promise<void> {
-  const { only, budget, minutes, json = false, docker = false } = options;
+export async function benchMutants(root: string, options: MutantOptions): Promise<void> {
+  const { only, budget, minutes, json = false } = options;
   const budgetSeconds = Number(budget ?? BUDGET_SECONDS);
   if (!(budgetSeconds > 0)) return refuse(`--budget: '${budget}' is not a number of CPU seconds.`);
-  const possible = docker ? IN_DOCKER : IDS;
-  const ids = only === 'rare' ? RARE : (only?.split(',') ?? possible);
-  const unknown = ids.find((id) => !possible.includes(id));
-  if (unknown !== undefined) return refuse(notOneOf('--only', unknown, possible));
+  const ids = only === 'rare' ? RARE : (only?.split(',') ?? IDS);
+  const unknown = ids.find((id) => !IDS.includes(id));
+  if (unknown !== undefined) return refuse(notOneOf('--only', unknown, IDS));
   const untilMs = toDeadlineMs(minutes);
   if (Number.isNaN(untilMs)) return refuse(`--minutes: '${minutes}' is not a number.`);
-  if (docker) return await benchInDocker(await Publisher.begin(root), folder, { ids, untilMs });
   const publisher = only === undefined ? await Publisher.begin(root) : null;
   const results = await searchAll(ids, { budgetSeconds, untilMs }, (id, result) => {
     if (!json) process.stdout.write(`${lineOf(id, result)}\n`);
@@ -67,7 +57,7 @@ export async function benchMutants(
 in the bundled store. \`splitbrain nightly\` looks for it in the simulator with default options, one seed after
 another, for at most ${budgetSeconds} CPU seconds. The ids are those of a catalogue of bugs in real Raft stores.
 Safe changes of the algorithm have [a page of their own](false-alarms.md).`,
-    body: `${formatBody(matrix)}\n\n${dockerPart(readResults(root))}`,
+    body: formatBody(matrix),
     data: { budgetSeconds, ...matrix },
   });
   if (!json) process.stdout.write(`${page}\n`);

@@ -7,7 +7,7 @@ import type { Cluster, System } from '../../src/contract/system.ts';
 import { planRun } from '../../src/run/plan/plan.ts';
 import { executeRun } from '../../src/run/run.ts';
 import { loadProgram } from '../../src/systems/maelstrom/index.ts';
-import { NOT_RUN, Publisher } from '../page.ts';
+import { Publisher } from '../page.ts';
 import { measureSeed } from '../sim/measure-seed.ts';
 
 const NODES = 3;
@@ -15,15 +15,12 @@ const CLIENTS = 6;
 /** Operations a second. The first is more than any program does, so that clients never wait. */
 const RATES = { most: 100_000, usual: 160 };
 const SECONDS = { whole: 60, quick: 26 };
-/** One simulated minute in 15 s of CPU time, at the usual rate. */
-const SPEED_TARGET = 4;
-const START_TARGET_S = 2;
 /** Idle threads end within this time. Until then, they would count as memory of the next row. */
 const IDLE_THREADS_END_MS = 7000;
 
 /** What one runtime does with the same program and the same clients. */
 interface Row {
-  readonly place: string;
+  readonly runtime: string;
   readonly operationsPerSecond: number;
   readonly simulatedPerCpuSecond: number | null;
   readonly memoryMb: number;
@@ -83,7 +80,7 @@ async function measureProcesses(program: string, folder: string, seconds: number
   });
   rmSync(results, { recursive: true });
   return {
-    place: 'processes',
+    runtime: 'processes',
     operationsPerSecond: verdict.operations.ok / (verdict.ending.atNs / NS_PER_S),
     simulatedPerCpuSecond: null,
     memoryMb,
@@ -105,7 +102,7 @@ async function measureSimulated(
   });
   const measured = await measureSeed({ ...plan, system: watched });
   return {
-    place: load === 'most' ? 'simulator' : `simulator, ${RATES.usual} operations a second`,
+    runtime: load === 'most' ? 'simulator' : `simulator, ${RATES.usual} operations a second`,
     operationsPerSecond: measured.operations / measured.simulatedSeconds,
     simulatedPerCpuSecond: measured.simulatedSeconds / measured.simulation,
     memoryMb,
@@ -159,17 +156,15 @@ function formatBody(rows: readonly Row[], peer: MaelstromResult | null): string 
     value === null ? '' : value.toFixed(digits);
   const lines = rows.map(
     (row) =>
-      `| ${row.place} | ${number(row.operationsPerSecond)} | ${number(row.simulatedPerCpuSecond, 1)} | ${number(row.memoryMb)} MB | ${number(row.startSeconds, 1)} s |`,
+      `| ${row.runtime} | ${number(row.operationsPerSecond)} | ${number(row.simulatedPerCpuSecond, 1)} | ${number(row.memoryMb)} MB | ${number(row.startSeconds, 1)} s |`,
   );
-  lines.push(
-    `| Maelstrom, processes | ${peer === null ? NOT_RUN : number(peer.operationsPerSecond)} | | | |`,
-  );
-  return `| place | operations a second | simulated seconds in a second of CPU time | memory of a node | nodes ready after |
+  if (peer !== null)
+    lines.push(`| Maelstrom, processes | ${number(peer.operationsPerSecond)} | | | |`);
+  return `| runtime | operations a second | simulated seconds in a second of CPU time | memory of a node | nodes ready after |
 | --- | --- | --- | --- | --- |
 ${lines.join('\n')}
 
-The goals in the simulator are at least ${SPEED_TARGET} simulated seconds in a second of CPU time with ${RATES.usual} operations a second, and at
-most ${START_TARGET_S} s until the nodes are ready: compiled, started, and one has accepted a write.`;
+The nodes are ready when the program is compiled and started, and one node has accepted a write.`;
 }
 
 /** What Maelstrom did with the same program. */

@@ -30,10 +30,9 @@ export async function benchRecorder(root: string, folder: string, isQuick: boole
   };
   const idle = { name: 'idle', connect: () => IDLE, close: () => {} };
   const nowhere = Array.from({ length: CLIENTS }, () => ({ name: 'idle', host: '', port: 0 }));
-  const aim = { goal: { perSecond: 10_000 } };
   await add(
     'A store that does nothing',
-    await waysOf({ client: idle, addresses: nowhere, operations: size.idle, aim, folder }),
+    await waysOf({ client: idle, addresses: nowhere, operations: size.idle, folder }),
   );
   const hasDocker = (await engineVersion().catch(() => null)) !== null;
   if (hasDocker) {

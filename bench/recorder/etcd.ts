@@ -61,8 +61,7 @@ export async function etcdWays(plan: EtcdPlan): Promise<EtcdWays> {
     const { addresses: nodes } = plain;
     const addresses = [...nodes, ...nodes];
     await Promise.all(nodes.map(async (node) => waitForLeader(await connectTo(client, node))));
-    const aim = { comparedWith: ALONE, goal: { share: 0.9 } };
-    const ways = await waysOf({ client, addresses, operations, aim, folder });
+    const ways = await waysOf({ client, addresses, operations, comparedWith: ALONE, folder });
     const sessions = addresses.map((_, i) => {
       const node = (i % nodes.length) + 1;
       const options = { pinnedTo: node, home: node, timeoutMs: TIMEOUT_MS, random: new Random(1) };

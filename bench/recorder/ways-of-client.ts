@@ -16,8 +16,8 @@ export interface ClientPlan {
   /** One for each client. */
   readonly addresses: readonly NodeAddress[];
   readonly operations: number;
-  /** The goal of both ways to record. */
-  readonly aim: Pick<Way, 'goal' | 'comparedWith'>;
+  /** The way that both ways to record are compared with. */
+  readonly comparedWith?: string;
   readonly folder: string;
 }
 
@@ -28,7 +28,7 @@ export async function connectTo(client: UserClient, address: NodeAddress): Promi
 
 /** Measures the same client alone, with the `Recorder` of the library, and as in a run. */
 export async function waysOf(plan: ClientPlan): Promise<Way[]> {
-  const { client, addresses, operations, aim, folder } = plan;
+  const { client, addresses, operations, comparedWith, folder } = plan;
   const connections = await Promise.all(addresses.map((address) => connectTo(client, address)));
   const sessions = addresses.map(
     (address) =>
@@ -50,12 +50,12 @@ export async function waysOf(plan: ClientPlan): Promise<Way[]> {
     {
       name: 'with a `Recorder`',
       measure: () => load(recorded(), operations),
-      ...aim,
+      comparedWith,
     },
     {
       name: IN_RUN,
       measure: () => loadInRun(sessions, operations, folder),
-      ...aim,
+      comparedWith,
     },
   ];
 }

@@ -1,4 +1,5 @@
 import { median } from '../checker/measure.ts';
+import { table } from '../page.ts';
 
 /** One way to use a store. */
 export interface Way {
@@ -6,9 +7,7 @@ export interface Way {
   /** Returns operations per second. */
   readonly measure: () => Promise<number>;
   /** The name of an earlier way to compare it with. */
-  readonly comparedWith?: string;
-  /** Operations per second, or a share of what it is compared with. */
-  readonly goal?: { readonly perSecond: number } | { readonly share: number };
+  readonly comparedWith?: string | undefined;
 }
 
 export interface Result extends Omit<Way, 'measure'> {
@@ -39,21 +38,9 @@ export function tableOf(results: readonly Result[]): string {
   const rows = results.map((result) => {
     const { name, perSecond, share, comparedWith } = result;
     const compared = share === null ? '' : `${percent(share)} of "${comparedWith}"`;
-    return `| ${name} | ${perSecond.toFixed(0)} | ${compared} | ${goalOf(result)} |`;
+    return [name, perSecond.toFixed(0), compared];
   });
-  return [
-    '| | operations per second | share | goal | met |',
-    '|---|---|---|---|---|',
-    ...rows,
-  ].join('\n');
-}
-
-function goalOf({ goal, perSecond, share }: Result): string {
-  if (goal === undefined) return ' | ';
-  const isPerSecond = 'perSecond' in goal;
-  const isMet = isPerSecond ? perSecond >= goal.perSecond : (share ?? 0) >= goal.share;
-  const text = isPerSecond ? `${goal.perSecond} per second` : percent(goal.share);
-  return `>= ${text} | ${isMet ? 'yes' : '**no**'}`;
+  return table(['', 'operations per second', 'share'], rows);
 }
 
 function percent(share: number): string {

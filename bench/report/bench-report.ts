@@ -4,14 +4,10 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { syntheticHistory } from '../../checker/testing/histories/synthetic.ts';
 import { writeHistory } from '../checker/source.ts';
-import { Publisher } from '../page.ts';
+import { formatMs, Publisher } from '../page.ts';
 import { Browser } from './browser.ts';
 
-/** The goals for each size. */
-const SIZES = [
-  { operations: 100_000, mostMb: 5, mostPaintMs: 1_000, mostReadyMs: 3_000, mostFrameMs: 17 },
-  { operations: 1_000_000, mostMb: 20, mostPaintMs: 3_000, mostReadyMs: 3_000, mostFrameMs: null },
-];
+const SIZES = [100_000, 1_000_000];
 const FRAMES = 60;
 
 /** When the timeline has been drawn, in ms since the page was opened. */
@@ -50,7 +46,7 @@ export async function benchReport(root: string, folder: string, isQuick: boolean
   const publisher = isQuick ? null : await Publisher.begin(root);
   const rows: string[] = [];
   for (const size of isQuick ? SIZES.slice(0, 1) : SIZES) {
-    const row = rowOf(size, await measure(root, folder, size.operations));
+    const row = formatRow(size, await measure(root, folder, size));
     rows.push(row);
     process.stdout.write(`${row}\n`);
   }
@@ -101,17 +97,7 @@ async function measure(root: string, folder: string, operations: number): Promis
   }
 }
 
-function rowOf(size: (typeof SIZES)[number], measured: Measured): string {
-  const cell = (value: number, most: number | null, unit: string) => {
-    const text = `${value.toFixed(value < 100 ? 1 : 0)} ${unit}`;
-    if (most === null) return text;
-    return value <= most ? `${text} (goal: ${most})` : `${text} **(goal: ${most})**`;
-  };
-  return `| ${[
-    size.operations.toLocaleString('en-US'),
-    cell(measured.mb, size.mostMb, 'MB'),
-    cell(measured.paintMs, size.mostPaintMs, 'ms'),
-    cell(measured.readyMs, size.mostReadyMs, 'ms'),
-    cell(measured.frameMs, size.mostFrameMs, 'ms'),
-  ].join(' | ')} |`;
+function formatRow(operations: number, { mb, paintMs, readyMs, frameMs }: Measured): string {
+  const times = [paintMs, readyMs, frameMs].map(formatMs);
+  return `| ${[operations.toLocaleString('en'), `${mb.toFixed(1)} MB`, ...times].join(' | ')} |`;
 }

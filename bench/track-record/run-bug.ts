@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { checkTransactions, type RecordedEvent } from '../../checker/index.ts';
 import { NS_PER_S } from '../../src/base/time.ts';
 import type { VerdictFile } from '../../src/run/records/results.ts';
-import { runCommand } from '../run-command.ts';
 import type { KnownBug } from './bugs.ts';
+import { runCommand } from './run-command.ts';
 
 /** One run of a scenario on one release. */
 export interface TrackedRun {

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { count } from '../../src/report/format.ts';
-import { NOT_RUN, Publisher } from '../page.ts';
+import { Publisher, table } from '../page.ts';
 import type { Case, Measured } from './measure.ts';
 
 const HEAD = [
@@ -13,7 +13,6 @@ const HEAD = [
   'later checks',
   'a second',
   'memory: history, peak',
-  'goal',
 ];
 
 const LISTS: Case = {
@@ -22,14 +21,14 @@ const LISTS: Case = {
   consistency: 'strict-serializable',
   lag: 0,
 };
-export const UNTIMED: Case = {
+const UNTIMED: Case = {
   ...{ transactions: 10_000, hasRegisters: true, consistency: 'snapshot-isolation' },
-  ...{ lag: 0, isUntimed: true, goalMs: 5000 },
+  ...{ lag: 0, isUntimed: true },
 };
 const CASES: readonly Case[] = [
   { ...LISTS, transactions: 10_000 },
   LISTS,
-  { ...LISTS, transactions: 1_000_000, goalMs: 5000 },
+  { ...LISTS, transactions: 1_000_000 },
   { ...LISTS, lag: 30 },
   { ...LISTS, lag: 30, consistency: 'serializable' },
   { ...LISTS, lag: 30, consistency: 'snapshot-isolation' },
@@ -45,9 +44,7 @@ export async function benchTransactions(root: string, isQuick: boolean): Promise
   const publisher = isQuick ? null : await Publisher.begin(root);
   const cases = CASES.filter(({ transactions }) => !isQuick || transactions < 1e6);
   const rows = cases.map((one) => ({ ...one, ...measureTransactions(one) }));
-  const body = [HEAD, HEAD.map(() => '---'), ...rows.map(cellsOf)]
-    .map((cells) => `| ${cells.join(' | ')} |`)
-    .join('\n');
+  const body = table(HEAD, rows.map(cellsOf));
   process.stdout.write(`${body}\n`);
   if (publisher === null) return;
   await publisher.writePage({
@@ -56,17 +53,17 @@ export async function benchTransactions(root: string, isQuick: boolean): Promise
     data: { rows },
     title: 'How fast are transactions checked?',
     command: 'npm run bench -- transactions',
-    other: `Elle: ${NOT_RUN}`,
+    other: 'no other checker was measured',
     intro: `20 clients run transactions of one to four
 operations on 10 keys, and a new key replaces each after 16 writes. In the history without times, 20 sessions run at
 different speeds, and a transaction has 15 operations on 10,000 keys. Times are CPU time of \`checkTransactions\` on a paired
 history in memory, with the replay of its order. Reading a file does not count. The first check of a process
-includes compiling the checker; the rate is that of later checks. A goal is for the first check; a million should also fit into 1 GB.`,
+includes compiling the checker; the rate is that of later checks.`,
   });
 }
 
 /** Checks the history of a case in a process of its own. */
-export function measureTransactions(one: Case): Measured {
+function measureTransactions(one: Case): Measured {
   const script = fileURLToPath(new URL('measure.js', import.meta.url));
   const args = [script, JSON.stringify(one)];
   return JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' })) as Measured;
@@ -74,13 +71,10 @@ export function measureTransactions(one: Case): Measured {
 
 function cellsOf(row: Case & Measured): readonly string[] {
   const rate = 1000 * Math.round(row.transactions / row.laterMs);
-  const { goalMs, isUntimed, firstMs, verdict } = row;
-  const isMet = goalMs !== undefined && firstMs <= goalMs && verdict !== 'inconclusive';
   return [
-    `${row.hasRegisters ? 'registers' : 'lists'}${row.lag > 0 ? ', stale reads' : ''}${isUntimed ? ', without times' : ''}`,
+    `${row.hasRegisters ? 'registers' : 'lists'}${row.lag > 0 ? ', stale reads' : ''}${row.isUntimed ? ', without times' : ''}`,
     ...[row.consistency, count(row.transactions), row.verdict],
     ...[`${count(row.firstMs)} ms`, `${count(row.laterMs)} ms`, count(rate)],
     `${count(row.historyMb)} MB, ${count(row.memoryMb)} MB`,
-    goalMs === undefined ? '' : `${goalMs / 1000} s: ${isMet ? 'met' : 'missed'}`,
   ];
 }

@@ -14,8 +14,6 @@ export interface Case {
   readonly lag: number;
   /** Whether only the order within each session is known. Such a history has registers. */
   readonly isUntimed?: boolean;
-  /** The goal for the first check. */
-  readonly goalMs?: number;
 }
 
 export interface Measured {

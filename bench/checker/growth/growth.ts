@@ -2,42 +2,49 @@ import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { NOT_RUN } from '../../page.ts';
+import { paired } from '../../../checker/history/operations.ts';
+import { count } from '../../../src/report/format.ts';
+import { formatMs, NOT_RUN, table } from '../../page.ts';
+import type { Porcupine } from '../porcupine.ts';
 import type { Measurement } from './measure-check.ts';
-import { shapes } from './shapes.ts';
+import { SHAPES, type Shape } from './shapes.ts';
 
-const SIZES = [10_000, 100_000, 1_000_000] as const;
-const HEAD = `| history | ${SIZES.map((size) => `${size / 1_000}k operations`).join(' | ')} | memory |`;
+const COMPARED_SIZE = 100_000;
+const SIZES = [10_000, COMPARED_SIZE, 1_000_000] as const;
+const PORCUPINE_LIMITS = { timeoutMs: 10_000, memoryMiB: 4_096, runs: 1 };
+
+export const GROWTH_INTRO: string = `Ten clients are always busy, and half of the operations with an unknown outcome take effect.
+
+* A time is the CPU time of the check, without reading the file. The verdict is \`valid\` unless the cell names another.
+* A check is \`inconclusive\` after a minute. Longer histories of that kind are then not tried.
+* Memory is what the process grew by during the longest check.
+* "Own model" is a model as a user writes it. Porcupine gets the same model in Go, and at most ${PORCUPINE_LIMITS.timeoutMs / 1_000} s.
+  "Number declared" adds the hint [\`monotonic\`](../../docs/write-a-model.md).
+* Transfers are slow because they commute, so a wrong order shows only at a later read.`;
 
 /** How time and memory grow with the length of the histories of one shape. */
 export interface Growth {
   readonly name: string;
   /** By size. It ends after the first size that was not decided. */
   readonly measured: readonly Measurement[];
+  readonly peer: string;
 }
 
-/**
- * Measures every shape with 10,000 operations and more.
- *
- * @param only part of a shape's name
- */
-export function measureGrowth(folder: string, only = ''): Growth[] {
-  const all: Growth[] = [];
-  for (const { name } of shapes) {
-    if (!name.includes(only)) continue;
+/** @param only part of a shape's name */
+export function measureGrowth(folder: string, porcupine: Porcupine | null, only = ''): Growth[] {
+  return SHAPES.filter(({ name }) => name.includes(only)).map((shape) => {
     const measured: Measurement[] = [];
     for (const size of SIZES) {
-      const one = measureShape(folder, name, size);
+      const one = measureShape(folder, shape.name, size);
       measured.push(one);
       if (one.verdict === 'inconclusive') break;
     }
-    all.push({ name, measured });
-  }
-  return all;
+    return { name: shape.name, measured, peer: measurePeer(shape, porcupine) };
+  });
 }
 
-/** Writes a history of a shape in one process, and checks it in another. */
-export function measureShape(folder: string, name: string, size: number): Measurement {
+/** Writes a history in one process, and checks it in another. */
+function measureShape(folder: string, name: string, size: number): Measurement {
   const file = join(folder, 'growth.jsonl');
   run('write-shape.js', [file, name, `${size}`]);
   const measured = JSON.parse(run('measure-check.js', [file, name])) as Measurement;
@@ -45,24 +52,30 @@ export function measureShape(folder: string, name: string, size: number): Measur
   return measured;
 }
 
-/** A table in Markdown: the first size as a time, the others as time per operation, relative to the first. */
-export function growthTable(all: readonly Growth[]): string {
-  return [HEAD, '|---|---|---|---|---|', ...all.map(rowOf)].join('\n');
+function measurePeer(shape: Shape, porcupine: Porcupine | null): string {
+  if (shape.porcupine === undefined) return '';
+  if (porcupine === null) return NOT_RUN;
+  const history = paired(shape.history(COMPARED_SIZE));
+  const timed = porcupine.time(shape.porcupine, 'register', [history], PORCUPINE_LIMITS);
+  return typeof timed === 'string' ? timed : formatMs(timed[0]?.[0] ?? Number.NaN);
 }
 
-function rowOf({ name, measured }: Growth): string {
-  const first = measured[0]?.ms ?? Number.NaN;
-  const times = SIZES.map((size, index) => {
-    const one = measured[index];
-    if (one === undefined) return NOT_RUN;
-    if (one.verdict !== 'valid') return one.verdict;
-    const ratio = one.ms / size / (first / SIZES[0]);
-    return index === 0 ? `${Number(one.ms.toPrecision(3))} ms` : `${ratio.toPrecision(2)}x`;
-  });
-  const decided = measured.filter(({ verdict }) => verdict === 'valid');
-  const [last, size] = [decided.at(-1), SIZES[decided.length - 1] ?? 1];
-  const memory = last === undefined ? '' : `${(last.bytes / size).toFixed(0)} bytes an operation`;
-  return `| ${name} | ${times.join(' | ')} | ${memory} |`;
+export function growthTable(all: readonly Growth[]): string {
+  const sizes = SIZES.map((size) => `${count(size)} operations`);
+  return table(
+    ['history', ...sizes, 'memory', `Porcupine, ${count(COMPARED_SIZE)}`],
+    all.map(({ name, measured, peer }) => [
+      name,
+      ...SIZES.map((_, index) => formatMeasurement(measured[index])),
+      `${count(Math.round((measured.at(-1)?.bytes ?? 0) / 1e6))} MB`,
+      peer,
+    ]),
+  );
+}
+
+function formatMeasurement(one: Measurement | undefined): string {
+  if (one === undefined) return '';
+  return one.verdict === 'valid' ? formatMs(one.ms) : `${one.verdict} after ${formatMs(one.ms)}`;
 }
 
 function run(script: string, args: readonly string[]): string {

@@ -13,38 +13,30 @@ import { bank, structureHistory } from '../structures.ts';
 export interface Shape {
   readonly name: string;
   readonly model: string | Model;
+  /** The same model in `bench/porcupine/own.go`. */
+  readonly porcupine?: string;
   history(operations: number): HistoryEvent[];
 }
 
-export const HOT_KEY: Shape = shape('kv, one hot key, 20 % unknown', 'kv', 'kv', 200);
-export const BANK: Shape = shape(
-  'own model, 1 % unknown: transfers between accounts',
-  bank,
-  'bank',
-  10,
-);
-
-export const shapes: readonly Shape[] = [
-  shape('register, 5 % with an unknown outcome', 'cas-register', null, 50),
+export const SHAPES: readonly Shape[] = [
+  shape('register, 5 % unknown', 'cas-register', null, 50),
   shape('register, every key used once', 'register', 'keys used once'),
   shape('counter, 1 % unknown', 'counter', 'counter of amounts', 10),
   shape('set, 1 % unknown', 'set', 'set', 10),
   shape('set that is read whole', 'set', 'set read whole'),
   shape('fifo-queue, 1 % unknown', 'fifo-queue', 'fifo-queue', 10),
-  HOT_KEY,
-  BANK,
+  shape('kv, one hot key, 20 % unknown', 'kv', 'kv', 200),
+  {
+    ...shape('own model, 1 % unknown: transfers between accounts', bank, 'bank', 10),
+    porcupine: bank.name,
+  },
+  ...numberedShapes('keys with one revision', keysWithRevision),
+  ...numberedShapes('a log with a checksum', logWithChecksum),
 ];
-
-/** The histories of a store with a number that never goes back. */
-export type NumberedShapes = Readonly<Record<'plain' | 'numbered' | 'stale', Shape>>;
-
-export const KEYS: NumberedShapes = numberedShapes('keys with one revision', keysWithRevision);
-export const LOG: NumberedShapes = numberedShapes('a log with a checksum', logWithChecksum);
 
 /** @throws RangeError if there is none */
 export function findShape(name: string | undefined): Shape {
-  const all = [...shapes, ...Object.values(KEYS), ...Object.values(LOG)];
-  const found = all.find((one) => one.name === name);
+  const found = SHAPES.find((one) => one.name === name);
   if (found === undefined) throw new RangeError(`there is no shape ${name}`);
   return found;
 }
@@ -65,15 +57,15 @@ function shape(
   return { name, model, history };
 }
 
-function numberedShapes(store: string, { plain, numbered, history }: OwnModel): NumberedShapes {
+function numberedShapes(store: string, { plain, numbered, history }: OwnModel): Shape[] {
   const name = `own model, 1 % unknown: ${store}`;
   const valid = (operations: number) => history(planHistory(operations, 10));
   const stale = (operations: number) => withOldAnswer(valid(operations));
-  return {
-    plain: { name, model: plain, history: valid },
-    numbered: { name: `${name}, number declared`, model: numbered, history: valid },
-    stale: { name: `${name}, number declared, one stale read`, model: numbered, history: stale },
-  };
+  return [
+    { name, model: plain, history: valid, porcupine: plain.name },
+    { name: `${name}, number declared`, model: numbered, history: valid },
+    { name: `${name}, number declared, one stale read`, model: numbered, history: stale },
+  ];
 }
 
 function planHistory(operations: number, crashedPerMille: number) {

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
-import type { VerdictFile } from '../src/run/records/results.ts';
+import type { VerdictFile } from '../../src/run/records/results.ts';
 
 /** What `splitbrain run --json` prints. */
 export type PrintedVerdict = Omit<VerdictFile, 'leaders' | 'clocks'> & { readonly report: string };
