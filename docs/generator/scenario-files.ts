@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageFolder } from '../../src/base/package-folder.ts';
+import { SCENARIO_OPTIONS } from '../../src/contract/run-options.ts';
 import { code, matchDescriptions, renderPage, renderTable } from './markdown.ts';
 import { renderKeys } from './store-file.ts';
 
@@ -29,14 +30,6 @@ const FILE = {
 };
 
 const RUN = {
-  seed: 'The seed.',
-  duration: 'The length of the run.',
-  nodes: 'The number of nodes, unless the store fixes it.',
-  workload: 'The [workload](../choose-faults.md#workloads).',
-  consistency: 'The [consistency](../check-transactions.md#consistencies) of transactions.',
-  concurrency: 'The number of clients.',
-  rate: 'Operations per second, of all clients together.',
-  keys: 'The number of keys in use at the same time.',
   'network-latency': 'In the simulator, messages between nodes take this much longer.',
   'disk-latency': 'In the simulator, a sync takes up to this much longer.',
   settings:
@@ -129,8 +122,14 @@ export function renderScenarioFiles(): string {
     'A scenario is a YAML or JSON file. [Write a scenario](../write-a-scenario.md) is the tutorial, and [scenario.schema.json](../../scenarios/scenario.schema.json) is the schema for editors. Durations need a unit, as in `30ms` or `2s`.',
     renderKeys('scenario', listKeys(file), FILE),
     '## `run`',
-    'Options on the command line override these keys.',
-    renderKeys('run', listKeys(getProperty(file, 'run')), RUN),
+    `${Object.keys(SCENARIO_OPTIONS).map(code).join(', ')} are the [flags of \`run\`](commands.md#run), which override them. These keys have no flag:`,
+    renderKeys(
+      'run',
+      new Map(
+        [...listKeys(getProperty(file, 'run'))].filter(([key]) => !(key in SCENARIO_OPTIONS)),
+      ),
+      RUN,
+    ),
     '## Steps',
     'A step can wait, act, or wait and then act. Its action is one [fault](#faults), `heal`, `clients` or `repeat`.',
     renderKeys('step', new Map(stepKeys), STEP),

@@ -9,7 +9,7 @@ import type { AdminOrder, ConfigurationStatus } from '../store/server/protocol.t
 import { ORDERS, parseAddress, parseNode } from './admin/orders.ts';
 import { EXIT_CODES } from './process/exit-codes.ts';
 import { print, printJson, tell } from './terminal/print.ts';
-import { describeOptions, introduce, listing } from './usage/help.ts';
+import { describeOptions, introduce, JSON_OPTION, listing } from './usage/help.ts';
 
 interface AdminArguments {
   readonly at: readonly string[];
@@ -33,10 +33,9 @@ const OPTIONS: Readonly<Record<keyof AdminArguments, Options>> = {
   timeout: {
     type: 'string',
     default: '10s',
-    requiresArg: true,
     describe: 'How long to wait for a change to take effect',
   },
-  json: { type: 'boolean', default: false, describe: 'Print the result as JSON' },
+  json: JSON_OPTION,
 };
 
 const ADMIN_CODES = [

@@ -24,27 +24,11 @@ import { formatTable } from './check/table.ts';
 import { chooseExitCode } from './process/exit-codes.ts';
 import { print, printJson, printLine, tell } from './terminal/print.ts';
 import { columnsOf } from './terminal/text.ts';
+import type { Flags } from './usage/flags.ts';
 import { describeOptions, introduce, listing } from './usage/help.ts';
 import { oneOf } from './usage/one-of.ts';
 
-interface CheckArguments {
-  readonly file: readonly string[];
-  readonly model?: string | undefined;
-  readonly consistency?: string | undefined;
-  readonly 'initial-value'?: string | undefined;
-  readonly 'initial-values'?: string | undefined;
-  readonly format?: string | undefined;
-  readonly fields?: string | undefined;
-  readonly 'max-lateness'?: string | undefined;
-  readonly 'time-limit': string;
-  readonly 'memory-limit': number;
-  readonly independent?: boolean | undefined;
-  readonly merge?: boolean | undefined;
-  readonly 'allow-truncated': boolean;
-  readonly stream: boolean;
-  readonly report?: string | undefined;
-  readonly json: boolean;
-}
+type CheckArguments = Flags<typeof OPTIONS> & { readonly file: readonly string[] };
 
 const MIB = 1024 * 1024;
 const LEVELS = [...CONSISTENCIES, 'all'] as const;
@@ -52,40 +36,34 @@ const LEVELS = [...CONSISTENCIES, 'all'] as const;
 const OPTIONS = {
   model: {
     type: 'string',
-    requiresArg: true,
     defaultDescription: 'that of the run.json next to the file, or cas-register',
     describe: `Data type of the store: ${MODEL_NAMES.join(', ')}. docs/models.md describes them. Or your own, such as ./my-model.mjs`,
   },
   consistency: {
     type: 'string',
-    requiresArg: true,
     choices: LEVELS,
     defaultDescription: DEFAULT_CONSISTENCY,
     describe: `What transactions, or single reads and writes, must be: ${CONSISTENCIES.join(', ')}; or all, to see which of these hold`,
   },
   'initial-value': {
     type: 'string',
-    requiresArg: true,
     defaultDescription: 'as the model says',
     describe:
       'What every register or key holds when the test begins: JSON, or text as it is; any, if each holds an unknown value of its own',
   },
   'initial-values': {
     type: 'string',
-    requiresArg: true,
     defaultDescription: 'as --initial-value says',
     describe: 'What single keys hold when the test begins, as JSON: {"x":1,"y":2}',
   },
   format: {
     type: 'string',
-    requiresArg: true,
     choices: formatNames,
     defaultDescription: 'detected',
     describe: `Format of the files: ${formatNames.join(', ')}`,
   },
   fields: {
     type: 'string',
-    requiresArg: true,
     defaultDescription: 'the usual names',
     describe:
       'Where a file has the fields of events, and what its words mean: f=op,value=args.new,write=SET,mismatch=412',
@@ -104,20 +82,17 @@ const OPTIONS = {
   },
   'max-lateness': {
     type: 'string',
-    requiresArg: true,
     defaultDescription: 'no limit',
     describe:
       'Assume that an operation takes effect at most this long after its timeout, or never, such as 5s',
   },
   'time-limit': {
     type: 'string',
-    requiresArg: true,
     default: '60s',
     describe: 'Time for each history, after which it is inconclusive',
   },
   'memory-limit': {
     type: 'number',
-    requiresArg: true,
     default: 1024,
     describe: 'Memory for the search in MiB; a history that needs more is inconclusive',
   },
@@ -133,7 +108,6 @@ const OPTIONS = {
   },
   report: {
     type: 'string',
-    requiresArg: true,
     defaultDescription: 'after a violation, a file in results/checks',
     describe: 'Write a page that shows the history and the result to this file',
   },
@@ -146,20 +120,7 @@ const OPTIONS = {
 
 export const checkOptions: Readonly<Record<string, Options>> = OPTIONS;
 
-const SINGLE_VALUED = [
-  'model',
-  'consistency',
-  'initial-value',
-  'initial-values',
-  'format',
-  'fields',
-  'independent',
-  'merge',
-  'max-lateness',
-  'time-limit',
-  'memory-limit',
-  'report',
-];
+const SINGLE_VALUED = Object.keys(OPTIONS).filter((name) => checkOptions[name]?.default !== false);
 
 const EXIT_CODE_HELP = [
   ['0', 'valid'],

@@ -30,7 +30,6 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
         system: TARGET_OPTIONS.system,
         format: {
           type: 'string',
-          requiresArg: true,
           choices: ['table', 'json', 'html', 'markdown'],
           default: 'table',
           describe: 'table; json; html: a page; markdown: a badge and a table for your README',

@@ -24,7 +24,6 @@ export const doctorCommand: CommandModule<object, DoctorArguments> = {
       describeOptions({
         system: {
           type: 'string',
-          requiresArg: true,
           describe: 'Folder with the splitbrain.yaml of your own store',
         },
         set: { ...TARGET_OPTIONS.set, type: 'string' },

@@ -10,22 +10,65 @@ import { initGitHub, type NewWorkflow } from './init/init-github.ts';
 import { buildLab, prepareLab } from './init/init-lab.ts';
 import { BUDGET } from './init/workflow-text.ts';
 import { print } from './terminal/print.ts';
+import type { Flags } from './usage/flags.ts';
 import { describeOptions, introduce } from './usage/help.ts';
 
-interface InitArguments {
-  readonly folder: string | undefined;
-  readonly compose: string;
-  readonly kubernetes: string | undefined;
-  readonly context: string | undefined;
-  readonly namespace: string | undefined;
-  readonly node: string | undefined;
-  readonly lab: string | undefined;
-  readonly build: string | undefined;
-  readonly github: boolean;
-  readonly cronjob: boolean;
-  readonly image: string | undefined;
-  readonly machines: number;
-}
+const OPTIONS = {
+  compose: {
+    type: 'string',
+    default: 'compose.yaml',
+    describe: 'Compose file that starts the store',
+  },
+  kubernetes: {
+    type: 'string',
+    describe: 'Instead of --compose: a StatefulSet that already runs, such as statefulset/etcd',
+  },
+  context: {
+    type: 'string',
+    describe: 'With --kubernetes: the context of its cluster in your kubeconfig',
+  },
+  namespace: {
+    type: 'string',
+    describe: 'With --kubernetes: its namespace',
+  },
+  node: {
+    type: 'string',
+    describe:
+      "Instead of --compose: a program that speaks Maelstrom's protocol, as for the command run",
+  },
+  lab: {
+    type: 'string',
+    describe:
+      "Instead of --compose: the folder of a lab of MIT's course 6.5840 or 6.824, from 2018 to 2025. Needs Go. Repeat the command after each change of the lab",
+  },
+  github: {
+    type: 'boolean',
+    default: false,
+    describe: 'Write .github/workflows/nightly.yml instead',
+  },
+  build: {
+    type: 'string',
+    defaultDescription: 'found for Go, Rust and labs',
+    describe: 'With --github: the command that builds your program before each night',
+  },
+  cronjob: {
+    type: 'boolean',
+    default: false,
+    describe: 'Write nightly.yaml and nightly.Dockerfile instead, for nights on Kubernetes',
+  },
+  image: {
+    type: 'string',
+    describe:
+      'With --cronjob: the name under which your cluster pulls the image. With --kubernetes: an image with nft, sh, sleep, grep and rm, which injects the faults',
+  },
+  machines: {
+    type: 'number',
+    default: 1,
+    describe: 'With --github or --cronjob: how many machines share the work of a night',
+  },
+} as const;
+
+type InitArguments = Flags<typeof OPTIONS> & { readonly folder: string | undefined };
 
 export const initCommand: CommandModule<object, InitArguments> = {
   builder: (yargs) =>
@@ -40,72 +83,7 @@ export const initCommand: CommandModule<object, InitArguments> = {
         describe:
           'New folder for both files; required without --github or --cronjob. With these: the folder that has your splitbrain.yaml, if there are several',
       })
-      .options(
-        describeOptions({
-          compose: {
-            type: 'string',
-            requiresArg: true,
-            default: 'compose.yaml',
-            describe: 'Compose file that starts the store',
-          },
-          kubernetes: {
-            type: 'string',
-            requiresArg: true,
-            describe:
-              'Instead of --compose: a StatefulSet that already runs, such as statefulset/etcd',
-          },
-          context: {
-            type: 'string',
-            requiresArg: true,
-            describe: 'With --kubernetes: the context of its cluster in your kubeconfig',
-          },
-          namespace: {
-            type: 'string',
-            requiresArg: true,
-            describe: 'With --kubernetes: its namespace',
-          },
-          node: {
-            type: 'string',
-            requiresArg: true,
-            describe:
-              "Instead of --compose: a program that speaks Maelstrom's protocol, as for the command run",
-          },
-          lab: {
-            type: 'string',
-            requiresArg: true,
-            describe:
-              "Instead of --compose: the folder of a lab of MIT's course 6.5840 or 6.824, from 2018 to 2025. Needs Go. Repeat the command after each change of the lab",
-          },
-          github: {
-            type: 'boolean',
-            default: false,
-            describe: 'Write .github/workflows/nightly.yml instead',
-          },
-          build: {
-            type: 'string',
-            requiresArg: true,
-            defaultDescription: 'found for Go, Rust and labs',
-            describe: 'With --github: the command that builds your program before each night',
-          },
-          cronjob: {
-            type: 'boolean',
-            default: false,
-            describe: 'Write nightly.yaml and nightly.Dockerfile instead, for nights on Kubernetes',
-          },
-          image: {
-            type: 'string',
-            requiresArg: true,
-            describe:
-              'With --cronjob: the name under which your cluster pulls the image. With --kubernetes: an image with nft, sh, sleep, grep and rm, which injects the faults',
-          },
-          machines: {
-            type: 'number',
-            requiresArg: true,
-            default: 1,
-            describe: 'With --github or --cronjob: how many machines share the work of a night',
-          },
-        }),
-      ),
+      .options(describeOptions(OPTIONS)),
   handler: async (args) => {
     refuseMisplaced(args);
     const { folder, compose, kubernetes, node, lab, machines, image } = args;

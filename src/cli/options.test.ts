@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import yargs from 'yargs';
 import { forFile, forReader } from '../base/command-line.ts';
 import { bundledSystem } from '../systems/index.ts';
-import { type CommonArguments, commandOf, runOptionsOf, withCommonOptions } from './options.ts';
+import { type CommonArguments, commandOf, readRunOptions, withCommonOptions } from './options.ts';
 
 const TARGET = { system: bundledSystem('sim'), settings: {} };
 
@@ -27,6 +27,6 @@ test('the command that repeats a run of another store names the store and its se
 });
 
 test('a run stops at the first violation only with --stop-on-violation', () => {
-  expect(runOptionsOf(parsed('--stop-on-violation'), 1, TARGET).stopOnViolation).toBe(true);
-  expect(runOptionsOf(parsed('--seed 1'), 1, TARGET).stopOnViolation).toBe(false);
+  expect(readRunOptions(parsed('--stop-on-violation'), 1, TARGET).stopOnViolation).toBe(true);
+  expect(readRunOptions(parsed('--seed 1'), 1, TARGET).stopOnViolation).toBe(false);
 });

@@ -27,7 +27,6 @@ interface ReportArguments {
 
 const MODEL_OPTION = {
   type: 'string',
-  requiresArg: true,
   describe:
     'For a killed run of your own operations: their module, or its copy in the folder of the run',
 } as const;

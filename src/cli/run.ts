@@ -14,7 +14,7 @@ import { describeLogs, executeRun, type RunOutcome } from '../run/run.ts';
 import {
   type CommonArguments,
   commandOf,
-  runOptionsOf,
+  readRunOptions,
   seedOf,
   withCommonOptions,
 } from './options.ts';
@@ -41,26 +41,24 @@ import {
 import { print, printJson, printLine, tell } from './terminal/print.ts';
 import { progressView } from './terminal/progress.ts';
 import { verdictLines } from './terminal/verdict-lines.ts';
+import type { Flags } from './usage/flags.ts';
 import { introduce } from './usage/help.ts';
 
-interface RunArguments extends CommonArguments, TargetArguments {
-  readonly seeds: number;
-  readonly shrink: boolean;
-}
-
-const SEEDS_OPTION = {
-  type: 'number',
-  requiresArg: true,
-  default: 1,
-  describe: 'How many runs to make, with consecutive seeds from --seed on',
+const OPTIONS = {
+  seeds: {
+    type: 'number',
+    default: 1,
+    describe: 'How many runs to make, with consecutive seeds from --seed on',
+  },
+  shrink: {
+    type: 'boolean',
+    default: true,
+    describe:
+      'After a violation in the simulator, look for the simplest run that fails in the same way; --no-shrink does not',
+  },
 } as const;
 
-const SHRINK_OPTION = {
-  type: 'boolean',
-  default: true,
-  describe:
-    'After a violation in the simulator, look for the simplest run that fails in the same way; --no-shrink does not',
-} as const;
+type RunArguments = CommonArguments & TargetArguments & Flags<typeof OPTIONS>;
 
 export const runCommand: CommandModule<object, RunArguments> = {
   builder: (yargs) =>
@@ -71,7 +69,7 @@ export const runCommand: CommandModule<object, RunArguments> = {
           'Start a cluster of the bundled store or of your own, inject faults while clients use it, and check that all answers are linearizable.',
         example: ['run', '--faults', 'crash,skew'],
       }),
-      { ...TARGET_OPTIONS, seeds: SEEDS_OPTION, shrink: SHRINK_OPTION },
+      { ...TARGET_OPTIONS, ...OPTIONS },
     ),
   handler: async (args) => {
     const seed = seedOf(args);
@@ -163,7 +161,7 @@ async function runOnce(
   isSilent: boolean,
   seriesInterrupt?: Interrupt,
 ): Promise<FinishedRun> {
-  const planned = planRun(runOptionsOf(args, seed, chosen));
+  const planned = planRun(readRunOptions(args, seed, chosen));
   const { system } = planned;
   const view = progressView(isSilent, process.stderr);
   const interrupt = seriesInterrupt ?? new Interrupt(() => view.end());

@@ -3,8 +3,13 @@ import { plural } from '../../checker/plural.ts';
 import { UsageError } from '../base/errors.ts';
 import { scenarioPath } from '../nemesis/scenario/named-scenarios.ts';
 import { type PlanOptions, planRun } from '../run/plan/plan.ts';
-import { STORE_OPTIONS, type StoreArguments } from './run/store-options.ts';
-import { chooseTarget, TARGET_OPTIONS, type TargetArguments } from './run/target.ts';
+import {
+  chooseTarget,
+  STORE_OPTIONS,
+  type StoreArguments,
+  TARGET_OPTIONS,
+  type TargetArguments,
+} from './run/target.ts';
 import { print } from './terminal/print.ts';
 import { describeOptions, introduce } from './usage/help.ts';
 

@@ -25,7 +25,6 @@ export const serveCommand: CommandModule<object, ServeArguments> = {
       describeOptions({
         port: {
           type: 'number',
-          requiresArg: true,
           defaultDescription: `${DEFAULT_PORT}, or a free one`,
           describe: 'Port on 127.0.0.1',
         },

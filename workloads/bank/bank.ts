@@ -2,7 +2,7 @@ import { bank as model } from '../../checker/guarantees/bank.ts';
 import type { TransactionStep } from '../../checker/history/steps.ts';
 import { toGuarantee } from '../guarantee.ts';
 import { KeyedGenerator, type Mix, OPERATIONS_PER_KEY } from '../keyed-generator.ts';
-import { transactionOf } from '../transactions/transactions.ts';
+import { createTransaction } from '../transactions/transactions.ts';
 import type { Completion, Invocation, Session, Workload } from '../workload.ts';
 
 const ACCOUNTS = [0, 1, 2, 3, 4];
@@ -52,12 +52,12 @@ async function transfer(store: Session, { key, value }: Invocation): Promise<Com
   const credit: TransactionStep = ['append', `${key}${to}`, entry];
   // All transfers take their locks in the same order, which avoids deadlocks.
   const steps = from < to ? [debit, credit] : [credit, debit];
-  return { ...(await store.invoke(transactionOf(...steps))), value };
+  return { ...(await store.invoke(createTransaction(...steps))), value };
 }
 
 async function read(store: Session, { key }: Invocation): Promise<Completion> {
   const steps = ACCOUNTS.map((account): TransactionStep => ['r', `${key}${account}`, null]);
-  const answer = await store.invoke(transactionOf(...steps));
+  const answer = await store.invoke(createTransaction(...steps));
   if (answer.type !== 'ok') return { ...answer, value: null };
   const balances = (answer.value as readonly TransactionStep[]).map(([, , entries]) =>
     (entries as readonly number[]).reduce((sum, entry) => sum + (entry % 10), OPENING_BALANCE),

@@ -1,7 +1,7 @@
 import type { Json } from '../../checker/history/event.ts';
 import { type TransactionStep, TXN } from '../../checker/history/steps.ts';
 import type { Random } from '../../src/base/random.ts';
-import { transactionOf } from '../transactions/transactions.ts';
+import { createTransaction } from '../transactions/transactions.ts';
 import type { Generator, Workload } from '../workload.ts';
 
 const MAX_STEPS = 4;
@@ -31,9 +31,11 @@ function makeGenerator(random: Random, keys: number): Generator {
   };
   return {
     next: (_process, only) =>
-      transactionOf(...Array.from({ length: random.between(1, MAX_STEPS) }, () => drawStep(only))),
+      createTransaction(
+        ...Array.from({ length: random.between(1, MAX_STEPS) }, () => drawStep(only)),
+      ),
     completed: () => {},
-    finalOperations: () => live.map(({ name }) => transactionOf(['r', name, null])),
+    finalOperations: () => live.map(({ name }) => createTransaction(['r', name, null])),
   };
 }
 

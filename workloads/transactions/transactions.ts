@@ -33,7 +33,7 @@ export function hasTransactions(workload: string | undefined): boolean {
   return workload === transactions.name || workload === txnListAppend.name;
 }
 
-export function transactionOf(...steps: readonly TransactionStep[]): Invocation {
+export function createTransaction(...steps: readonly TransactionStep[]): Invocation {
   return { f: TXN, value: steps };
 }
 
@@ -67,7 +67,7 @@ class TransactionGenerator implements Generator {
       this.#checking.add(oldest);
       steps.push(['r', oldest, null]);
     }
-    return transactionOf(...steps);
+    return createTransaction(...steps);
   }
 
   completed({ value }: Invocation, { type }: Completion): void {
@@ -83,7 +83,7 @@ class TransactionGenerator implements Generator {
       ...this.#live.map(({ name }) => name),
       ...[...this.#unchecked].slice(-2 * MAX_UNCHECKED),
     ];
-    return [...new Set(names)].map((key) => transactionOf(['r', key, null]));
+    return [...new Set(names)].map((key) => createTransaction(['r', key, null]));
   }
 
   #step(only?: 'reads' | 'writes'): TransactionStep {

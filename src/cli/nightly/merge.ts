@@ -4,7 +4,7 @@ import { mergeShards } from '../../nightly/shards/merge.ts';
 import { EXIT_CODES } from '../process/exit-codes.ts';
 import { TARGET_OPTIONS } from '../run/target.ts';
 import { printJson } from '../terminal/print.ts';
-import { describeOptions, introduce, RESULTS_OPTION } from '../usage/help.ts';
+import { describeOptions, introduce, JSON_OPTION, RESULTS_OPTION } from '../usage/help.ts';
 import { tellGitHub } from './github.ts';
 import { NightView } from './night-view.ts';
 import { readStore } from './store.ts';
@@ -41,7 +41,7 @@ export const mergeCommand: CommandModule<object, MergeArguments> = {
             ...RESULTS_OPTION,
             describe: 'Folder for the merged night, beside earlier ones',
           },
-          json: { type: 'boolean', default: false, describe: 'Print the result as JSON' },
+          json: JSON_OPTION,
         }),
       ) as never,
   handler: async ({ folders, system, results, json }) => {

@@ -1,6 +1,7 @@
-import type { Options } from 'yargs';
+import { RUN_OPTIONS } from '../../contract/run-options.ts';
 import { TARGET_OPTIONS } from '../run/target.ts';
-import { RESULTS_OPTION } from '../usage/help.ts';
+import type { Flags } from '../usage/flags.ts';
+import { JSON_OPTION, RESULTS_OPTION } from '../usage/help.ts';
 
 /**
  * Many short runs find more than a few long ones, because each seed draws other settings and
@@ -9,58 +10,38 @@ import { RESULTS_OPTION } from '../usage/help.ts';
  */
 export const NIGHT_DURATION = '40s';
 
-/** The options of `nightly`, as yargs returns them. */
-export interface NightlyArguments {
-  readonly budget: string;
-  readonly system?: string | undefined;
-  readonly docker: 'auto' | 'always' | 'never';
-  readonly duration?: string | undefined;
-  readonly seed?: number | undefined;
-  readonly shard?: string | undefined;
-  readonly 'on-failure'?: string | undefined;
-  readonly results: string;
-  readonly quiet: boolean;
-  readonly json: boolean;
-}
+export type NightlyArguments = Flags<typeof NIGHTLY_OPTIONS>;
 
-export const NIGHTLY_OPTIONS: Readonly<Record<keyof NightlyArguments, Options>> = {
+export const NIGHTLY_OPTIONS = {
   budget: {
     type: 'string',
-    requiresArg: true,
     default: '10m',
     describe: 'Real time for all runs together, such as 90m or 6h',
   },
   system: TARGET_OPTIONS.system,
   docker: {
     type: 'string',
-    requiresArg: true,
     choices: ['auto', 'always', 'never'],
     default: 'auto',
     describe:
       'Whether the bundled store also runs in containers: auto (if Docker works), always (or end with an error), never',
   },
   duration: {
-    type: 'string',
-    requiresArg: true,
+    ...RUN_OPTIONS.duration,
     defaultDescription: `${NIGHT_DURATION}, or as long as the faults need`,
-    describe: 'Length of one run, such as 90s or 10m, at least 10s; virtual time in the simulator',
   },
   seed: {
-    type: 'number',
-    requiresArg: true,
-    defaultDescription: 'random',
+    ...RUN_OPTIONS.seed,
     describe:
       'Seed of the first new run; each further one takes the next number. Seeds that failed in earlier nights come first',
   },
   shard: {
     type: 'string',
-    requiresArg: true,
     describe:
       'Do only one part, such as 2/8, while other machines do the others. See nightly merge',
   },
   'on-failure': {
     type: 'string',
-    requiresArg: true,
     describe:
       'Shell command to run if the night ends with a violation or an error. Its environment has the result (SPLITBRAIN_SENTENCE), the path of the page (SPLITBRAIN_PAGE), and more',
   },
@@ -70,5 +51,5 @@ export const NIGHTLY_OPTIONS: Readonly<Record<keyof NightlyArguments, Options>> 
     default: false,
     describe: 'Print only the result',
   },
-  json: { type: 'boolean', default: false, describe: 'Print the result as JSON' },
-};
+  json: JSON_OPTION,
+} as const;

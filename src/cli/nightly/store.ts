@@ -10,7 +10,8 @@ import { definitionFile } from '../../systems/definition-file.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { loadSystem } from '../../systems/load-system.ts';
 import { commandOf } from '../options.ts';
-import type { StoreArguments } from '../run/store-options.ts';
+import { SETTING_OPTIONS } from '../run/target.ts';
+import { toFlags } from '../usage/flags.ts';
 
 /** A store and its claims. */
 export interface ClaimedStore extends StoreIdentity {
@@ -54,7 +55,7 @@ export function repeatCommand(
   const set = Object.entries(settings).map(([name, value]) => `${name}=${value}`);
   const target =
     definition === null
-      ? { ...(cluster === 'docker' && { cluster }), ...optionsOf(settings) }
+      ? { ...(cluster === 'docker' && { cluster }), ...toFlags(SETTING_OPTIONS, settings) }
       : { system: path, set };
   const args = {
     ...target,
@@ -63,19 +64,7 @@ export function repeatCommand(
     faults: faults && (faults.join() || 'none'),
     scenario,
     duration: durationMs % 1000 === 0 ? `${durationMs / 1000}s` : `${durationMs}ms`,
-    ...{ results: 'results', 'stop-on-violation': false, quiet: false, json: false },
+    results: 'results',
   };
   return commandOf(forFile, args, seed);
-}
-
-/** Settings of the bundled store as options of the command line. */
-function optionsOf(settings: Claim['settings']): StoreArguments {
-  const { reads, maxClockDriftPpm, snapshotEvery, sessionTimeoutMs, mistake } = settings;
-  return {
-    reads: reads as StoreArguments['reads'],
-    'max-clock-drift-ppm': maxClockDriftPpm as number | undefined,
-    'snapshot-every': snapshotEvery as number | undefined,
-    'session-timeout': sessionTimeoutMs === undefined ? undefined : `${sessionTimeoutMs}ms`,
-    mistake: mistake as StoreArguments['mistake'],
-  };
 }

@@ -1,28 +1,20 @@
-import type { Options } from 'yargs';
 import { isForSingleOperations } from '../../../checker/transactions/consistency.ts';
 import { transactions } from '../../../workloads/transactions/transactions.ts';
 import type { CommandStyle } from '../../base/command-line.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
+import { DRAWN, type OptionTable, RUN_OPTIONS } from '../../contract/run-options.ts';
 import type { Settings, System } from '../../contract/system.ts';
 import type { RunNeeds } from '../../nemesis/scenario/scenario.ts';
 import { bundledSystem } from '../../systems/index.ts';
-import { STORE_OPTIONS, type StoreArguments, storeSettings } from './store-options.ts';
+import { MISTAKE_NAMES, MISTAKES } from '../../systems/raft-kv/mistakes.ts';
+import { READ_MODES } from '../../systems/raft-kv/settings.ts';
+import { type Flags, formatFlags, readFlags } from '../usage/flags.ts';
 
-/** The options that choose what is tested, as yargs returns them. */
-export interface TargetArguments {
-  readonly cluster?: 'sim' | 'docker' | undefined;
-  readonly system?: string | undefined;
-  readonly node?: string | undefined;
-  readonly latency?: string | undefined;
-  /** An array if the option is repeated. */
-  readonly set?: string | readonly string[] | undefined;
-}
-
-export const TARGET_OPTIONS: Readonly<Record<keyof TargetArguments, Options>> = {
+/** The options that choose what is tested. */
+export const TARGET_OPTIONS = {
   cluster: {
     type: 'string',
-    requiresArg: true,
     choices: ['sim', 'docker'],
     defaultDescription: 'sim',
     describe:
@@ -30,30 +22,65 @@ export const TARGET_OPTIONS: Readonly<Record<keyof TargetArguments, Options>> = 
   },
   system: {
     type: 'string',
-    requiresArg: true,
     defaultDescription: 'the bundled Raft store',
     describe: 'Folder with the splitbrain.yaml of your own store',
   },
   node: {
     type: 'string',
-    requiresArg: true,
     describe:
       "Test a program that speaks Maelstrom's protocol, instead of --system: give the command that starts one node, or a .wasm, .js or .ts file to run in the simulator",
   },
   latency: {
     type: 'string',
-    requiresArg: true,
     describe: 'With --node: delay each message between nodes by this time, such as 100ms',
   },
   set: {
     type: 'string',
-    requiresArg: true,
     describe:
       'With --system: a setting that its splitbrain.yaml lists, as name=value; may be repeated',
   },
-};
+} as const satisfies OptionTable;
 
-/** The store to test, and its settings. */
+/** The settings of the bundled store. */
+export const SETTING_OPTIONS = {
+  reads: {
+    type: 'string',
+    choices: READ_MODES,
+    defaultDescription: DRAWN,
+    describe:
+      'How the store answers reads: index (after a majority confirmed the leader), log (as an entry of the log), lease (by the leader alone), or stale (by any node; broken on purpose, and never chosen by a seed)',
+  },
+  'max-clock-drift-ppm': {
+    type: 'number',
+    defaultDescription: 'as much as the clocks of the run drift',
+    describe: 'How much clock drift lease reads tolerate, in parts per million, such as 1000',
+  },
+  'snapshot-every': {
+    type: 'number',
+    defaultDescription: DRAWN,
+    describe: 'Log entries between two snapshots of a node; 0 turns snapshots off',
+  },
+  'session-timeout': {
+    type: 'string',
+    isDuration: true,
+    defaultDescription: DRAWN,
+    describe: 'Time after which the store forgets an idle client session',
+  },
+  mistake: {
+    type: 'string',
+    choices: MISTAKE_NAMES,
+    describe: `In the simulator: break a rule of Raft, to see what it is for: ${MISTAKE_NAMES.map((name) => `${name} (${MISTAKES[name].what})`).join(', ')}`,
+  },
+} as const satisfies OptionTable;
+
+export const STORE_OPTIONS = { nodes: RUN_OPTIONS.nodes, ...SETTING_OPTIONS };
+
+export type TargetArguments = Omit<Flags<typeof TARGET_OPTIONS>, 'set'> & {
+  /** An array if the option is repeated. */
+  readonly set?: string | readonly string[] | undefined;
+};
+export type StoreArguments = Flags<typeof STORE_OPTIONS>;
+
 export interface TestedStore {
   readonly system: System;
   readonly settings: Settings;
@@ -74,7 +101,8 @@ export async function chooseTarget(
   }
   if (args.system === undefined) {
     if (args.set === undefined) {
-      return { system: bundledSystem(args.cluster ?? 'sim'), settings: storeSettings(args) };
+      const settings = readFlags(SETTING_OPTIONS, args) as Settings;
+      return { system: bundledSystem(args.cluster ?? 'sim'), settings };
     }
     throw new UsageError(
       '--set works only with --system. The bundled store has options of its own, such as --reads.',
@@ -102,7 +130,6 @@ async function loadNode(
   return await loadProgram(command, nodes, workload, latencyMs);
 }
 
-/** @throws UsageError if there is an option of the bundled store */
 function refuseMisplaced(args: TargetArguments & StoreArguments, option: string): void {
   const names = ['cluster', ...(Object.keys(STORE_OPTIONS) as (keyof StoreArguments)[])] as const;
   const misplaced = names.find((name) => args[name] !== undefined);
@@ -115,28 +142,13 @@ function refuseMisplaced(args: TargetArguments & StoreArguments, option: string)
 
 /** The words that choose the same target again. */
 export function targetWords(args: TargetArguments, path: CommandStyle['path']): string[] {
-  const { cluster = 'sim', system, node, latency } = args;
-  return [
-    ...(node === undefined ? [] : ['--node', node]),
-    ...(latency === undefined ? [] : ['--latency', latency]),
-    ...(cluster === 'sim' ? [] : ['--cluster', cluster]),
-    ...(system === undefined ? [] : ['--system', path(system)]),
-    ...assignmentsOf(args).flatMap((assignment) => ['--set', assignment]),
-  ];
+  const system = args.system === undefined ? undefined : path(args.system);
+  return formatFlags(TARGET_OPTIONS, { ...args, system });
 }
 
-function assignmentsOf({ set = [] }: TargetArguments): readonly string[] {
-  return typeof set === 'string' ? [set] : set;
-}
-
-/**
- * What `--set` assigns.
- *
- * @throws UsageError if it is not an assignment
- */
 export function assignedSettings(args: Pick<TargetArguments, 'set'>): Settings {
   return Object.fromEntries(
-    assignmentsOf(args).map((assignment) => {
+    [args.set ?? []].flat().map((assignment) => {
       const [, name, value] = /^([^=]+)=(.*)$/s.exec(assignment) ?? [];
       if (name !== undefined && value !== undefined) return [name, value];
       throw new UsageError(

@@ -14,9 +14,14 @@ export interface Introduction {
 /** Where runs keep their records. */
 export const RESULTS_OPTION = {
   type: 'string',
-  requiresArg: true,
   default: 'results',
   describe: 'Folder for the records and reports of runs',
+} as const;
+
+export const JSON_OPTION = {
+  type: 'boolean',
+  default: false,
+  describe: 'Print the result as JSON',
 } as const;
 
 /** `yargs.usageConfiguration`, which the type definitions lack. */
@@ -45,7 +50,8 @@ export function describeOptions<T extends Readonly<Record<string, Options>>>(
     const value = option.defaultDescription ?? option.default;
     const hasDefault = value !== undefined && value !== false;
     const describe = hasDefault ? `${option.describe} (default: ${value})` : option.describe;
-    return [name, { ...option, describe, group }];
+    const takesValue = option.type !== 'boolean' && option.nargs === undefined;
+    return [name, { ...option, describe, group, ...(takesValue && { requiresArg: true }) }];
   });
   return Object.fromEntries(entries) as T;
 }

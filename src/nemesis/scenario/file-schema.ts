@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { listOptions, SCENARIO_OPTIONS } from '../../contract/run-options.ts';
 import { duration, nodeId, percent, target } from '../faults/fields.ts';
 import { linkEnds } from '../faults/links/choice.ts';
 import { FAULT_TYPES, type FaultKind } from '../faults/list.ts';
@@ -59,16 +60,16 @@ const step = singleStep
   .extend({ steps: z.lazy((): z.ZodType<readonly FileStep[]> => z.array(step)).optional() })
   .meta({ id: 'step' });
 
-/** Options of the command line, without the dashes. `planRun` checks their values. */
+/** `planRun` checks their values. */
+const options = Object.fromEntries(
+  listOptions(SCENARIO_OPTIONS).map(({ flag, type, isDuration }) => [
+    flag,
+    (isDuration ? duration : z[type]()).optional(),
+  ]),
+) as { duration: z.ZodOptional<typeof duration> };
+
 const run = z.strictObject({
-  seed: z.number().optional(),
-  duration: duration.optional(),
-  nodes: z.number().optional(),
-  workload: z.string().optional(),
-  consistency: z.string().optional(),
-  concurrency: z.number().optional(),
-  rate: z.number().optional(),
-  keys: z.number().optional(),
+  ...options,
   'network-latency': duration.optional(),
   'disk-latency': duration.optional(),
   settings: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])).optional(),

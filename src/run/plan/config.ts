@@ -1,5 +1,6 @@
 import type { Consistency } from '../../../checker/transactions/consistency.ts';
 import type { Roles } from '../../base/roles.ts';
+import { type DrawnOption, listOptions, SCENARIO_OPTIONS } from '../../contract/run-options.ts';
 import type {
   Ability,
   Evidence,
@@ -11,8 +12,7 @@ import type {
   System,
 } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
-
-export type DrawnOption = 'nodes' | 'workload' | 'concurrency' | 'rate' | 'keys' | 'faults';
+import type { RunNeeds } from '../../nemesis/scenario/scenario.ts';
 
 /** All settings of a run, as plain data. They and `scenario.json` are enough to repeat the run. */
 export interface RunConfig {
@@ -66,6 +66,15 @@ export interface SystemRecord
   readonly impossibleErrors?: Readonly<Record<string, string>>;
   /** Missing if the system does not explain its settings. */
   readonly settingsNotes?: SettingsNotes;
+}
+
+type PickedOptions = Pick<RunConfig, Exclude<keyof RunNeeds, 'nodes' | 'settings'>>;
+
+/** What a scenario must say to repeat a run, apart from the store's settings. */
+export function pickOptions(config: RunConfig): PickedOptions & { readonly nodes: number } {
+  const names = [...listOptions(SCENARIO_OPTIONS).map(({ property }) => property), 'latency'];
+  const picked = Object.entries(config).filter(([name]) => names.includes(name));
+  return { ...(Object.fromEntries(picked) as PickedOptions), nodes: config.nodes.length };
 }
 
 /** @param clockDriftPpm the largest clock drift in the run */

@@ -8,6 +8,12 @@ import { describeWorkload, findWorkload } from '../../../workloads/own/own.ts';
 import { OWN_WORKLOAD } from '../../../workloads/own/own-operations.ts';
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
+import {
+  COUNT_OPTIONS,
+  DRAWN_OPTIONS,
+  type DrawnOption,
+  RUN_OPTIONS,
+} from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { clientHostOf, type Settings, type System } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
@@ -15,7 +21,7 @@ import { describeObstacle, possibleFaults, possibleFaultsText } from '../../neme
 import { checkScenario } from '../../nemesis/scenario/check-scenario.ts';
 import { type RunNeeds, type Scenario, withRepeated } from '../../nemesis/scenario/scenario.ts';
 import { findClockDriftPpm } from '../../nemesis/targets/clock-profiles.ts';
-import { type DrawnOption, type RunConfig, recordOf } from './config.ts';
+import { pickOptions, type RunConfig, recordOf } from './config.ts';
 import { drawRun, type FixedOptions } from './draw-run.ts';
 import {
   chooseDurationMs,
@@ -35,7 +41,6 @@ export type PlanOptions = RunOptions & { readonly system: System };
 
 /** A scenario can refer to nodes by number, so how many there are must not depend on the seed. */
 const SCENARIO_NODES = 5;
-const MAX_LOAD = { concurrency: 100, rate: 100_000, keys: 1000 };
 
 /** A run that is ready to start. */
 export interface PlannedRun {
@@ -94,8 +99,8 @@ function checkOptions(options: MergedOptions, system: System): FixedOptions {
   const durationMs =
     options.durationMs ?? chooseDurationMs(usualMs, findFailoverMs(system), source ? [] : faults);
   planPhases(durationMs, nameOf('durationMs'));
-  for (const name of ['concurrency', 'rate', 'keys'] as const) {
-    checkCount(nameOf(name), options[name] ?? 1, 1, MAX_LOAD[name]);
+  for (const name of COUNT_OPTIONS) {
+    checkCount(nameOf(name), options[name] ?? 1, 1, RUN_OPTIONS[name].max);
   }
   if (options.latency !== undefined && !getTraits(system).hasVirtualTime) {
     throw new UsageError(
@@ -120,25 +125,17 @@ function peakOf({ steps }: Scenario, rate: number): Pick<RunConfig, 'peakRate'> 
  * The settings that repeat the same run. The system's own settings are listed only if the user
  * chose them; the seed draws the others again.
  */
-function needsOf(
-  { seed, durationMs, nodes, workload, consistency, concurrency, rate, keys, latency }: RunConfig,
-  { settings = {} }: RunOptions,
-  system: System,
-): RunNeeds {
+function needsOf(config: RunConfig, { settings = {} }: RunOptions, system: System): RunNeeds {
+  const { nodes, ...others } = pickOptions(config);
   return {
-    seed,
-    durationMs,
-    ...(hasFixedNodes(system) ? {} : { nodes: nodes.length }),
-    ...(latency && { latency }),
-    ...{ workload, concurrency, rate, keys },
-    ...(consistency && { consistency }),
+    ...others,
+    ...(hasFixedNodes(system) ? {} : { nodes }),
     ...(Object.keys(settings).length === 0 ? {} : { settings }),
   };
 }
 
 function drawnIn(fixed: FixedOptions): readonly DrawnOption[] {
-  const names = ['nodes', 'workload', 'concurrency', 'rate', 'keys', 'faults'] as const;
-  return names.filter(
+  return DRAWN_OPTIONS.filter(
     (name) => fixed[name] === undefined && !(name === 'faults' && fixed.scenario),
   );
 }

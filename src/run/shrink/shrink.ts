@@ -2,6 +2,7 @@ import { UsageError } from '../../base/errors.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Settings, System } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
+import { pickOptions } from '../plan/config.ts';
 import { planPhases } from '../plan/phases.ts';
 import type { PlannedRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
@@ -198,23 +199,8 @@ class Attempts {
 
 /** The run's scenario, with everything that the seed had decided. */
 function wholeScenario({ system, config, scenario }: PlannedRun): WholeScenario {
-  const { seed, durationMs, nodes, workload, concurrency, rate, keys } = config;
   const settings = settingsOf(system, config.settings);
-  return {
-    ...scenario,
-    run: {
-      ...(config.consistency && { consistency: config.consistency }),
-      ...(config.latency && { latency: config.latency }),
-      seed,
-      durationMs,
-      nodes: nodes.length,
-      workload,
-      concurrency,
-      rate,
-      keys,
-      settings,
-    },
-  };
+  return { ...scenario, run: { ...pickOptions(config), settings } };
 }
 
 /** All settings that the seed would draw, and those that the user chose. */

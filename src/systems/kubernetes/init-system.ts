@@ -17,9 +17,9 @@ const AGENT_IMAGE = 'nicolaka/netshoot:v0.13';
 export interface KubernetesChoice {
   /** Such as `statefulset/etcd`. */
   readonly kubernetes: string;
-  readonly context: string | undefined;
-  readonly namespace: string | undefined;
-  readonly image: string | undefined;
+  readonly context?: string | undefined;
+  readonly namespace?: string | undefined;
+  readonly image?: string | undefined;
 }
 
 /**

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { transactionOf } from '../../../workloads/transactions/transactions.ts';
+import { createTransaction } from '../../../workloads/transactions/transactions.ts';
 import type { Completion, Invocation, Session } from '../../../workloads/workload.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
@@ -49,7 +49,7 @@ const CHECKS: readonly Check[] = [
 const TRANSACTION_CHECKS: readonly Check[] = [
   {
     name: 'a transaction reads a missing key as empty, and then its own append',
-    operation: transactionOf(['r', 'k1', null], ['append', 'k1', 1], ['r', 'k1', null]),
+    operation: createTransaction(['r', 'k1', null], ['append', 'k1', 1], ['r', 'k1', null]),
     expected: {
       type: 'ok',
       value: [

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../checker/history/event.ts';
-import { transactionOf } from '../../../workloads/transactions/transactions.ts';
+import { createTransaction } from '../../../workloads/transactions/transactions.ts';
 import type { Invocation } from '../../../workloads/workload.ts';
 import { UsageError } from '../../base/errors.ts';
 import { makeGrid, setupRequests, toCompletion, toRequest, withoutReply } from './operations.ts';
@@ -157,7 +157,7 @@ describe('kafka', () => {
 });
 
 test('txn-rw-register reads numbers, and takes 0 for a key without a value', () => {
-  const txn = transactionOf(
+  const txn = createTransaction(
     ['w', 'k1', 5],
     ['r', 'k1', null],
     ['r', 'k2', null],

@@ -1,4 +1,4 @@
-import { transactionOf } from '../../../workloads/transactions/transactions.ts';
+import { createTransaction } from '../../../workloads/transactions/transactions.ts';
 import type { Invocation } from '../../../workloads/workload.ts';
 import type { Scheduler } from '../../base/clock.ts';
 import { waitForWrite } from '../wait-for-write.ts';
@@ -15,7 +15,7 @@ const KEY = 'k0';
 /** A write that no workload sees, and its message. */
 export function makeProbeWrite(workload: string): { write: Invocation; request: Body } {
   const write = usesLists(workload)
-    ? transactionOf(['append', KEY, 0])
+    ? createTransaction(['append', KEY, 0])
     : { f: 'write', key: KEY, value: 0 };
   return { write, request: toRequest(workload, write) };
 }
@@ -78,7 +78,7 @@ const TRIALS: Readonly<Record<string, readonly Invocation[]>> = {
   'g-counter': [ADD, READ],
   'pn-counter': [ADD, READ],
   'g-set': [ADD, READ],
-  'txn-rw-register': [transactionOf(['w', KEY, 1])],
+  'txn-rw-register': [createTransaction(['w', KEY, 1])],
   // No workload uses the key 0.
   kafka: [
     { f: 'send', value: [['send', '0', 0]] },

@@ -40,7 +40,6 @@ const CODES = [
   [`${EXIT_UNFINISHED}`, 'a shard was stopped; the next pod continues it'],
 ] as const;
 
-const REQUIRED = { requiresArg: true, demandOption: true } as const;
 const { budget, system, duration, seed, results } = NIGHTLY_OPTIONS;
 
 export const podCommand: CommandModule<object, PodArguments> = {
@@ -55,12 +54,15 @@ export const podCommand: CommandModule<object, PodArguments> = {
     })
       .options(
         describeOptions({
-          job: { ...REQUIRED, type: 'string', describe: 'The uid of the Job' },
-          index: { ...REQUIRED, type: 'number', describe: 'The index of this pod, from 0' },
-          machines: { ...REQUIRED, type: 'number', describe: 'How many shards the night has' },
+          job: { demandOption: true, type: 'string', describe: 'The uid of the Job' },
+          index: { demandOption: true, type: 'number', describe: 'The index of this pod, from 0' },
+          machines: {
+            demandOption: true,
+            type: 'number',
+            describe: 'How many shards the night has',
+          },
           wait: {
             type: 'string',
-            requiresArg: true,
             default: '30m',
             describe: 'Merge without the missing shards after no shard has ended a run for so long',
           },

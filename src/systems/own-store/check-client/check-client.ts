@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
+import { createTransaction } from '../../../../workloads/transactions/transactions.ts';
 import { NOT_SUPPORTED } from '../../../../workloads/workload.ts';
 import { explainErrors } from '../../../base/diagnosis.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
@@ -82,7 +82,7 @@ export async function checkRefusals(
   transacts: boolean,
 ): Promise<ClientFinding> {
   const key = randomUUID();
-  const read = transacts ? transactionOf(['r', key, null]) : { f: 'read', key, value: null };
+  const read = transacts ? createTransaction(['r', key, null]) : { f: 'read', key, value: null };
   const errors = await Promise.all(
     nodes.map(async (node) => {
       const trial = await Trial.on(client, node, patience);

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Json } from '../../../../checker/history/event.ts';
 import { sameJson } from '../../../../checker/history/json.ts';
 import type { TransactionStep } from '../../../../checker/history/steps.ts';
-import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
+import { createTransaction } from '../../../../workloads/transactions/transactions.ts';
 import type { Completion, Invocation, Session } from '../../../../workloads/workload.ts';
 import type { NodeAddress, Timeouts } from '../../../contract/client-factory.ts';
 import { DriverHost } from '../client/driver/driver-host.ts';
@@ -76,7 +76,7 @@ export class Trial {
   }
 
   transact(...steps: readonly TransactionStep[]): Promise<Completion> {
-    return this.#session.invoke(transactionOf(...steps));
+    return this.#session.invoke(createTransaction(...steps));
   }
 
   read(key: string): Promise<Completion> {

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { relative } from 'node:path';
 import { workloads } from '../../../../workloads/index.ts';
-import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
+import { createTransaction } from '../../../../workloads/transactions/transactions.ts';
 import type { Invocation } from '../../../../workloads/workload.ts';
 import { forReader } from '../../../base/command-line.ts';
 import { explainErrors } from '../../../base/diagnosis.ts';
@@ -93,7 +93,7 @@ export interface ClientKind extends Partial<Pick<StoreDefinition, 'operations' |
  */
 export function anyWrite({ transacts, operations, client }: ClientKind): Invocation {
   const key = randomUUID();
-  if (transacts) return transactionOf(['append', key, 1]);
+  if (transacts) return createTransaction(['append', key, 1]);
   if (operations === undefined) return { f: 'write', key, value: 1 };
   // Nothing shows which messages a command knows.
   return client && 'command' in client ? { f: PROBE, value: 1 } : { f: PROBE, key, value: 1 };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
+import { createTransaction } from '../../../../workloads/transactions/transactions.ts';
 import { withKeyPrefix } from './key-prefix.ts';
 import { ClientSession } from './session/session.ts';
 import type { Connection } from './user-client.ts';
@@ -24,7 +24,7 @@ test('every key has the prefix in the store, and none has it in the history', as
     await session.invoke({ f, key: 'x', value: [1, 2] });
   }
   await session.invoke({ f: 'enqueue', value: 1 });
-  const { value } = await session.invoke(transactionOf(['append', 'x', 1]));
+  const { value } = await session.invoke(createTransaction(['append', 'x', 1]));
   expect(keys).toEqual(['run/x', 'run/x', 'run/x', 'run/x', 'run/', [['append', 'run/x', 1]]]);
   expect(value).toEqual([['append', 'x', 1]]);
 });

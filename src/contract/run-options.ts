@@ -1,0 +1,118 @@
+import { CONSISTENCIES, DEFAULT_CONSISTENCY } from '../../checker/transactions/consistency.ts';
+import { workloads } from '../../workloads/index.ts';
+import { OWN_WORKLOAD } from '../../workloads/own/own-operations.ts';
+
+// Flags, help, the key `run` of scenario files, the command that repeats a run and the reference
+// all derive from the tables in this file.
+
+export interface OptionDefinition {
+  readonly type: 'string' | 'number' | 'boolean';
+  /** Users write it with a unit, and its property has milliseconds. */
+  readonly isDuration?: true;
+  readonly describe: string;
+  readonly choices?: readonly string[];
+  /** The value must be a whole number from 1 to this. */
+  readonly max?: number;
+  readonly default?: unknown;
+  readonly defaultDescription?: string;
+}
+
+/** By the name of the flag. */
+export type OptionTable = Readonly<Record<string, OptionDefinition>>;
+
+export const DRAWN = 'chosen by the seed';
+
+const WORKLOADS = workloads.map(({ name }) => name);
+
+/** The options that a scenario can set, too. */
+export const SCENARIO_OPTIONS = {
+  seed: {
+    type: 'number',
+    defaultDescription: 'random',
+    describe:
+      'Seed of all random choices. With the same options, it repeats a run exactly in the simulator; in containers, only its faults and requests',
+  },
+  duration: {
+    type: 'string',
+    isDuration: true,
+    defaultDescription: '60s, or as long as the faults need; from 30s for a program that is a Raft',
+    describe: 'Length of one run, such as 90s or 10m, at least 10s; virtual time in the simulator',
+  },
+  nodes: {
+    type: 'number',
+    defaultDescription: DRAWN,
+    describe: 'Number of nodes, from 3 to 9; with --node, from 1 to 50',
+  },
+  workload: {
+    type: 'string',
+    choices: [...WORKLOADS, OWN_WORKLOAD],
+    defaultDescription: DRAWN,
+    describe: `Workload of the clients: ${WORKLOADS.join(', ')}; or ${OWN_WORKLOAD}, for the operations that splitbrain.yaml names`,
+  },
+  consistency: {
+    type: 'string',
+    choices: CONSISTENCIES as readonly string[],
+    defaultDescription: `as in splitbrain.yaml, or ${DEFAULT_CONSISTENCY}`,
+    describe: `Check this instead of linearizability: ${CONSISTENCIES.join(', ')}. All but sequential and causal run transactions`,
+  },
+  concurrency: {
+    type: 'number',
+    max: 100,
+    defaultDescription: DRAWN,
+    describe: 'Number of clients',
+  },
+  rate: {
+    type: 'number',
+    max: 100_000,
+    defaultDescription: DRAWN,
+    describe: 'Maximum operations per second, of all clients together',
+  },
+  keys: {
+    type: 'number',
+    max: 1000,
+    defaultDescription: DRAWN,
+    describe: 'Number of keys in use at the same time',
+  },
+} as const satisfies OptionTable;
+
+export const RUN_OPTIONS = {
+  ...SCENARIO_OPTIONS,
+  faults: {
+    type: 'string',
+    defaultDescription: DRAWN,
+    describe: 'Kinds of fault from the list below, separated by commas, or none',
+  },
+  scenario: {
+    type: 'string',
+    describe:
+      'Instead of --faults: a scenario named below, a file, or the scenario.json of an earlier run',
+  },
+  'stop-on-violation': {
+    type: 'boolean',
+    default: false,
+    describe:
+      'Check while the run goes on, and end it at the first violation; later seeds then run only with --json or --quiet',
+  },
+} as const satisfies OptionTable;
+
+type OptionsWith<Trait> = {
+  [Name in keyof typeof RUN_OPTIONS]: (typeof RUN_OPTIONS)[Name] extends Trait ? Name : never;
+}[keyof typeof RUN_OPTIONS];
+
+export type DrawnOption = OptionsWith<{ defaultDescription: typeof DRAWN }>;
+
+export const DRAWN_OPTIONS = listOptions(RUN_OPTIONS)
+  .filter(({ defaultDescription }) => defaultDescription === DRAWN)
+  .map(({ flag }) => flag as DrawnOption);
+
+export const COUNT_OPTIONS = listOptions(RUN_OPTIONS)
+  .filter(({ max }) => max !== undefined)
+  .map(({ flag }) => flag as OptionsWith<{ max: number }>);
+
+/** Adds both names to each option: `--session-timeout` is `sessionTimeoutMs` in code. */
+export function listOptions(table: OptionTable) {
+  return Object.entries(table).map(([flag, option]) => {
+    const name = flag.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+    return { ...option, flag, property: option.isDuration ? `${name}Ms` : name };
+  });
+}
