@@ -76,11 +76,10 @@ export class Source {
     return { name, node: expectOne(found, `types named ${name}`) };
   }
 
-  /** The keys of the `z.strictObject` that has all the given keys, and whether each is required. */
+  /** The keys of the object of zod schemas that has all the given keys, and whether each is required. */
   findSchemaKeys(...keys: readonly string[]): Map<string, boolean> {
-    const shapes = this.findNodes('z.strictObject(', ts.isCallExpression)
-      .filter((call) => call.expression.getText() === 'z.strictObject')
-      .flatMap((call) => call.arguments.slice(0, 1))
+    const shapes = this.findNodes(`${keys[0]}: `, ts.isObjectLiteralExpression)
+      .filter(({ parent }) => /^(z\.strictObject\(|KEYS = )/.test(parent.getText()))
       .filter((shape) => keys.every((key) => new RegExp(`\\b${key}:`).test(shape.getText())));
     const shape = expectOne(shapes, `schemas with the keys ${keys.join(', ')}`);
     const properties = this.checker.getTypeAtLocation(shape).getProperties();

@@ -1,10 +1,11 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { CONSISTENCIES, type Consistency } from '../../checker/transactions/consistency.ts';
+import { CONSISTENCIES } from '../../checker/transactions/consistency.ts';
 import { forReader } from '../base/command-line.ts';
 import { durationMsOf } from '../base/duration.ts';
 import { UsageError } from '../base/errors.ts';
+import { parseWithSchema } from '../base/yaml/parse-with-schema.ts';
 import type { YamlFile } from '../base/yaml/yaml-file.ts';
 
 /** What all kinds of `splitbrain.yaml` have in common. */
@@ -42,13 +43,7 @@ export const textField = (
 ): z.ZodString => z.string(error).refine(isValid, error);
 
 /** The keys that each kind has. */
-export const SHARED_FIELDS: {
-  readonly name: z.ZodString;
-  readonly electionTimeout: z.ZodDefault<z.ZodString>;
-  readonly settings: z.ZodOptional<z.ZodRecord<z.ZodString, z.ZodArray<z.ZodString>>>;
-  readonly consistency: z.ZodOptional<z.ZodType<Consistency>>;
-  readonly claims: z.ZodOptional<z.ZodUnknown>;
-} = {
+export const SHARED_FIELDS = {
   name: textField(EXPECTED.name, (name) => /^[\w.-]+$/.test(name)),
   electionTimeout: textField(EXPECTED.electionTimeout, isElectionTimeout).default(ELECTION_TIMEOUT),
   settings: z
@@ -71,44 +66,12 @@ export function definitionFile(path: string): string {
   throw new UsageError(`${inFolder} does not exist. To write one, run: ${init}`);
 }
 
-/** @param keys all keys that the file can have */
-export function problemIn(
-  yaml: YamlFile,
-  { issues }: z.ZodError,
-  keys: readonly string[],
-): UsageError {
-  // Reported first, because a key may be missing only because it is misspelled.
-  const unknown = issues
-    .filter(({ path }) => path.length === 0)
-    .find((issue) => issue.code === 'unrecognized_keys')?.keys[0];
-  if (unknown !== undefined) {
-    return yaml.error([unknown], `there is no key '${unknown}'. The keys are: ${keys.join(', ')}`);
-  }
-  const [issue] = issues;
-  const key = issue?.path[0];
-  if (issue === undefined || key === undefined) {
-    return yaml.error([], 'expected keys and values, such as name: etcd');
-  }
-  const misspelled = issues.find((each) => each.code === 'unrecognized_keys');
-  if (misspelled !== undefined) {
-    const {
-      path,
-      keys: [name = ''],
-      message,
-    } = misspelled;
-    return yaml.error(
-      [...path, name],
-      `${path.join('.')}: there is no key '${name}'. Expected ${message}`,
-    );
-  }
-  if (issue.input === undefined) {
-    return yaml.error(
-      issue.path.slice(0, -1),
-      `'${issue.path.join('.')}' is missing. Add ${issue.message}.`,
-    );
-  }
-  const got = typeof issue.input === 'string' && issue.input !== '' ? `, got '${issue.input}'` : '';
-  return yaml.error(issue.path, `${issue.path.join('.')}: expected ${issue.message}${got}`);
+export function parseDefinition<Fields extends z.ZodRawShape>(yaml: YamlFile, fields: Fields) {
+  return parseWithSchema(
+    yaml,
+    z.strictObject(fields, 'keys and values, such as name: etcd'),
+    yaml.text,
+  );
 }
 
 export function isFile(path: string): boolean {

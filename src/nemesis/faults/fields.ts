@@ -11,7 +11,7 @@ import { TARGET_NAMES, type Target } from '../targets/target.ts';
  */
 
 const NODE = /^n[1-9]\d*$/;
-const EXPECTED_NODE = 'expected a node, such as <n1>';
+const EXPECTED_NODE = 'a node, such as <n1>';
 
 export const nodeId: z.ZodType<NodeId> = z.codec(
   z.string(EXPECTED_NODE).regex(NODE, EXPECTED_NODE),
@@ -33,7 +33,7 @@ const someNodes = z.codec(z.array(nodeId).min(1), z.strictObject({ nodes: z.arra
 });
 
 const expected = (...names: readonly string[]) => ({
-  error: `expected ${names.join(', ')}, a node such as <n1>, or several such as [<n1>, <n2>]`,
+  error: `${names.join(', ')}, a node such as <n1>, or several such as [<n1>, <n2>]`,
 });
 
 export const target: z.ZodType<Target> = z.union(
@@ -50,9 +50,7 @@ export const linkEnd: z.ZodType<LinkEnd> = z.union(
 );
 
 export const endpoint: z.ZodType<Endpoint> = z.codec(
-  z
-    .string()
-    .regex(/^(n[1-9]|c\d)\d*$/, 'expected a node such as <n1>, or a client host such as c1'),
+  z.string().regex(/^(n[1-9]|c\d)\d*$/, 'a node such as <n1>, or a client host such as c1'),
   z.custom<Endpoint>(),
   {
     decode: (name) => (name.startsWith('n') ? Number(name.slice(1)) : (name as Endpoint)),
@@ -68,7 +66,7 @@ export const link: z.ZodType<Link> = z.strictObject({
 
 export const percent: z.ZodType<number> = z.number().min(0).max(100);
 
-const EXPECTED_DURATION = 'expected a duration with a unit, such as 30ms or 2s';
+const EXPECTED_DURATION = 'a duration with a unit, such as 30ms or 2s';
 
 /** In ms. */
 export const signedDuration: z.ZodType<number> = z.codec(
@@ -91,9 +89,4 @@ export interface Return {
   readonly jitter?: number | undefined;
 }
 
-type OptionalDuration = z.ZodOptional<z.ZodType<number>>;
-
-export const returnFields: { readonly lag: OptionalDuration; readonly jitter: OptionalDuration } = {
-  lag: duration.optional(),
-  jitter: duration.optional(),
-};
+export const returnFields = { lag: duration.optional(), jitter: duration.optional() };

@@ -27,7 +27,7 @@ export const skew: FaultType<SkewFault> = {
   fields: z.strictObject({
     target,
     offset: signedDuration
-      .refine((offset) => Math.abs(offset) <= MAX_OFFSET_MS, 'expected at most 100 days')
+      .refine((offset) => Math.abs(offset) <= MAX_OFFSET_MS, 'at most 100 days')
       .optional(),
     rate: z.number().min(MIN_RATE).max(MAX_RATE).optional(),
   }),

@@ -9,7 +9,7 @@ import type { StopSignal } from '../wait.ts';
 import type { FaultType, Plan, Timed } from './fault-type.ts';
 import { nodeId } from './fields.ts';
 
-const EXPECTED_ORDER = 'expected a list of nodes, such as [<n2>, <n3>]';
+const EXPECTED_ORDER = 'a list of nodes, such as [<n2>, <n3>]';
 
 /**
  * The leader hands leadership to the first node of `order` that votes and does not lead (thesis

@@ -5,13 +5,12 @@ import { linkEnds } from '../faults/links/choice.ts';
 import { FAULT_TYPES, type FaultKind } from '../faults/list.ts';
 import { faultKinds } from '../kinds.ts';
 import { type ConditionName, generalConditions } from './conditions.ts';
-import { describeExpected } from './expected.ts';
 import type { Action, ClientsAction, RunNeeds, Scenario, Step } from './scenario.ts';
 
 const condition = z.union(
   [z.enum(generalConditions), z.string().regex(/^n[1-9]\d* leads$/, { abort: true })],
   {
-    error: `expected ${generalConditions.join(', ')}, or a node, such as <n1> leads`,
+    error: `${generalConditions.join(', ')}, or a node, such as <n1> leads`,
   },
 ) as z.ZodType<ConditionName>;
 
@@ -33,7 +32,7 @@ const clients = z.strictObject({
   scouts: z.int().nonnegative().optional(),
 });
 
-const EXPECTED_TIMES = 'expected a number from 1 to 10000';
+const EXPECTED_TIMES = 'a number from 1 to 10000';
 
 const singleStep = z.strictObject({
   at: duration.optional(),
@@ -45,7 +44,7 @@ const singleStep = z.strictObject({
   for: duration.optional(),
   heal: z
     .union([z.string(), healedLinks], {
-      error: 'expected a fault such as hold, or { fault: hold, from: <n1>, to: <n2> }',
+      error: 'a fault such as hold, or { fault: hold, from: <n1>, to: <n2> }',
     })
     .optional(),
   clients: clients.optional(),
@@ -82,32 +81,27 @@ const majorities = z.strictObject({
 });
 
 /** A scenario file, with the short forms written out. */
-const scenarioFile = z.strictObject({
-  name: z.string().min(1),
-  about: z.string().optional(),
-  run: run.optional(),
-  every: duration.optional(),
-  'follow-cluster': z.boolean().optional(),
-  steps: z.array(step),
-  majorities: majorities.optional(),
-  expect: z.array(condition).optional(),
-});
+export const scenarioFile = z.strictObject(
+  {
+    name: z.string().min(1),
+    about: z.string().optional(),
+    run: run.optional(),
+    every: duration.optional(),
+    'follow-cluster': z.boolean().optional(),
+    steps: z.array(step),
+    majorities: majorities.optional(),
+    expect: z.array(condition).optional(),
+  },
+  "a scenario with 'name' and 'steps'",
+);
 
 type ScenarioFile = z.output<typeof scenarioFile>;
 
 /** The keys that say what a step does. A step has at most one of them. */
 export const ACTION_KEYS: readonly string[] = [...faultKinds, 'heal', 'clients', 'repeat'];
 
-/** @throws z.ZodError */
-export function parseFile(value: unknown): Scenario {
-  const options = { reportInput: true, error: describeExpected };
-  const {
-    every,
-    steps,
-    run,
-    'follow-cluster': followsCluster,
-    ...rest
-  } = scenarioFile.parse(value, options);
+export function toScenario(file: ScenarioFile): Scenario {
+  const { every, steps, run, 'follow-cluster': followsCluster, ...rest } = file;
   return {
     ...rest,
     run: run && toRunNeeds(run),
@@ -237,17 +231,4 @@ interface FileSchema {
 interface FieldsSchema {
   readonly properties?: Readonly<Record<string, object>>;
   readonly [key: string]: unknown;
-}
-
-/** The keys that a file may have at this path. */
-export function keysAt(path: readonly PropertyKey[]): readonly string[] {
-  const [first, , third] = path;
-  if (first === undefined) return Object.keys(scenarioFile.shape);
-  if (first === 'run') return Object.keys(run.shape);
-  if (first === 'majorities') return Object.keys(majorities.shape);
-  if (third === undefined) return Object.keys(step.shape);
-  if (third === 'steps') return keysAt(path.slice(2));
-  if (third === 'heal') return Object.keys(healedLinks.shape);
-  if (third === 'clients') return Object.keys(clients.shape);
-  return Object.keys((FAULT_TYPES[third as FaultKind].fields as z.ZodObject).shape);
 }

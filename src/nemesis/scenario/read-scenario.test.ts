@@ -164,7 +164,11 @@ test('the published JSON schema is up to date; vitest -u updates it', async () =
 
 describe('a scenario file is refused with the line and the fix', () => {
   test.each([
-    ['- crsh: leader', 4, "there is no 'crsh'. Did you mean 'crash'? Choose from at, wait-until,"],
+    [
+      '- crsh: leader',
+      4,
+      "there is no key 'crsh'. Did you mean 'crash'? The keys are: at, wait-until,",
+    ],
     [
       '- crash: boss',
       4,
@@ -173,10 +177,10 @@ describe('a scenario file is refused with the line and the fix', () => {
     [
       '- hold: { too: n1 }',
       4,
-      "there is no 'too'. Did you mean 'to'? Choose from target, from, to",
+      "there is no key 'too'. Did you mean 'to'? The keys are: target, from, to",
     ],
-    ['- heal: { fault: hold, id: cut }', 4, "there is no 'id'. Choose from fault, from, to."],
-    ['- clients: { avoids: n1 }', 4, "there is no 'avoids'. Did you mean 'avoid'?"],
+    ['- heal: { fault: hold, id: cut }', 4, "there is no key 'id'. The keys are: fault, from, to"],
+    ['- clients: { avoids: n1 }', 4, "there is no key 'avoids'. Did you mean 'avoid'?"],
     ['- wait: 5', 4, 'wait: expected a duration with a unit, such as 30ms or 2s, got 5'],
     ['- clients: { rate: "5" }', 4, 'rate: expected a number without quotes, got "5"'],
     ['- id:\n  crash: n1', 4, 'id: expected text, got nothing'],
@@ -219,7 +223,7 @@ describe('a scenario file is refused with the line and the fix', () => {
     expect(() => read('hello')).toThrow("expected a scenario with 'name' and 'steps'");
     expect(() => read('steps: []')).toThrow("'name' is missing");
     expect(() => scenarioPath('leader-crsh')).toThrow(
-      /Did you mean 'leader-crash'\? Choose from .* a \.yaml file/,
+      /Did you mean 'leader-crash'\? The keys are: .* a \.yaml file/,
     );
   });
 });

@@ -1,16 +1,15 @@
-import { z } from 'zod';
 import type { UsageError } from '../../base/errors.ts';
 import { nodeName } from '../../base/network.ts';
 import type { Roles } from '../../base/roles.ts';
-import { suggest } from '../../base/suggest.ts';
 import { asWritten } from '../../base/yaml/as-written.ts';
+import { parseWithSchema } from '../../base/yaml/parse-with-schema.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { linkEnd } from '../faults/fields.ts';
 import { FAULT_TYPES, type FaultKind } from '../faults/list.ts';
 import { faultKinds } from '../kinds.ts';
 import { generalConditions } from './conditions.ts';
 import { expandRoles, isRecord } from './expand-roles.ts';
-import { ACTION_KEYS, keysAt, parseFile } from './file-schema.ts';
+import { ACTION_KEYS, scenarioFile, toScenario } from './file-schema.ts';
 import type { Scenario } from './scenario.ts';
 
 /** A scenario, with a function that creates errors about a path in its file. */
@@ -37,14 +36,10 @@ export function readScenario(
   const yaml = new YamlFile(path);
   const file = expandRoles(withNodeNumbers(asWritten(yaml, TEXT_KEYS), nodeNames), roles);
   const error = (keys: readonly PropertyKey[], message: string) => yaml.error(keys, message);
-  try {
-    const scenario = parseFile(withLongForms(file));
-    refuseContradictions(file as FileSteps, [], error);
-    return { scenario, error };
-  } catch (cause) {
-    if (!(cause instanceof z.ZodError)) throw cause;
-    throw explain(error, cause, nodeNames, Object.keys(roles));
-  }
+  const rewrite = (message: string) => restoreNames(message, nodeNames, Object.keys(roles));
+  const parsed = parseWithSchema(yaml, scenarioFile, withLongForms(file), { nameField, rewrite });
+  refuseContradictions(file as FileSteps, [], error);
+  return { scenario: toScenario(parsed), error };
 }
 
 /** The seed in a scenario file, without a check of the rest. */
@@ -140,62 +135,23 @@ function withLongFaults(step: unknown): unknown {
   return Object.fromEntries(long);
 }
 
-function explain(
-  error: ScenarioSource['error'],
-  { issues }: z.ZodError,
-  nodeNames: readonly string[],
-  roleNames: readonly string[],
-): UsageError {
-  const unknown = issues.find((issue) => issue.code === 'unrecognized_keys');
-  if (unknown !== undefined) {
-    const [key = ''] = unknown.keys;
-    const known = keysAt(unknown.path);
-    return error(
-      [...unknown.path, key],
-      `there is no '${key}'.${suggest(key, known)} Choose from ${known.join(', ')}.`,
-    );
-  }
-  const [issue] = issues;
-  if (issue === undefined || issue.path.length === 0) {
-    return error([], "expected a scenario with 'name' and 'steps'");
-  }
-  const name = fieldName(issue.path);
-  if (issue.input === undefined) return error(issue.path, `'${name}' is missing`);
-  const expected = issue.message.replaceAll(/<n(\d)>/g, (_, node) =>
-    nodeName(Number(node), nodeNames),
-  );
-  const got = quoteValue(issue.input, nodeNames);
-  const hint = suggestion(issue);
-  const isAboutNodes = roleNames.length > 0 && expected !== issue.message;
-  const roles = isAboutNodes
-    ? `${hint === '' ? '.' : ''} The roles are ${roleNames.join(', ')}.`
-    : '';
-  return error(issue.path, `${name}: ${expected}, got ${got}${hint}${roles}`);
-}
-
 /**
  * The last name in a path. For `crash: boss` it is `crash`, because the file does not contain
  * `target`.
  */
-function fieldName(path: readonly PropertyKey[]): string {
+function nameField(path: readonly PropertyKey[]): string {
   const [kind = '', field = ''] = path.filter((part) => typeof part === 'string').slice(-2);
   const type = FAULT_TYPES[kind as FaultKind];
   const isMain = type !== undefined && field === (type.mainField ?? 'target');
   return isMain || field === '' ? kind : field;
 }
 
-/** Undoes `withNodeNumbers` in a value that a message quotes. */
-function quoteValue(value: unknown, names: readonly string[]): string {
-  const rename = (text: string) =>
-    text.replace(/^n(\d+)(?= leads$|$)/, (_, node) => nodeName(Number(node), names));
-  if (value === null) return 'nothing';
-  return JSON.stringify(value, (_, part) => (typeof part === 'string' ? rename(part) : part));
-}
-
-/** Suggests the closest allowed value. */
-function suggestion(issue: z.core.$ZodIssue): string {
-  if (typeof issue.input !== 'string') return '';
-  const issues = issue.code === 'invalid_union' ? issue.errors.flat() : [issue];
-  const allowed = issues.flatMap((each) => (each.code === 'invalid_value' ? each.values : []));
-  return allowed.length === 0 ? '' : `.${suggest(issue.input, allowed.map(String))}`;
+/** Fills in `<n1>`, and undoes `withNodeNumbers` in the values that a message quotes. */
+function restoreNames(message: string, names: readonly string[], roles: readonly string[]): string {
+  const restored = message.replaceAll(
+    /<n(\d)>|(?<=")n(\d+)(?=(?: leads)?")/g,
+    (_, example, quoted) => nodeName(Number(example ?? quoted), names),
+  );
+  if (roles.length === 0 || !/<n\d>/.test(message)) return restored;
+  return `${restored}${/[.?]$/.test(restored) ? '' : '.'} The roles are ${roles.join(', ')}.`;
 }

@@ -1,8 +1,7 @@
 import { z } from 'zod';
-import { CONSISTENCIES, type Consistency } from '../../../checker/transactions/consistency.ts';
-import type { UsageError } from '../../base/errors.ts';
+import { CONSISTENCIES } from '../../../checker/transactions/consistency.ts';
+import { parseWithSchema } from '../../base/yaml/parse-with-schema.ts';
 import type { YamlFile } from '../../base/yaml/yaml-file.ts';
-import type { Settings } from '../../contract/system.ts';
 import { nameOnOneLine } from './claim.ts';
 
 /** What each key holds. It completes the sentence "expected …". */
@@ -23,7 +22,7 @@ const EXPECTED = {
 } as const;
 
 const count = (error: string): z.ZodInt => z.int(error).min(0, error);
-const evidence: z.ZodType<ClaimEntry['evidence']> = z.strictObject(
+const evidence = z.strictObject(
   {
     operations: count(EXPECTED.operations).optional(),
     time: z.string(EXPECTED.time).optional(),
@@ -32,38 +31,8 @@ const evidence: z.ZodType<ClaimEntry['evidence']> = z.strictObject(
   },
   EXPECTED.evidence,
 );
-const CLAIM_KEYS = [
-  'name',
-  'set',
-  'faults',
-  'scenario',
-  'expect',
-  'evidence',
-  'consistency',
-  'workload',
-];
-const EVIDENCE_KEYS = ['operations', 'time', 'faults', 'situations'];
 
-/** A claim as it is written in the file. */
-export interface ClaimEntry {
-  readonly name: string;
-  readonly set?: Settings | undefined;
-  readonly faults?: readonly string[] | undefined;
-  readonly consistency?: Consistency | undefined;
-  readonly workload?: string | undefined;
-  readonly scenario?: string | undefined;
-  readonly expect?: 'linearizable' | 'violation' | undefined;
-  readonly evidence?:
-    | {
-        readonly operations?: number | undefined;
-        readonly time?: string | undefined;
-        readonly faults?: Readonly<Record<string, number>> | undefined;
-        readonly situations?: Readonly<Record<string, number>> | undefined;
-      }
-    | undefined;
-}
-
-const claim: z.ZodType<ClaimEntry> = z.strictObject(
+const claim = z.strictObject(
   {
     name: z.string(EXPECTED.name).overwrite(nameOnOneLine).min(1, EXPECTED.name),
     set: z.record(z.string(), z.json(), EXPECTED.set).optional(),
@@ -76,31 +45,11 @@ const claim: z.ZodType<ClaimEntry> = z.strictObject(
   },
   EXPECTED.claims,
 );
-const claims: z.ZodType<readonly ClaimEntry[]> = z
-  .array(claim, EXPECTED.claims)
-  .min(1, EXPECTED.claims);
+const file = z.object({ claims: z.array(claim, EXPECTED.claims).min(1, EXPECTED.claims) });
 
-/** @throws UsageError that names the file, the line and the fix */
-export function parseClaims(yaml: YamlFile, value: unknown): readonly ClaimEntry[] {
-  const parsed = claims.safeParse(value, { reportInput: true });
-  if (parsed.success) return parsed.data;
-  throw explain(yaml, parsed.error);
-}
+/** A claim as it is written in the file. */
+export type ClaimEntry = z.output<typeof claim>;
 
-function explain(yaml: YamlFile, { issues }: z.ZodError): UsageError {
-  // A key that is missing may only be misspelled.
-  const unknown = issues.find((issue) => issue.code === 'unrecognized_keys');
-  if (unknown !== undefined) {
-    const [key = ''] = unknown.keys;
-    const known = unknown.path.at(-1) === 'evidence' ? EVIDENCE_KEYS : CLAIM_KEYS;
-    return yaml.error(
-      ['claims', ...unknown.path, key],
-      `there is no key '${key}'. The keys are: ${known.join(', ')}`,
-    );
-  }
-  const [issue] = issues;
-  const path = ['claims', ...(issue?.path ?? [])];
-  const got = issue?.input === undefined ? '' : `, got ${JSON.stringify(issue.input)}`;
-  const key = path.filter((part) => typeof part === 'string').at(-1);
-  return yaml.error(path, `${key}: expected ${issue?.message}${got}`);
+export function parseClaims(yaml: YamlFile, claims: unknown): readonly ClaimEntry[] {
+  return parseWithSchema(yaml, file, { claims }).claims;
 }

@@ -116,21 +116,31 @@ describe('claims', () => {
   });
 
   const mistakes: readonly [what: string, from: string, to: string, message: string][] = [
-    ['an unknown key', 'expect:', 'expct:', "10: there is no key 'expct'. The keys are: name, set"],
+    [
+      'an unknown key',
+      'expect:',
+      'expct:',
+      "10: there is no key 'expct'. Did you mean 'expect'? The keys are: name, set",
+    ],
     [
       'unknown evidence',
       'operations:',
       'ops:',
-      "6: there is no key 'ops'. The keys are: operations",
+      "6: evidence: there is no key 'ops'. The keys are: operations",
     ],
-    ['no name', 'name: Stale reads\n    set', 'set', '7: name: expected what is claimed'],
+    ['no name', 'name: Stale reads\n    set', 'set', "7: 'name' is missing. Add what is claimed"],
     ['the same name twice', 'Stale reads', 'Reads by lease', "7: there are two claims 'Reads by"],
     ['a wrong expectation', 'violation', 'bug', '10: expect: expected linearizable or violation'],
     ['an unknown fault', '[partition, crash]', '[crsh]', "5: --faults: there is no fault 'crsh'"],
     ['a wrong setting', 'reads: stale', 'reads: old', '9: --reads must be one of'],
     ['an unknown scenario', 'leader-crash', 'x', "9: --scenario: there is no scenario 'x'"],
     ['a wrong duration', '2m', 'long', "6: time: 'long' is not a duration"],
-    ['a negative number', '500', '-5', '6: operations: expected a whole number, such as 10000'],
+    [
+      'a negative number',
+      '500',
+      '-5',
+      '6: evidence.operations: expected a whole number, such as 10000',
+    ],
     ['a fault that never happens', 'crash: 3', 'skew: 3', '6: the runs of this claim never have'],
     ['no list', '\n  - name: Reads', ' x\nother:\n  - name: Reads', '2: claims: expected a list'],
   ];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Settings } from '../../contract/system.ts';
 import { planRun, type RunOptions } from '../../index.ts';
-import { parseFile, toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
+import { scenarioFile, toScenario, toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { raftKv } from '../../systems/raft-kv/raft-kv.ts';
 
@@ -156,7 +156,11 @@ it('keeps all that it has drawn in the scenario file', () => {
   for (const system of [raftKv('sim'), raftKv('docker')]) {
     for (const seed of SEEDS) {
       const { scenario, config } = planRun({ seed, system });
-      const again = planRun({ seed, system, scenario: parseFile(toScenarioFile(scenario)) });
+      const again = planRun({
+        seed,
+        system,
+        scenario: toScenario(scenarioFile.parse(toScenarioFile(scenario))),
+      });
       expect(again.scenario).toEqual(scenario);
       expect(again.config).toEqual({ ...config, drawn: [] });
     }

@@ -16,16 +16,7 @@ import type { RunConfig } from '../plan/config.ts';
 import { RUN_FORMAT, type RunFile, type VerdictFile } from './results.ts';
 
 /** The files in `results/<run-id>/`. */
-export const RUN_FILES: {
-  readonly run: string;
-  readonly scenario: string;
-  readonly history: string;
-  readonly observations: string;
-  readonly nodes: string;
-  readonly verdict: string;
-  readonly report: string;
-  readonly junit: string;
-} = {
+export const RUN_FILES = {
   run: 'run.json',
   scenario: 'scenario.json',
   history: 'history.jsonl',
@@ -34,7 +25,7 @@ export const RUN_FILES: {
   verdict: 'verdict.json',
   report: 'report.html',
   junit: 'junit.xml',
-};
+} as const;
 
 /**
  * Creates the folder of a new run. Its name is the run's id: what was tested, when, and the seed.

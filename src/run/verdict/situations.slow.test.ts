@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { countSituations, SITUATION_NAMES } from '../../contract/situations.ts';
 import type { Cluster, System } from '../../contract/system.ts';
 import { planRun, simulate } from '../../index.ts';
-import { parseFile } from '../../nemesis/scenario/file-schema.ts';
+import { scenarioFile, toScenario } from '../../nemesis/scenario/file-schema.ts';
 import { raftKv } from '../../systems/raft-kv/raft-kv.ts';
 
 const LOAD = {
@@ -15,7 +15,7 @@ const LOAD = {
 };
 
 function run(file: object, options: object = {}) {
-  const scenario = parseFile({ name: 'test', steps: [], ...file });
+  const scenario = toScenario(scenarioFile.parse({ name: 'test', steps: [], ...file }));
   return simulate(planRun({ ...LOAD, settings: { reads: 'index' }, scenario, ...options }));
 }
 

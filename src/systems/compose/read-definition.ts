@@ -1,19 +1,24 @@
 import { basename, resolve } from 'node:path';
-import { z } from 'zod';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
-import { definitionFile, isFile, problemIn, SHARED_FIELDS, textField } from '../definition-file.ts';
+import {
+  definitionFile,
+  isFile,
+  parseDefinition,
+  SHARED_FIELDS,
+  textField,
+} from '../definition-file.ts';
 import { defineStore, STORE_FIELDS } from '../own-store/read-definition.ts';
 import { serviceNames } from './compose-services.ts';
 import type { SystemDefinition } from './definition.ts';
 
 const { name, ...sharedFields } = SHARED_FIELDS;
 
-const file = z.strictObject({
+const KEYS = {
   name,
   compose: textField('the path of a compose file, such as compose.yaml'),
   ...STORE_FIELDS,
   ...sharedFields,
-});
+};
 
 /**
  * Reads and checks the `splitbrain.yaml` of a system.
@@ -23,10 +28,9 @@ const file = z.strictObject({
  */
 export function readDefinition(path: string): SystemDefinition {
   const yaml = new YamlFile(definitionFile(path));
-  const parsed = file.safeParse(yaml.text, { reportInput: true });
-  if (!parsed.success) throw problemIn(yaml, parsed.error, Object.keys(file.shape));
-  const { compose } = parsed.data;
-  const store = defineStore(yaml, parsed.data);
+  const keys = parseDefinition(yaml, KEYS);
+  const { compose } = keys;
+  const store = defineStore(yaml, keys);
   const composeFile = resolve(store.folder, compose);
   if (!isFile(composeFile)) throw yaml.error(['compose'], `compose: ${compose} does not exist.`);
   checkNodes(yaml, store.nodes, composeFile);

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import type { KubernetesStore } from '../../runtimes/kubernetes/kubernetes-store.ts';
-import { problemIn, SHARED_FIELDS, textField } from '../definition-file.ts';
+import { parseDefinition, SHARED_FIELDS, textField } from '../definition-file.ts';
 import type { StoreDefinition } from '../own-store/definition.ts';
 import { defineStore, STORE_FIELDS } from '../own-store/read-definition.ts';
 
@@ -40,23 +40,22 @@ const cluster = z.strictObject(
   EXPECTED.kubernetes,
 );
 
-const file = z.strictObject({
+const KEYS = {
   name,
   kubernetes: cluster,
   ...STORE_FIELDS,
   ...sharedFields,
-});
+};
 
 /** @throws UsageError that names the file, the line and the fix */
 export function readKubernetesDefinition(path: string): KubernetesDefinition {
   const yaml = new YamlFile(path);
-  const parsed = file.safeParse(yaml.text, { reportInput: true });
-  if (!parsed.success) throw problemIn(yaml, parsed.error, Object.keys(file.shape));
-  const { kubernetes, nodes } = parsed.data;
+  const keys = parseDefinition(yaml, KEYS);
+  const { kubernetes, nodes } = keys;
   const wrong = nodes.findIndex((node) => !isResourceName(node));
   if (wrong >= 0) {
     const problem = `expected the name of a pod, such as etcd-0, got '${nodes[wrong]}'`;
     throw yaml.error(['nodes', wrong], `nodes: ${problem}`);
   }
-  return { ...defineStore(yaml, parsed.data), kubernetes };
+  return { ...defineStore(yaml, keys), kubernetes };
 }

@@ -10,7 +10,7 @@ import { durationMsOf } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { FIELDS, type RaftNames } from '../../invariants/sources/message-fields.ts';
-import { DEFINITION_FILE, problemIn, SHARED_FIELDS, textField } from '../definition-file.ts';
+import { DEFINITION_FILE, parseDefinition, SHARED_FIELDS, textField } from '../definition-file.ts';
 
 /** A program that runs as a node, as a user describes it. */
 export interface ProgramDefinition {
@@ -77,7 +77,7 @@ function toRaftNames({ group, ignore = [], ...rest }: z.infer<typeof raftNames>)
   return { ...Object.fromEntries(pick('string')), group, ignore: [ignore].flat(), types };
 }
 
-const file = z.strictObject({
+const KEYS = {
   name,
   node: textField(EXPECTED.node),
   nodes: textField(EXPECTED.nodes, isNodeCount).optional(),
@@ -86,7 +86,7 @@ const file = z.strictObject({
   quorum: z.enum(['majority', 'other'], EXPECTED.quorum).optional(),
   raft: z.union([z.literal('off'), raftNames], EXPECTED.raft).optional(),
   ...sharedFields,
-});
+};
 
 /**
  * Reads and checks a `splitbrain.yaml` that has `node`.
@@ -97,11 +97,10 @@ export function readProgramDefinition(
   path: string,
 ): ProgramDefinition & { readonly workload?: string } {
   const yaml = new YamlFile(path);
-  const parsed = file.safeParse(yaml.text, { reportInput: true });
-  if (!parsed.success) throw problemIn(yaml, parsed.error, Object.keys(file.shape));
-  const { name, node, nodes, latency, consistency, electionTimeout, settings = {} } = parsed.data;
+  const keys = parseDefinition(yaml, KEYS);
+  const { name, node, nodes, latency, consistency, electionTimeout, settings = {} } = keys;
   const implied = isForSingleOperations(consistency) ? undefined : consistency && 'transactions';
-  const { workload = implied, raft = {}, quorum } = parsed.data;
+  const { workload = implied, raft = {}, quorum } = keys;
   return {
     ...{ name, command: node, nodeCount: Number(nodes ?? NODE_COUNT), consistency, settings },
     isNodeCountFree: nodes === undefined,

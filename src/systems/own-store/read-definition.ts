@@ -1,12 +1,11 @@
 import { dirname, resolve } from 'node:path';
 import { z } from 'zod';
-import type { Consistency } from '../../../checker/transactions/consistency.ts';
 import { durationMsOf } from '../../base/duration.ts';
 import type { YamlFile } from '../../base/yaml/yaml-file.ts';
-import { isFile, isPort, textField } from '../definition-file.ts';
-import { OPTIONAL_MESSAGES, type OptionalMessage, type StoreDefinition } from './definition.ts';
-import { type ChosenRoles, defineRoles, ROLES_FIELD } from './roles.ts';
-import { type ChosenTimeouts, deriveTimeouts, TIMEOUTS_FIELD } from './timeouts.ts';
+import { isFile, isPort, type SHARED_FIELDS, textField } from '../definition-file.ts';
+import { OPTIONAL_MESSAGES, type StoreDefinition } from './definition.ts';
+import { defineRoles, ROLES_FIELD } from './roles.ts';
+import { deriveTimeouts, TIMEOUTS_FIELD } from './timeouts.ts';
 
 /** Describes the value of each key, as the end of the sentence "expected …". */
 const EXPECTED = {
@@ -19,16 +18,7 @@ const EXPECTED = {
 } as const;
 
 /** The keys that a store has in containers and on Kubernetes, besides `SHARED_FIELDS`. */
-export const STORE_FIELDS: {
-  readonly nodes: z.ZodArray<z.ZodString>;
-  readonly port: z.ZodString;
-  readonly roles: z.ZodOptional<z.ZodType<ChosenRoles>>;
-  readonly client: z.ZodOptional<z.ZodString>;
-  readonly command: z.ZodOptional<z.ZodString>;
-  readonly offers: z.ZodOptional<z.ZodType<OptionalMessage[]>>;
-  readonly operations: z.ZodOptional<z.ZodString>;
-  readonly timeouts: z.ZodOptional<z.ZodType<ChosenTimeouts>>;
-} = {
+export const STORE_FIELDS = {
   nodes: z.array(textField(EXPECTED.nodes), EXPECTED.nodes).min(1, EXPECTED.nodes),
   port: textField(EXPECTED.port, isPort),
   roles: ROLES_FIELD.optional(),
@@ -39,12 +29,7 @@ export const STORE_FIELDS: {
   timeouts: TIMEOUTS_FIELD.optional(),
 };
 
-type StoreKeys = z.infer<z.ZodObject<typeof STORE_FIELDS>> & {
-  readonly name: string;
-  readonly electionTimeout: string;
-  readonly consistency?: Consistency | undefined;
-  readonly settings?: StoreDefinition['settings'] | undefined;
-};
+type StoreKeys = z.infer<z.ZodObject<typeof STORE_FIELDS & typeof SHARED_FIELDS>>;
 
 /**
  * Checks what the schema cannot, and adds the defaults.

@@ -12,19 +12,12 @@ const EXPECTED = {
   flag: 'true or false',
 } as const;
 
-/** A role as the user wrote it. */
-interface RoleKeys {
-  readonly nodes: readonly string[];
-  readonly port?: string | undefined;
-  readonly clients?: 'true' | 'false' | undefined;
-  readonly disk?: 'true' | 'false' | undefined;
-}
-
-export type ChosenRoles = Readonly<Record<string, RoleKeys>>;
+type ChosenRoles = z.output<typeof ROLES_FIELD>;
+type RoleKeys = ChosenRoles[string];
 
 const flag = z.enum(['true', 'false'], EXPECTED.flag).optional();
 
-export const ROLES_FIELD: z.ZodType<ChosenRoles> = z.record(
+export const ROLES_FIELD = z.record(
   z.string(),
   z.strictObject(
     {

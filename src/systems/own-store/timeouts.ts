@@ -19,12 +19,9 @@ const duration = textField(
   (text) => (durationMsOf(text) ?? 0) > 0,
 ).optional();
 
-/** The key `timeouts` as the user wrote it. */
-export type ChosenTimeouts = Partial<
-  Record<'operation' | 'connect' | 'start' | 'restart' | 'setup', string | undefined>
->;
+export type ChosenTimeouts = z.output<typeof TIMEOUTS_FIELD>;
 
-export const TIMEOUTS_FIELD: z.ZodType<ChosenTimeouts> = z.strictObject(
+export const TIMEOUTS_FIELD = z.strictObject(
   { operation: duration, connect: duration, start: duration, restart: duration, setup: duration },
   'durations for some of operation, connect, start, restart and setup, such as { operation: 5s }',
 );

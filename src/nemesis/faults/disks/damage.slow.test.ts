@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { planRun, simulate } from '../../../index.ts';
 import { flawedStore } from '../../../systems/raft-kv/raft-kv.ts';
-import { parseFile } from '../../scenario/file-schema.ts';
+import { scenarioFile, toScenario } from '../../scenario/file-schema.ts';
 
 const LOAD = { seed: 1, nodes: 3, durationMs: 15_000, workload: 'register', rate: 40, keys: 20 };
 
 function run(steps: readonly object[], options: object = {}) {
-  const scenario = parseFile({ name: 'test', steps });
+  const scenario = toScenario(scenarioFile.parse({ name: 'test', steps }));
   const settings = { reads: 'index', snapshotEvery: 0 };
   return simulate(planRun({ ...LOAD, concurrency: 6, settings, scenario, ...options }));
 }
