@@ -1,9 +1,7 @@
 import type { HistoryEvent } from '../checker/history/event.ts';
 
-/** The two events of an operation. */
 export interface EventPair {
   readonly call: HistoryEvent;
-  /** Null if the history has none. */
   readonly answer: (HistoryEvent & { readonly type: 'ok' | 'fail' | 'info' }) | null;
 }
 
@@ -40,7 +38,6 @@ export function findAnswer(
   return history.find((event, i) => i > call && event.process === process);
 }
 
-/** Returns a function that names the node that answered a call, given by its index. */
 export function findAnsweringNodes(
   history: readonly HistoryEvent[],
   nameOf: (node: number) => string,

@@ -15,30 +15,18 @@ import { minimize } from './minimize.ts';
 import { reduceToWindow } from './reduce-to-window.ts';
 import type { FirstViolation, RefuteContext } from './refute.ts';
 
-/**
- * The memory limit of each search while minimizing. A counterexample that needs more memory to
- * check would be too hard for a person to follow.
- */
+/** A counterexample that needs more memory to check would be too hard for a person to follow. */
 const MAX_MEMORY_BYTES = 64 * 1024 ** 2;
 /** The fraction of `minimizingMs` that is spent on minimizing. The rest is for confirming. */
 const MINIMIZING_SHARE = 0.7;
 
-/** The limits of a check that also apply to building a counterexample. */
 export interface CounterexampleLimits {
   readonly memoryLimitBytes: number;
-  /** True until the time limit of the check is reached. */
   readonly hasTime: () => boolean;
   /** True until the fraction `share` (0 to 1) of the time for minimizing is used up. */
   readonly canContinue: (share: number) => boolean;
 }
 
-/**
- * Builds the counterexample of an object that has no linearization. It finds the first wrong
- * answer, and removes as many operations as time allows. Then it confirms that the remaining
- * operations (the culprits) are still a violation.
- *
- * @throws ContradictionError if the culprits turn out to be linearizable
- */
 export function buildCounterexample(
   task: Task,
   found: ProvenRefutation,
@@ -171,7 +159,6 @@ function locateViolation(
   return proof.mayStopEarly ? findFirstViolation(among, found, context, budget) : found;
 }
 
-/** A counterexample whose `explanation` is computed only when that property is first read. */
 class LazyCounterexample implements Counterexample {
   /**
    * The getter for `explanation`, shared by all counterexamples. Creating a new getter for each one

@@ -9,8 +9,6 @@ const WINDOW_GROWTH = 4;
 
 /**
  * Looks for a violation in a small window, which is much faster to check than the whole history.
- * The window has the last few operations before the wrong answer, plus all operations on the same
- * values. The window grows until it contains a violation.
  *
  * @param operations in the order of their calls, known to have no linearization
  * @returns a subset that has no linearization, or `operations` if none was found

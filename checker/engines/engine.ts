@@ -5,7 +5,6 @@ import type { Rows } from '../history/table/rows.ts';
 import type { Model } from '../models/model.ts';
 import type { ObjectHistory } from '../models/wording.ts';
 
-/** The input of an engine: the history of one object. */
 export interface Subject {
   readonly key: string | null;
   /** The operations in call order, without failed operations and unanswered reads. */
@@ -15,10 +14,6 @@ export interface Subject {
   readonly clock: ClockKind;
 }
 
-/**
- * An engine's verdict with its evidence. The checker verifies the evidence. For `valid` it replays
- * the order. For `violation`, it confirms that the culprits are not linearizable.
- */
 export type Decision = ValidDecision | ViolationDecision;
 
 interface ValidDecision {
@@ -36,7 +31,7 @@ export interface ViolationDecision {
    * checker ignores all other elements when it verifies the culprits (see `Model.restrict`).
    */
   readonly values?: readonly JsonKey[];
-  /** Returns an operation with only the elements in `values`. Default: `Model.restrict`. */
+  /** Default: `Model.restrict`. */
   readonly restrict?: Model['restrict'];
   /**
    * How to explain the violation:
@@ -48,10 +43,9 @@ export interface ViolationDecision {
   readonly explanation: Explain | string | null;
 }
 
-/** Puts an engine's findings into words. It is called only if the explanation is needed. */
+/** Called only if the explanation is needed. */
 export type Explain = (history: ObjectHistory) => string;
 
-/** A violation, and the name of the engine that found it. */
 export interface EngineViolation {
   readonly engine: string;
   readonly decision: ViolationDecision;
@@ -78,10 +72,7 @@ export interface Engine {
  */
 const MAX_UNRESTRICTED_CULPRITS = 10;
 
-/**
- * Strips the violating operations (`culprits`) of all set or list elements that do not matter. If
- * only element 1 matters, a read of [1, 2] becomes a read of [1], and add(2) is dropped.
- */
+/** If only element 1 matters, a read of [1, 2] becomes a read of [1], and add(2) is dropped. */
 export function restrictCulprits(
   culprits: readonly Operation[],
   decision: ViolationDecision,
@@ -93,13 +84,6 @@ export function restrictCulprits(
   return culprits.flatMap((operation) => restrict(operation, values) ?? []);
 }
 
-/**
- * Creates the decision for a violation in a set or list.
- *
- * @param culprits the conflicting operations, plus the adds or appends of all values that they saw
- * @param values the elements that suffice to show the violation
- * @param restrict see `ViolationDecision`
- */
 export function createValueViolation(
   culprits: readonly Operation[],
   values: readonly JsonKey[],

@@ -6,7 +6,6 @@ import { casRegister, register } from '../models/register/registers.ts';
 import { replay } from '../replay.ts';
 import type { Decision, Engine, Subject } from './engine.ts';
 
-/** How many crashed operations `insertCrashed` may try, on average, per answered operation. */
 const TRIES_PER_OPERATION = 20;
 
 /** The models for which `insertCrashed` is used. It calls `step` often, so that must be fast. */
@@ -43,7 +42,6 @@ function decide(subject: Subject, model: Model): Decision | null {
   return { verdict: 'valid', order: longer };
 }
 
-/** Sorts the answered operations; returns null if one of them has no log index. */
 function sortByLogIndex(operations: readonly Operation[], model: Model): Operation[] | null {
   const answered = operations.filter(({ outcome }) => outcome !== 'info');
   if (answered.some(({ logIndex }) => logIndex === undefined)) return null;
@@ -52,10 +50,6 @@ function sortByLogIndex(operations: readonly Operation[], model: Model): Operati
   return answered.sort((a, b) => (a.logIndex ?? 0) - (b.logIndex ?? 0) || isRead(a) - isRead(b));
 }
 
-/**
- * Returns the order with crashed operations inserted where an answer needs one. For example, a
- * crashed `write(3)` goes right before a read of 3. Returns null if an answer stays unexplained.
- */
 function insertCrashed(
   order: readonly Operation[],
   crashed: readonly Operation[],

@@ -20,7 +20,6 @@ import {
   sumOf,
 } from './guarantee-model.ts';
 
-/** What a set calls its elements, and whose rules it follows. */
 interface SetRules {
   /** The operation that adds one. */
   readonly add: string;
@@ -131,7 +130,7 @@ function collectElements(adds: readonly Operation[]): Elements {
   return elements;
 }
 
-/** Notes what a read returned. Each copy of an element needs an add of its own. */
+/** Each copy of an element needs an add of its own. */
 function examineRead(read: Operation, elements: Elements, rules: SetRules, context: Context): void {
   const answered = (what: string) =>
     `${context.who(read)} returned ${what} at ${context.when(read.returnAt)}`;
@@ -158,7 +157,6 @@ function examineRead(read: Operation, elements: Elements, rules: SetRules, conte
   }
 }
 
-/** Reports the elements that a final read lacks, although clients knew that they were there. */
 function findLost(read: Operation, elements: Elements, rules: SetRules, context: Context): void {
   const { who, when, settledAt = read.callAt } = context;
   const returned = new Set(valuesOf(read).map(jsonKey));

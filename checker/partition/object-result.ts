@@ -20,19 +20,13 @@ import {
 import { findTimeoutObstacle } from '../timeouts/timeout-searches.ts';
 import type { Partition } from './partition.ts';
 
-/** The limits of a check. They bound the work on a counterexample, and appear in messages. */
 interface ResultLimits extends CounterexampleLimits {
   readonly timeLimitMs: number;
   /** Whether the check stopped early because an object has a violation. */
   readonly isStopped: boolean;
 }
 
-/**
- * Starts the time budget for minimizing counterexamples. Returns a function `hasTime(share)`: for
- * example, `hasTime(0.5)` is true until half of the budget is spent.
- *
- * @param endMs when the whole check must end, on the clock of `nowMs`
- */
+/** @param endMs when the whole check must end, on the clock of `nowMs` */
 export function limitMinimizing(
   minimizingMs: number,
   endMs: number,
@@ -43,12 +37,6 @@ export function limitMinimizing(
   return (share) => nowMs() < startMs + share * leftMs;
 }
 
-/**
- * Builds the result for one object. If a linearization was found, it is verified by replaying it.
- * If a violation was found, it is minimized and explained.
- *
- * @throws ContradictionError if a linearization fails its replay, or the culprits have an order
- */
 export function buildObjectResult(partition: Partition, limits: ResultLimits): PartitionResult {
   const { subject, rows, outcome: decided, progress } = partition;
   const { ids, outcomes } = rows;
@@ -83,7 +71,7 @@ export function buildObjectResult(partition: Partition, limits: ResultLimits): P
   return result.verdict === 'inconclusive' ? addProgress(result, partition, limits) : result;
 }
 
-/** Makes the counterexample. The verdict stands even if that fails, unless it shows a contradiction. */
+/** The verdict stands even if explaining fails, unless it shows a contradiction. */
 function explain(
   partition: Partition,
   decided: Refutation,
@@ -118,7 +106,6 @@ function countAnswersBefore({ returnAt }: Operation, { operations }: Subject): n
   return operations.filter((one) => one.returnAt < returnAt && isRecordedId(one.id)).length;
 }
 
-/** Adds to an `inconclusive` result which limit was reached, and how far the check had got. */
 function addProgress(
   result: PartitionResult,
   partition: Partition,
@@ -144,7 +131,6 @@ function addProgress(
   return { ...result, exhausted, explained, unexplained };
 }
 
-/** Returns the obstacle of the search that got furthest. */
 function findObstacle({ progress }: Partition): Obstacle | null {
   const [obstacle, { search }] = [findTimeoutObstacle(progress), progress];
   const operation = search?.furthest.violatingOperation;

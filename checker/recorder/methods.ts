@@ -2,7 +2,6 @@ import type { Json, RecordedEvent } from '../history/event.ts';
 import { isPlainObject, jsonKey } from '../history/json.ts';
 import { areSteps, TXN } from '../history/steps.ts';
 
-/** Describes how calls of a client's method are recorded. */
 export interface Method {
   /** How many arguments after the key are recorded as the input. Later arguments are ignored. */
   readonly values: number;
@@ -16,7 +15,6 @@ const look = (values: number): Method => ({ values, returns: 'value', isPure: tr
 const change = (values: number): Method => ({ values, returns: 'nothing', isPure: false });
 const transact: Method = { values: 1, returns: 'value', isPure: false };
 
-/** The methods that are recorded by default: those of the built-in models, and transactions. */
 export const builtInMethods: ReadonlyMap<string, Method> = new Map<string, Method>([
   ['read', look(0)],
   ['get', look(0)],
@@ -42,15 +40,13 @@ export const ownMethod: Method = {
   isPure: false,
 };
 
-/** The fields that the invocation and the completion of a call share. */
 export type Call = Pick<RecordedEvent, 'f' | 'key' | 'value'>;
 
-/** How a call ended. */
 export type Completion = Pick<RecordedEvent, 'type' | 'value' | 'error'>;
 
 /**
- * Converts the arguments of a call to event fields. The first argument is the key, as in
- * `enqueue('q', 5)`. A built-in method may be called without the key, as in `enqueue(5)`.
+ * The first argument is the key, as in `enqueue('q', 5)`. A built-in method may be called without
+ * the key, as in `enqueue(5)`.
  *
  * @returns null if the call is not to be recorded, like a `transact` that takes a function
  */
@@ -67,11 +63,6 @@ export function toCall(f: string, method: Method, args: readonly unknown[]): Cal
   };
 }
 
-/**
- * Returns the completion of a call that returned `answer`.
- *
- * @throws TypeError if the answer is not JSON, or if a cas did not return a boolean
- */
 export function toCompletion({ returns }: Method, answer: unknown): Completion {
   if (returns === 'nothing') return { type: 'ok' };
   if (returns === 'value') return { type: 'ok', value: copyAsJson(answer) };
@@ -82,10 +73,6 @@ export function toCompletion({ returns }: Method, answer: unknown): Completion {
   return answer ? { type: 'ok' } : { type: 'fail', error: 'mismatch' };
 }
 
-/**
- * Returns the completion of a call that threw. The outcome is unknown (`info`), unless the method
- * is read-only or the error has `definite: true`.
- */
 export function toFailure({ isPure }: Method, error: unknown): Completion {
   const isDefinite =
     (error as { readonly definite?: unknown } | null | undefined)?.definite === true;
@@ -93,7 +80,7 @@ export function toFailure({ isPure }: Method, error: unknown): Completion {
   return { type: isDefinite || isPure ? 'fail' : 'info', error: text };
 }
 
-/** Converts a key to a string. Different lists and objects give different strings. */
+/** Different lists and objects give different strings. */
 function formatKey(key: unknown): string {
   const hasParts = typeof key === 'object' && key !== null;
   const isJson = hasParts && (Array.isArray(key) || isPlainObject(key));
@@ -108,10 +95,6 @@ function copyAsJson(value: unknown): Json {
   return JSON.parse(JSON.stringify(value, replaceNonJson)) as Json;
 }
 
-/**
- * A replacer for `JSON.stringify`. Converts a BigInt to a number or a string, and a `Map` or `Set`
- * to a sorted list.
- */
 function replaceNonJson(_name: string, value: unknown): unknown {
   if (typeof value === 'bigint') {
     const number = Number(value);

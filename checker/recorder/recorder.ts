@@ -83,7 +83,7 @@ export class Recorder implements Iterable<RecordedEvent> {
   }
 
   /**
-   * Runs and records one call. As in Jepsen, a process is never reused after an `info`.
+   * As in Jepsen, a process is never reused after an `info`.
    *
    * @param idle the ids of the processes that are free to make a call
    */

@@ -20,7 +20,6 @@ export class CrashedClasses {
    * produces 3. VARIOUS if the result depends on the previous state, as for an append.
    */
   readonly #results: number[];
-  /** The crashed operations, such as appends, whose result depends on the previous state. */
   readonly #dependent: number[] = [];
   readonly #compared = new Set<number>();
   readonly #combined = new Set<number>();
@@ -83,10 +82,6 @@ export class CrashedClasses {
     return this.#dependent;
   }
 
-  /**
-   * Applies each distinct crashed operation to `state`. If an operation gave a different result for
-   * another state, it is added to `#dependent`.
-   */
   #compare(state: number): void {
     if (this.#compared.has(state)) return;
     this.#compared.add(state);

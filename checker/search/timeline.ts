@@ -3,7 +3,6 @@ import { isRecordedId, recordedId } from '../history/sub-operations.ts';
 import type { Model } from '../models/model.ts';
 import { Kinds } from './operation-kinds.ts';
 
-/** Stands for a missing index, such as "no operation". */
 export const NONE = -1;
 
 /**
@@ -30,10 +29,7 @@ export interface Timeline {
    * extra last entry holds the total number of operations.
    */
   readonly calledBefore: readonly number[];
-  /**
-   * For each operation, the index of its bit in the mask of linearized operations. A bit is reused
-   * after its operation has returned. Crashed operations keep their bits.
-   */
+  /** For each operation, the index of its bit in the mask of linearized operations. */
   readonly slotOf: readonly number[];
   readonly pureSlots: number;
   readonly slots: number;
@@ -53,8 +49,8 @@ export interface Timeline {
 }
 
 /**
- * Prepares the operations of one object. If a call and a return have the same time, the call comes
- * first: the two operations are concurrent.
+ * If a call and a return have the same time, the call comes first: the two operations are
+ * concurrent.
  */
 export function buildTimeline(operations: readonly Operation[], model: Model): Timeline {
   const kinds = new Kinds(model.onlyValuesCount !== true);
@@ -88,7 +84,6 @@ export function buildTimeline(operations: readonly Operation[], model: Model): T
   };
 }
 
-/** Returns the ids of the linearized operations in a trail (the search's undo log). */
 export function listTrailIds(trail: readonly number[], { operations }: Timeline): number[] {
   const ids: number[] = [];
   for (const entry of trail) {
@@ -131,7 +126,6 @@ function assignSlots(
   return { calledBefore, slotOf, pureSlots: pure.size, slots };
 }
 
-/** Groups identical crashed operations: for example, all crashed calls of write(3). */
 function classifyCrashed(
   operations: readonly Operation[],
   kindOf: readonly number[],
@@ -161,7 +155,7 @@ function orderByReturn(operations: readonly Operation[]): readonly number[] {
     .sort((a, b) => at(a) - at(b));
 }
 
-/** Creates a plain array. Typed arrays are slow to allocate, and there are many small searches. */
+/** Typed arrays are slow to allocate, and there are many small searches. */
 function createArray(length: number, value: number): number[] {
   return new Array<number>(length).fill(value);
 }
@@ -183,11 +177,7 @@ class SlotPool {
   }
 }
 
-/**
- * Records the order of sub-operations. For example, the drain of a queue is split into one dequeue
- * per item. These dequeues overlap in time, but must take effect in a fixed order. Each is
- * identified by its index in `operations`.
- */
+/** Records the order of sub-operations. Each is identified by its index in `operations`. */
 class Sequences {
   readonly #next = new Map<number, number>();
   readonly #followers = new Set<number>();
@@ -204,7 +194,6 @@ class Sequences {
     }
   }
 
-  /** Returns the sub-operation that must take effect right after this one, or NONE. */
   next(position: number): number {
     return this.#next.get(position) ?? NONE;
   }
@@ -216,7 +205,6 @@ class Sequences {
     return this.#followers.has(position);
   }
 
-  /** True if this is one of several sub-operations that must take effect in a fixed order. */
   isOrdered(position: number): boolean {
     return this.#followers.has(position) || this.#next.has(position);
   }

@@ -18,8 +18,6 @@ const STEPS_PER_OPERATION = 10;
 const MAX_READ_ELEMENTS_PER_STEP = 10;
 
 /**
- * Searches for a linearization of the operations on one element of a set or list.
- *
  * @param own the operations on that element, except reads of the whole set or list
  * @param pin narrows a read's interval to a single point in time
  * @returns the search, and the operations that it ran on, including the reads
@@ -31,9 +29,8 @@ type SearchValue = (
 ) => { readonly left: readonly Operation[]; readonly search: Search };
 
 /**
- * Checks each element of a set or list separately. If the operations on one element have no
- * linearization, the object has none. If every element has a linearization, this function tries to
- * merge those into one order.
+ * If the operations on one element have no linearization, the object has none. If every element has
+ * a linearization, this function tries to merge those into one order.
  *
  * @param operations in the order of their calls
  * @param maxSteps the step budget of all elements together
@@ -118,7 +115,7 @@ function alignReads(
   return all;
 }
 
-/** Groups the operations by their input value. Whole-object reads are left out. */
+/** Whole-object reads are left out. */
 function groupByValue(
   operations: readonly Operation[],
   seen: Iterable<JsonKey>,
@@ -141,7 +138,6 @@ function mergeByCall(some: readonly Operation[], others: readonly Operation[]): 
 
 interface Point {
   readonly id: number;
-  /** When the operation takes effect: a time between its call and its return. */
   readonly at: number;
   /** Breaks ties with a read at the same time: -1 for before the read, 1 for after it. */
   readonly rank: number;

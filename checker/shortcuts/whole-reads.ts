@@ -75,7 +75,6 @@ export class WholeReads {
     return some;
   }
 
-  /** Returns the index of the first read that was called after `moment`. */
   #findFirstAfter(moment: number): number {
     const reads = this.#reads;
     return countLeading(reads.length, (at) => (reads[at] as Operation).callAt <= moment);

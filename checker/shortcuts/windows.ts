@@ -12,7 +12,6 @@ import { beginSearch, type Search } from '../search/search.ts';
 import { repeatTimeouts } from './repeat-timeouts.ts';
 import { WindowPicker } from './window-picker.ts';
 
-/** A window (a short run of operations) that has no linearization from any start state. */
 export interface RefutedWindow {
   readonly culprits: readonly Operation[];
   /**
@@ -22,7 +21,6 @@ export interface RefutedWindow {
   readonly operations: readonly Operation[];
   /** The model to explain the violation with. Its initial state explains the most answers. */
   readonly model: Model;
-  /** True if no operation can be removed from `culprits` without losing the violation. */
   readonly minimal: boolean;
   /**
    * True if `model.simplify` has rewritten `operations`. They then prove a violation only if the
@@ -82,10 +80,6 @@ export class Windows {
     this.#picker = new WindowPicker(operations, this.#model);
   }
 
-  /**
-   * Looks for a violation among the last operations that returned by the time `until`. Tries the
-   * last operation alone, then the last 2, the last 4, and so on up to 32.
-   */
   refuteUntil(until: number, maxSteps: number): RefutedWindow | null {
     if (!this.#knowsStates(maxSteps)) return null;
     const windows = SIZES.map((size) => this.#picker.until(until, size));
@@ -133,8 +127,8 @@ export class Windows {
   }
 
   /**
-   * Minimizes a violation by removing every answer that it does not depend on. An operation that
-   * loses its answer is marked as crashed (`info`), or dropped if it is read-only.
+   * An operation that loses its answer is marked as crashed (`info`), or dropped if it is
+   * read-only.
    */
   #minimize(first: Found, maxSteps: number): RefutedWindow {
     let found = first;
@@ -243,12 +237,10 @@ export class Windows {
   }
 }
 
-/** Counts the crashed operations before the first answered one. */
 function countTimeouts(window: readonly Operation[]): number {
   return window.findIndex(({ outcome }) => outcome !== 'info');
 }
 
-/** Returns the operation's return time, or -Infinity if it has no answer. */
 function answeredAt({ outcome, returnAt }: Operation): number {
   return outcome === 'info' ? Number.NEGATIVE_INFINITY : returnAt;
 }
@@ -310,7 +302,6 @@ function findReachableStates(
   const states = [...starts];
   const known = new Set<JsonKey>(starts.map((state) => model.keyOf(state)));
   let steps = 0;
-  // This is a breadth-first search: `states` is the queue, and grows during the loop.
   for (const state of states) {
     // Long states count more, or a queue that only grows would fill the memory.
     steps += examples.length * (1 + Math.floor(measureState(state) / ELEMENTS_PER_STEP));

@@ -88,7 +88,6 @@ export class Checker {
   #startMs = 0;
   #violation: StreamViolation | null = null;
   #result: StreamResult | null = null;
-  /** The error that `push` or `verdict` threw. */
   #failure: { readonly error: unknown } | null = null;
 
   /**
@@ -181,10 +180,6 @@ export class Checker {
     return this.#result;
   }
 
-  /**
-   * Replaces `invocation.operation` with its meaning in the model. For example, a dequeue that
-   * failed with `empty` becomes one that returned null. Throws if the model does not support it.
-   */
   #interpret(invocation: Invocation): void {
     const { line } = invocation;
     const recorded = invocation.operation;
@@ -195,7 +190,6 @@ export class Checker {
     throw new HistoryError(line, id, describeRefusal(this.#model, recorded, problem));
   }
 
-  /** Returns the stream's status. If an engine has found a violation, confirms it first. */
   #updateStatus(): StreamStatus {
     const { refuted } = this.#partitions;
     if (refuted === null) {

@@ -1,6 +1,5 @@
 import type { Invocation } from './invocations.ts';
 
-/** A call or a return. */
 interface QueuedEvent {
   readonly kind: 'call' | 'return';
   readonly invocation: Invocation;
@@ -24,7 +23,6 @@ export class EventQueue {
     return this.#events.length - this.#head + this.#returns.length;
   }
 
-  /** True if some returns are held back until the clock advances. */
   get hasReturns(): boolean {
     return this.#returns.length > 0;
   }
@@ -39,10 +37,6 @@ export class EventQueue {
     this.#returns.push(invocation);
   }
 
-  /**
-   * Advances the clock to `time`, and releases the returns that were held back. A return is held
-   * back until the clock moves on, because calls with the same time must come first.
-   */
   advanceTo(time: number): void {
     if (time <= this.#time) return;
     this.#time = time;
@@ -50,7 +44,6 @@ export class EventQueue {
     this.#returns.length = 0;
   }
 
-  /** Removes and returns the next event. Returns null if no event is ready. */
   next(): QueuedEvent | null {
     const event = this.#events[this.#head];
     if (event === undefined || !event.invocation.isCompleted) return null;

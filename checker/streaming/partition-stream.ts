@@ -13,10 +13,8 @@ const BYTES_PER_OPERATION = 400;
 /** The memory budget for rechecking a violation, to see whether an earlier answer is wrong too. */
 const FIRST_VIOLATION_BYTES = 2 ** 24;
 
-/** An object's status so far: undecided, refuted, or given up because a budget ran out. */
 export type PartitionStatus = 'undecided' | 'refuted' | ExhaustedBudget;
 
-/** Checks the operations on one object while they are recorded. */
 export class PartitionStream {
   readonly key: string | null;
   status: PartitionStatus = 'undecided';
@@ -24,7 +22,6 @@ export class PartitionStream {
   operations = 0;
   /** The number of answers that have been linearized so far. */
   explained = 0;
-  /** The first operation whose answer no order explains. */
   violatingOperation: Operation | null = null;
   engine: StreamEngine;
   readonly queue: EventQueue = new EventQueue();
@@ -49,7 +46,6 @@ export class PartitionStream {
     this.queue.addCall(invocation);
   }
 
-  /** Processes an `ok`, `fail` or `info` event: queues the return, if any, and runs the engine. */
   addCompletion(invocation: Invocation): void {
     const { outcome, returnAt } = invocation.operation;
     if (outcome !== 'fail') this.operations += 1;
@@ -73,7 +69,6 @@ export class PartitionStream {
     }
   }
 
-  /** Verifies the part of the order that is still unverified. Call it after the last event. */
   finish(): void {
     if (this.status !== 'undecided') return;
     if (!this.engine.finish() && this.#switchToFrontier()) this.engine.finish();
@@ -85,7 +80,6 @@ export class PartitionStream {
     this.clear();
   }
 
-  /** Forgets everything and returns the memory to the budget. */
   clear(): void {
     this.past = null;
     this.queue.clear();
@@ -117,7 +111,6 @@ export class PartitionStream {
     } else this.giveUp(result);
   }
 
-  /** True for a crashed read. It imposes no constraint, so the engine never gets it. */
   #isUnansweredRead(operation: Operation): boolean {
     return operation.outcome === 'info' && this.#context.model.isPure(operation);
   }
@@ -136,12 +129,7 @@ export class PartitionStream {
     this.explained += explained;
   }
 
-  /**
-   * Switches from the register engine (`ZonesStream`) to the general one (`Frontier`), which
-   * replays the events that are not verified yet.
-   *
-   * @returns true if the frontier explained all of those events
-   */
+  /** @returns true if the frontier explained all of those events */
   #switchToFrontier(): boolean {
     if (!(this.engine instanceof ZonesStream)) {
       throw new Error('internal error: a frontier can decide every object');
@@ -161,7 +149,6 @@ export class PartitionStream {
     return true;
   }
 
-  /** Releases the memory of operations that are no longer kept. */
   #releaseMemory(): void {
     const bytes = (this.queue.size + this.engine.size.operations) * BYTES_PER_OPERATION;
     if (bytes >= this.#bytes) return;
@@ -170,10 +157,6 @@ export class PartitionStream {
   }
 }
 
-/**
- * The result of switching engines: a new `Frontier` has replayed the events that `ZonesStream` had
- * not verified yet.
- */
 interface Continuation {
   readonly frontier: Frontier;
   /**
@@ -188,7 +171,6 @@ interface Continuation {
   } | null;
 }
 
-/** Creates a `Frontier`, and feeds it all events that `zones` has not verified. */
 function continueWithFrontier(zones: ZonesStream, context: StreamContext): Continuation {
   const { state, events } = zones.handOver();
   const frontier = new Frontier(context, state);

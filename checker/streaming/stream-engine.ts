@@ -13,9 +13,7 @@ export type ExhaustedBudget = 'time' | 'memory' | 'allowance';
  */
 export type ReturnResult = 'explained' | 'refuted' | 'undecidable' | ExhaustedBudget;
 
-/** Decides the operations on one object while they are recorded. */
 export interface StreamEngine {
-  /** The engine's name in results. */
   readonly name: string;
   /**
    * How much data the engine holds. `configurations` counts candidate orders. For `ZonesStream` it
@@ -23,8 +21,7 @@ export interface StreamEngine {
    */
   readonly size: { configurations: number; states: number; operations: number };
   /**
-   * The operations that were pending at the last checkpoint or were called since, in call order. At
-   * a checkpoint, the engine verifies its linearization so far and discards it.
+   * The operations that were pending at the last checkpoint or were called since, in call order.
    */
   readonly window: readonly Operation[];
   /**

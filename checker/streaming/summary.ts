@@ -4,14 +4,12 @@ import type { CheckVerdict } from '../result.ts';
 import type { PartitionStatus, PartitionStream } from './partition-stream.ts';
 import type { StreamPartitionResult, StreamResult } from './result.ts';
 
-/** The model and the limits of a stream, for its results and messages. */
 export interface StreamLimits {
   readonly model: Model;
   readonly timeLimitMs: number;
   readonly memoryLimitBytes: number;
 }
 
-/** Combines the results of all objects into the result of the streaming check. */
 export function summarize(
   streams: readonly PartitionStream[],
   limits: StreamLimits,

@@ -20,7 +20,6 @@ export interface Obstacle {
   readonly lateness: number | null;
 }
 
-/** A violation that a strategy for timeouts found. */
 export type TimeoutViolation =
   | (Obstacle & { readonly kind: 'no order'; readonly lateness: number })
   | (Regression & {

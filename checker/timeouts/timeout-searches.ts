@@ -16,10 +16,7 @@ const LATENESSES: Readonly<Record<ClockKind, readonly number[]>> = {
   index: [0, 30, 300, 3_000],
 };
 
-/**
- * Whether the object has timeouts, or numbers that never go back. These searches do not support a
- * crashed operation that was split into sub-operations.
- */
+/** These searches do not support a crashed operation that was split into sub-operations. */
 export function suitsTimeouts({ subject, context }: Task): boolean {
   if (context.timeouts === undefined) return false;
   const crashed = subject.operations.filter(({ outcome }) => outcome === 'info');
@@ -27,7 +24,6 @@ export function suitsTimeouts({ subject, context }: Task): boolean {
   return crashed.length > 0 || context.model.monotonic !== undefined;
 }
 
-/** Two answers whose numbers are in the wrong order are a violation, whatever the timeouts did. */
 export function* compareNumbers(task: Task): Work {
   if (task.context.model.monotonic === undefined) return null;
   const regression = findRegression(scheduleSimplified(task));
@@ -36,7 +32,6 @@ export function* compareNumbers(task: Task): Work {
   return null;
 }
 
-/** Looks for an order in which timeouts take effect early, or never. */
 export function* dive(task: Task): Work {
   const search = begin(task, scheduleSimplified(task), 'dive');
   if (search === null) return null;
@@ -76,7 +71,6 @@ export function findOrderBefore(
   return outcome?.kind === 'order' ? outcome.order : null;
 }
 
-/** How far the dive or the sweeps have explained the history. */
 export function findTimeoutObstacle({ dive, sweep }: Progress): Obstacle | null {
   const [stuckAt, refutedAt] = [dive?.stuckAt ?? null, sweep?.search.stuckAt];
   if (sweep && refutedAt && refutedAt.returnAt >= (stuckAt?.returnAt ?? 0)) {

@@ -47,7 +47,6 @@ export function checkTransactions(
   return analyzeTransactions(history, options).result;
 }
 
-/** Like `checkTransactions`, but also returns the explanation of an anomaly as separate lines. */
 export function analyzeTransactions(
   history: History,
   options: TransactionOptions,

@@ -1,7 +1,6 @@
 import type { AnomalyEvidence } from './anomalies.ts';
 import type { Transactions } from './transactions.ts';
 
-/** A history to decide, and how much effort to spend on it. */
 export interface Task {
   readonly history: Transactions;
   /** Maps each crashed transaction that committed to a transaction that read its write. */
@@ -24,12 +23,7 @@ export function hasTime({ nowMs, untilMs }: Task): boolean {
   return nowMs() < untilMs;
 }
 
-/**
- * Turns the result of a replay into a decision.
- *
- * @param doubt why the order may be wrong; null if it must be right
- * @throws Error if an order that must be right failed its replay, which is a bug in this checker
- */
+/** @param doubt why the order may be wrong; null if it must be right */
 export function judgeReplay(
   order: Int32Array,
   problem: string | null,

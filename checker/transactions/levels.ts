@@ -26,7 +26,7 @@ const CHAIN: readonly Consistency[] = [
   'read-committed',
 ];
 
-/** Decides one level. What is valid at a stronger level is valid here, and may be easier to show. */
+/** What is valid at a stronger level is valid here, and may be easier to show. */
 export function decideLevel(task: Task, level: Consistency): Decision {
   // The check for causal consistency takes a pass over the history for each process.
   const first = level === 'causal' ? decide({ ...task, isQuick: true }, 'sequential') : null;
@@ -48,7 +48,6 @@ function searchRepeated(task: Task, level: Consistency, decision: Decision): Dec
   return found.verdict === 'valid' || equal === 'sequential' ? found : decision;
 }
 
-/** The decisions for all levels. */
 export class Levels {
   /** The levels to name in a result, strongest first. */
   readonly named: readonly Consistency[];
@@ -110,7 +109,6 @@ export class Levels {
     return this.get(level)[1].verdict === verdict;
   }
 
-  /** Returns the level that stands for all that are equal to this one. */
   #findEqual(level: Consistency): Consistency {
     if (this.#isSingle) return EQUAL_FOR_SINGLE_OPERATIONS[level] ?? level;
     return level === 'sequential' ? 'strong-session-serializable' : level;

@@ -17,7 +17,6 @@ export interface MatcherContext {
 interface TimeLimitOption {
   readonly timeLimitMs?: number;
 }
-/** The part of vitest's running test that is used here. */
 interface VitestTask {
   /** The test's timeout, in milliseconds. */
   readonly timeout?: number;
@@ -30,8 +29,7 @@ const RESERVED_SHARE = 0.1;
 const MIN_SHARE = 0.25;
 
 /**
- * Runs a check and converts its verdict to a matcher result. By default, the check stops before the
- * test would time out.
+ * By default, the check stops before the test would time out.
  *
  * @param promise returns the adjective for failure messages, such as `linearizable`
  */

@@ -41,7 +41,6 @@ export interface WorkersOptions
 
 interface ThreadsOptions {
   readonly count: number;
-  /** The module whose default export the threads run. */
   readonly worker: URL;
   readonly signal?: AbortSignal;
 }
@@ -76,7 +75,6 @@ export async function checkWithWorkers(
 }
 
 /**
- * Checks objects in the calling thread for `aloneMs`, and returns those that have no verdict yet.
  * If only one object is left, the calling thread finishes it, because a worker would be no faster.
  */
 function tryAlone(
@@ -103,11 +101,7 @@ function chooseThreads(
   return { count, worker: worker ?? OWN_WORKER, ...(signal === undefined ? {} : { signal }) };
 }
 
-/**
- * Decides the given objects in worker threads, which check each object from scratch.
- *
- * @returns each object's result. If a thread did not stop in time, its objects are missing.
- */
+/** @returns each object's result. If a thread did not stop in time, its objects are missing. */
 async function decideInThreads(
   objects: readonly Partition[],
   { count, ...threads }: ThreadsOptions,
@@ -145,7 +139,6 @@ async function decideInThreads(
   return decided;
 }
 
-/** Divides the objects into groups of similar size: round-robin, largest object first. */
 function divide(objects: readonly Partition[], count: number): Partition[][] {
   const groups: Partition[][] = Array.from({ length: count }, () => []);
   const bySize = objects.toSorted((a, b) => b.operations.length - a.operations.length);

@@ -1,17 +1,13 @@
 import type { Operation } from '../../history/operation.ts';
 import { getAmount } from './levels.ts';
 
-/** Maps an amount to the number of crashed adds of that amount that are already used. */
 export type UsedAddCounts = ReadonlyMap<number, number>;
 
-/** The maximum number of amounts to try when looking for two adds with a given sum. */
 const MAX_PAIR_ATTEMPTS = 8;
-/** The maximum number of steps to spend on finding crashed adds with a given sum. */
 const MAX_SUBSET_STEPS = 64;
 
 /**
- * The adds with an unknown outcome. Each may take effect at any time after its call, or never. Of
- * two crashed add(5), the one called first is used first: it fits wherever the later one does.
+ * Of two crashed add(5), the one called first is used first: it fits wherever the later one does.
  */
 export class CrashedAdds {
   readonly #byAmount = new Map<number, Operation[]>();
@@ -28,9 +24,8 @@ export class CrashedAdds {
   }
 
   /**
-   * Finds crashed adds whose amounts total `sum`. It considers only adds that are not counted in
-   * `used` and were called by the time `calledBy`. This is a heuristic: it may return null although
-   * a solution exists.
+   * Considers only adds that are not counted in `used` and were called by the time `calledBy`. This
+   * is a heuristic: it may return null although a solution exists.
    */
   find(sum: number, used: UsedAddCounts, calledBy: number): readonly Operation[] | null {
     const single = this.#next(sum, used, calledBy);

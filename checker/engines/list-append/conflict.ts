@@ -35,7 +35,6 @@ export function findConflictInReads({
   return null;
 }
 
-/** Returns the shortest read whose list has an element at index `position`. */
 export function findShortestReadWith(reads: readonly Operation[], position: number): Operation {
   const getLength = (number: number) => getReadList(reads[number] as Operation).length;
   const read = reads[countLeading(reads.length, (number) => getLength(number) <= position)];
@@ -43,7 +42,6 @@ export function findShortestReadWith(reads: readonly Operation[], position: numb
   return read;
 }
 
-/** Returns the conflict's operations, plus the append of every element that its reads saw. */
 export function collectCulprits(conflict: ListConflict, { appends }: AppendsAndReads): Operation[] {
   const culprits = new Set<Operation>();
   for (const operation of listOperations(conflict)) {
@@ -57,7 +55,6 @@ export function collectCulprits(conflict: ListConflict, { appends }: AppendsAndR
   return [...culprits];
 }
 
-/** Returns the elements that suffice to show the conflict. */
 export function listConflictValues(
   conflict: ListConflict,
   { longest }: AppendsAndReads,
@@ -76,7 +73,6 @@ export function listConflictValues(
   });
 }
 
-/** Finds the first two operations whose order contradicts real time, or null. */
 export function findInversion(
   order: readonly Operation[],
 ): Pick<Inversion, 'first' | 'second'> | null {
@@ -89,11 +85,7 @@ export function findInversion(
   return null;
 }
 
-/**
- * Returns an operation that contradicts real time: it is ordered before `second`, but was called
- * after `second` returned. It prefers a read, which can shorten the counterexample by one
- * operation.
- */
+/** Prefers a read, which can shorten the counterexample by one operation. */
 function findFirstLateOperation(
   order: readonly Operation[],
   position: number,

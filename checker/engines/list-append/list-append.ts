@@ -49,10 +49,6 @@ function violation(operations: AppendsAndReads, conflict: ListConflict): Decisio
   return createValueViolation(collectCulprits(conflict, operations), values, explain, restrictList);
 }
 
-/**
- * Returns the operation with only the list elements that are in `values`. For a `get` of the `kv`
- * model, an output with no elements left becomes null.
- */
 function restrictList(operation: Operation, values: ReadonlySet<JsonKey>): Operation | null {
   const isGet = operation.f === 'get';
   const left = restrictToValues(isGet ? { ...operation, f: 'read' } : operation, values);
@@ -60,10 +56,6 @@ function restrictList(operation: Operation, values: ReadonlySet<JsonKey>): Opera
   return { ...left, f: 'get', output: getReadList(left).length === 0 ? null : left.output };
 }
 
-/**
- * Builds the only order that can explain the reads. If the longest read returned [1, 2], that is:
- * reads of [], append(1), reads of [1], append(2), reads of [1, 2], appends that no read saw.
- */
 function buildOnlyOrder(
   { appends, reads, longest }: AppendsAndReads,
   operations: readonly Operation[],
@@ -96,7 +88,6 @@ function byCall(a: Operation, b: Operation): number {
   return a.callAt - b.callAt;
 }
 
-/** Finds the shortest read that shows the order of two appends; null unless both are appends. */
 function findOrderingRead(
   { reads, longest }: AppendsAndReads,
   first: Operation,

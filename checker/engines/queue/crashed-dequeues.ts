@@ -25,8 +25,6 @@ export interface TooManyLost {
  * Explains vanished items by crashed dequeues. For example, after enqueue(1), enqueue(2) and a
  * dequeue of 2, a crashed dequeue must have taken 1. The item that had to leave the queue first
  * gets the crashed dequeue that was called first, and so on.
- *
- * @returns all items, or a violation if a vanished item gets no dequeue
  */
 export function assignCrashedDequeues({
   items,
@@ -53,10 +51,6 @@ export function assignCrashedDequeues({
   });
 }
 
-/**
- * Finds the items that no answered dequeue returned, but that must have left the queue. They are
- * sorted by the time by which they must have left.
- */
 function findLost(items: readonly Item[], emptyDequeues: readonly Operation[]): LostItem[] {
   const firstDequeuedBehind = indexFirstToEnd(
     items.filter(({ dequeue }) => dequeue !== null),

@@ -47,7 +47,6 @@ export function findEmptyMoments(
   return moments;
 }
 
-/** Counts the items certainly enqueued before `moment`. They must be sorted by `enqueueTo`. */
 function countEnqueuedBefore(items: readonly Item[], moment: number): number {
   return countLeading(items.length, (index) => (items[index] as Item).enqueueTo < moment);
 }

@@ -20,9 +20,7 @@ interface ValueCount {
 }
 
 /**
- * Finds the first dequeue that found the queue empty while it still held an item. It compares the
- * number of enqueues and dequeues of each value. A crashed dequeue may have removed one item of any
- * value.
+ * A crashed dequeue may have removed one item of any value.
  *
  * @param operations in call order
  */

@@ -42,7 +42,6 @@ interface Phase {
   readonly emptyDequeues: Operation[];
 }
 
-/** Appends each item's enqueue and dequeue to the order. At equal times, enqueues come first. */
 function addItems(order: number[], items: readonly Item[], start = Number.NEGATIVE_INFINITY): void {
   const sorted = sortItems(items);
   const enqueueAt = new Float64Array(sorted.length);
@@ -69,7 +68,6 @@ function addItems(order: number[], items: readonly Item[], start = Number.NEGATI
   dequeueUntil(Number.POSITIVE_INFINITY);
 }
 
-/** Returns the index of the first entry of the sorted `moments` that is at least `moment`. */
 function findFirstNotBefore(moments: readonly number[], moment: number): number {
   return countLeading(moments.length, (index) => (moments[index] as number) < moment);
 }

@@ -67,8 +67,8 @@ export const queueEngine: Engine = {
 };
 
 /**
- * Returns `valid` with a linearization, or null if `items` allow none. Null does not prove a
- * violation, because the engine may have paired an enqueue with the wrong dequeue.
+ * Null does not prove a violation, because the engine may have paired an enqueue with the wrong
+ * dequeue.
  */
 function findOrder(items: readonly Item[], emptyDequeues: readonly Operation[]): Decision | null {
   const ordered = delayDrained(items);
@@ -107,11 +107,6 @@ function findProblem(
   return violation(culprits, cover.every(isUnique) ? moments : null);
 }
 
-/**
- * Returns the operations that prove that `dequeue` wrongly found the queue empty, while some of
- * `values` were still in it. These are `dequeue` itself, the enqueues of `values`, and every
- * dequeue that may have taken one of `values`.
- */
 function blameLeftOver(
   { dequeue, values }: LeftOver,
   operations: readonly Operation[],
@@ -133,10 +128,6 @@ function blameLost({ lost, crashed }: TooManyLost): Operation[] {
   return [...crashed, ...others];
 }
 
-/**
- * Returns the item's enqueue and dequeue. If the item's value was enqueued more than once, it
- * returns all operations on that value.
- */
 function listOperations({ enqueue, dequeue, repeated }: Item): readonly Operation[] {
   if (repeated !== null) return [...repeated.enqueues, ...repeated.dequeues];
   return dequeue === null ? [enqueue] : [enqueue, dequeue];
@@ -146,10 +137,6 @@ function isUnique({ repeated }: Item): boolean {
   return repeated === null;
 }
 
-/**
- * Converts a `TooManyLost` violation to the form that `explainQueue` puts into words. Returns null
- * if the violation involves a value that was enqueued more than once.
- */
 function toLostConflict({ lost, crashed }: TooManyLost): QueueConflict | null {
   const reason = lost.at(-1)?.reason;
   if (reason === undefined || !lost.every(({ item }) => isUnique(item))) return null;

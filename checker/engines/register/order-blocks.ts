@@ -5,8 +5,7 @@ import type { Readers } from './readers.ts';
 import type { Register } from './register.ts';
 
 /**
- * Orders the blocks by real time, with the method of Gibbons and Korach (1997). A block is a write,
- * the cas operations that build on it, and the reads of their values.
+ * Orders the blocks by real time, with the method of Gibbons and Korach (1997).
  *
  * A block's "zone" is the time between its first return and its last call. There are two cases:
  *
@@ -75,9 +74,6 @@ export function orderBlocks(
 }
 
 /**
- * Lists each write followed by the operations that build on it. For example: write(1), the reads of
- * 1, cas(1, 2), the reads of 2, and then the next plain write.
- *
  * @param firstVersions the initial value and the plain writes, in linearization order, as indexes
  *   into `writerByVersion`
  */

@@ -20,7 +20,7 @@ import { findRequired, findWriters, type Register } from './register.ts';
  */
 const MAX_INITIAL_VALUES = 64;
 
-/** How many operations `hasAmbiguousReads` examines. Repeated values usually show up early. */
+/** Repeated values usually show up early. */
 const MAX_EXAMINED_OPERATIONS = 64;
 
 /**
@@ -58,7 +58,6 @@ function decide(subject: Subject, initialValue: Json = null): Decision | null {
   return { verdict: 'valid', order };
 }
 
-/** Returns a linearization, the reason why there is none, or null if it finds neither. */
 function linearize(register: Register): Int32Array | Conflict | null {
   if (register.required.problem !== null) return register.required.problem;
   const readers = findReaders(register);
@@ -77,10 +76,6 @@ function violation(register: Register, conflict: Conflict): Decision {
   return { verdict: 'violation', culprits, explanation: null };
 }
 
-/**
- * Decides a register whose initial value is unknown, by running the `zones` engine once for each
- * candidate initial value.
- */
 export function decideFromAnyValue(subject: Subject, model: Model): Decision | null {
   const values = possibleStarts(model, subject.operations) ?? [];
   const violations: Decision[] = [];

@@ -8,7 +8,6 @@ import { mergeFiles } from './merge-files.ts';
 import { type CheckSettings, findCriterion, SAMPLED_OPERATIONS } from './options.ts';
 import type { Pass, Source } from './source.ts';
 
-/** The source of a history whose files are in memory. */
 export function keptFiles(parts: readonly FilePart[], settings: CheckSettings): Source {
   const [first, ...others] = parts;
   if (first === undefined) throw new Error('internal error: a history without files');

@@ -4,7 +4,6 @@ import { FileFormatError, type FileLocation } from '../file-format-error.ts';
 
 import type { FilePart } from '../file-part.ts';
 
-/** A history that was recorded in several files. */
 interface MergedFiles {
   readonly history: Paired;
   /** Finds an event's file and line. Events are numbered from 0 across all files, in file order. */
@@ -12,11 +11,8 @@ interface MergedFiles {
 }
 
 /**
- * Merges files into one history, in time order. Files never share a client: if two files both have
- * a process 0, the second file's process is renamed to `0 of FILE`.
- *
- * @throws FileFormatError if a file has no times, if the files use different clocks or time zones,
- *   or if only some files have keys
+ * Files never share a client: if two files both have a process 0, the second file's process is
+ * renamed to `0 of FILE`.
  */
 export function mergeFiles(files: readonly FilePart[]): MergedFiles {
   const earliest = files.reduce(
@@ -44,7 +40,6 @@ export function mergeFiles(files: readonly FilePart[]): MergedFiles {
 }
 
 type Locate = FilePart['locate'];
-/** Later than any real timestamp. */
 const MAX_TIME_NS = 2n ** 80n;
 /**
  * The limit on how far apart two files may start: about 52 days. With a much larger gap, times in
@@ -65,10 +60,6 @@ function checkClock({ file, history, origin }: FilePart, earliest: bigint): void
   throw new FileFormatError(file, null, `${problem}; files of one history need the same clock`);
 }
 
-/**
- * Refuses files that seem to use different time zones: one has dates without a zone, another has a
- * known zone, and they start more than half an hour apart.
- */
 function checkZones(files: readonly FilePart[]): void {
   const local = files.find(({ times }) => times.isLocal);
   if (local === undefined) return;

@@ -93,7 +93,6 @@ export function findViolation(
   return 'violation' in result ? result.violation : result.counterexample;
 }
 
-/** Turns a thrown error into a result, so that the remaining files can still be checked. */
 export function toFailure(file: string, error: unknown): HistorySource & Failure {
   const isRefused = [FileFormatError, ArgumentError, ModelError].some(
     (kind) => error instanceof kind,

@@ -7,7 +7,6 @@ import { ColumnStats, type HistoryFacts, MAX_OUTCOME_WORDS, suspectField } from 
 import { toSortableTime } from './time-fields.ts';
 import { findErrorWord, isNoError, READS, WRITES } from './vocabulary.ts';
 
-/** An operation, with the unused fields of its call and its completion. */
 interface SampledOperation {
   readonly call: () => HistoryEvent;
   readonly callValues: UnusedValues;
@@ -15,12 +14,10 @@ interface SampledOperation {
   endValues?: UnusedValues;
 }
 
-/** How many operations to sample when guessing the role of an unused field. */
 const MAX_SAMPLED_OPERATIONS = 2_000;
-/** At most this many fields are tracked. A file with more probably uses ids as field names. */
+/** A file with more probably uses ids as field names. */
 const MAX_COLUMNS = 200;
 
-/** Collects statistics about unused fields: those that the reader does not put into events. */
 export class UnusedFields {
   /** Whether any record so far had an unused field. */
   isActive = false;
@@ -41,11 +38,7 @@ export class UnusedFields {
     history.hasOutputs ||= value !== null && READS.includes(f);
   }
 
-  /**
-   * Adds an event and its unused fields to the statistics.
-   *
-   * @param isOperation whether the event's record holds both a call and its completion
-   */
+  /** @param isOperation whether the event's record holds both a call and its completion */
   add(event: HistoryEvent, values: UnusedValues, isOperation: boolean): void {
     const { process, type } = event;
     this.count(event);
@@ -102,7 +95,6 @@ export class UnusedFields {
     if (errorWord !== undefined && !isNoError(text)) errorWords.add(errorWord);
   }
 
-  /** Lists guesses about what the unused fields may be, such as "`id` is the key". */
   doubts({ paths }: Reading, isUnnamed: boolean, isPart: boolean): Doubt[] {
     const history: HistoryFacts = {
       ...this.#history,

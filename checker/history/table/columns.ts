@@ -8,10 +8,7 @@ import { stripAnswers, type TransactionStep } from '../steps.ts';
  */
 export const IN_OUTPUT: unique symbol = Symbol('the output without its answers');
 
-/**
- * Operations stored as columns, with one row per operation. This takes far less memory than an
- * object per event. The arrays may be longer than the number of operations.
- */
+/** The arrays may be longer than the number of operations. */
 export interface Columns {
   /** Each operation's id: normally the `index` field of its `invoke` event. */
   readonly ids: Float64Array;
@@ -31,20 +28,16 @@ export interface Columns {
   readonly keys: Int32Array;
   /** Each operation's outcome, stored as an index into `OUTCOMES`. */
   readonly outcomes: Uint8Array;
-  /**
-   * Each operation's argument. Use `readInput` to get it: a transaction's argument may have to be
-   * rebuilt from its output.
-   */
+  /** Use `readInput` to get it: a transaction's argument may have to be rebuilt from its output. */
   readonly inputs: (Json | undefined | typeof IN_OUTPUT)[];
   readonly outputs: (Json | undefined)[];
-  /** Each operation's error, if it has one. May be shorter than the other columns. */
+  /** May be shorter than the other columns. */
   readonly errors: (string | undefined)[];
-  /** Each operation's index in the replicated log, if known. May be shorter than other columns. */
+  /** May be shorter than other columns. */
   readonly logIndices: (number | undefined)[];
   readonly terms: (number | undefined)[];
 }
 
-/** The lookup tables for the columns that store names as numbers. */
 export interface Names {
   readonly processes: readonly string[];
   readonly fs: readonly string[];
@@ -56,8 +49,8 @@ const INTEGERS = 3;
 const BYTES_PER_ROW = 8 * DOUBLES + 4 * INTEGERS + 1;
 
 /**
- * Allocates columns for `rows` operations, and copies `old` into them. The typed arrays share one
- * buffer, because allocating buffers is slow and many histories are small.
+ * The typed arrays share one buffer, because allocating buffers is slow and many histories are
+ * small.
  */
 export function allocateColumns(rows: number, old?: Columns): Columns {
   const memory = new ArrayBuffer(rows * BYTES_PER_ROW);
@@ -110,7 +103,6 @@ export function setLogPosition(
   if (term !== undefined) setPadded(terms, row, term);
 }
 
-/** Sets `list[row]`, padding the list with `undefined` if it is too short. */
 export function setPadded<T>(list: (T | undefined)[], row: number, value: T): void {
   // V8 would turn an array with a large hole into a slow dictionary.
   while (list.length < row) list.push(undefined);

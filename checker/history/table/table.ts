@@ -205,7 +205,6 @@ function pickBytes(from: Uint8Array, positions: Int32Array | null): Uint8Array {
   return some;
 }
 
-/** An operation that reads its fields from the columns. */
 export class TableRow implements Operation {
   readonly #columns: Columns;
   readonly #names: Names;
@@ -266,7 +265,7 @@ export class TableRow implements Operation {
   }
 }
 
-/** Iterates over the given positions of a table, or over all. A class is faster than a generator. */
+/** A class is faster than a generator. */
 class RowIterator implements IterableIterator<Operation> {
   readonly #table: OperationTable;
   readonly #positions: Int32Array | null;
@@ -277,7 +276,6 @@ class RowIterator implements IterableIterator<Operation> {
     this.#positions = positions;
   }
 
-  /** Starts again from the first position. */
   [Symbol.iterator](): RowIterator {
     return new RowIterator(this.#table, this.#positions);
   }

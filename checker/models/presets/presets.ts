@@ -70,5 +70,4 @@ const knossosMutex: Model = {
   },
 };
 
-/** Models that interpret histories as other checkers do. */
 export const presets: readonly Model[] = [etcdLog, knossosCasRegister, knossosMutex, porcupineKv];

@@ -26,7 +26,6 @@ export function dropUnobservedWrites(
   return dropped.size === 0 ? operations : operations.filter((o) => !dropped.has(o));
 }
 
-/** The crashed operations that set the same value. */
 interface CrashedWrites {
   readonly operations: Operation[];
   /** The number of operations that read the value or compare with it. */
@@ -62,8 +61,8 @@ function groupCrashedByValue(
 }
 
 /**
- * Returns the crashed operations that can be dropped, because nobody observed their value. Only a
- * crashed `cas(1, 2)` may have observed 1: if the cas is dropped, a crashed `write(1)` is, too.
+ * Only a crashed `cas(1, 2)` may have observed 1: if the cas is dropped, a crashed `write(1)` is,
+ * too.
  */
 function dropUnobserved(crashed: ReadonlyMap<JsonKey, CrashedWrites>): ReadonlySet<Operation> {
   const dropped = new Set<Operation>();
@@ -81,13 +80,11 @@ function dropUnobserved(crashed: ReadonlyMap<JsonKey, CrashedWrites>): ReadonlyS
   return dropped;
 }
 
-/** The value that the operation reads or compares with; undefined for a write. */
 function getObservedValue({ f, input, output }: Operation): Json | undefined {
   if (isRead(f)) return output;
   return isList(input) && f === 'cas' ? input[0] : undefined;
 }
 
-/** The value that a write or cas sets. */
 function getWrittenValue({ f, input }: Operation): Json {
   return (isList(input) && f === 'cas' ? input[1] : input) ?? null;
 }

@@ -16,17 +16,10 @@ const WORD_BITS = 32;
  * interchangeable, so they are used in the order of their calls.
  */
 export class PendingOperations {
-  /**
-   * The pending operations that did not crash. An operation's index here is its "slot", and also
-   * its bit in the masks. A free slot is null.
-   */
+  /** The pending operations that did not crash. A free slot is null. */
   readonly slots: (Operation | null)[] = [];
-  /** Entry i is true if the operation `slots[i]` is read-only. */
   readonly isPure: boolean[] = [];
-  /**
-   * Entry i is the sub-operation that must take effect right before `slots[i]`, or null. For
-   * example, the second dequeue of a drain must follow the first.
-   */
+  /** Entry i is the sub-operation that must take effect right before `slots[i]`, or null. */
   readonly #previous: (Operation | null)[] = [];
   #lastAdded: Operation | null = null;
   /** True once an operation with several sub-operations, such as a drain, has been added. */
@@ -47,7 +40,6 @@ export class PendingOperations {
     this.#byProcess = byProcess;
   }
 
-  /** The crashed operations that are still tracked, in groups of identical ones. */
   get classes(): Iterable<readonly Operation[]> {
     return this.#classes.values();
   }
@@ -60,14 +52,12 @@ export class PendingOperations {
     return this.#slotOf.has(operation) || this.#crashedIndex.has(operation);
   }
 
-  /** Returns the index of a pending operation's bit in the masks. */
   getBit(operation: Operation): number {
     const slot = this.#slotOf.get(operation);
     if (slot !== undefined) return slot;
     return this.slotWords * WORD_BITS + (this.#crashedIndex.get(operation) ?? 0);
   }
 
-  /** Adds a pending operation that did not crash. For crashed ones, use `addCrashed`. */
   add(operation: Operation, isPure: boolean): void {
     const slot = this.#freeSlots.pop() ?? this.slots.length;
     this.slots[slot] = operation;
@@ -82,10 +72,6 @@ export class PendingOperations {
     this.slotWords = Math.max(1, Math.ceil(this.slots.length / WORD_BITS));
   }
 
-  /**
-   * True if the operation `slots[slot]` can be linearized next. It must not be linearized in `mask`
-   * yet. If it has to follow another sub-operation, that one must have taken effect.
-   */
   isOpen(slot: number, mask: Int32Array): boolean {
     if (isSet(mask, slot)) return false;
     const previous = this.#previous[slot] ?? null;
@@ -110,7 +96,6 @@ export class PendingOperations {
     else crashedClass.push(operation);
   }
 
-  /** Keeps only the crashed operations that match `isKept`, and renumbers their bits. */
   keepCrashed(isKept: (operation: Operation) => boolean): void {
     const kept = this.#crashed.filter(isKept);
     this.#crashed.length = 0;
@@ -120,7 +105,6 @@ export class PendingOperations {
     for (const operation of kept) this.addCrashed(operation);
   }
 
-  /** Returns the first of these identical crashed operations whose bit is not set in `mask`. */
   findFirstUnused(crashedClass: readonly Operation[], mask: Int32Array): Operation | null {
     for (const operation of crashedClass)
       if (!isSet(mask, this.getBit(operation))) return operation;

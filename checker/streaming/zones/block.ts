@@ -39,7 +39,6 @@ export interface Block {
   first: Value;
   /** The earliest return among the block's operations; -Infinity for the initial value's block. */
   firstReturnAt: number;
-  /** The latest call among the block's operations. */
   lastCallAt: number;
   /**
    * The time by which a later write has certainly overwritten this block's last value; Infinity if
@@ -48,7 +47,6 @@ export interface Block {
   closedAt: number;
 }
 
-/** Creates the `Value` for a write or cas that was just called. */
 export function makeValue(
   key: JsonKey,
   writer: Operation | null,
@@ -77,7 +75,6 @@ export function makeBlock(first: Value): Block {
   return block;
 }
 
-/** Returns the operations on this value that are not linearized yet: the write, then the reads. */
 export function listUnsettledOperations({
   writer,
   isWriterSettled,

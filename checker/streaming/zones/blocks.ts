@@ -3,16 +3,12 @@ import type { Operation } from '../../history/operation.ts';
 import { type Block, listUnsettledOperations, makeBlock, makeValue, type Value } from './block.ts';
 import type { SettledOperations } from './settled-queue.ts';
 
-/**
- * Tracks the values that can still be read from a register. It groups the values and their
- * operations into blocks: chains such as write(1), cas(1, 2), cas(2, 3).
- */
+/** Tracks the values that can still be read from a register. */
 export class Blocks {
   /** All readable values, including those of pending and crashed writes. */
   readonly #values = new Map<JsonKey, Value>();
   readonly #active: ActiveBlocks = new ActiveBlocks();
 
-  /** @param initial the register's first value */
   constructor(initial: JsonKey) {
     const value = makeValue(initial, null, undefined);
     this.#values.set(initial, value);
@@ -23,10 +19,7 @@ export class Blocks {
     return { blocks: this.#active.count, values: this.#values.size };
   }
 
-  /**
-   * Records the value of a write that was just called. Returns false if the value is a duplicate of
-   * one that is still readable.
-   */
+  /** Returns false if the value is a duplicate of one that is still readable. */
   addValue(key: JsonKey, writer: Operation, replacedKey: JsonKey | undefined): boolean {
     if (this.#values.has(key)) return false;
     this.#values.set(key, makeValue(key, writer, replacedKey));
@@ -34,8 +27,6 @@ export class Blocks {
   }
 
   /**
-   * Records that a read, a write or a successful cas has returned.
-   *
    * @param key the value that the operation read or wrote
    * @returns false on a violation, such as a read of a value that nobody wrote
    */
@@ -84,7 +75,6 @@ export class Blocks {
     return [...settled, { operations, firstReturnAt, lastCallAt, isPart: true }];
   }
 
-  /** Removes and returns the operations of all remaining blocks, at the end of the history. */
   settleAll(): SettledOperations[] {
     return this.#settleBlocks(() => true);
   }
@@ -155,8 +145,7 @@ export class Blocks {
 }
 
 /**
- * The blocks that are not linearized yet. A block is a write, the cas operations that build on it,
- * and the reads of their values. It is added here when one of its operations returns.
+ * The blocks that are not linearized yet. A block is added here when one of its operations returns.
  *
  * Block X must precede block Y if an operation of X returned before one of Y was called. If Y must
  * also precede X, the history is not linearizable (Gibbons and Korach 1997).

@@ -20,10 +20,7 @@ interface WaitingCas {
   readonly uncertainFrom: Position | null;
 }
 
-/**
- * The failed cas operations that have returned but are not linearized yet. For example, a failed
- * cas(1, 2) waits here until the register holds a value other than 1.
- */
+/** The failed cas operations that have returned but are not linearized yet. */
 export class FailedCas {
   /** The failed cas operations that are not linearized yet, sorted by return time. */
   readonly #waiting = new Map<Operation, WaitingCas>();
@@ -48,9 +45,6 @@ export class FailedCas {
   }
 
   /**
-   * Appends the failed cas operations that can be linearized now. A failed cas(1, 2) is ready when
-   * all earlier operations are linearized and the register holds a value other than 1.
-   *
    * @param held the register's current value
    * @param oldestReturn returns the earliest return time of the operations not yet linearized
    */
@@ -77,7 +71,6 @@ export class FailedCas {
     return false;
   }
 
-  /** Adjusts the stored positions after the linearization drops its first `removed` operations. */
   shiftPositions(removed: number): void {
     for (const [operation, { value, uncertainFrom }] of this.#waiting) {
       if (uncertainFrom === null) continue;

@@ -74,8 +74,6 @@ export class OrderBuilder {
   }
 
   /**
-   * Records that a failed cas has returned.
-   *
    * @param value the value that the cas expected
    * @param hasRoom true if the cas fits into any order of the other operations
    */
@@ -85,12 +83,7 @@ export class OrderBuilder {
     this.#failedCas.add(operation, value, uncertainFrom);
   }
 
-  /**
-   * Appends settled operations to the linearization. Settled means that no future operation can
-   * precede them.
-   *
-   * @returns false if this engine must give up, because it cannot linearize a failed cas
-   */
+  /** @returns false if this engine must give up, because it cannot linearize a failed cas */
   addSettled(settled: readonly SettledOperations[]): boolean {
     this.#queue.add(settled);
     this.#appendFailedCas();
@@ -110,11 +103,7 @@ export class OrderBuilder {
     return this.#queue.operations <= MAX_WAITING_OPERATIONS;
   }
 
-  /**
-   * Completes and verifies the linearization at the end of the history.
-   *
-   * @returns false if this engine must give up, because it cannot linearize a failed cas
-   */
+  /** @returns false if this engine must give up, because it cannot linearize a failed cas */
   finish(settled: readonly SettledOperations[]): boolean {
     if (!this.addSettled(settled) || this.#queue.operations + this.#failedCas.count > 0) {
       return false;
@@ -127,7 +116,6 @@ export class OrderBuilder {
    * Verifies and discards the part of the linearization that can no longer change.
    *
    * @param mustHold selects the operations that the linearization must contain
-   * @throws Error if the linearization is wrong, which is a bug in this checker
    */
   cut(mustHold: (operation: Operation) => boolean = () => false): void {
     const end = { at: this.#order.length, held: this.#held };

@@ -12,7 +12,6 @@ import { Blocks } from './blocks.ts';
 import { OrderBuilder } from './order-builder.ts';
 import { readRegisterValues } from './register-values.ts';
 
-/** What another engine needs in order to continue the check when `ZonesStream` gives up. */
 interface Handover {
   /** The value that the register holds after all verified operations. */
   readonly state: Json;
@@ -62,7 +61,6 @@ export class ZonesStream implements StreamEngine {
     return [this.#order.start];
   }
 
-  /** True if a failed cas is waiting to be linearized and might not fit anywhere. */
   get hasUncertainCas(): boolean {
     return this.#order.hasUncertainCas;
   }
@@ -133,8 +131,8 @@ function getEventTime({ kind, operation }: HandoverEvent): number {
 }
 
 /**
- * True if `ZonesStream` supports the model. The model must be built in, because `zones` recognizes
- * models by name, and a custom model may reuse a built-in name.
+ * The model must be built in, because `zones` recognizes models by name, and a custom model may
+ * reuse a built-in name.
  */
 export function canUseZones(model: Model, engines: readonly Engine[]): boolean {
   return engines.includes(zones) && isBuiltIn(model) && zones.models.includes(model.name);

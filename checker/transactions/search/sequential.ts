@@ -13,10 +13,7 @@ const GAVE_UP = {
     'values repeat, and the search for an order reached its limit; write each value only once',
 } as const;
 
-/**
- * Decides whether single operations are sequentially consistent. Unlike the dependency graph, this
- * allows repeated values, but it can take exponential time.
- */
+/** Unlike the dependency graph, this allows repeated values, but it can take exponential time. */
 export function decideSequential(task: Task): Decision {
   const { history, nowMs, untilMs } = task;
   const { table, firstSteps, keyNumbers } = history;
@@ -39,7 +36,7 @@ export function decideSequential(task: Task): Decision {
   return found === null ? GAVE_UP : { verdict: 'violation', findings: [found] };
 }
 
-/** Merges the orders of all keys. Null if they contradict the order of some process. */
+/** Null if the orders contradict the order of some process. */
 function mergeOrders({ table }: Transactions, orders: readonly Int32Array[]): Int32Array | null {
   const graph = new Graph(table.length, false, 0);
   for (const order of orders)
