@@ -4,7 +4,6 @@
 export interface Clock {
   /** Nanoseconds since the start of the cluster, as an integer that never decreases. */
   nowNs(): number;
-  /** Resolves after `durationMs` on this clock. */
   sleep(durationMs: number): Promise<void>;
 }
 
@@ -18,12 +17,10 @@ export interface Skew {
   readonly rate?: number;
 }
 
-/** An event on a clock that has not happened yet. */
 export interface Timer {
   cancel(): void;
 }
 
-/** A clock that can also start events. */
 export interface Scheduler extends Clock {
   after(delayNs: number, action: () => void): Timer;
   /**

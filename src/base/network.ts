@@ -13,7 +13,6 @@ export function nodeName(node: NodeId, names: NodeNames = []): string {
 export type ClientHost = `c${number}`;
 export type Endpoint = NodeId | ClientHost;
 
-/** Whether `endpoint` is a node rather than a client host. */
 export function isNode(endpoint: Endpoint): endpoint is NodeId {
   return typeof endpoint === 'number';
 }
@@ -29,7 +28,6 @@ export interface Link {
   readonly carries: 'requests' | 'replies' | 'both';
 }
 
-/** Clients share at most this many hosts. */
 export const MAX_CLIENT_HOSTS = 10;
 
 /** The host that client `i` (from 0) runs on. */

@@ -13,7 +13,7 @@ import { parsePlainArguments } from './usage/plain-arguments.ts';
 /** How long open work gets to finish by itself. */
 const GRACE_MS = 500;
 
-/** The whole life of a process that runs one command. Never throws. */
+/** Never throws. */
 export async function main(args: readonly string[]): Promise<void> {
   surviveLostOutput();
   if (isUnderNohup()) process.on('SIGHUP', () => {});
@@ -28,7 +28,7 @@ export async function main(args: readonly string[]): Promise<void> {
   if (hasLoadedClient()) endSoon();
 }
 
-/** Runs one command and sets the exit code of the process. Never throws. */
+/** Never throws. */
 export async function execute(args: readonly string[]): Promise<void> {
   try {
     const plain = args[0] === 'check' ? await preparePlainCheck(args.slice(1)) : null;

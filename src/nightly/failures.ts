@@ -29,7 +29,6 @@ export type FailureStatus =
 export interface FailedSeed {
   /** The latest run that failed. */
   readonly line: FailureLine;
-  /** The folder of the night that has this run. */
   readonly folder: string;
   /** The version of the store for which runs are counted. */
   readonly version: string;
@@ -116,7 +115,6 @@ function groupBySeed(lines: readonly FailureLine[]): Map<string, FailureLine[]> 
   return groups;
 }
 
-/** Names a run of the night. */
 export function seedKey({ claim, cluster, seed }: Pick<Job, 'claim' | 'cluster' | 'seed'>): string {
   return `${cluster} ${seed} ${claim}`;
 }

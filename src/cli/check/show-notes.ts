@@ -4,7 +4,6 @@ import type { CheckedHistory } from '../../../checker/formats/files/result.ts';
 import { ETCD } from '../../../checker/formats/records/json/etcd-model.ts';
 import { plural } from '../../../checker/plural.ts';
 
-/** The result of a whole history or of a stream. */
 export type ShownResult = Omit<Result, 'results' | 'counterexample'>;
 
 const TUPLES =
@@ -19,7 +18,6 @@ const TIES =
 /** Longer lists are shortened. `--json` has them in full. */
 const MAX_LISTED_NAMES = 12;
 
-/** Describes what the reader guessed or ignored. */
 export function describeReading({
   format,
   notes,
@@ -43,7 +41,6 @@ export function describeReading({
   ];
 }
 
-/** For a valid history, says how many answers actually tested the store. */
 export function describeEvidence({ result, evidence }: CheckedHistory): string[] {
   const { answers, writtenValues, acquisitions } = evidence;
   if (result.verdict !== 'valid' || writtenValues + acquisitions === 0) return [];
@@ -51,7 +48,6 @@ export function describeEvidence({ result, evidence }: CheckedHistory): string[]
   return [`${acquisitions || writtenValues} of ${plural(answers, 'answer')} ${what}`];
 }
 
-/** Lists the reasons why a history without a violation may prove less than it seems to. */
 export function describeWeakness({ result, evidence, notes, format }: CheckedHistory): string[] {
   const lines = describeUncheckedCas(result);
   if (result.verdict === 'violation') return lines;
@@ -89,7 +85,6 @@ function listSome(names: readonly string[]): string {
   return names.slice(0, MAX_LISTED_NAMES).join(', ') + (more > 0 ? ` and ${more} more` : '');
 }
 
-/** Formats counts as `word (count)`, most frequent first. */
 function listCounts(counts: Readonly<Record<string, number>>): string {
   const sorted = Object.entries(counts).sort(([, a], [, b]) => b - a);
   return listSome(sorted.map(([word, count]) => `${word} (${count})`));

@@ -30,7 +30,6 @@ const SINGLE_NAMES =
   'each operation counts as a transaction; T4 is the one that was called at event 4, counted from 0';
 const STREAM_HINT = 'without --stream, later answers help, so more can be decided';
 
-/** Formats the result for a single history, line by line. */
 export function formatResult(entry: PathResult): string[] {
   if ('run' in entry) return verdictLines(entry.run);
   const reading = entry.reading === undefined ? [] : [entry.reading];
@@ -52,11 +51,7 @@ export function formatResult(entry: PathResult): string[] {
   ];
 }
 
-/**
- * Converts a result to the object that `--json` prints.
- *
- * @param file the file that this object is for, if the history has several
- */
+/** @param file the file that this object is for, if the history has several */
 export function toJson(entry: PathResult, file: string = entry.file): object {
   const named = entry.files === undefined ? entry : { ...entry, file };
   if ('run' in named) {
@@ -89,7 +84,6 @@ export function indent(lines: readonly string[]): string[] {
   return lines.map((line) => `  ${line}`);
 }
 
-/** Returns the lines that go below the verdict. */
 export function describeDetails(entry: PathResult): string[] {
   if ('run' in entry) return entry.verdict === 'valid' ? [] : verdictLines(entry.run);
   if (!('result' in entry)) return [entry.problem];
@@ -105,7 +99,6 @@ export function describeForPage(entry: CheckedFile): string[] {
   return [...describeEvidence(entry), ...details, ...reading];
 }
 
-/** Says where the violation is, and which flags might resolve it. */
 function describeViolation(entry: CheckedFile): string[] {
   const violation = findViolation(entry.result);
   // An anomaly names its transactions itself.
@@ -156,7 +149,6 @@ function explain({ files, details, result }: CheckedFile): string[] {
   ];
 }
 
-/** Says why a verdict is inconclusive or weak, and how the file was read. */
 function describeCaveats(entry: CheckedFile): string[] {
   const { result, evidence, file } = entry;
   const lines: string[] = [];
@@ -176,7 +168,6 @@ type Violation = Pick<Counterexample, 'key' | 'violatingOperation'>;
 /** A longer initial value is not suggested, because nobody would type it. */
 const MAX_VALUE_LENGTH = 80;
 
-/** Suggests flags for a violation that may be caused by the wrong model or initial value. */
 function suggestFlags(checked: CheckedHistory, violation: Violation): string[] {
   return [
     ...(checked.details.readsAppendedStrings
@@ -187,7 +178,6 @@ function suggestFlags(checked: CheckedHistory, violation: Violation): string[] {
   ];
 }
 
-/** Explains why a Jepsen history that passes in Knossos is a violation here. */
 function suggestKnossosModel(
   { format, history, result }: CheckedHistory,
   { violatingOperation }: Violation,
@@ -199,7 +189,6 @@ function suggestKnossosModel(
   return [`${why}; for its rules, pass --model knossos-cas-register`];
 }
 
-/** Suggests `--initial-value` if data from before the test would explain the wrong answer. */
 export function suggestInitialValue(
   { history, result }: Pick<CheckedHistory, 'history' | 'result'>,
   violation: Violation,

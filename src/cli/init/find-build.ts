@@ -10,11 +10,9 @@ import { toSlashes } from './lab-files.ts';
 /**
  * The command that builds the program of a store after a checkout. Null if there is nothing to
  * build.
- *
  * @param project the folder in which the command will run
  * @param store the folder with the `splitbrain.yaml`, relative to the project
  * @param root the root of the repository
- * @throws UsageError if a checkout would lack the program, and we do not know how to build it
  */
 export function findBuild(project: string, store: string, root: string): string | null {
   const folder = resolve(project, store);

@@ -26,7 +26,6 @@ export function stopOnSignal(cluster: Cluster): void {
 /** `timeout` and npm send the same signal twice. A person takes longer to press Ctrl-C again. */
 const SAME_SIGNAL_MS = 100;
 
-/** What the user is told after the first and the second signal. */
 interface StopTexts {
   readonly first: string;
   readonly second: string;
@@ -62,13 +61,11 @@ export class Interrupt {
     process.on('SIGHUP', this.#onHangup);
   }
 
-  /** Sets the cluster to remove if the process must end at once. */
   watch(cluster: Cluster): void {
     this.#cluster = cluster;
     setLastAction(() => cluster.stop());
   }
 
-  /** Gives signals their usual effect again. */
   release(): void {
     process.off('SIGINT', this.#onSignal);
     process.off('SIGTERM', this.#onSignal);

@@ -98,7 +98,6 @@ function judge(
   };
 }
 
-/** `+4000 ms`. */
 function offsetText(offsetMs: number): string {
   return `${offsetMs > 0 ? '+' : ''}${Math.round(offsetMs)} ms`;
 }
@@ -144,7 +143,6 @@ function listProfiles({ system }: DrawContext): readonly ('wall' | 'rate')[] {
   return able.length === 0 ? ['wall', 'rate'] : able;
 }
 
-/** One node, the leader, or some but not all. */
 function drawTarget(random: Random, nodes: readonly NodeId[]): Target {
   const draw = random.int(3);
   if (draw === 0) return 'leader';

@@ -13,7 +13,6 @@ interface Condition {
   holds(snapshot: Snapshot, oldLeader: NodeId | null): boolean;
 }
 
-/** What a scenario can wait for or expect. */
 export type ConditionName = GeneralCondition | `n${number} leads`;
 
 type GeneralCondition =
@@ -75,7 +74,6 @@ const CONDITIONS: Readonly<Record<GeneralCondition, Condition>> = {
   },
 };
 
-/** All conditions except those that name a node. */
 export const generalConditions: readonly GeneralCondition[] = Object.keys(
   CONDITIONS,
 ) as GeneralCondition[];
@@ -86,13 +84,11 @@ export function getCondition(name: ConditionName): Condition {
   return { evidence: LEADER, holds: ({ leader }) => leader?.node === node };
 }
 
-/** The condition with the user's name for its node: `kv2 leads`. */
 export function describeCondition(name: ConditionName, names: NodeNames): string {
   const node = nodeIn(name);
   return node === null ? name : `${nodeName(node, names)} leads`;
 }
 
-/** The node that a condition such as `n2 leads` names. Null if it names none. */
 export function nodeIn(name: ConditionName): NodeId | null {
   const [, node] = /^n(\d+) /.exec(name) ?? [];
   return node === undefined ? null : Number(node);
@@ -111,8 +107,7 @@ function haveSameState([first, ...rest]: readonly NodeStatus[]): boolean {
 const POLL_MS = 2;
 
 /**
- * Waits until a condition holds. False if it did not hold before `untilNs` or a stop.
- *
+ * False if it did not hold before `untilNs` or a stop.
  * @param oldLeader called for each observation, because a fault may hit another leader
  */
 export async function waitForCondition(

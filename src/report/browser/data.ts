@@ -10,14 +10,13 @@ export async function readData(): Promise<PageData> {
   return await new Response(json).json();
 }
 
-/** An element that the page always has. */
 export function element<T extends HTMLElement>(id: string): T {
   const found = document.getElementById(id);
   if (!found) throw new Error(`the page lacks #${id}`);
   return found as T;
 }
 
-/** Entry `i` of a column. All columns have the same length. */
+/** All columns have the same length. */
 export function cell(column: readonly number[], i: number): number {
   return column[i] ?? 0;
 }
@@ -28,7 +27,6 @@ export function endNsOf(data: PageData, i: number): number {
   return length === null ? data.endNs : cell(data.operations.startNs, i) + length;
 }
 
-/** Creates an element with a text. */
 export function make(tag: string, text: string, className = ''): HTMLElement {
   const created = document.createElement(tag);
   created.textContent = text;

@@ -33,7 +33,6 @@ export interface OperationColumns {
   readonly state: readonly (string | null)[];
 }
 
-/** A fault as a coloured band in the background. */
 export interface Band {
   readonly id: string;
   readonly kind: string;

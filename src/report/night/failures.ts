@@ -6,7 +6,6 @@ import { command } from '../sections/parts.ts';
 import { badge } from '../sections/verdict.ts';
 import type { FailureRow } from './night-page-data.ts';
 
-/** Each failure with its age, how certain it is, and how to repeat it. */
 export function failureList(failures: readonly FailureRow[]): Html {
   if (failures.length === 0) return h('p', null, 'No run has failed.');
   return failures.map((failure) =>
@@ -44,7 +43,6 @@ function ageOf({ since, isNew }: FailureRow): string {
   return isNew ? 'Found this night' : `Since the night of ${date(since).slice(0, 10)}`;
 }
 
-/** How certain the failure is. */
 function rateOf({ status, failed, runs, seeds }: FailureRow): string {
   const others = seeds === 1 ? '' : ` ${countNoun(seeds, 'seed')} failed like this.`;
   switch (status) {

@@ -137,7 +137,6 @@ export function renderFailure(system: string, failure: FailureRow): string {
   });
 }
 
-/** The claims of a store without the rest of the night. */
 export function renderClaims(store: {
   readonly system: string;
   readonly version: string | null;

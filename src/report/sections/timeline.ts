@@ -32,7 +32,6 @@ function legend({ violation, violationName, keys, bands }: PageData): Html {
   ]);
 }
 
-/** The timeline of a run. */
 export function timelineSection({ config }: RunFile, data: PageData): Html {
   const losses = getTraits(config).hasVirtualTime
     ? ' Even without faults, some operations can time out, because the simulator loses a few packets.'
@@ -45,7 +44,6 @@ export function timelineSection({ config }: RunFile, data: PageData): Html {
   );
 }
 
-/** The timeline of a history that somebody recorded. */
 export function historyTimeline(data: PageData): Html {
   const isShared = new Set(data.operations.process).size > data.laneCount;
   const others = isShared ? ', or several that were active one after another' : '';

@@ -132,7 +132,6 @@ export const UNCAUGHT = 'uncaught exception';
 /** A store failed to stay up or to recover. That is a violation, but its answers may be right. */
 export type RecoveryProblem = typeof FAILED_RESTART | typeof OUTAGE | typeof UNCAUGHT;
 
-/** The recovery problem that the key of a finding stands for, or null. */
 export function findRecoveryProblem(key: string | undefined): RecoveryProblem | null {
   return key === FAILED_RESTART || key === OUTAGE || key === UNCAUGHT ? key : null;
 }

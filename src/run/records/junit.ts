@@ -3,7 +3,6 @@ import { findRecoveryProblem } from '../findings/finding.ts';
 import { describePromise } from '../findings/promise.ts';
 import type { VerdictFile } from './results.ts';
 
-/** The outcome of a case that did not pass. */
 interface JunitProblem {
   /** `failure`: the store is broken. `error`: the test did not work. */
   readonly kind: 'failure' | 'error';
@@ -16,7 +15,6 @@ export interface JunitCase {
   readonly className: string;
   readonly name: string;
   readonly seconds?: number;
-  /** Missing if the case passed. */
   readonly outcome?: JunitProblem | 'skipped';
 }
 
@@ -54,10 +52,7 @@ function verdictCase({
   };
 }
 
-/**
- * Writes JUnit XML with one suite. The format has no standard; this is the part of it that CI
- * systems share.
- */
+/** The format has no standard; this is the part of it that CI systems share. */
 export function junitXml(suite: string, cases: readonly JunitCase[]): string {
   const outcomes = cases.map(({ outcome }) =>
     typeof outcome === 'object' ? outcome.kind : outcome,

@@ -86,7 +86,6 @@ export async function ensureVerdict(
   await concludeFolder(folder, findSystem, own);
 }
 
-/** Finds the verdict of a run that was killed before it had one. */
 export async function concludeFolder(
   folder: string,
   findSystem: SystemFinder,

@@ -24,7 +24,6 @@ import {
 } from './reductions.ts';
 import type { Repeater } from './repeat.ts';
 
-/** A run that failed, as a scenario that repeats it. */
 export interface FailedRun {
   readonly scenario: WholeScenario;
   readonly verdict: VerdictFile;
@@ -52,7 +51,6 @@ const MARGIN_MS = 2000;
  */
 const TRIES = 3;
 
-/** The simplest failure that was found. */
 export interface Simplest extends FailedRun {
   /**
    * Whether each of its faults is needed: without it, nothing failed with any seed that was tried.
@@ -60,11 +58,7 @@ export interface Simplest extends FailedRun {
   readonly isMinimal: boolean;
 }
 
-/**
- * Looks for the simplest run that fails in the same way.
- *
- * @returns null if the run does not fail again
- */
+/** @returns null if the run does not fail again */
 export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
   const { plan, stop, repeater, onProgress = () => {} } = request;
   const { system } = plan;
@@ -143,7 +137,6 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
   }
 }
 
-/** Tries scenarios, each of them once. */
 class Attempts {
   readonly #plan: PlannedRun;
   readonly #original: VerdictFile;

@@ -69,7 +69,6 @@ export function explainUnusedClocks(notes: string): string {
   }
 }
 
-/** The clocks of the nodes. */
 export class Clocks {
   readonly #holders: Holders;
 
@@ -77,10 +76,7 @@ export class Clocks {
     this.#holders = holders;
   }
 
-  /**
-   * Changes the offset of a node's wall clock, the rate of all its clocks, or both. Resolves when
-   * the node has used a new offset, or after a second.
-   */
+  /** Resolves when the node has used a new offset, or after a second. */
   async skew(node: NodeId, skew: Skew): Promise<void> {
     const variables = Object.entries(skewVariables(skew)).map(
       ([name, value]) => `${name}=${value}`,
@@ -97,10 +93,6 @@ export class Clocks {
     return file.hasAsked ? file : null;
   }
 
-  /**
-   * @param profiles how the nodes' clocks will be skewed
-   * @throws UsageError if the time or the timers of a node would not follow its clocks
-   */
   async check(
     services: ReadonlyMap<NodeId, string>,
     profiles: Readonly<Record<NodeId, ClockProfile>>,

@@ -28,7 +28,6 @@ export interface ClusterParts extends ProjectParts {
 }
 
 export interface StartHooks {
-  /** Aborts the start. */
   readonly signal: AbortSignal;
   /** Called before the first container may exist. */
   readonly onCreating: () => void;
@@ -45,16 +44,12 @@ export interface RunningCluster extends Network {
   readonly portWatch: PortWatch;
   /** Services that have a restart policy. */
   readonly restarting: ReadonlySet<string>;
-  /** Null if no clock will be skewed. */
   readonly clocks: Clocks | null;
-  /** Null if the power will not be cut. */
   readonly disks: Disks | null;
   inspect(node: NodeId): NodeFacts;
 }
 
 /**
- * Starts the network, then the nodes, and waits until all nodes answer.
- *
  * @throws UsageError if the system cannot be tested
  * @throws HarnessError if something fails; some containers may exist nevertheless
  */
@@ -127,7 +122,6 @@ function makeProbe(
   };
 }
 
-/** The address of a node on a route from this machine. */
 export function findAddress(
   { services }: ClusterLayout,
   { ports }: Network,

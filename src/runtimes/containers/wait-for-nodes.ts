@@ -27,7 +27,6 @@ const POLL_MS = 100;
 const DELAY_MS = 5000;
 
 export interface StartingNodes {
-  /** Service names by node. */
   readonly services: ReadonlyMap<NodeId, string>;
   readonly definition: Pick<ComposeProject, 'port' | 'roles' | 'timeouts'>;
   /** Services that Docker restarts when they exit. Some exit until their peers are reachable. */
@@ -69,7 +68,6 @@ export async function waitForNodes(
   }
 }
 
-/** What Docker and the kernel know about a node. */
 export function inspectNode(
   { services, definition, processes, portWatch }: StartingNodes,
   node: NodeId,
@@ -81,7 +79,6 @@ export function inspectNode(
   return { name, port, ports: { open: [...open], local: [...local] } };
 }
 
-/** Throws an error if the node will never answer. */
 async function checkNode(starting: StartingNodes, node: NodeId, waitedMs: number): Promise<void> {
   const { definition, restarting, processes, containers, clients } = starting;
   const facts = { ...inspectNode(starting, node), error: clients.leadsError };

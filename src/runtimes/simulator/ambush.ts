@@ -63,7 +63,6 @@ interface Machines {
   reconnect(from: NodeId, to: NodeId, afterMs: number): void;
 }
 
-/** Hits nodes while they do something rare, and restarts each soon after. */
 export class Ambush {
   readonly #random: Random;
   readonly #scheduler: Scheduler;
@@ -105,7 +104,6 @@ export class Ambush {
     if (moment !== null && this.#takeTurn(node, moment)) this.#aim(node);
   }
 
-  /** A node has just sent its vote. */
   noticedVote(node: NodeId, candidate: NodeId): void {
     if (!this.#takeTurn(node, 'vote')) return;
     this.#scheduler.after(1000 * this.#random.int(VOTER.delayUs), () => {

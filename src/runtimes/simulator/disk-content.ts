@@ -1,4 +1,3 @@
-/** A file on a simulated disk. */
 export class SimFile {
   #buffer = Buffer.alloc(4096);
   #length = 0;
@@ -46,13 +45,11 @@ export class SimFile {
   }
 }
 
-/** The files on a simulated disk, and what of them survives a power cut. */
 export class DiskContent {
   #files = new Map<string, SimFile>();
   /** The files by the names that survive a power cut. */
   #durableFiles = new Map<string, SimFile>();
 
-  /** All file names in ascending order. */
   get names(): string[] {
     return [...this.#files.keys()].sort();
   }
@@ -87,7 +84,6 @@ export class DiskContent {
     this.syncNames();
   }
 
-  /** Makes all created, renamed and removed names durable. */
   syncNames(): void {
     this.#durableFiles = new Map(this.#files);
   }

@@ -5,7 +5,6 @@ import type { NodeDisk } from '../../contract/system.ts';
 import type { DiskMoment } from './ambush.ts';
 import type { DiskState } from './probes.ts';
 
-/** What a machine reports about the program that runs on it. */
 export interface MachineEvents {
   /**
    * A whole line on standard output, without its end. `atNs` is when it was written, which may be a
@@ -20,7 +19,6 @@ export interface MachineEvents {
   ended(exit: ProgramExit): void;
 }
 
-/** How a program ended. */
 export interface ProgramExit {
   /** Continues a sentence about the node: `exited with code 3`, `crashed`. */
   readonly what: string;
@@ -52,7 +50,6 @@ export function formatRefusalLine(what: string): string {
   return `splitbrain: refused ${what}, which cannot be simulated`;
 }
 
-/** The inverse of `formatRefusalLine`; undefined for any other line. */
 export function readRefusalLine(line: string): string | undefined {
   return /splitbrain: refused (.+), which cannot be simulated$/.exec(line)?.[1];
 }
@@ -67,7 +64,6 @@ export interface Machine {
   readonly isUp: boolean;
   /** The names in its data folder. */
   readonly files: readonly string[];
-  /** Starts the program, unless it runs. */
   start(): void;
   /** Writes a line to the program's standard input. Nothing happens if it is down. */
   write(line: string): void;
@@ -78,7 +74,7 @@ export interface Machine {
   pause(): void;
   /** The program continues, and reads what has arrived meanwhile. */
   resume(): void;
-  /** Kills the program, and loses what it had not synced. Missing if the machine cannot do it. */
+  /** Missing if the machine cannot do it. */
   powerCut?(): Promise<void>;
   /** Missing if it cannot lose power. */
   readonly diskState?: DiskState;

@@ -25,7 +25,6 @@ export interface DiskFailureRates {
   readonly syncFailsPer10k: number;
 }
 
-/** The operations of `Disk`. */
 export type DiskOperation =
   | 'list'
   | 'read'
@@ -84,7 +83,6 @@ export class SimDisk implements Disk {
     this.#syncLatencyUs = 1000 * syncLatencyMs;
   }
 
-  /** How many calls were delayed or refused because of `problem`. */
   get affectedCalls(): number {
     return this.#affectedCalls;
   }
@@ -94,7 +92,6 @@ export class SimDisk implements Disk {
     return { hasUnsynced, hasFailedSync: this.#hasFailedSync };
   }
 
-  /** Replaces what is wrong with this disk. */
   setProblem(problem: DiskProblem): void {
     this.#problem = problem;
     if (problem.isStalled || !this.#isWaiting) return;

@@ -15,7 +15,6 @@ export type SnapshotLine =
   | { readonly key: string; readonly value: Value }
   | ({ readonly session: number } & Session);
 
-/** A snapshot is invalid, incomplete or damaged. */
 export class SnapshotError extends Error {
   override readonly name = 'SnapshotError';
 }
@@ -54,10 +53,7 @@ export class Capture {
   }
 }
 
-/**
- * @param number the line number, from 1, for errors
- * @throws SnapshotError if this is not a line of a snapshot
- */
+/** @param number the line number, from 1, for errors */
 export function parseSnapshotLine(text: string, number: number): SnapshotLine {
   let line: unknown;
   try {

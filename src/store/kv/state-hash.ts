@@ -14,7 +14,6 @@ export class HashedMap<K, V> {
     this.#hashEntry = hashEntry;
   }
 
-  /** A short hash of this map alone. */
   get checksum(): number {
     return this.#checksum;
   }
@@ -41,11 +40,6 @@ export class HashedMap<K, V> {
     this.#map.delete(key);
   }
 
-  /**
-   * All current entries. They do not change until `release()`.
-   *
-   * @throws Error if another capture is in progress
-   */
   capture(): IterableIterator<[K, V]> {
     const captured = this.#map.capture();
     return (function* () {
@@ -53,7 +47,6 @@ export class HashedMap<K, V> {
     })();
   }
 
-  /** Ends the capture. Its iterator must not be used after that. */
   release(): void {
     this.#map.release();
   }
@@ -64,7 +57,6 @@ interface Hashed<V> extends TextHash {
   readonly value: V;
 }
 
-/** A hash of 64 bits, in two halves. */
 export interface TextHash {
   readonly high: number;
   readonly low: number;

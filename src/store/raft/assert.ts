@@ -14,8 +14,6 @@ export class RaftAssertionError extends Error {
 
 /**
  * Checks an invariant, in production too. A failure stops the server and makes the run a violation.
- *
- * @throws RaftAssertionError if `condition` is false
  */
 export function assert(
   condition: boolean,

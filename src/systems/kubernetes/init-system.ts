@@ -13,7 +13,6 @@ import { isResourceName } from './read-definition.ts';
 /** A public image that has all that the agent needs. */
 const AGENT_IMAGE = 'nicolaka/netshoot:v0.13';
 
-/** The options of `init --kubernetes`. */
 export interface KubernetesChoice {
   /** Such as `statefulset/etcd`. */
   readonly kubernetes: string;
@@ -22,11 +21,7 @@ export interface KubernetesChoice {
   readonly image?: string | undefined;
 }
 
-/**
- * Describes the pods of a StatefulSet in a new folder. It changes nothing in the cluster.
- *
- * @throws UsageError if one of the files exists, or the StatefulSet does not
- */
+/** Describes the pods of a StatefulSet in a new folder. It changes nothing in the cluster. */
 export async function initKubernetesSystem(
   folder: string,
   choice: KubernetesChoice,

@@ -151,7 +151,6 @@ const KAFKA: Exchanges = {
   },
 };
 
-/** The operations that change nothing. */
 const READS = ['read', 'poll', 'list_committed_offsets'];
 
 /** By workload. All others build on the key-value store. */
@@ -175,12 +174,10 @@ const WORKLOADS: Readonly<Record<string, Exchanges>> = {
   echo: { echo: { fields: ({ value }) => ({ echo: value }), result: anythingIn('echo') } },
 };
 
-/** Whether clients of this workload read and write keys. */
 export function usesKeys(workload: string): boolean {
   return !(workload in WORKLOADS);
 }
 
-/** Whether clients of this workload append to lists in transactions. */
 export function usesLists(workload: string): boolean {
   return WORKLOADS[workload] === TRANSACTIONS;
 }
@@ -190,11 +187,7 @@ export function setupRequests(workload: string, nodes: readonly string[]): reado
   return workload === 'broadcast' ? [{ type: 'topology', topology: makeGrid(nodes) }] : [];
 }
 
-/**
- * The request for an operation, without its `msg_id`.
- *
- * @throws UsageError if the protocol has no such operation
- */
+/** The request for an operation, without its `msg_id`. */
 export function toRequest(workload: string, operation: Invocation): Body {
   return { type: operation.f, ...findExchange(workload, operation).fields(operation) };
 }
@@ -267,7 +260,6 @@ function toProgramKey(key = ''): Json {
   return digits === undefined ? key : Number(digits);
 }
 
-/** The neighbours of each node, by name. */
 type Topology = Readonly<Record<string, readonly string[]>>;
 
 /**

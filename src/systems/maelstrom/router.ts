@@ -23,7 +23,6 @@ export interface RouterOptions {
   readonly random: Random;
   /** How much longer than usual each message between nodes takes. Default: 0 */
   readonly latencyMs?: number | undefined;
-  /** The nodes by their names. */
   readonly nodes: ReadonlyMap<string, ProgramNode>;
   /**
    * Called with each message between nodes when it is sent, whether it will arrive or not. It may
@@ -40,7 +39,6 @@ export interface RouterOptions {
  */
 const CONNECTION_NS = 1_000_000;
 
-/** Carries all messages: between nodes, from clients, and to services. */
 export class Router {
   readonly network: SimNetwork;
   readonly counts: MessageCounts = new MessageCounts();
@@ -60,17 +58,14 @@ export class Router {
     this.#services = new Services(random.fork('services'));
   }
 
-  /** Whether any node has used a service. */
   get hasServed(): boolean {
     return this.#hasServed;
   }
 
-  /** A name that no client has had before. */
   nextClient(): string {
     return `c${++this.#lastClient}`;
   }
 
-  /** Sends a message of a node. */
   send(from: ProgramNode, message: Message): void {
     const { src, dest, body, text } = message;
     const { clock, nodes, onSent, latencyMs = 0 } = this.#options;
@@ -106,7 +101,6 @@ export class Router {
     }
   }
 
-  /** Sends a client's request. */
   request(
     client: string,
     host: ClientHost,
@@ -147,7 +141,6 @@ export class Router {
     });
   }
 
-  /** Breaks all connections of clients to a node that died. */
   breakConnections(node: NodeId): void {
     this.#open.breakAll(node);
   }

@@ -13,11 +13,6 @@ const BUILT_IN = [
   'bank',
 ];
 
-/**
- * What the clients of a user's store can be asked to do.
- *
- * @throws UsageError if the module of its operations is wrong
- */
 export async function loadWorkloads(
   definition: StoreDefinition,
 ): Promise<Pick<System, 'workloads' | 'workloadsOnRequest' | 'ownOperations'>> {

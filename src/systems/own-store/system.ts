@@ -42,7 +42,6 @@ export async function describeStore(
   };
 }
 
-/** What a user's own store offers. It depends on its runtime, and on the optional methods of its client. */
 export function listClientCapabilities(
   client: Partial<Record<OptionalMessage | 'raftEvent', unknown>>,
   runtime: Capabilities,

@@ -11,7 +11,6 @@ export interface CronJobParts {
   readonly store: string | null;
 }
 
-/** A CronJob that tests a store every night, and the volume for its results. */
 export function cronJobText({ name, image, machines, store }: CronJobParts): string {
   const { violation, inconclusive, error } = POD_CODES;
   // Kubernetes would replace $(NAME) in a path.
@@ -93,7 +92,6 @@ spec:
 `;
 }
 
-/** An image of splitbrain with the user's project in it. */
 export function dockerfileText(store: string): string {
   return `# splitbrain with your store, for nightly.yaml. Written by: splitbrain init --cronjob
 ARG BASE=splitbrain

@@ -27,12 +27,7 @@ export interface CronJobRequest {
   readonly image: string | undefined;
 }
 
-/**
- * Writes a CronJob that tests a store every night, and a Dockerfile that adds the project to our image.
- *
- * @returns what to tell the user
- * @throws UsageError if a file exists, or the store cannot run in a pod
- */
+/** @returns what to tell the user */
 export function initCronJob(project: string, request: CronJobRequest): readonly string[] {
   const { image = '' } = request;
   if (!/^\S+$/.test(image)) {
@@ -67,7 +62,6 @@ export function initCronJob(project: string, request: CronJobRequest): readonly 
   ];
 }
 
-/** @throws UsageError if the store cannot run in a pod, or the image would lack one of its files */
 function pathInImage(project: string, folder: string): string {
   const file = join(folder, DEFINITION_FILE);
   checkRunsInPod(relative('.', file));
@@ -84,7 +78,6 @@ function pathInImage(project: string, folder: string): string {
   return toSlashes(relative(project, folder)) || '.';
 }
 
-/** The name of the store, as far as Kubernetes allows it. */
 function nameOf(folder: string): string {
   const { name = '' } = Object(new YamlFile(join(folder, DEFINITION_FILE)).text);
   const words =

@@ -102,7 +102,6 @@ function clockPlan(
   };
 }
 
-/** The charts of a page, from top to bottom. */
 export function plansOf(data: PageData): ChartPlan[] {
   const { clocks } = data;
   return [

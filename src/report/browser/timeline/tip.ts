@@ -8,7 +8,6 @@ type Fact = readonly [string, string | number | null | undefined];
 /** In the order of `OUTCOMES`. Violations have another name on each page. */
 const OUTCOME_TEXTS = ['ok', 'fail: did not take effect', 'info: unknown, may have taken effect'];
 
-/** A title, and everything known about an operation. */
 export function factsOfOperation(data: PageData, i: number): [string, Fact[]] {
   const { operations: ops } = data;
   const startNs = cell(ops.startNs, i);
@@ -40,7 +39,6 @@ export function factsOfOperation(data: PageData, i: number): [string, Fact[]] {
   ];
 }
 
-/** A title, and everything known about a fault. */
 export function factsOfBand(band: Band): [string, Fact[]] {
   return [
     `${band.id} ${band.kind}`,
@@ -53,7 +51,6 @@ export function factsOfBand(band: Band): [string, Fact[]] {
   ];
 }
 
-/** Shows facts next to a point, without leaving the timeline. */
 export function showTip(
   tip: HTMLElement,
   [title, facts]: [string, Fact[]],

@@ -11,7 +11,6 @@ import type { Route } from '../layout.ts';
  * distinguished from replies.
  */
 
-/** A node, and its address in the run's network. */
 export interface NetworkNode {
   readonly node: NodeId;
   readonly address: string;
@@ -137,7 +136,6 @@ export function acceptRules({ port, proxyPort }: Route, from: NetworkNode): read
   ];
 }
 
-/** What is cut between a node and one of its peers. */
 export interface Cut {
   readonly peer: NetworkNode;
   /**

@@ -15,7 +15,6 @@ interface PodList {
   readonly items: readonly Pod[];
 }
 
-/** Knows the current pod of each name in the namespace. */
 export class PodWatch {
   readonly #kubectl: Kubectl;
   readonly #onChange: () => void;
@@ -28,7 +27,6 @@ export class PodWatch {
     this.#onChange = onChange;
   }
 
-  /** Null if no pod has this name now. */
   get(name: string): Pod | null {
     return this.#pods.get(name) ?? null;
   }

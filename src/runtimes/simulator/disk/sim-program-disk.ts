@@ -64,7 +64,6 @@ export class SimProgramDisk {
     this.#random = random;
   }
 
-  /** How many calls were delayed or refused because of a problem. */
   get affectedCalls(): number {
     return this.#affectedCalls;
   }

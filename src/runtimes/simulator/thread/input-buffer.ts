@@ -1,4 +1,3 @@
-/** Standard input that has arrived, in parts of any size. */
 export class InputBuffer {
   #parts: Uint8Array[] = [];
   #length = 0;

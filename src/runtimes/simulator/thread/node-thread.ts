@@ -21,7 +21,6 @@ import {
   TURN,
 } from './shared-memory.ts';
 
-/** What a thread runs. */
 export interface ThreadCode {
   /** The name of a file in `dist/bundle/`. */
   readonly worker: string;
@@ -32,7 +31,6 @@ export interface ThreadCode {
   readonly cpuLimitS?: number | undefined;
 }
 
-/** What a program did during its turn. */
 export interface Turn {
   readonly request: Request;
   /** The true time at which it ended, which may be a little later than now. */
@@ -40,10 +38,6 @@ export interface Turn {
   readonly output: readonly Output[];
 }
 
-/**
- * The thread that runs the programs of one node. It works only while the simulator waits for it, so
- * that the same seed gives the same run.
- */
 export class NodeThread {
   readonly #shared: SharedMemory = newSharedMemory();
   readonly #worker: Worker;
@@ -67,7 +61,6 @@ export class NodeThread {
     this.#worker.on('error', () => {});
   }
 
-  /** How much input fits into one order. */
   get maxInputBytes(): number {
     return this.#shared.input.length;
   }

@@ -36,7 +36,6 @@ export class Progress {
    * When that round started. For an election timeout from then on, the follower ignores candidates.
    */
   ackedRoundStartMs: number = NEVER_MS;
-  /** The time of its last reply. */
   lastReplyMs: number = NEVER_MS;
   /** The snapshot that this follower is receiving; null except in `snapshot` mode. */
   outgoingSnapshot: OutgoingSnapshot | null = null;
@@ -111,7 +110,6 @@ export class Progress {
     this.lastReplyMs = nowMs;
   }
 
-  /** Whether the follower has replied within the last `durationMs`. */
   hasRepliedWithin(durationMs: number, nowMs: number): boolean {
     return nowMs - this.lastReplyMs < durationMs;
   }
@@ -175,7 +173,6 @@ export class OutgoingSnapshot {
     this.snapshot = snapshot;
   }
 
-  /** The number of characters in the parts before the current one. */
   get offset(): number {
     return this.snapshot.parts.slice(0, this.part).reduce((sum, { length }) => sum + length, 0);
   }

@@ -5,7 +5,6 @@ import type { Disk, DiskCallback } from '../host.ts';
 import { SnapshotWriter } from './snapshot-file.ts';
 import { SnapshotParser } from './snapshot-text.ts';
 
-/** What `installSnapshot` needs from the server. */
 export interface InstallerDependencies {
   readonly disk: Disk;
   readonly rules: KvRules;

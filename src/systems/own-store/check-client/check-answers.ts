@@ -3,7 +3,6 @@ import type { Check } from './trial.ts';
 
 const show = (value: Json) => JSON.stringify(value);
 
-/** Checks on an undisturbed connection. */
 export const ANSWER_CHECKS: readonly Check[] = [
   {
     name: 'a read returns what was written',

@@ -8,7 +8,6 @@ const MAX_LINE_LENGTH = 200;
 /** The runtime adds it to each line. */
 const TIMESTAMP = /^\d{4}-\S+Z /;
 
-/** The last lines of each log that a stopped cluster has saved, each on a new line. */
 export function describeLogs(nodesFolder: string, nodes: readonly string[]): string {
   const logs = nodes.flatMap((name, i) => {
     const file = join(nodesFolder, `${i + 1}.log`);

@@ -18,12 +18,7 @@ export function hasLoadedClient(): boolean {
 
 type Exports = Readonly<Record<string, unknown>>;
 
-/**
- * Loads a client module.
- *
- * @param path absolute
- * @throws UsageError if it cannot be loaded, or exports neither `connect` nor `connectCluster`
- */
+/** @param path absolute */
 export async function loadModuleClient(path: string): Promise<UserClient> {
   const name = basename(path);
   const exports = await load(path);

@@ -1,7 +1,6 @@
 import type { Json } from '../../../../checker/history/event.ts';
 import type { Clock } from '../../../base/clock.ts';
 
-/** A command to the store. Keys are strings, values are JSON. */
 export type StoreCommand =
   | { readonly op: 'open' }
   | { readonly op: 'get'; readonly key: string }
@@ -42,7 +41,6 @@ export type StoreReply =
       readonly term?: number;
     };
 
-/** Sends requests of one client to the nodes. */
 export interface StoreClient {
   /** Nodes that can be asked, in ascending order. */
   readonly nodes: readonly number[];

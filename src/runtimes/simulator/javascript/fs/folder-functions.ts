@@ -22,7 +22,6 @@ interface Options {
   readonly bigint?: boolean;
 }
 
-/** The functions of `fs` that deal with names. */
 export function createFolderFunctions(): FsFunctions {
   let temporaryFolders = 0;
   return {

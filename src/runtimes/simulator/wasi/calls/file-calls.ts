@@ -14,7 +14,6 @@ import {
 const FROM_START = 0;
 const FROM_HERE = 1;
 
-/** Calls that read and write open files and the standard streams. */
 export function fileCalls(host: Host, files: OpenFiles): WasiCalls {
   const { memory, disk } = host;
 
@@ -85,7 +84,6 @@ export function fileCalls(host: Host, files: OpenFiles): WasiCalls {
     return disk.call(diskCall('resize', { node: file.node, length })).errno;
   };
 
-  /** Runs a call that works on files only. */
   const withFile = (descriptor: number, call: (file: OpenFile) => number): number => {
     const file = files.get(descriptor);
     if (file === undefined) return ERRNO.badf;
@@ -148,7 +146,6 @@ export function fileCalls(host: Host, files: OpenFiles): WasiCalls {
 const WRITE_NS = 1_000;
 const WRITE_NS_PER_BYTE = 1;
 
-/** Writes to standard output or standard error. */
 function writeStream(
   host: Host,
   { stream }: Stream,
@@ -166,7 +163,6 @@ function writeStream(
   return ERRNO.success;
 }
 
-/** Reads standard input. Waits for input unless the stream is non-blocking. */
 function readStream(
   host: Host,
   { stream, flags }: Stream,

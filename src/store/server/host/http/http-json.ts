@@ -3,7 +3,6 @@ import { MAX_REQUEST_BYTES } from '../../clients/request-check.ts';
 import type { AdminErrorCode, AdminReply, ClientErrorCode, ClientReply } from '../../protocol.ts';
 import { MalformedRequest } from '../network/parse-request.ts';
 
-/** The HTTP status code of each refusal. */
 const STATUS_CODES: Readonly<Record<ClientErrorCode, number>> = {
   bad_request: 400,
   mismatch: 412,
@@ -36,12 +35,11 @@ const ADMIN_STATUS_CODES: Readonly<Record<AdminErrorCode, number>> = {
   unchanged: 409,
 };
 
-/** Sends the answer to an order. The status is 202, because the order was only started. */
+/** The status is 202, because the order was only started. */
 export function sendAdminReply(response: ServerResponse, reply: AdminReply): void {
   sendJson(response, reply.ok ? 202 : ADMIN_STATUS_CODES[reply.error], reply);
 }
 
-/** Sends a server's reply with the matching status code. */
 export function sendReply(response: ServerResponse, reply: ClientReply): void {
   sendJson(response, reply.ok ? 200 : STATUS_CODES[reply.error], reply);
 }

@@ -61,7 +61,6 @@ export interface HttpPortOptions {
   readonly order: (order: AdminOrder) => AdminReply;
 }
 
-/** Serves the HTTP API of one node. */
 export class HttpPort {
   readonly #options: HttpPortOptions;
   readonly #server: Server;
@@ -72,11 +71,6 @@ export class HttpPort {
     this.#server = createServer((request, response) => void this.#serve(request, response));
   }
 
-  /**
-   * Listens. Resolves with the port.
-   *
-   * @throws Error if the port is not available
-   */
   open(port: Port): Promise<number> {
     return listen(this.#server, port);
   }

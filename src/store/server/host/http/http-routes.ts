@@ -6,11 +6,6 @@ const ROUTES =
   'GET|PUT|DELETE /kv/<key>, POST /kv/<key>/cas, POST /kv/<key>/append, POST /sessions, ' +
   'POST /admin/transfer|add-learner|promote|remove|replace|change, GET /status, GET /health';
 
-/**
- * Parses the command from method, path and body.
- *
- * @throws MalformedRequest if there is no such command
- */
 export function parseCommand(method: string, path: string, body: unknown): Command {
   const [folder, key, action, ...more] = path.slice(1).split('/').map(decodePart);
   if (method === 'POST' && path === '/sessions') return { op: 'open' };
@@ -35,11 +30,6 @@ function toCommand(action: string, key: string, body: unknown, path: string): ob
   }
 }
 
-/**
- * Parses the session and sequence number from the headers, if there are any.
- *
- * @throws MalformedRequest if one of them is missing or invalid
- */
 export function parseSession(headers: IncomingHttpHeaders): { session?: number; seq?: number } {
   const session = headers['splitbrain-session'];
   const seq = headers['splitbrain-seq'];

@@ -184,7 +184,6 @@ export class CommandClient implements UserClient {
   }
 }
 
-/** @throws Error if the reply is an error, with `definite` if its code says so */
 function assertSuccess(reply: Body): Body {
   if (!isError(reply)) return reply;
   throw isDefinite(reply) ? new DefiniteError(nameError(reply)) : new Error(nameError(reply));

@@ -12,10 +12,6 @@ interface Waiting {
   readonly reject: (error: Error) => void;
 }
 
-/**
- * One process of a client command. It reads requests from standard input, and writes replies to
- * standard output.
- */
 export class CommandProcess {
   readonly #command: string;
   readonly #child: ChildProcessByStdio<Writable, Readable, Readable>;
@@ -44,16 +40,11 @@ export class CommandProcess {
     createInterface({ input: this.#child.stdout }).on('line', (line) => this.#receive(line));
   }
 
-  /** Whether the process is running and has answered all requests. */
   get isIdle(): boolean {
     return this.#failure === null && this.#waiting.size === 0;
   }
 
-  /**
-   * Sends a request, and resolves with the reply.
-   *
-   * @throws UsageError if the process prints something else
-   */
+  /** @throws UsageError if the process prints something else */
   request(dest: string, body: Body): Promise<Body> {
     return new Promise((resolve, reject) => {
       if (this.#failure !== null) {

@@ -12,7 +12,6 @@ export interface DriverHostOptions extends ClusterOptions {
   readonly onRequest: (node: string) => void;
 }
 
-/** The drivers of one client host, and their ways to the nodes. */
 export class DriverHost {
   readonly #options: DriverHostOptions;
   readonly #relays: Promise<readonly (ClusterNode & Relay)[]>;
