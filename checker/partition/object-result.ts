@@ -3,22 +3,37 @@ import {
   buildCounterexample,
   type CounterexampleLimits,
 } from '../counterexample/counterexample.ts';
-import { improveRefutation } from '../counterexample/refutation.ts';
+import { MAX_FOR_ALL_ORDERS } from '../counterexample/try-all-orders.ts';
+import { createValueLookup } from '../counterexample/values-used.ts';
 import type { Subject } from '../engines/engine.ts';
 import type { Operation } from '../history/operation.ts';
 import { isRecordedId, recordedId, toRecordedIds } from '../history/sub-operations.ts';
 import { FAIL, MISMATCH, OK } from '../history/table/outcomes.ts';
 import { ModelError } from '../models/custom-model.ts';
+import { isBuiltIn } from '../models/index.ts';
 import type { ObjectHistory } from '../models/wording.ts';
 import type { Counterexample, PartitionResult } from '../result.ts';
-import { ContradictionError, type Outcome, type Refutation } from '../strategies/strategy.ts';
+import { finish, limitSteps } from '../search/budget.ts';
+import { findSmallProof } from '../shortcuts/shortcuts.ts';
+import { searchAll } from '../strategies/searches.ts';
+import {
+  ContradictionError,
+  type Outcome,
+  type Refutation,
+  type Task,
+} from '../strategies/strategy.ts';
 import {
   buildTimeoutCounterexample,
   describeObstacle,
   type Obstacle,
 } from '../timeouts/findings.ts';
-import { findTimeoutObstacle } from '../timeouts/timeout-searches.ts';
+import { findOrderBefore, findTimeoutObstacle } from '../timeouts/timeout-searches.ts';
 import type { Partition } from './partition.ts';
+
+/** So few operations are quick to minimize, and need no smaller proof. */
+const MAX_OPERATIONS_TO_MINIMIZE = 100;
+/** The search gets this many steps to find culprits for a violation that a dive or a sweep found. */
+const STEPS_FOR_CULPRITS = 400_000;
 
 interface ResultLimits extends CounterexampleLimits {
   readonly timeLimitMs: number;
@@ -154,4 +169,24 @@ function toHistory({ subject: { key, clock }, operations }: Partition): ObjectHi
 
 function describeKey({ key }: Subject): string {
   return key === null ? '' : ` on key ${JSON.stringify(key)}`;
+}
+
+/** Returns a refutation that explains more than the one which decided the object, or else that one. */
+function improveRefutation(task: Task, found: Refutation, hasTime: () => boolean): Refutation {
+  if (found.kind === 'regression') {
+    return { ...found, order: findOrderBefore(task, found.lower, hasTime) };
+  }
+  if (found.kind === 'no order') {
+    const small = findSmallProof(task, found.operation.id, found.operation.returnAt);
+    if (small !== null) return small;
+    const outcome = finish(searchAll(task), limitSteps(STEPS_FOR_CULPRITS, hasTime));
+    return outcome?.kind === 'proof' ? improveRefutation(task, outcome, hasTime) : found;
+  }
+  const [{ operations, proof }, { model }] = [found, task.context];
+  const max = isBuiltIn(model) && model.startsFor ? MAX_FOR_ALL_ORDERS : MAX_OPERATIONS_TO_MINIMIZE;
+  if (found.violation || found.window || operations.length <= max) return found;
+  // Without a lookup of values, minimizing can remove only reads.
+  const keepsWrites = isBuiltIn(model) && createValueLookup(model, operations) === null;
+  const mayHelp = keepsWrites || model.growth || model.simplify?.(operations, model.init());
+  return (mayHelp && findSmallProof(task, proof.violatingOperation, proof.refutedAt)) || found;
 }

@@ -2,6 +2,8 @@ import {
   DEFAULT_MEMORY_LIMIT_BYTES,
   DEFAULT_MINIMIZING_MS,
   DEFAULT_TIME_LIMIT_MS,
+  NOTHING_ANSWERED,
+  summarizeEngines,
 } from '../check.ts';
 import type { Engine } from '../engines/engine.ts';
 import { engines } from '../engines/index.ts';
@@ -12,11 +14,17 @@ import { modelOf } from '../models/index.ts';
 import { interpret } from '../models/interpret.ts';
 import type { Model } from '../models/model.ts';
 import { describeRefusal } from '../models/refusal.ts';
+import type { CheckVerdict } from '../result.ts';
 import { Allowance } from './frontier/allowance.ts';
 import { type Invocation, Invocations } from './invocations.ts';
+import type { PartitionStatus, PartitionStream } from './partition-stream.ts';
 import { Partitions } from './partitions.ts';
-import type { StreamResult, StreamStatus, StreamViolation } from './result.ts';
-import { type StreamLimits, summarize } from './summary.ts';
+import type {
+  StreamPartitionResult,
+  StreamResult,
+  StreamStatus,
+  StreamViolation,
+} from './result.ts';
 import { confirmViolation } from './violation.ts';
 import { canUseZones } from './zones/zones-stream.ts';
 
@@ -229,4 +237,58 @@ export class Checker {
   #hasTime(): boolean {
     return this.#usedMs + this.#nowMs() - this.#startMs < this.#timeLimitMs;
   }
+}
+
+interface StreamLimits {
+  readonly model: Model;
+  readonly timeLimitMs: number;
+  readonly memoryLimitBytes: number;
+}
+
+function summarize(
+  streams: readonly PartitionStream[],
+  limits: StreamLimits,
+  { violation, durationMs }: Pick<StreamResult, 'violation' | 'durationMs'>,
+): StreamResult {
+  const isStopped = violation !== null;
+  const results = streams.map((stream) => summarizeObject(stream, limits, isStopped));
+  const isUnanswered = !isStopped && results.every(({ explained }) => explained === 0);
+  const firstExhausted = results.find((one) => one.exhausted !== null)?.exhausted ?? null;
+  const exhausted = firstExhausted ?? (isUnanswered ? NOTHING_ANSWERED : null);
+  const verdict: CheckVerdict = exhausted === null ? 'valid' : 'inconclusive';
+  return {
+    verdict: isStopped ? 'violation' : verdict,
+    model: limits.model.name,
+    engine: summarizeEngines(results),
+    partitions: results.length,
+    operations: results.reduce((sum, one) => sum + one.operations, 0),
+    exhausted: isStopped ? null : exhausted,
+    violation,
+    results,
+    durationMs,
+  };
+}
+
+function summarizeObject(
+  { key, engine, operations, explained, status }: PartitionStream,
+  limits: StreamLimits,
+  isStopped: boolean,
+): StreamPartitionResult {
+  const isDecided = status === 'refuted' || (status === 'undecided' && !isStopped);
+  const verdict = status === 'refuted' ? 'violation' : isDecided ? 'valid' : 'inconclusive';
+  const where = key === null ? '' : ` on key ${JSON.stringify(key)}`;
+  const ordered = `${explained} answered operations${where}`;
+  const exhausted = isDecided ? null : `${describeLimit(status, limits)} after ordering ${ordered}`;
+  return { key, engine: engine.name, operations, explained, exhausted, verdict };
+}
+
+function describeLimit(
+  status: PartitionStatus,
+  { timeLimitMs, memoryLimitBytes }: StreamLimits,
+): string {
+  if (status === 'memory') return `the memory limit of ${memoryLimitBytes} bytes was reached`;
+  if (status === 'time') return `the time limit of ${timeLimitMs} ms was reached`;
+  if (status === 'allowance') return 'the configurations allowed for its events were used up';
+  // The only remaining case: the object is undecided, and another one has a violation.
+  return 'the check was stopped at the violation of another object';
 }

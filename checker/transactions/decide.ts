@@ -1,4 +1,8 @@
+import { check } from '../check.ts';
 import { MISMATCH, OK } from '../history/table/outcomes.ts';
+import { withInitialValue } from '../models/index.ts';
+import { casRegister } from '../models/register/registers.ts';
+import type { PartitionResult } from '../result.ts';
 import type { AnomalyEvidence } from './anomalies.ts';
 import { type Consistency, RULES, type Rules, readsAtLeast } from './consistency.ts';
 import { type Decision, judgeReplay, type Task } from './decision.ts';
@@ -12,9 +16,9 @@ import {
 import { Graph } from './graph/graph.ts';
 import { findComponents, findCycles } from './graph/paths.ts';
 import { findRows, select, sortRows } from './graph/rows.ts';
-import { decideLinearizable } from './linearizable.ts';
-import { replay } from './replay/replay.ts';
+import { replay, replayInOrder } from './replay/replay.ts';
 import { findOrder } from './search/find-order.ts';
+import type { Transactions } from './transactions.ts';
 import { addReads } from './versions/reads.ts';
 import { Writes } from './versions/writes.ts';
 import { decideReadUncommitted } from './weak/read-uncommitted.ts';
@@ -109,4 +113,55 @@ function addKeys(graph: Graph, task: Task, committed: Uint8Array, rules: Rules) 
     if (hasVisibility(rules)) kept.push(writes);
   }
   return { findings: [...findings.values()], unordered, kept, doubt };
+}
+
+/**
+ * Decides whether single operations are linearizable, with the checker of registers. Unlike the
+ * dependency graph, it can handle repeated values, and a cas that found another value.
+ *
+ * @param byGraph what the dependency graph has shown
+ */
+function decideLinearizable(task: Task, byGraph: Decision): Decision {
+  const { history, nowMs, untilMs } = task;
+  const { table, clock, initialValue } = history;
+  const model = initialValue === null ? casRegister : withInitialValue(casRegister, initialValue);
+  const timeLimitMs = Math.max(0, untilMs - nowMs());
+  const { verdict, counterexample, exhausted, results } = check({ table, clock }, model, {
+    timeLimitMs,
+    nowMs,
+  });
+  if (verdict === 'inconclusive') return { verdict, reason: exhausted ?? '' };
+  if (counterexample === null && byGraph.verdict === 'valid') return byGraph;
+  const rowsById = new Map<number, number>();
+  for (let row = 0; row < table.length; row++) rowsById.set(table.ids[row] as number, row);
+  const toRow = (id: number) => rowsById.get(id) as number;
+  if (counterexample !== null) {
+    const { explanation, culprits } = counterexample;
+    const sentence = explanation.endsWith('.') ? explanation : `${explanation}.`;
+    const finding = { name: 'impossible answer', sentence, rows: culprits.map(toRow) } as const;
+    return { verdict: 'violation', findings: [finding] };
+  }
+  const order = mergeKeys(history, results, toRow);
+  // With a coarse clock, a linearization may swap two operations of one process.
+  return replayInOrder(history, 'strict-serializable', order) === null
+    ? { verdict: 'valid', order }
+    : byGraph;
+}
+
+/** Merges the linearizations of all keys. Each operation takes effect as early as it can. */
+function mergeKeys(
+  { table }: Transactions,
+  results: readonly PartitionResult[],
+  toRow: (id: number) => number,
+): Int32Array {
+  const effectsAt = new Float64Array(table.length);
+  const rows = results.flatMap(({ linearization }) => {
+    let at = Number.NEGATIVE_INFINITY;
+    return (linearization ?? []).map(toRow).filter((row) => {
+      at = Math.max(at, table.callsAt[row] as number);
+      effectsAt[row] = at;
+      return table.at(row).outcome !== 'mismatch';
+    });
+  });
+  return sortRows(Int32Array.from(rows), effectsAt);
 }

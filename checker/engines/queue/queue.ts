@@ -1,16 +1,20 @@
 import { jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { explainQueue, type QueueConflict } from '../../models/fifo-queue/explain.ts';
+import { recordedId } from '../../history/sub-operations.ts';
+import {
+  explainQueue,
+  type NeverEmpty,
+  type QueueConflict,
+} from '../../models/fifo-queue/explain.ts';
 import { fifoQueue } from '../../models/fifo-queue/fifo-queue.ts';
 import { replay } from '../../replay.ts';
+import { countLeading } from '../count-leading.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
 import { assignCrashedDequeues, type TooManyLost } from './crashed-dequeues.ts';
-import { delayDrained, findReversed } from './drains.ts';
-import { findEmptyMoments } from './empty-moments.ts';
+import { delayDrained, findReversed, groupByDrain } from './drains.ts';
 import { findItems, type Item, pairRepeated } from './items.ts';
 import { findLeftOver, type LeftOver } from './left-over.ts';
-import { orderOperations } from './order.ts';
-import { findOvertaking } from './overtaking.ts';
+import { findOvertaking, sortItems } from './overtaking.ts';
 
 /**
  * Decides FIFO queues, in O(n log n). With unique values there are only three kinds of violation
@@ -152,4 +156,119 @@ function violation(culprits: readonly Operation[], conflict: QueueConflict | nul
     culprits: [...new Set(culprits.map(({ id }) => id))],
     explanation: conflict === null ? null : (history) => explainQueue(history, conflict),
   };
+}
+
+/**
+ * Returns a linearization point for each dequeue that found the queue empty: the earliest moment
+ * between its call and its return at which the queue can be empty. This choice puts no extra
+ * constraint on the order of the items.
+ *
+ * @returns one moment per dequeue, or the conflict if a dequeue has no such moment
+ */
+function findEmptyMoments(
+  emptyDequeues: readonly Operation[],
+  items: readonly Item[],
+): number[] | NeverEmpty<Item> {
+  const certain = items.filter(({ enqueueTo, dequeueFrom }) => enqueueTo < dequeueFrom);
+  certain.sort((a, b) => a.enqueueTo - b.enqueueTo);
+  /** Entry i is the item that must stay in the queue longest, among `certain[0..i]`. */
+  const longest: Item[] = [];
+  for (const one of certain) {
+    const before = longest.at(-1);
+    longest.push(before !== undefined && before.dequeueFrom >= one.dequeueFrom ? before : one);
+  }
+  const drains = groupByDrain(items);
+  const moments: number[] = [];
+  for (const dequeue of emptyDequeues) {
+    const cover: Item[] = [];
+    let moment = dequeue.callAt;
+    let after: Item | null = null;
+    for (const item of drains.get(recordedId(dequeue)) ?? []) {
+      if (item.enqueueFrom <= moment) continue;
+      after = item;
+      moment = item.enqueueFrom;
+    }
+    for (;;) {
+      const one = longest[countEnqueuedBefore(certain, moment) - 1];
+      if (one === undefined || one.dequeueFrom <= moment) break;
+      cover.push(one);
+      moment = one.dequeueFrom;
+      if (moment > dequeue.returnAt) return { kind: 'never empty', dequeue, cover, after };
+    }
+    moments.push(moment);
+  }
+  return moments;
+}
+
+function countEnqueuedBefore(items: readonly Item[], moment: number): number {
+  return countLeading(items.length, (index) => (items[index] as Item).enqueueTo < moment);
+}
+
+/**
+ * Builds the linearization of a queue history that has no FIFO violation. It splits the history at
+ * the moments when a dequeue finds the queue empty. Between two of those moments, items are
+ * enqueued and dequeued as early as possible.
+ *
+ * @param items no two items may share an enqueue or a dequeue
+ * @param moments for each of `emptyDequeues`, the time at which it finds the queue empty
+ */
+function orderOperations(
+  items: readonly Item[],
+  emptyDequeues: readonly Operation[],
+  moments: readonly number[],
+): number[] {
+  const ends = [...new Set(moments)].sort((a, b) => a - b);
+  const phases: Phase[] = [...ends, Number.POSITIVE_INFINITY].map(() => ({
+    items: [],
+    emptyDequeues: [],
+  }));
+  for (const one of items) phases[findFirstNotBefore(ends, one.dequeueFrom)]?.items.push(one);
+  for (const [i, one] of emptyDequeues.entries()) {
+    phases[findFirstNotBefore(ends, moments[i] ?? 0)]?.emptyDequeues.push(one);
+  }
+  const order: number[] = [];
+  for (const [number, phase] of phases.entries()) {
+    addItems(order, phase.items, ends[number - 1]);
+    for (const { id } of phase.emptyDequeues) order.push(id);
+  }
+  return order;
+}
+
+/**
+ * A part of the history between two moments at which the queue is empty. Its `items` are enqueued
+ * and dequeued within it, and its `emptyDequeues` take effect at its end.
+ */
+interface Phase {
+  readonly items: Item[];
+  readonly emptyDequeues: Operation[];
+}
+
+function addItems(order: number[], items: readonly Item[], start = Number.NEGATIVE_INFINITY): void {
+  const sorted = sortItems(items);
+  const enqueueAt = new Float64Array(sorted.length);
+  const dequeueAt = new Float64Array(sorted.length);
+  let [lastEnqueue, lastDequeue] = [start, start];
+  for (const [index, { enqueueFrom, dequeueFrom }] of sorted.entries()) {
+    lastEnqueue = Math.max(lastEnqueue, enqueueFrom);
+    lastDequeue = Math.max(lastDequeue, lastEnqueue, dequeueFrom);
+    enqueueAt[index] = lastEnqueue;
+    dequeueAt[index] = lastDequeue;
+  }
+  let next = 0;
+  const dequeueUntil = (moment: number): void => {
+    for (; next < sorted.length && (dequeueAt[next] as number) < moment; next++) {
+      const { dequeue } = sorted[next] as Item;
+      if (dequeue !== null) order.push(dequeue.id);
+    }
+  };
+  for (const [index, { enqueue }] of sorted.entries()) {
+    dequeueUntil(enqueueAt[index] as number);
+    order.push(enqueue.id);
+  }
+  // This skips the items that are never dequeued, because their `dequeueAt` is Infinity.
+  dequeueUntil(Number.POSITIVE_INFINITY);
+}
+
+function findFirstNotBefore(moments: readonly number[], moment: number): number {
+  return countLeading(moments.length, (index) => (moments[index] as number) < moment);
 }

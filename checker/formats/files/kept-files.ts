@@ -1,12 +1,22 @@
 import { ArgumentError } from '../../criteria.ts';
+import { mergeHistories } from '../../history/merged.ts';
+import type { Paired } from '../../history/paired.ts';
 import { checkWithWorkers } from '../../workers/check-with-workers.ts';
 import { refuseMissingFields } from '../event-stream.ts';
-import { locateErrors } from '../file-format-error.ts';
+import { FileFormatError, type FileLocation, locateErrors } from '../file-format-error.ts';
 import type { FilePart } from '../file-part.ts';
 import { EvidenceCounter } from './evidence.ts';
-import { mergeFiles } from './merge-files.ts';
 import { type CheckSettings, findCriterion, SAMPLED_OPERATIONS } from './options.ts';
 import type { Pass, Source } from './source.ts';
+
+const MAX_TIME_NS = 2n ** 80n;
+/**
+ * The limit on how far apart two files may start: about 52 days. With a much larger gap, times in
+ * nanoseconds would no longer be exact as JavaScript numbers.
+ */
+const MAX_EXACT_NS = 2n ** 52n;
+/** Half an hour, the smallest common offset between two time zones. */
+const MIN_ZONE_OFFSET_NS = 1_800_000_000_000n;
 
 export function keptFiles(parts: readonly FilePart[], settings: CheckSettings): Source {
   const [first, ...others] = parts;
@@ -54,4 +64,77 @@ async function checkParts(
       return counter;
     },
   };
+}
+
+interface MergedFiles {
+  readonly history: Paired;
+  /** Finds an event's file and line. Events are numbered from 0 across all files, in file order. */
+  readonly locate: (event: number) => FileLocation;
+}
+
+/**
+ * Files never share a client: if two files both have a process 0, the second file's process is
+ * renamed to `0 of FILE`.
+ */
+function mergeFiles(files: readonly FilePart[]): MergedFiles {
+  const earliest = files.reduce(
+    (least, { origin }) => (origin < least ? origin : least),
+    MAX_TIME_NS,
+  );
+  for (const file of files) checkClock(file, earliest);
+  checkZones(files);
+  checkKeys(files);
+  const offsets: { readonly first: number; readonly locate: Locate }[] = [];
+  let eventsBefore = 0;
+  const parts = files.map(({ file, history, locate, origin, events }) => {
+    offsets.push({ first: eventsBefore, locate });
+    const startsAt = Number(origin - earliest);
+    const part = { history, name: file, startsAt, eventsBefore };
+    eventsBefore += events;
+    return part;
+  });
+  const locate = (event: number): FileLocation => {
+    const offset = offsets.findLast(({ first }) => first <= event) ?? offsets[0];
+    if (offset === undefined) throw new Error('internal error: a history without files');
+    return offset.locate(event - offset.first);
+  };
+  return { history: mergeHistories(parts), locate };
+}
+
+type Locate = FilePart['locate'];
+
+function checkClock({ file, history, origin }: FilePart, earliest: bigint): void {
+  if (history.clock !== 'time') {
+    const problem = 'has no times, so it cannot be merged with other files';
+    throw new FileFormatError(file, null, `${problem}; expected a time in each event`);
+  }
+  if (origin - earliest < MAX_EXACT_NS) return;
+  const problem =
+    'has times of another clock: they are more than 50 days after those of other files';
+  throw new FileFormatError(file, null, `${problem}; files of one history need the same clock`);
+}
+
+function checkZones(files: readonly FilePart[]): void {
+  const local = files.find(({ times }) => times.isLocal);
+  if (local === undefined) return;
+  const other = files.find(({ times: { isLocal }, origin }) => {
+    const distance = origin - local.origin;
+    return !isLocal && (distance > MIN_ZONE_OFFSET_NS || -distance > MIN_ZONE_OFFSET_NS);
+  });
+  if (other === undefined) return;
+  const problem = `has dates without a time zone, which are far from the times of ${other.file}`;
+  const fix = 'write the zone behind the dates, such as Z for UTC';
+  throw new FileFormatError(local.file, null, `${problem}; ${fix}`);
+}
+
+function checkKeys(files: readonly FilePart[]): void {
+  const [first, ...more] = files.filter(({ history }) => history.table.length > 0);
+  const hasKeys = (part: FilePart) => part.history.table.at(0).key !== null;
+  const other = more.find((part) => first !== undefined && hasKeys(part) !== hasKeys(first));
+  if (first === undefined || other === undefined) return;
+  const [has, had] = hasKeys(other) ? ['keys', 'none'] : ['no keys', 'some'];
+  const problem = `has ${has}, ${first.file} has ${had}; expected all files of a history to have keys, or none`;
+  const fix =
+    'pass --independent if values are [key value] tuples of jepsen.independent, or --no-merge if these are two tests';
+  throw new FileFormatError(other.file, null, `${problem}; ${fix}`);
 }

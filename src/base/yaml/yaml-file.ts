@@ -1,10 +1,17 @@
 import { isUtf8 } from 'node:buffer';
 import { readFileSync, statSync } from 'node:fs';
-import type { CST, Document, LineCounter, YAMLError } from 'yaml';
+import { createRequire } from 'node:module';
+import type {
+  Alias,
+  CST,
+  Document,
+  LineCounter,
+  ParsedNode,
+  Scalar,
+  YAMLError,
+  YAMLMap,
+} from 'yaml';
 import { UsageError } from '../errors.ts';
-import { yaml } from './library.ts';
-import { MAX_FILE_MIB, MAX_LEVELS, TOO_DEEP } from './limits.ts';
-import { AliasReplacer } from './replace-aliases.ts';
 
 /** Where YAML expects an ordinary space. Text from web pages may have it. */
 const NO_BREAK_SPACE = /(^|[:,-])\s*\u00a0/;
@@ -17,6 +24,16 @@ const MESSAGES: Partial<Record<YAMLError['code'], string>> = {
   NON_STRING_KEY: 'expected text as a key. Put it into quotes.',
   TAG_RESOLVE_FAILED: 'tags such as !!binary are not supported. Write the value itself.',
 };
+
+/** More levels could exhaust the stack of functions that call themselves on each one. */
+const MAX_LEVELS = 100;
+const TOO_DEEP: string = `there are more than ${MAX_LEVELS} levels of values, which is the limit for YAML. Nest them less deeply.`;
+
+/** How many values aliases may repeat. Otherwise, a few short lines could fill the memory. */
+const MAX_REPEATED = 100_000;
+
+/** Parsing takes many times as much memory. The scenario of the longest run has about 10 MiB. */
+const MAX_FILE_MIB = 64;
 
 /**
  * A parsed YAML or JSON file that knows on which line each value is.
@@ -182,3 +199,103 @@ function readBytes(path: string): Uint8Array {
     `${path} has more than ${MAX_FILE_MIB} MiB, which is the limit for settings and scenarios. Is it the right file?`,
   );
 }
+
+/** A value without aliases. */
+interface Replaced {
+  readonly node: ParsedNode;
+  /** How many values it has, itself and repeated ones included. */
+  readonly values: number;
+  /** How deeply they are nested. */
+  readonly levels: number;
+}
+
+/**
+ * Puts the value of each anchor, such as `&evidence`, in the place of its aliases, such as
+ * `*evidence`. The library would refuse more than 100 aliases, and take long for thousands.
+ */
+class AliasReplacer {
+  /** Null while the value is being visited. */
+  readonly #anchors = new Map<string, Replaced | null>();
+  readonly #errorAt: (offset: number, message: string) => UsageError;
+  #repeated = 0;
+
+  /** @param errorAt creates an error about an offset in the file */
+  constructor(errorAt: (offset: number, message: string) => UsageError) {
+    this.#errorAt = errorAt;
+  }
+
+  /**
+   * @throws UsageError if an alias has no value or is a part of it, if a key is there twice, and if
+   *   values are repeated too often or nested too deeply
+   */
+  replace(node: ParsedNode): Replaced {
+    if (yaml().isAlias(node)) return this.#valueOf(node);
+    const { anchor } = node;
+    if (anchor !== undefined) this.#anchors.set(anchor, null);
+    const parts = this.#replaceParts(node);
+    const levels = parts.reduce((most, part) => Math.max(most, part.levels), 0) + 1;
+    if (levels > MAX_LEVELS) {
+      throw this.#errorAt(node.range[0], TOO_DEEP);
+    }
+    const replaced = { node, values: parts.reduce((sum, { values }) => sum + values, 1), levels };
+    if (anchor !== undefined) this.#anchors.set(anchor, replaced);
+    return replaced;
+  }
+
+  #replaceParts(node: ParsedNode): readonly Replaced[] {
+    const { isMap, isSeq } = yaml();
+    if (isMap(node)) return this.#replaceInMap(node);
+    if (!isSeq(node)) return [];
+    const parts = node.items.map((item) => this.replace(item));
+    node.items = parts.map((part) => part.node);
+    return parts;
+  }
+
+  #replaceInMap({ items }: YAMLMap.Parsed): readonly Replaced[] {
+    const names = new Set<unknown>();
+    return items.flatMap((pair) => {
+      const key = pair.key as Scalar.Parsed;
+      if (names.has(key.value)) {
+        throw this.#errorAt(key.range[0], `the key '${key.value}' is there twice. Remove one.`);
+      }
+      const isMerge = key.value === '<<' && key.type === 'PLAIN';
+      if (!isMerge) names.add(key.value);
+      if (pair.value === null) return [];
+      const part = this.replace(pair.value);
+      pair.value = part.node;
+      if (isMerge && !hasKeys(part.node)) {
+        throw this.#errorAt(key.range[0], "'<<' needs a value that has keys, such as <<: *name");
+      }
+      return [part];
+    });
+  }
+
+  #valueOf({ source: name, range }: Alias.Parsed): Replaced {
+    const replaced = this.#anchors.get(name);
+    if (replaced === undefined) {
+      const fix = `Mark a value above with &${name}, or put the text into quotes.`;
+      throw this.#errorAt(range[0], `*${name} stands for a value that does not exist. ${fix}`);
+    }
+    if (replaced === null) {
+      throw this.#errorAt(range[0], `*${name} stands for a value that contains it. Remove it.`);
+    }
+    this.#repeated += replaced.values;
+    if (this.#repeated <= MAX_REPEATED) return replaced;
+    const limit = MAX_REPEATED.toLocaleString('en');
+    throw this.#errorAt(
+      range[0],
+      `names such as *${name} repeat more than ${limit} values, which is the limit. Use fewer of them.`,
+    );
+  }
+}
+
+/** Whether these are keys with values, or a list of such. */
+function hasKeys(node: ParsedNode): boolean {
+  const { isMap, isSeq } = yaml();
+  return isSeq(node) ? node.items.every(isMap) : isMap(node);
+}
+
+const require = createRequire(import.meta.url);
+
+/** Loads the library when it is needed: most runs read no YAML, and start faster without it. */
+const yaml = (): typeof import('yaml') => require('yaml');

@@ -1,12 +1,23 @@
 import { join } from 'node:path';
+import { OWN_WORKLOAD } from '../../../workloads/own/own-operations.ts';
 import type { Ability, Evidence, System } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
 import { ObservedEvents, readLines, readObservedEvents } from '../../invariants/observed-events.ts';
 import { readLogEvents } from '../../invariants/sources/log-source.ts';
 import type { UserClient } from './client/index.ts';
-import type { OptionalMessage, StoreDefinition } from './definition.ts';
-import { loadWorkloads } from './operations.ts';
+import { type OptionalMessage, type StoreDefinition, usesTransactions } from './definition.ts';
+import { loadOperations } from './operations/load-operations.ts';
 import { chooseSettings } from './settings.ts';
+
+const BUILT_IN = [
+  'register',
+  'counter',
+  'lock',
+  'set-full',
+  'unordered-queue',
+  'transactions',
+  'bank',
+];
 
 export type Capabilities = Pick<System, 'abilities' | 'evidence'>;
 
@@ -78,4 +89,18 @@ export function saveRaftEvents(
   const events = new ObservedEvents(nodesFolder);
   for (const line of readLogEvents(logs, raftEvent, nodes)) events.add(line);
   events.flush();
+}
+
+async function loadWorkloads(
+  definition: StoreDefinition,
+): Promise<Pick<System, 'workloads' | 'workloadsOnRequest' | 'ownOperations'>> {
+  const { operations, consistency } = definition;
+  const usual = usesTransactions(definition) ? 'transactions' : 'register';
+  if (operations === undefined) return { workloads: [usual], workloadsOnRequest: BUILT_IN };
+  return {
+    // A model is checked for linearizability, so it cannot test another consistency.
+    workloads: [consistency === undefined ? OWN_WORKLOAD : usual],
+    workloadsOnRequest: [OWN_WORKLOAD, ...BUILT_IN],
+    ownOperations: await loadOperations(operations),
+  };
 }

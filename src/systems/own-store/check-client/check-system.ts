@@ -1,7 +1,16 @@
 import { randomUUID } from 'node:crypto';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { visible } from '../../../../checker/history/visible.ts';
 import type { SessionOptions } from '../../../../workloads/workload.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
 import { Random } from '../../../base/random.ts';
@@ -25,7 +34,11 @@ import { chooseSettings } from '../settings.ts';
 import { type ClientFinding, checkClient, checkRefusals } from './check-client.ts';
 import { checkAddresses } from './check-names.ts';
 import { catchStrayErrors, checkConnect, checkLeads, checkState } from './check-nodes.ts';
-import { describeLogs, keepLogs } from './node-logs.ts';
+
+const LINES = 5;
+const MAX_LINE_LENGTH = 200;
+/** The runtime adds it to each line. */
+const TIMESTAMP = /^\d{4}-\S+Z /;
 
 export type { ClientFinding };
 
@@ -221,4 +234,29 @@ async function isolate(cluster: Cluster, node: NodeId): Promise<void> {
     { from: other, to: node, carries: 'both' },
   ]);
   await cluster.block(links);
+}
+
+function describeLogs(nodesFolder: string, nodes: readonly string[]): string {
+  const logs = nodes.flatMap((name, i) => {
+    const file = join(nodesFolder, `${i + 1}.log`);
+    if (!existsSync(file)) return [];
+    const log = readFileSync(file, 'utf8').trim();
+    if (log === '') return [`${name} printed nothing.`];
+    const lines = log
+      .split('\n')
+      .slice(-LINES)
+      .map((line) => line.replace(TIMESTAMP, ''));
+    const shown = lines.map((line) => `  ${visible(line.slice(0, MAX_LINE_LENGTH))}`);
+    return [`The end of ${name}'s log:`, ...shown];
+  });
+  return logs.map((line) => `\n${line}`).join('');
+}
+
+/** Copies the logs to a folder that stays. Returns a sentence that names it, if there are any. */
+function keepLogs(nodesFolder: string, separator: string): string {
+  const logs = readdirSync(nodesFolder).filter((file) => file.endsWith('.log'));
+  if (logs.length === 0) return '';
+  const kept = mkdtempSync(join(tmpdir(), 'splitbrain-logs-'));
+  for (const file of logs) copyFileSync(join(nodesFolder, file), join(kept, file));
+  return `${separator}The nodes' logs are in ${kept}.`;
 }

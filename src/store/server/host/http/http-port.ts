@@ -25,22 +25,35 @@
  * because no server repeats a request. But if there is no answer, the client cannot safely retry
  * it.
  */
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import {
+  createServer,
+  type IncomingHttpHeaders,
+  type IncomingMessage,
+  type Server,
+  type ServerResponse,
+} from 'node:http';
 import { messageOf } from '../../../../base/errors.ts';
 import type { Command } from '../../../kv/command.ts';
+import { MAX_REQUEST_BYTES } from '../../clients/request-check.ts';
 import type {
+  AdminErrorCode,
   AdminOrder,
   AdminReply,
+  ClientErrorCode,
   ClientReply,
   ClientRequest,
   NodeId,
   Status,
 } from '../../protocol.ts';
 import { listen, type Port } from '../network/listen.ts';
-import { makeRefusal, type RequestHandler } from '../network/parse-request.ts';
+import {
+  MalformedRequest,
+  makeRefusal,
+  parseCount,
+  parseRequest,
+  type RequestHandler,
+} from '../network/parse-request.ts';
 import { parseOrder } from './admin-routes.ts';
-import { readJson, sendAdminReply, sendJson, sendReply } from './http-json.ts';
-import { parseCommand, parseSession } from './http-routes.ts';
 
 /**
  * A request without an answer from the server gets status 504 after this time. Its outcome is
@@ -51,6 +64,42 @@ const IN_FLIGHT_LIMIT = 1024;
 
 /** The client's name if the `Splitbrain-Client` header is missing. */
 const UNNAMED_CLIENT = 'http';
+
+const ROUTES =
+  'GET|PUT|DELETE /kv/<key>, POST /kv/<key>/cas, POST /kv/<key>/append, POST /sessions, ' +
+  'POST /admin/transfer|add-learner|promote|remove|replace|change, GET /status, GET /health';
+
+const STATUS_CODES: Readonly<Record<ClientErrorCode, number>> = {
+  bad_request: 400,
+  mismatch: 412,
+  stale_sequence: 409,
+  superseded: 409,
+  unknown_session: 409,
+  too_large: 413,
+  // Not 421 (misdirected request): fetch would silently retry it on the same node.
+  not_leader: 503,
+  busy: 503,
+  leadership_lost: 503,
+};
+
+const ADMIN_STATUS_CODES: Readonly<Record<AdminErrorCode, number>> = {
+  not_leader: 503,
+  unknown_target: 400,
+  unknown_node: 400,
+  not_voter: 409,
+  transfer_in_progress: 409,
+  handing_over: 503,
+  change_in_progress: 409,
+  not_ready: 503,
+  not_caught_up: 409,
+  unreachable: 409,
+  already_voter: 409,
+  already_learner: 409,
+  not_learner: 409,
+  not_member: 409,
+  last_voter: 409,
+  unchanged: 409,
+};
 
 export interface HttpPortOptions {
   readonly id: NodeId;
@@ -156,4 +205,97 @@ function toRefusal(node: NodeId, error: unknown): ClientReply {
   const tooLarge = error instanceof RangeError;
   const message = messageOf(error);
   return makeRefusal(node, tooLarge ? 'too_large' : 'bad_request', message);
+}
+
+function parseCommand(method: string, path: string, body: unknown): Command {
+  const [folder, key, action, ...more] = path.slice(1).split('/').map(decodePart);
+  if (method === 'POST' && path === '/sessions') return { op: 'open' };
+  if (folder !== 'kv' || key === undefined || more.length > 0) throw unknownRoute(method, path);
+  return parseRequest({ command: toCommand(`${method} ${action ?? ''}`, key, body, path) }).command;
+}
+
+function toCommand(action: string, key: string, body: unknown, path: string): object {
+  switch (action) {
+    case 'GET ':
+      return { op: 'get', key };
+    case 'PUT ':
+      return { op: 'put', key, value: body };
+    case 'DELETE ':
+      return { op: 'delete', key };
+    case 'POST append':
+      return { op: 'append', key, value: body };
+    case 'POST cas':
+      return { ...(typeof body === 'object' ? body : {}), op: 'cas', key };
+    default:
+      throw unknownRoute(action.split(' ')[0] ?? '', path);
+  }
+}
+
+function parseSession(headers: IncomingHttpHeaders): { session?: number; seq?: number } {
+  const session = headers['splitbrain-session'];
+  const seq = headers['splitbrain-seq'];
+  if (session === undefined && seq === undefined) return {};
+  if (session === undefined || seq === undefined) {
+    throw new MalformedRequest('Splitbrain-Session and Splitbrain-Seq must be used together');
+  }
+  return {
+    session: parseCount(Number(session), 'Splitbrain-Session'),
+    seq: parseCount(Number(seq), 'Splitbrain-Seq'),
+  };
+}
+
+function decodePart(part: string): string {
+  try {
+    return decodeURIComponent(part);
+  } catch {
+    throw new MalformedRequest(`'${part}' is not valid URL encoding`);
+  }
+}
+
+function unknownRoute(method: string, path: string): MalformedRequest {
+  return new MalformedRequest(`${method} ${path} does not exist; available: ${ROUTES}`);
+}
+
+/** The status is 202, because the order was only started. */
+function sendAdminReply(response: ServerResponse, reply: AdminReply): void {
+  sendJson(response, reply.ok ? 202 : ADMIN_STATUS_CODES[reply.error], reply);
+}
+
+function sendReply(response: ServerResponse, reply: ClientReply): void {
+  sendJson(response, reply.ok ? 200 : STATUS_CODES[reply.error], reply);
+}
+
+function sendJson(response: ServerResponse, statusCode: number, value: unknown): void {
+  const body = `${JSON.stringify(value)}\n`;
+  response.writeHead(statusCode, {
+    'content-type': 'application/json; charset=utf-8',
+    'content-length': Buffer.byteLength(body),
+  });
+  response.end(body);
+}
+
+/**
+ * Reads the body as JSON; undefined if it is empty.
+ *
+ * @throws RangeError if it is over the size limit
+ * @throws MalformedRequest if it is not valid JSON
+ */
+async function readJson(request: IncomingMessage): Promise<unknown> {
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  for await (const chunk of request as AsyncIterable<Buffer>) {
+    bytes += chunk.length;
+    // Read to the end: the client would see an early answer as a broken connection.
+    if (bytes <= MAX_REQUEST_BYTES) chunks.push(chunk);
+  }
+  if (bytes > MAX_REQUEST_BYTES) {
+    throw new RangeError(`the body has ${bytes} bytes; the limit is ${MAX_REQUEST_BYTES}`);
+  }
+  const text = Buffer.concat(chunks).toString('utf8');
+  if (text.trim() === '') return undefined;
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw new MalformedRequest(`the body is not valid JSON; a string needs quotes: '"text"'`);
+  }
 }
