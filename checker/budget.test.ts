@@ -7,7 +7,7 @@ import { syntheticHistory, withFewValues, withStaleRead } from './testing/histor
 
 /** Fifty concurrent clients on one key, and thirty values: too many orders to search. */
 const endless = withFewValues(
-  syntheticHistory({ operations: 1_000, clients: 50, keys: 1, crashedPerMille: 0, seed: 7 }),
+  syntheticHistory({ operations: 1_000, clients: 50, keys: 1, infoPerMille: 0, seed: 7 }),
   30,
 );
 
@@ -28,7 +28,7 @@ test('a check that reaches its memory limit is inconclusive', () => {
 });
 
 test('the search finds a violation with little memory as well as with much', () => {
-  const plan = { operations: 300, clients: 6, keys: 1, crashedPerMille: 20, seed: 9 };
+  const plan = { operations: 300, clients: 6, keys: 1, infoPerMille: 20, seed: 9 };
   const history = withStaleRead(syntheticHistory(plan));
   for (const memoryLimitBytes of [200_000, 1e9]) {
     const options = { engines: [], memoryLimitBytes };
@@ -82,7 +82,7 @@ test('the time is measured with the clock in the options', () => {
 
 test('a violation on one key is found although another key cannot be decided', () => {
   const stale = withStaleRead(
-    syntheticHistory({ operations: 100, clients: 3, keys: 1, crashedPerMille: 0, seed: 5 }),
+    syntheticHistory({ operations: 100, clients: 3, keys: 1, infoPerMille: 0, seed: 5 }),
   );
   const later = stale.map((event) => ({
     ...event,

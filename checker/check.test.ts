@@ -30,7 +30,7 @@ test('an operation that returns at the time of another call is concurrent with i
   expect(check(historyOf('0 1 2 write 1 \n 1 2 3 read null'), 'register').verdict).toBe('valid');
 });
 
-test('a crashed write may have taken effect late or never, or explain a failed cas', () => {
+test('an info write may have taken effect late or never, or explain a failed cas', () => {
   const late = '0 1 2 write 1 info \n 1 3 4 read null \n 1 5 6 read 1';
   expect(check(historyOf(late), 'register').verdict).toBe('valid');
   const never = '0 1 2 write 1 info \n 1 3 4 read null';
@@ -162,7 +162,7 @@ test('checkAsync gives the same result and the same errors as check', async () =
 });
 
 test('the event loop keeps running during a long search', async () => {
-  const plan = { operations: 1_000, clients: 50, keys: 1, crashedPerMille: 0, seed: 7 };
+  const plan = { operations: 1_000, clients: 50, keys: 1, infoPerMille: 0, seed: 7 };
   const endless = withFewValues(syntheticHistory(plan), 30);
   let ticks = 0;
   const timer = globalThis.setInterval(() => {

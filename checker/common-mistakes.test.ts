@@ -74,7 +74,7 @@ test('a failed cas constrains if it is a mismatch, always in etcd logs, and neve
 });
 
 test('a check that reached its time or memory limit must not count as valid', () => {
-  const plan = { operations: 1_000, clients: 50, keys: 1, crashedPerMille: 0, seed: 7 };
+  const plan = { operations: 1_000, clients: 50, keys: 1, infoPerMille: 0, seed: 7 };
   const endless = withFewValues(syntheticHistory(plan), 30);
   for (const budget of [{ timeLimitMs: 100 }, { memoryLimitBytes: 1e5 }]) {
     const { verdict, exhausted } = check(endless, 'cas-register', { engines: [], ...budget });

@@ -3,10 +3,10 @@ import { check } from './check.ts';
 import { type Synthetic, syntheticHistory, withStaleRead } from './testing/histories/synthetic.ts';
 
 const plans: Synthetic[] = [
-  { operations: 5_000, clients: 5, keys: 1, crashedPerMille: 0, seed: 1 },
-  { operations: 5_000, clients: 8, keys: 1, crashedPerMille: 5, seed: 2 },
-  { operations: 10_000, clients: 20, keys: 10, crashedPerMille: 5, seed: 3 },
-  { operations: 2_000, clients: 5, keys: 1, crashedPerMille: 50, seed: 4 },
+  { operations: 5_000, clients: 5, keys: 1, infoPerMille: 0, seed: 1 },
+  { operations: 5_000, clients: 8, keys: 1, infoPerMille: 5, seed: 2 },
+  { operations: 10_000, clients: 20, keys: 10, infoPerMille: 5, seed: 3 },
+  { operations: 2_000, clients: 5, keys: 1, infoPerMille: 50, seed: 4 },
 ];
 
 test.each(plans)('a history that is linearizable by construction is valid: %o', (plan) => {

@@ -18,7 +18,7 @@ const { operations } = toOperations(
     6 10 11 read 2`),
 );
 /** The ids, in the order of the lines above. */
-const [one, two, read, mismatch, failed, crashed, last] = operations.map(({ id }) => id) as [
+const [one, two, read, mismatch, failed, info, last] = operations.map(({ id }) => id) as [
   ...Array<number>,
 ] as [number, number, number, number, number, number, number];
 
@@ -26,9 +26,9 @@ function problemOf(...order: number[]): string | null {
   return replay(operations, order, casRegister);
 }
 
-test('a correct order is accepted, with and without crashed operations', () => {
+test('a correct order is accepted, with and without info operations', () => {
   expect(problemOf(one, two, read, mismatch, last)).toBeNull();
-  expect(problemOf(one, two, read, mismatch, last, crashed)).toBeNull();
+  expect(problemOf(one, two, read, mismatch, last, info)).toBeNull();
 });
 
 test('a wrong order is rejected with the reason', () => {
@@ -38,7 +38,7 @@ test('a wrong order is rejected with the reason', () => {
   expect(problemOf(one, two, failed, read, mismatch, last)).toContain('it did not happen');
   expect(problemOf(two, one, read, mismatch, last)).toContain('could not have got its answer');
   expect(problemOf(one, mismatch, two, read, last)).toContain('could not have got its answer');
-  expect(problemOf(one, two, crashed, read, mismatch, last)).toContain('could not have got');
+  expect(problemOf(one, two, info, read, mismatch, last)).toContain('could not have got');
   expect(problemOf(one, two, last, read, mismatch)).toContain(
     `operation ${read} returned before operation ${last} was called, but comes after it in the order`,
   );
@@ -59,7 +59,7 @@ test('a model without firstWrong is replayed with its step', () => {
 });
 
 test('an order is rejected after removing, duplicating or moving an operation (seed 20260804)', () => {
-  const plan = { operations: 60, clients: 4, keys: 1, crashedPerMille: 50, seed: 11 };
+  const plan = { operations: 60, clients: 4, keys: 1, infoPerMille: 50, seed: 11 };
   const history = syntheticHistory(plan);
   const long = toOperations(history).operations;
   const order = check(history, 'cas-register').results[0]?.linearization ?? [];

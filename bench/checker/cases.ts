@@ -81,13 +81,13 @@ function publishedCases(folder: string): Case[] {
 function registerCases(): Case[] {
   const one = (
     name: string,
-    [operations, clients, crashedPerMille]: readonly [number, number, number],
+    [operations, clients, infoPerMille]: readonly [number, number, number],
     when: Case['when'],
     isStale = false,
   ): Case => ({
     ...{ name, model: 'cas-register', when },
     porcupine: 'register',
-    ...madeOf({ operations, clients, crashedPerMille, keys: 1, seed: 7 }, isStale),
+    ...madeOf({ operations, clients, infoPerMille, keys: 1, seed: 7 }, isStale),
   });
   return [
     one('register with unique values, 1k operations, 50 clients', [1_000, 50, 0], 'always'),
@@ -117,7 +117,7 @@ function otherCases(): Case[] {
           structureHistory(model, {
             operations: 100_000,
             clients: 10,
-            crashedPerMille: 0,
+            infoPerMille: 0,
             seed: 11,
           }),
         ],
@@ -125,7 +125,7 @@ function otherCases(): Case[] {
     ),
     ...[3, 100].map((values): Case => {
       const name = `${values} repeated values, 50 writers, 1k operations`;
-      const plan = { operations: 1_000, clients: 50, keys: 1, crashedPerMille: 0, seed: 3 };
+      const plan = { operations: 1_000, clients: 50, keys: 1, infoPerMille: 0, seed: 3 };
       return {
         ...{ name, model: 'register', porcupine: 'register', when: 'always' },
         timeLimitMs: 5_000,

@@ -72,10 +72,10 @@ const stores: Readonly<Record<string, () => SyntheticStore | SyntheticStore['per
     let holder: number | null = null;
     return {
       nextClient: () => holder,
-      perform: ({ client, hasCrashed }) => {
+      perform: ({ client, isInfo }) => {
         const f = holder === null ? 'acquire' : 'release';
         // A client that crashed continues as a new process, which cannot release the lock.
-        holder = f === 'acquire' && !hasCrashed ? client : null;
+        holder = f === 'acquire' && !isInfo ? client : null;
         return { f };
       },
     };

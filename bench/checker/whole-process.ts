@@ -140,7 +140,7 @@ function createHistory(operations: number): HistoryEvent[] {
         : { f: 'cas', key, input: [held, value] };
     },
   };
-  const plan = { operations, clients: 10, keys: 1, crashedPerMille: 2, seed: 9 };
+  const plan = { operations, clients: 10, keys: 1, infoPerMille: 2, seed: 9 };
   return syntheticHistory(plan, store).map((event) => ({
     ...event,
     time: (event.time ?? 0) * TIME_FACTOR,

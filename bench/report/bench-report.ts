@@ -78,7 +78,7 @@ interface Measured {
 async function measure(root: string, folder: string, operations: number): Promise<Measured> {
   const history = join(folder, `${operations}.jsonl`);
   const page = join(folder, `${operations}.html`);
-  const plan = { operations, clients: 10, keys: 10, crashedPerMille: 5, seed: 9 };
+  const plan = { operations, clients: 10, keys: 10, infoPerMille: 5, seed: 9 };
   writeHistory(history, syntheticHistory(plan));
   const command = join(root, 'bin', 'splitbrain.js');
   const { status } = spawnSync(process.execPath, [command, 'check', history, '--report', page]);

@@ -26,7 +26,7 @@ test('an operation that was still running at the violation is no culprit', () =>
 });
 
 test('reduces a long history to a few operations, after the search and after an engine', () => {
-  const plan = { operations: 4_000, clients: 8, keys: 1, crashedPerMille: 5, seed: 5 };
+  const plan = { operations: 4_000, clients: 8, keys: 1, infoPerMille: 5, seed: 5 };
   const history = withStaleRead(syntheticHistory(plan));
   for (const options of [{}, { engines: [] }]) {
     // The default of two seconds is too short on a busy machine.
@@ -51,7 +51,7 @@ test('keeps a long chain of cas', () => {
 });
 
 test('if the time runs out, returns the smallest result so far as not minimal', () => {
-  const plan = { operations: 300, clients: 5, keys: 1, crashedPerMille: 0, seed: 5 };
+  const plan = { operations: 300, clients: 5, keys: 1, infoPerMille: 0, seed: 5 };
   const [subject] = subjectsOf(withStaleRead(syntheticHistory(plan)));
   if (subject === undefined) throw new Error('expected one key');
   let looks = 12;

@@ -6,7 +6,7 @@ import type { Model } from '../models/model.ts';
  * Returns the prefix of the history up to the time `moment`. If the history is linearizable, so is
  * this prefix.
  *
- * A write that is still pending at `moment` is treated as crashed (`info`). It keeps its recorded
+ * A write that is still pending at `moment` is treated as `info`. It keeps its recorded
  * output: if it takes effect, it must produce that output.
  *
  * @param hasReturned tells which operations count as completed at `moment`

@@ -7,7 +7,7 @@ export const MAX_FOR_ALL_ORDERS = 8;
 
 /**
  * True if no order of the operations explains every answer. This is brute force: it tries all
- * orders, with and without each crashed operation, and shares no code with the search or the
+ * orders, with and without each info operation, and shares no code with the search or the
  * engines.
  */
 export function hasNoOrder(operations: readonly Operation[], model: Model): boolean {

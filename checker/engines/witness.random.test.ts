@@ -48,7 +48,7 @@ test(`accepts the log's order if it explains the history (${CASES.title})`, () =
     }),
     CASES,
   );
-  // The engine gives up if it needs two crashed operations in a row, or one long before it is read.
+  // The engine gives up if it needs two info operations in a row, or one long before it is read.
   expect(tally.accepted).toBeGreaterThan(20 * tally.undecided);
 });
 

@@ -21,7 +21,7 @@ test('a read that waited for an entry comes after the write of that entry', () =
   expect(subject && witness.decide(subject)).toEqual({ verdict: 'valid', order: [1, 0] });
 });
 
-test('a crashed write is inserted where it was read, and every answer needs an index', () => {
+test('an info write is inserted where it was read, and every answer needs an index', () => {
   const text = '0 1 2 write 5 info \n 1 3 4 read null \n 1 5 6 read 5';
   expect(getDecision(text, undefined, 3, 3)).toEqual({ verdict: 'valid', order: [2, 0, 4] });
   expect(getDecision(text, undefined, 3, undefined)).toBeNull();

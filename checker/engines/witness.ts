@@ -8,14 +8,14 @@ import type { Decision, Engine, Subject } from './engine.ts';
 
 const TRIES_PER_OPERATION = 20;
 
-/** The models for which `insertCrashed` is used. It calls `step` often, so that must be fast. */
+/** The models for which `insertInfo` is used. It calls `step` often, so that must be fast. */
 const CHEAP_MODELS: readonly Model[] = [register, casRegister, kv];
 
 /**
  * Creates an engine that tries just one order: the order of the store's replicated log, which
  * operations report as `logIndex`. The log is not trusted: its order must pass a replay.
  *
- * A read may share the `logIndex` of a write, and then comes after that write. A crashed operation
+ * A read may share the `logIndex` of a write, and then comes after that write. An info operation
  * has no log index, so it is inserted where an answer would be impossible without it.
  */
 export function createWitnessEngine(model: Model): Engine {
@@ -35,9 +35,9 @@ function decide(subject: Subject, model: Model): Decision | null {
   if (order === null) return null;
   const ids = order.map(({ id }) => id);
   if (replay(operations, ids, model) === null) return { verdict: 'valid', order: ids };
-  const crashed = operations.filter(({ outcome }) => outcome === 'info');
-  if (crashed.length === 0 || !CHEAP_MODELS.includes(model)) return null;
-  const longer = insertCrashed(order, crashed, model)?.map(({ id }) => id);
+  const infos = operations.filter(({ outcome }) => outcome === 'info');
+  if (infos.length === 0 || !CHEAP_MODELS.includes(model)) return null;
+  const longer = insertInfo(order, infos, model)?.map(({ id }) => id);
   if (longer === undefined || replay(operations, longer, model) !== null) return null;
   return { verdict: 'valid', order: longer };
 }
@@ -50,12 +50,12 @@ function sortByLogIndex(operations: readonly Operation[], model: Model): Operati
   return answered.sort((a, b) => (a.logIndex ?? 0) - (b.logIndex ?? 0) || isRead(a) - isRead(b));
 }
 
-function insertCrashed(
+function insertInfo(
   order: readonly Operation[],
-  crashed: readonly Operation[],
+  infos: readonly Operation[],
   model: Model,
 ): Operation[] | null {
-  const unused = new Set(crashed);
+  const unused = new Set(infos);
   const result: Operation[] = [];
   let tries = order.length * TRIES_PER_OPERATION;
   let state = model.init();

@@ -20,7 +20,7 @@ async function writeTestFile(content: string): Promise<string> {
 }
 
 test('readOperations gives the same operations and the same verdict as readHistoryFile', async () => {
-  const plan = { operations: 3_000, clients: 10, crashedPerMille: 50, keys: 3, seed: 20_261_125 };
+  const plan = { operations: 3_000, clients: 10, infoPerMille: 50, keys: 3, seed: 20_261_125 };
   const lines = syntheticHistory(plan).map((event) => `${JSON.stringify(event)}\n`);
   const file = await writeTestFile(lines.join(''));
   const { events } = await readHistoryFile(file);

@@ -18,7 +18,7 @@ interface QueueFacts {
   readonly dequeued: number;
   /** Acknowledged values that never came out. */
   readonly missing: number;
-  readonly crashed: number;
+  readonly infos: number;
 }
 
 interface Item {
@@ -42,12 +42,12 @@ export const unorderedQueue: GuaranteeModel<QueueFacts> = {
   judge: (operations, context) => judge(operations, context, false),
   describeBasis: (facts, isValid) => {
     if (!isValid) return [];
-    const [missing, crashed] = [sumOf(facts, 'missing'), sumOf(facts, 'crashed')];
+    const [missing, infos] = [sumOf(facts, 'missing'), sumOf(facts, 'infos')];
     const cameOut = `${plural(sumOf(facts, 'dequeued'), 'value')} came out`;
     return [
       missing === 0
         ? `${cameOut}, and no acknowledged one is left`
-        : `${cameOut}; ${missing} did not, which ${describeCrashed(crashed)} may have taken`,
+        : `${cameOut}; ${missing} did not, which ${describeInfos(infos)} may have taken`,
       'not checked: the order of values, and dequeues that found nothing; for these, pass --model fifo-queue',
     ];
   },
@@ -80,19 +80,19 @@ function judge(
     operations.filter((one) => one.f === f && one.outcome === outcome);
   const drain = select('drain', 'ok').at(-1);
   // What began after the drain cannot have taken a value that the drain did not find.
-  const countCrashed = (f: string) =>
+  const countInfos = (f: string) =>
     select(f, 'info').filter(({ callAt }) => !redelivers && callAt <= (drain?.returnAt ?? Infinity))
       .length;
-  const crashed = countCrashed('dequeue');
+  const infos = countInfos('dequeue');
   const missing = items.flatMap((item) => listMissing(item, Number.POSITIVE_INFINITY));
   const lost = drain === undefined ? [] : items.flatMap((item) => listMissing(item, drain.callAt));
   const dequeued = items.reduce((sum, { dequeues }) => sum + dequeues.length, 0);
-  const facts = { dequeued, missing: missing.length, crashed };
+  const facts = { dequeued, missing: missing.length, infos };
   const left = `${plural(missing.length, 'acknowledged value')} never came out`;
-  if (drain !== undefined && lost.length > crashed) {
+  if (drain !== undefined && lost.length > infos) {
     const doubt = `${left}, but a drain with an unknown outcome may have taken any number`;
-    if (countCrashed('drain') > 0) return { facts, doubt, isVacuous: false };
-    reportLost(drain, lost, crashed, context);
+    if (countInfos('drain') > 0) return { facts, doubt, isVacuous: false };
+    reportLost(drain, lost, infos, context);
   }
   if (missing.length > lost.length) {
     const why = 'without a drain after the last enqueue, a lost value looks like one that waits';
@@ -158,7 +158,7 @@ function listMissing({ enqueues, dequeues }: Item, before: number): Operation[] 
 function reportLost(
   drain: Operation,
   lost: readonly Operation[],
-  crashed: number,
+  infos: number,
   { who, when, report }: Context,
 ): void {
   const first = lost[0] as Operation;
@@ -166,11 +166,11 @@ function reportLost(
     const drained = `${who(drain)} drained the queue at ${when(drain.returnAt)}`;
     const which = `${valueText(first.input)}, which had been enqueued at ${when(first.returnAt)}`;
     const more = lost.length === 1 ? '' : `. Nor did ${lost.length - 1} more`;
-    const excuse = crashed === 0 ? '' : `, and ${describeCrashed(crashed)} cannot have taken all`;
+    const excuse = infos === 0 ? '' : `, and ${describeInfos(infos)} cannot have taken all`;
     return `${drained}, but ${which}, never came out${more}${excuse}`;
   });
 }
 
-function describeCrashed(count: number): string {
+function describeInfos(count: number): string {
   return `${plural(count, 'dequeue')} with an unknown outcome`;
 }

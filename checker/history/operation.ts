@@ -5,7 +5,7 @@ import type { Json } from './event.ts';
  *
  * - `ok`: it happened between its call and its return.
  * - `mismatch`: it was a cas that found a different value, and changed nothing.
- * - `info`: it crashed. It may have happened at any time after its call, or never.
+ * - `info`: the outcome is unknown. It may have happened at any time after its call, or never.
  * - `fail`: it did not happen.
  */
 export type Outcome = 'ok' | 'mismatch' | 'info' | 'fail';

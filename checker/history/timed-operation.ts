@@ -36,7 +36,7 @@ export interface TimedOperation {
   readonly outcome?: Outcome | undefined;
   /**
    * The error that the operation returned, such as `not-found`. A write with an error that the
-   * checker does not recognize counts as crashed (`info`), unless you set `outcome`.
+   * checker does not recognize counts as `info`, unless you set `outcome`.
    */
   readonly error?: string | undefined;
   /** The client, which runs one operation at a time. Default: a new client for each operation. */

@@ -59,7 +59,7 @@ export interface ModelHints<S = Json> {
   readonly onlyValuesCount?: boolean;
 
   /**
-   * Drops crashed operations that do not matter, such as a write that nobody read. The verdict must
+   * Drops info operations that do not matter, such as a write that nobody read. The verdict must
    * stay the same, for the whole history and for each prefix of it.
    *
    * @param operations the operations on one object, except failed operations and unanswered reads

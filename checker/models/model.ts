@@ -19,7 +19,7 @@ export interface Violation {
 
 /**
  * A number of the object's state that no operation lowers, and that answers show: a revision, an
- * offset, the end of a log. Two answers in the wrong order are a violation, whatever the crashed
+ * offset, the end of a log. Two answers in the wrong order are a violation, whatever the info
  * operations did.
  */
 export interface Monotonic<S = Json> {
@@ -33,7 +33,7 @@ export interface Monotonic<S = Json> {
   inAnswer(operation: Operation): number | undefined;
   /**
    * For stores whose answers say which change had which number, as in "key a has the value 7 since
-   * revision 12". Maps the id of a crashed operation to the number that it must have raised the
+   * revision 12". Maps the id of an info operation to the number that it must have raised the
    * state to. A wrong entry can cause a wrong verdict.
    */
   inLaterAnswers?(operations: readonly Operation[]): ReadonlyMap<number, number>;
@@ -62,7 +62,7 @@ export interface Model<S = Json> extends ModelHints<S> {
 
   /**
    * Returns the state after the operation, or REFUSED if its recorded answer is impossible in this
-   * state. For a crashed operation (`info`), return the state as if it took effect, or REFUSED if
+   * state. For an info operation (`info`), return the state as if it took effect, or REFUSED if
    * it cannot take effect here.
    */
   step(state: S, operation: Operation): S | typeof REFUSED;

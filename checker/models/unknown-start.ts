@@ -38,7 +38,7 @@ export function findInitialValue(model: Model, order: Iterable<Operation>): Json
   const first: Operation[] = [];
   for (const { f, input, output, outcome } of order) {
     const at = first.length;
-    // A crashed operation that appears in the order did take effect, so treat it as `ok`.
+    // An info operation that appears in the order did take effect, so treat it as `ok`.
     const happened = outcome === 'info' ? 'ok' : outcome;
     const one: Operation = {
       ...operation(f, input, output),

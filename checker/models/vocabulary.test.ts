@@ -118,8 +118,8 @@ test.each<[string, HistoryEvent[], string]>([
 test('an append to a value that is not a list fails, so an ok is a violation', () => {
   expect(check(oneByOne(['put', 5], ['append', 1]), 'kv').verdict).toBe('violation');
   const [put, putOk, append] = oneByOne(['put', 5], ['append', 1]);
-  const crashed = [put, putOk, append].flatMap((event) => (event === undefined ? [] : [event]));
-  expect(check(crashed, 'kv').verdict).toBe('valid');
+  const infos = [put, putOk, append].flatMap((event) => (event === undefined ? [] : [event]));
+  expect(check(infos, 'kv').verdict).toBe('valid');
 });
 
 test('only the process that acquired a lock can release it', () => {
@@ -136,7 +136,7 @@ test('a stale get is explained with the operations of the store', () => {
   );
 });
 
-test('a crashed dequeue may have taken a value until an answered dequeue returns it', () => {
+test('an info dequeue may have taken a value until an answered dequeue returns it', () => {
   const history = historyOf(`
     0 1 2 enqueue 2
     0 3 4 enqueue 3

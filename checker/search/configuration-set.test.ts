@@ -16,9 +16,9 @@ test('a configuration is new only once, and differs by event, state and mask', (
   }
 });
 
-test('a configuration with more crashed operations than another is not new', () => {
+test('a configuration with more info operations than another is not new', () => {
   const set = new ConfigurationSet(1, 1, new Memory(1e6));
-  const add = (slots: number, crashed: number) => set.add(0, 0, [slots, crashed]);
+  const add = (slots: number, info: number) => set.add(0, 0, [slots, info]);
   expect(add(1, 0b0110)).toBe(true);
   expect(add(1, 0b0101)).toBe(true);
   expect(add(1, 0b0111)).toBe(false);

@@ -8,7 +8,7 @@ const NO_ROWS: Int32Array = new Int32Array(0);
  * The search's visited set, like Porcupine's cache. Each entry is a row of 32-bit words in one hash
  * table with open addressing.
  *
- * Suppose that configurations A and B differ only in that B has also used up a crashed write(3).
+ * Suppose that configurations A and B differ only in that B has also used up an info write(3).
  * Every order that continues from B also continues from A. We say that A "dominates" B, and B is
  * not added if the set has A.
  *
@@ -19,7 +19,7 @@ export class ConfigurationSet {
   readonly #memory: Memory;
   /**
    * How many 32-bit words at the start of a row are hashed. The rest of the row is not hashed: it
-   * says which crashed operations are linearized.
+   * says which info operations are linearized.
    */
   readonly #keyWords: number;
   readonly #width: number;
@@ -30,16 +30,16 @@ export class ConfigurationSet {
   #rows: Int32Array = NO_ROWS;
 
   /** @param expected a low estimate of the number of configurations */
-  constructor(slotWords: number, crashedWords: number, memory: Memory, expected = 0) {
+  constructor(slotWords: number, infoWords: number, memory: Memory, expected = 0) {
     this.#firstCapacity = Math.max(FIRST_CAPACITY, 2 ** Math.ceil(Math.log2(2 * expected + 1)));
     this.#keyWords = slotWords + 2;
-    this.#width = slotWords + crashedWords + 2;
+    this.#width = slotWords + infoWords + 2;
     this.#memory = memory;
   }
 
   /**
    * Returns false if the set has the entry already, or has an entry that differs only by using a
-   * subset of its crashed operations.
+   * subset of its info operations.
    */
   add(event: number, state: number, mask: ArrayLike<number>): boolean {
     const isFull = this.#size * 2 >= this.#capacity && !this.#grow();

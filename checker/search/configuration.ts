@@ -13,7 +13,7 @@ interface StepObserver {
 export class SearchConfiguration {
   /** The index of the next return in `Timeline.returnOrder`. */
   event = 0;
-  /** One bit per pending or crashed operation, set if it is linearized. See `Timeline.slotOf`. */
+  /** One bit per pending or info operation, set if it is linearized. See `Timeline.slotOf`. */
   readonly mask: number[];
   /**
    * The undo log. Linearizing `Timeline.operations[i]` pushes i. Moving past the return of
@@ -28,15 +28,15 @@ export class SearchConfiguration {
    * it is linearized already, or must wait for an earlier sub-operation (see `Sequences`).
    */
   readonly #open: number[];
-  /** Entry i counts the linearized operations among the identical ones in `Timeline.crashed[i]`. */
+  /** Entry i counts the linearized operations among the identical ones in `Timeline.infos[i]`. */
   readonly #used: number[];
 
   constructor(timeline: Timeline) {
     this.#timeline = timeline;
-    this.mask = new Array<number>(timeline.slotWords + timeline.crashedWords).fill(0);
+    this.mask = new Array<number>(timeline.slotWords + timeline.infoWords).fill(0);
     this.#pending = new Array<number>(timeline.slots).fill(NONE);
     this.#open = new Array<number>(timeline.slotWords).fill(0);
-    this.#used = new Array<number>(timeline.crashed.length).fill(0);
+    this.#used = new Array<number>(timeline.infos.length).fill(0);
     this.#call(0, timeline.calledBefore[0] ?? 0);
   }
 
@@ -51,7 +51,7 @@ export class SearchConfiguration {
     return this.#timeline.returnOrder[this.event] ?? NONE;
   }
 
-  /** True if this pending operation can be linearized next. Do not pass a crashed operation. */
+  /** True if this pending operation can be linearized next. Do not pass an info operation. */
   isOpen(position: number): boolean {
     const slot = this.#slot(position);
     return ((this.#open[slot >>> 5] ?? 0) & (1 << (slot & 31))) !== 0;
@@ -79,23 +79,23 @@ export class SearchConfiguration {
   }
 
   /**
-   * True if any operation in `Timeline.crashed[number]` has been called by now. That array groups
-   * identical crashed operations, and is sorted by the first call in each group.
+   * True if any operation in `Timeline.infos[number]` has been called by now. That array groups
+   * identical info operations, and is sorted by the first call in each group.
    */
-  hasCrashed(number: number): boolean {
-    return (this.#timeline.crashed[number]?.[0] ?? Number.POSITIVE_INFINITY) < this.#called;
+  hasInfo(number: number): boolean {
+    return (this.#timeline.infos[number]?.[0] ?? Number.POSITIVE_INFINITY) < this.#called;
   }
 
   /**
-   * Picks the next operation to try among the identical crashed operations in
-   * `Timeline.crashed[number]`. It is the first that has been called but is not linearized.
+   * Picks the next operation to try among the identical info operations in
+   * `Timeline.infos[number]`. It is the first that has been called but is not linearized.
    *
    * @param skipped 0 for that first operation, 1 for the second, and so on
    * @returns an index into `Timeline.operations`, or NONE
    */
-  crashedCandidate(number: number, skipped = 0): number {
+  infoCandidate(number: number, skipped = 0): number {
     const next = (this.#used[number] ?? 0) + skipped;
-    const position = this.#timeline.crashed[number]?.[next] ?? NONE;
+    const position = this.#timeline.infos[number]?.[next] ?? NONE;
     return position < this.#called ? position : NONE;
   }
 

@@ -14,11 +14,11 @@ export class Frame {
    * returned [1, 2], the state must stay [], [1] or [1, 2]. NONE if no read limits the state.
    */
   readonly answer: number;
-  /** The crashed operations to try from here. Used only after the search restarts with pruning. */
+  /** The info operations to try from here. Used only after the search restarts with pruning. */
   insertions: Insertions | null = null;
   /**
    * A cursor over the operations to try, in this order: the one that returns next, the other
-   * pending ones, the crashed ones.
+   * pending ones, the info ones.
    */
   #next = REQUIRED;
 
@@ -30,8 +30,8 @@ export class Frame {
 
   nextCandidate(
     current: SearchConfiguration,
-    { pureSlots, slots, crashed }: Timeline,
-    withCrashed: boolean,
+    { pureSlots, slots, infos }: Timeline,
+    withInfo: boolean,
   ): number {
     const { required } = current;
     if (this.#next === REQUIRED) {
@@ -44,11 +44,11 @@ export class Frame {
       const position = slot < slots ? current.openIn(slot) : required;
       if (position !== required) return position;
     }
-    if (!withCrashed) return NONE;
-    for (let number = this.#next - slots; number < crashed.length; number++) {
-      if (!current.hasCrashed(number)) break;
+    if (!withInfo) return NONE;
+    for (let number = this.#next - slots; number < infos.length; number++) {
+      if (!current.hasInfo(number)) break;
       this.#next = slots + number + 1;
-      const position = current.crashedCandidate(number);
+      const position = current.infoCandidate(number);
       if (position !== NONE) return position;
     }
     return NONE;

@@ -1,33 +1,33 @@
 import type { SearchConfiguration } from './configuration.ts';
-import type { CrashedClasses } from './crashed-classes.ts';
+import type { InfoClasses } from './info-classes.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
 /** The enumeration pauses after this many steps, so that the search can check its budget. */
 const STEPS_PER_PAUSE = 500;
 
 /**
- * Enumerates the crashed operations that are worth linearizing at one point of the search.
+ * Enumerates the info operations that are worth linearizing at one point of the search.
  *
- * A crashed operation never returns, so it can be postponed until an answered operation needs it.
- * For example, a read of 3 needs a crashed write(3) if the register holds 1. An answered append
- * counts as needing a crashed append, because the resulting list depends on which of them goes
+ * An info operation never returns, so it can be postponed until an answered operation needs it.
+ * For example, a read of 3 needs an info write(3) if the register holds 1. An answered append
+ * counts as needing an info append, because the resulting list depends on which of them goes
  * first.
  *
- * Each result is a "chain" of one or more crashed operations, followed by the answered operation
- * that needs them all. For example: crashed append(1), crashed append(2), answered append(3). If
+ * Each result is a "chain" of one or more info operations, followed by the answered operation
+ * that needs them all. For example: info append(1), info append(2), answered append(3). If
  * the answered operation is read-only, it is omitted: the search linearizes it automatically.
  */
 export class Insertions {
-  /** True if only single crashed operations were tried, although several in a row might help. */
+  /** True if only single info operations were tried, although several in a row might help. */
   isCut = false;
   readonly #current: SearchConfiguration;
   readonly #timeline: Timeline;
-  readonly #classes: CrashedClasses;
+  readonly #classes: InfoClasses;
   readonly #pure: number[] = [];
   readonly #other: number[] = [];
-  /** The sequence of crashed operations being built, as indexes into `Timeline.operations`. */
+  /** The sequence of info operations being built, as indexes into `Timeline.operations`. */
   readonly #chain: number[] = [];
-  /** For each operation in `#chain`, the index of its group in `Timeline.crashed`. */
+  /** For each operation in `#chain`, the index of its group in `Timeline.infos`. */
   readonly #taken: number[] = [];
   /** The states along `#chain`. For append(1), append(2) on an empty list: [], [1], [1, 2]. */
   readonly #along: number[];
@@ -38,7 +38,7 @@ export class Insertions {
   constructor(
     current: SearchConfiguration,
     timeline: Timeline,
-    classes: CrashedClasses,
+    classes: InfoClasses,
     state: number,
   ) {
     this.#current = current;
@@ -52,11 +52,11 @@ export class Insertions {
   }
 
   /**
-   * Returns the next operations to try: one or more crashed operations, then the answered operation
+   * Returns the next operations to try: one or more info operations, then the answered operation
    * that needs them (left out if it is read-only). Before each call, the search must have
    * backtracked to where it was when it created this instance.
    *
-   * @param several true to allow several crashed operations in a row; must not change between calls
+   * @param several true to allow several info operations in a row; must not change between calls
    * @returns indexes into `Timeline.operations`; undefined if nothing is left to try; null if the
    *   search should check its budget and call again
    */
@@ -68,7 +68,7 @@ export class Insertions {
 
   *#insertions(several: boolean): Generator<readonly number[] | null, undefined> {
     yield* this.#single();
-    if (!this.#current.hasCrashed(1) && this.#current.crashedCandidate(0, 1) === NONE) return;
+    if (!this.#current.hasInfo(1) && this.#current.infoCandidate(0, 1) === NONE) return;
     if (!this.#classes.mayCombine(this.#last)) return;
     this.isCut = !several;
     for (let length = 2; several && this.#longest === length - 1; length++) {
@@ -79,20 +79,20 @@ export class Insertions {
   *#single(): Generator<readonly number[], void> {
     for (const reader of this.#pure) {
       for (const number of this.#classes.neededBy(this.#getKind(reader), this.#last)) {
-        const position = this.#current.crashedCandidate(number);
+        const position = this.#current.infoCandidate(number);
         if (position !== NONE) yield [position];
       }
     }
     for (const other of this.#other) {
       for (const number of this.#classes.neededBy(this.#getKind(other), this.#last)) {
-        const position = this.#current.crashedCandidate(number);
+        const position = this.#current.infoCandidate(number);
         if (position !== NONE) yield [position, other];
       }
     }
   }
 
   /**
-   * Appends `missing` more crashed operations to `#chain` in every useful way, and yields each
+   * Appends `missing` more info operations to `#chain` in every useful way, and yields each
    * result.
    */
   *#extend(missing: number): Generator<readonly number[] | null, void> {
@@ -104,7 +104,7 @@ export class Insertions {
       if (this.#steps % STEPS_PER_PAUSE === 0) yield null;
       const number = among === null ? index : (among[index] as number);
       const taken = this.#taken.filter((one) => one === number).length;
-      const position = this.#current.crashedCandidate(number, taken);
+      const position = this.#current.infoCandidate(number, taken);
       if (position === NONE) continue;
       const next = this.#after(this.#last, position);
       // Skip loops: after cas(1, 2), a cas(2, 1) only leads back to a state that we already had.
@@ -124,7 +124,7 @@ export class Insertions {
     }
   }
 
-  /** Yields `#chain` plus a pending write, if the write needs every crashed operation in it. */
+  /** Yields `#chain` plus a pending write, if the write needs every info operation in it. */
   *#completions(): Generator<readonly number[], void> {
     for (const position of this.#other) {
       this.#steps += 1;
@@ -134,7 +134,7 @@ export class Insertions {
   }
 
   /**
-   * True if appending a crashed operation to `#chain` gives nothing new. Call that operation B, and
+   * True if appending an info operation to `#chain` gives nothing new. Call that operation B, and
    * the last one in `#chain` A. "A, then B" gives nothing new in two cases:
    *
    * - B alone leads to the same state, as with write(1), write(2).
@@ -150,8 +150,8 @@ export class Insertions {
   }
 
   /**
-   * True if every crashed operation in `#chain` must come before the operation at `position` to
-   * reach the state `end`. False if we still reach `end` after dropping one crashed operation, or
+   * True if every info operation in `#chain` must come before the operation at `position` to
+   * reach the state `end`. False if we still reach `end` after dropping one info operation, or
    * after moving it to the very end.
    */
   #needsAll(position: number, end: number): boolean {

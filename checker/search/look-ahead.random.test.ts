@@ -17,19 +17,19 @@ const histories: fc.Arbitrary<HistoryEvent[]> = fc
       length: fc.nat(4),
       letter: fc.constantFrom('a', 'b', ''),
       lie: fc.nat(9),
-      crashed: fc.nat(5),
+      info: fc.nat(5),
     }),
     { minLength: 3, maxLength: 9, size: 'max' },
   )
   .map((draws) => {
     let held = '';
-    const moments = draws.flatMap(({ f, length, letter, lie, crashed }, n) => {
+    const moments = draws.flatMap(({ f, length, letter, lie, info }, n) => {
       if (f === 'put') held = letter;
       if (f === 'append') held += letter;
       const about = { process: n, f, key: 'x' };
       const seen = lie < 2 ? held.slice(1) : lie < 4 ? [...held].reverse().join('') : held;
       const value = f === 'get' ? seen : letter;
-      const type = crashed === 0 && f !== 'get' ? ('info' as const) : ('ok' as const);
+      const type = info === 0 && f !== 'get' ? ('info' as const) : ('ok' as const);
       return [
         { ...about, at: 2 * n, type: 'invoke' as const, value: f === 'get' ? null : letter },
         { ...about, at: 2 * n + 1 + 2 * length, type, value },

@@ -85,11 +85,11 @@ export class LookAhead {
     const leadsThere = (position: number) =>
       this.#isReplacing(position) &&
       this.#growth.leadsTo(this.#growth.becomes(this.#operation(position)), read);
-    const { pureSlots, slots, crashed } = this.#timeline;
+    const { pureSlots, slots, infos } = this.#timeline;
     for (let slot = current.nextOpen(pureSlots); slot < slots; slot = current.nextOpen(slot + 1)) {
       if (leadsThere(current.openIn(slot))) return true;
     }
-    return crashed.some((_, number) => leadsThere(current.crashedCandidate(number)));
+    return infos.some((_, number) => leadsThere(current.infoCandidate(number)));
   }
 
   #isReplacing(position: number): boolean {

@@ -5,9 +5,9 @@ import type { Model } from '../models/model.ts';
 import { possibleStarts } from '../models/unknown-start.ts';
 import { SearchConfiguration } from './configuration.ts';
 import { ConfigurationSet } from './configuration-set.ts';
-import { CrashedClasses } from './crashed-classes.ts';
 import { Frame } from './frame.ts';
 import { FurthestOrder } from './furthest-order.ts';
+import { InfoClasses } from './info-classes.ts';
 import { Insertions } from './insertions.ts';
 import { PRUNING_BYTES_PER_OPERATION } from './pruning/pruning.ts';
 import { States } from './states.ts';
@@ -38,7 +38,7 @@ const MAX_INITIAL_CAPACITY = 256;
 
 const HARD_AFTER = 500;
 
-/** The cost, in search steps, of choosing which crashed operations to try next. */
+/** The cost, in search steps, of choosing which info operations to try next. */
 const STEPS_PER_INSERTION = 100;
 
 /** The estimated memory per operation that the search needs before its first step. */
@@ -67,16 +67,16 @@ export function beginSearch(
  * Searches for a linearization of one object's operations (Wing and Gong 1993, Lowe 2017).
  *
  * The search is depth-first, and goes from return to return. To pass a return, it must linearize
- * the operation that returns. Before that, it may linearize any other pending operation. Crashed
+ * the operation that returns. Before that, it may linearize any other pending operation. Info
  * operations never return: they stay pending and may be left out.
  *
  * The search enters each configuration only once. It also skips one that equals an earlier one
- * except for having used up extra crashed operations. `run`, `#enter` and `#advance` are that loop.
+ * except for having used up extra info operations. `run`, `#enter` and `#advance` are that loop.
  * The rest of the class is for hard searches.
  *
  * A search that takes long counts as "hard", and restarts with pruning. From then on, it linearizes
- * a crashed write(3) only right before an operation that needs it, such as a read of 3. At first it
- * tries one crashed operation at a time. If that finds no order, it tries several in a row.
+ * an info write(3) only right before an operation that needs it, such as a read of 3. At first it
+ * tries one info operation at a time. If that finds no order, it tries several in a row.
  */
 export class Search {
   status: SearchStatus = 'running';
@@ -87,7 +87,7 @@ export class Search {
   readonly #visited: ConfigurationSet;
   readonly #states: States;
   /** Null until the search restarts with pruning. */
-  #crashed: CrashedClasses | null = null;
+  #infos: InfoClasses | null = null;
   readonly #steps: Steps;
   readonly #memory: Memory;
   readonly #hardAfter: number;
@@ -100,12 +100,12 @@ export class Search {
   #start = 0;
   #spent = 0;
   /**
-   * True if the search may linearize several crashed operations in a row. This is turned on only
+   * True if the search may linearize several info operations in a row. This is turned on only
    * after trying one at a time has found no linearization.
    */
   #insertsMany = false;
   /**
-   * True if, since its last restart, the search has skipped an order with several crashed
+   * True if, since its last restart, the search has skipped an order with several info
    * operations in a row. If so, finding no linearization does not prove a violation.
    */
   #isCut = false;
@@ -126,10 +126,10 @@ export class Search {
     this.#timeline = buildTimeline(fits ? operations : [], model);
     this.furthest = new FurthestOrder(this.#timeline);
     this.#current = new SearchConfiguration(this.#timeline);
-    const { slotWords, crashedWords, kinds } = this.#timeline;
+    const { slotWords, infoWords, kinds } = this.#timeline;
     this.#visited = new ConfigurationSet(
       slotWords,
-      crashedWords,
+      infoWords,
       memory,
       Math.min(operations.length >> 2, MAX_INITIAL_CAPACITY),
     );
@@ -183,13 +183,13 @@ export class Search {
   #advance(frame: Frame): void {
     this.#spent += 1;
     for (;;) {
-      const position = frame.nextCandidate(this.#current, this.#timeline, this.#crashed === null);
+      const position = frame.nextCandidate(this.#current, this.#timeline, this.#infos === null);
       if (position === NONE) break;
       this.#spent += 1;
       if (this.#try(frame, position)) return;
       if (this.status !== 'running') return;
     }
-    if (this.#insertCrashed(frame)) return;
+    if (this.#insertInfo(frame)) return;
     this.furthest.update(this.#current, this.#start);
     this.#stack.pop();
     this.#undoTo(this.#stack[this.#stack.length - 1]?.trail ?? 0);
@@ -263,13 +263,13 @@ export class Search {
   }
 
   /**
-   * Tries the next crashed operation, or sequence of them, that a pending operation needs. Returns
+   * Tries the next info operation, or sequence of them, that a pending operation needs. Returns
    * false if the frame has nothing left to try.
    */
-  #insertCrashed(frame: Frame): boolean {
-    if (this.#crashed === null || !this.#current.hasCrashed(0)) return false;
+  #insertInfo(frame: Frame): boolean {
+    if (this.#infos === null || !this.#current.hasInfo(0)) return false;
     if (this.#steps.isHopeless) return false;
-    frame.insertions ??= new Insertions(this.#current, this.#timeline, this.#crashed, frame.state);
+    frame.insertions ??= new Insertions(this.#current, this.#timeline, this.#infos, frame.state);
     for (;;) {
       const positions = frame.insertions.next(this.#insertsMany);
       this.#spent += STEPS_PER_INSERTION;
@@ -304,7 +304,7 @@ export class Search {
 
   #startHard(): void {
     const bytes = this.#timeline.operations.length * PRUNING_BYTES_PER_OPERATION;
-    this.#crashed = new CrashedClasses(this.#timeline, this.#states);
+    this.#infos = new InfoClasses(this.#timeline, this.#states);
     this.#startAgain();
     if (!this.#memory.take(bytes)) return;
     this.#bytes += bytes;

@@ -45,7 +45,7 @@ export class Steps {
     if (pruning?.canPostpone(position, this.#current) === true) return NONE;
     const next = this.#states.after(state, this.#timeline.kindOf[position] ?? NONE);
     if (next === NONE) return NONE;
-    // Do not use up a crashed operation where it has no effect: it may be needed later.
+    // Do not use up an info operation where it has no effect: it may be needed later.
     if (next === state && this.#timeline.classOf[position] !== NONE) return NONE;
     if (pruning?.allows(state, next, position) === false) return NONE;
     pruning?.insertUnreadWrites(state, position, next, this.#current);

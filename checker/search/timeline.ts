@@ -13,8 +13,8 @@ export const NONE = -1;
  *
  * - An operation that returns borrows one bit, called its "slot", from its call to its return.
  *   Read-only operations use the slots below `pureSlots`.
- * - A crashed operation never returns, so it has a permanent bit after the slots. The exception is
- *   a crashed sub-operation (see `Sequences`), which takes a slot and keeps it.
+ * - An info operation never returns, so it has a permanent bit after the slots. The exception is
+ *   an info sub-operation (see `Sequences`), which takes a slot and keeps it.
  */
 export interface Timeline {
   readonly operations: readonly Operation[];
@@ -34,18 +34,18 @@ export interface Timeline {
   readonly pureSlots: number;
   readonly slots: number;
   /**
-   * The crashed operations as indexes into `operations`, with identical ones grouped together. For
-   * example, all crashed calls of write(3) form one group, also called a "class".
+   * The info operations as indexes into `operations`, with identical ones grouped together. For
+   * example, all info calls of write(3) form one group, also called a "class".
    */
-  readonly crashed: readonly (readonly number[])[];
-  /** For each crashed operation, the index of its group in `crashed`. NONE for other operations. */
+  readonly infos: readonly (readonly number[])[];
+  /** For each info operation, the index of its group in `infos`. NONE for other operations. */
   readonly classOf: readonly number[];
   /** The order among sub-operations, such as the dequeues of one drain; null if there are none. */
   readonly sequences: Sequences | null;
-  /** How many 32-bit words of the search's bit mask are for operations that did not crash. */
+  /** How many 32-bit words of the search's bit mask are for answered operations. */
   readonly slotWords: number;
-  /** How many 32-bit words of the search's bit mask are for crashed operations. They come last. */
-  readonly crashedWords: number;
+  /** How many 32-bit words of the search's bit mask are for info operations. They come last. */
+  readonly infoWords: number;
 }
 
 /**
@@ -59,7 +59,7 @@ export function buildTimeline(operations: readonly Operation[], model: Model): T
   const isPure = (position: number) => pureKinds[kindOf[position] ?? 0] === true;
   const returnOrder = orderByReturn(operations);
   const sequences = findSequences(operations);
-  const { crashed, classOf } = classifyCrashed(operations, kindOf, sequences);
+  const { infos, classOf } = classifyInfos(operations, kindOf, sequences);
   const { calledBefore, slotOf, pureSlots, slots } = assignSlots(
     operations,
     returnOrder,
@@ -76,11 +76,11 @@ export function buildTimeline(operations: readonly Operation[], model: Model): T
     slotOf,
     pureSlots,
     slots,
-    crashed,
+    infos,
     classOf,
     sequences,
     slotWords: Math.ceil(slots / 32),
-    crashedWords: Math.ceil((operations.length - returnOrder.length) / 32),
+    infoWords: Math.ceil((operations.length - returnOrder.length) / 32),
   };
 }
 
@@ -126,25 +126,25 @@ function assignSlots(
   return { calledBefore, slotOf, pureSlots: pure.size, slots };
 }
 
-function classifyCrashed(
+function classifyInfos(
   operations: readonly Operation[],
   kindOf: readonly number[],
   sequences: Sequences | null,
-): Pick<Timeline, 'crashed' | 'classOf'> {
+): Pick<Timeline, 'infos' | 'classOf'> {
   const classOf = createArray(operations.length, NONE);
-  const crashed: number[][] = [];
+  const infos: number[][] = [];
   const byKind = new Map<number, number>();
   for (let position = 0; position < operations.length; position++) {
     const hasReturn = getReturnAt(operations, position) !== Number.POSITIVE_INFINITY;
     if (hasReturn || sequences?.isOrdered(position) === true) continue;
     const kind = kindOf[position] ?? 0;
-    const known = byKind.get(kind) ?? crashed.length;
-    if (known === crashed.length) crashed.push([]);
+    const known = byKind.get(kind) ?? infos.length;
+    if (known === infos.length) infos.push([]);
     byKind.set(kind, known);
-    crashed[known]?.push(position);
+    infos[known]?.push(position);
     classOf[position] = known;
   }
-  return { crashed, classOf };
+  return { infos, classOf };
 }
 
 function orderByReturn(operations: readonly Operation[]): readonly number[] {

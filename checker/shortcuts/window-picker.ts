@@ -8,7 +8,7 @@ export class WindowPicker {
   readonly #operations: readonly Operation[];
   readonly #model: Model;
   /** The positions of the operations that never returned. */
-  readonly #crashed: readonly number[];
+  readonly #infos: readonly number[];
   /** Entry i is the latest return time of operations 0 to i, ignoring those that never returned. */
   readonly #latestReturn: Float64Array;
 
@@ -17,19 +17,19 @@ export class WindowPicker {
     this.#operations = operations;
     this.#model = model;
     this.#latestReturn = new Float64Array(operations.length);
-    const crashed: number[] = [];
+    const infos: number[] = [];
     let latest = Number.NEGATIVE_INFINITY;
     for (const [position, { returnAt }] of operations.entries()) {
-      if (returnAt === Number.POSITIVE_INFINITY) crashed.push(position);
+      if (returnAt === Number.POSITIVE_INFINITY) infos.push(position);
       else latest = Math.max(latest, returnAt);
       this.#latestReturn[position] = latest;
     }
-    this.#crashed = crashed;
+    this.#infos = infos;
   }
 
   /**
    * Returns a short stretch of the history: the last `size` operations that have returned by the
-   * time `until`, plus all writes that overlap them. Those extra writes are marked as crashed,
+   * time `until`, plus all writes that overlap them. Those extra writes are marked as `info`,
    * because they may have taken effect before or after the stretch.
    */
   until(until: number, size: number): readonly Operation[] {
@@ -45,7 +45,7 @@ export class WindowPicker {
     }
     while (first > 0 && (this.#latestReturn[first - 1] as number) >= since) first -= 1;
     const window: Operation[] = [];
-    for (const position of this.#crashed) {
+    for (const position of this.#infos) {
       if (position >= first) break;
       window.push(this.#operations[position] as Operation);
     }

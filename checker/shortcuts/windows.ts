@@ -9,14 +9,14 @@ import { possibleStarts } from '../models/unknown-start.ts';
 import { runSearch } from '../search/budget.ts';
 import { Kinds } from '../search/operation-kinds.ts';
 import { beginSearch, type Search } from '../search/search.ts';
-import { repeatTimeouts } from './repeat-timeouts.ts';
+import { repeatInfos } from './repeat-infos.ts';
 import { WindowPicker } from './window-picker.ts';
 
 export interface RefutedWindow {
   readonly culprits: readonly Operation[];
   /**
    * `culprits`, plus the operations that may take effect between them. These extra operations are
-   * marked as crashed (`info`).
+   * marked as `info`.
    */
   readonly operations: readonly Operation[];
   /** The model to explain the violation with. Its initial state explains the most answers. */
@@ -39,8 +39,8 @@ const SHORT_SIZES = [2, 4];
 const STEPS_FOR_SHORT = 1_000;
 const STEPS_TO_PROVE_MINIMAL = 20_000;
 const STEPS_TO_PREPARE = 50;
-/** With so many timeouts before a window, their subsets may be too many to try. */
-const MIN_TIMEOUTS_FOR_ROUGH = 12;
+/** With so many infos before a window, their subsets may be too many to try. */
+const MIN_INFOS_FOR_ROUGH = 12;
 /** Long start states cost more to try: this many list elements or characters count as one step. */
 const ELEMENTS_PER_STEP = 20;
 
@@ -83,8 +83,8 @@ export class Windows {
   refuteUntil(until: number, maxSteps: number): RefutedWindow | null {
     if (!this.#knowsStates(maxSteps)) return null;
     const windows = SIZES.map((size) => this.#picker.until(until, size));
-    const hasTimeouts = windows.some((one) => countTimeouts(one) >= MIN_TIMEOUTS_FOR_ROUGH);
-    for (const mayBeRough of hasTimeouts ? [true, false] : [false]) {
+    const hasManyInfos = windows.some((one) => countInfos(one) >= MIN_INFOS_FOR_ROUGH);
+    for (const mayBeRough of hasManyInfos ? [true, false] : [false]) {
       this.#stepsLeft = maxSteps;
       for (const window of windows) {
         const found = this.#refute(window, mayBeRough);
@@ -127,7 +127,7 @@ export class Windows {
   }
 
   /**
-   * An operation that loses its answer is marked as crashed (`info`), or dropped if it is
+   * An operation that loses its answer is marked as `info`, or dropped if it is
    * read-only.
    */
   #minimize(first: Found, maxSteps: number): RefutedWindow {
@@ -175,21 +175,21 @@ export class Windows {
   /**
    * Tries to prove that the operations have no linearization from any start state.
    *
-   * @param mayBeRough if true, many timeouts before the window may take effect again and again
+   * @param mayBeRough if true, many infos before the window may take effect again and again
    * @returns null if a linearization exists, or if the steps run out
    */
   #refute(window: readonly Operation[], mayBeRough: boolean, maxSteps = Infinity): Found | null {
     const operations = this.#model.relevant?.(window) ?? window;
-    const timeouts = countTimeouts(operations);
-    const isRough = mayBeRough && timeouts >= MIN_TIMEOUTS_FOR_ROUGH;
+    const infos = countInfos(operations);
+    const isRough = mayBeRough && infos >= MIN_INFOS_FOR_ROUGH;
     const starts = this.#stepsLeft > 0 ? this.#listStarts(operations) : null;
     if (starts === null) return null;
     this.#stepsLeft -= STEPS_TO_PREPARE + operations.length + starts.length;
     if (isRough) {
-      const model = repeatTimeouts(this.#model, operations.slice(0, timeouts), starts, (steps) => {
+      const model = repeatInfos(this.#model, operations.slice(0, infos), starts, (steps) => {
         this.#stepsLeft -= steps;
       });
-      const rest = operations.slice(timeouts);
+      const rest = operations.slice(infos);
       const { status } = this.#search(model, rest, [starts], maxSteps);
       return status === 'refuted' ? { operations, model, isRough } : null;
     }
@@ -237,7 +237,7 @@ export class Windows {
   }
 }
 
-function countTimeouts(window: readonly Operation[]): number {
+function countInfos(window: readonly Operation[]): number {
   return window.findIndex(({ outcome }) => outcome !== 'info');
 }
 

@@ -47,12 +47,12 @@ export const strategies: readonly Strategy[] = [
 /**
  * The steps that the search gets before the strategies for timeouts, because it finds few culprits.
  * It gets none where it needs much memory: it keeps every state of a custom model, and a bit for each
- * crashed operation in every configuration.
+ * info operation in every configuration.
  */
 function findHeadStart(task: Task): number {
   if (!suitsTimeouts(task)) return NEVER;
   const { operations } = task.subject;
   if (!isBuiltIn(task.context.model)) return operations.length < 1_000 ? 20_000 : 0;
-  const crashed = operations.reduce((sum, { outcome }) => sum + Number(outcome === 'info'), 0);
-  return crashed < 5_000 ? 200_000 + 20 * operations.length : 0;
+  const info = operations.reduce((sum, { outcome }) => sum + Number(outcome === 'info'), 0);
+  return info < 5_000 ? 200_000 + 20 * operations.length : 0;
 }

@@ -7,7 +7,7 @@ import { Checker } from './checker.ts';
 
 /** Without engines, every object is decided by a frontier. */
 const byFrontier = { engines: [] };
-const easy = { operations: 3_000, clients: 4, keys: 1, crashedPerMille: 0, seed: 11 };
+const easy = { operations: 3_000, clients: 4, keys: 1, infoPerMille: 0, seed: 11 };
 
 test('push reports a violation as soon as it is certain, with the counterexample of check', () => {
   const history = historyOf('0 1 2 write 1 \n 1 3 4 read null \n 2 5 6 write 2 \n 2 7 8 read 2');
@@ -101,7 +101,7 @@ test('an operation that is open at the end may have happened or not', () => {
 });
 
 test('running out of time or memory is inconclusive', () => {
-  const plan = { operations: 1_000, clients: 50, keys: 1, crashedPerMille: 0, seed: 7 };
+  const plan = { operations: 1_000, clients: 50, keys: 1, infoPerMille: 0, seed: 7 };
   const endless = syntheticHistory(plan);
   let elapsedMs = 0;
   const nowMs = () => elapsedMs++;

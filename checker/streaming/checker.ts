@@ -68,7 +68,7 @@ const DEFAULT_CUT_EVERY = 64;
 
 /**
  * Checks a history while it is recorded. Its memory does not grow with the length of the history,
- * only with the size of the states, and with the number of objects, crashed operations and crashed
+ * only with the size of the states, and with the number of objects, info operations and info
  * processes. It never contradicts `check`, but it can be much slower, or end as `inconclusive`, where
  * many orders remain possible, as in a queue with ten clients.
  *
@@ -163,7 +163,7 @@ export class Checker {
   }
 
   /**
-   * Ends the history and returns its result. Operations that are still pending count as crashed.
+   * Ends the history and returns its result. Operations that are still pending count as `info`.
    * Calling this again returns the same result.
    *
    * @throws HistoryError if a pending operation does not fit the model

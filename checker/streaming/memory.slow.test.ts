@@ -33,6 +33,6 @@ test('a stream of a million operations of 50 clients takes no more memory than o
   const { verdict, engine, operations } = checker.verdict();
   const result = { verdict, engine, operations };
   expect(result).toEqual({ verdict: 'valid', engine: 'streaming zones', operations: MILLION });
-  // About 500 crashed operations are kept forever. A million operations would take hundreds of MiB.
+  // About 500 info operations are kept forever. A million operations would take hundreds of MiB.
   expect(most - early).toBeLessThan(4 * MEBIBYTE);
 });

@@ -18,7 +18,7 @@ type Status = 'running' | 'found' | 'refuted' | 'gave up';
 
 /** What a read adds to the score from when it is explained until it is due. A mark adds 1. */
 const READ_SCORE = 3;
-/** What a crashed operation right at its timeout takes from the score. */
+/** What an info operation right at its timeout takes from the score. */
 const COST = 4;
 /** The cost rises by `COST` whenever the lateness, counted in this many marks, doubles. */
 const MARKS_PER_LATENESS = 4;
@@ -30,23 +30,23 @@ const MAX_SWEEP_COST = 63;
 /** A configuration, and the moves that have not been tried from it. */
 interface Choice {
   readonly from: TimeoutSearchConfiguration;
-  /** What the crashed operations have cost since the order last set a record. */
+  /** What the info operations have cost since the order last set a record. */
   readonly cost: number;
   /** The next operation to try: -1 is the one that is due, others are indexes into `pending`. */
   next: number;
-  /** The crashed operations to try after those. */
+  /** The info operations to try after those. */
   unused: Positions;
 }
 
 /**
- * Searches for an order in which crashed operations take effect soon after their timeouts, or
+ * Searches for an order in which info operations take effect soon after their timeouts, or
  * never, as they do in real stores.
  *
- * An order scores for the marks that it has passed and the reads that it explains. Each crashed
+ * An order scores for the marks that it has passed and the reads that it explains. Each info
  * operation in it has a cost, which grows with its lateness, unless an answer shows its effect (see
  * `Echoes`). The search goes on from the best order, like the stack algorithm for sequential decoding
  * (Jelinek 1969). So where it is stuck, it widens by itself: it goes back further, and tries more and
- * older crashed operations. Costs only decide what is tried first; they exclude no order.
+ * older info operations. Costs only decide what is tried first; they exclude no order.
  */
 export class BestFirstSearch {
   status: Status = 'running';
@@ -159,7 +159,7 @@ export class BestFirstSearch {
     const required = due[from.mark] as number;
     const reads = from.pending.filter((position) => isPure[position] === 1);
     const cause = choice.next < 0 ? this.#moves.findNextCause(from) : -1;
-    // A crashed operation that is known to come next costs nothing.
+    // An info operation that is known to come next costs nothing.
     const afterCause = cause < 0 ? null : this.#moves.apply(from, cause);
     const found = afterCause === null ? [] : [afterCause];
     while (choice.next < from.pending.length) {
@@ -167,8 +167,8 @@ export class BestFirstSearch {
       const isRepeated = choice.next >= 0 && position === required;
       choice.next += 1;
       if (isRepeated || isPure[position] === 1) continue;
-      const isCrashed = operations[position]?.outcome === 'info';
-      const next = isCrashed ? this.#moves.expire(from) : this.#moves.apply(from, position);
+      const isInfo = operations[position]?.outcome === 'info';
+      const next = isInfo ? this.#moves.expire(from) : this.#moves.apply(from, position);
       if (next === null) continue;
       found.push(next);
       if (!reads.every((read) => next.pending.includes(read)) || reads.length === 0) break;
@@ -193,14 +193,14 @@ export class BestFirstSearch {
     if (this.#visited.isFull) this.#end('gave up');
   }
 
-  #price(crashed: number, mark: number): number {
-    const lateness = Math.max(0, mark - (this.#schedule.timeoutMarks.get(crashed) as number));
+  #price(info: number, mark: number): number {
+    const lateness = Math.max(0, mark - (this.#schedule.timeoutMarks.get(info) as number));
     return Math.round(COST * (1 + Math.log2(1 + lateness / MARKS_PER_LATENESS)));
   }
 
   #prioritize({ from, cost, next, unused }: Choice): number {
-    const isCrashed = next >= from.pending.length && unused !== null;
-    const total = cost + (isCrashed ? this.#price(unused.first, from.mark) : 0);
+    const isInfo = next >= from.pending.length && unused !== null;
+    const total = cost + (isInfo ? this.#price(unused.first, from.mark) : 0);
     if (this.#strategy === 'dive') return score(from) - total;
     return -(from.mark * (MAX_SWEEP_COST + 1) + Math.min(total, MAX_SWEEP_COST));
   }

@@ -16,7 +16,7 @@ export interface TimeoutSearchConfiguration {
   readonly state: Json;
   /** The answered operations that were called, but have not taken effect. In call order. */
   readonly pending: readonly number[];
-  /** The crashed operations that may still take effect, the latest call first. */
+  /** The info operations that may still take effect, the latest call first. */
   readonly unused: Positions;
   /** The operations that took effect, the last one first. */
   readonly order: Positions;

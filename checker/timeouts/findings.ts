@@ -14,7 +14,7 @@ export interface Obstacle {
   /** An order that explains the answers before it, as ids. */
   readonly order: readonly number[];
   /**
-   * It is proven that no order explains the answer if crashed operations take effect at most this
+   * It is proven that no order explains the answer if info operations take effect at most this
    * long after their timeouts. Null if nothing is proven.
    */
   readonly lateness: number | null;

@@ -40,19 +40,19 @@ export class Moves {
     const next = this.#model.step(state, operation);
     if (next === REFUSED) return null;
     if (!this.#fitsNumbers(position, state, next, lowest)) return null;
-    const isCrashed = operation.outcome === 'info';
+    const isInfo = operation.outcome === 'info';
     const draft = {
       mark,
       state: next,
       pending: pending.filter((other) => other !== position),
-      unused: isCrashed ? removePosition(unused, position) : unused,
+      unused: isInfo ? removePosition(unused, position) : unused,
       order: { first: position, rest: from.order },
       earlyReads: from.earlyReads,
     };
     return this.#settle(draft, called[mark] as number);
   }
 
-  /** Decides that the crashed operation whose deadline has come never takes effect. */
+  /** Decides that the info operation whose deadline has come never takes effect. */
   expire({
     mark,
     state,
@@ -124,8 +124,8 @@ export class Moves {
         } else tested += 1;
       }
       const position = due[draft.mark] as number;
-      const isCrashed = operations[position]?.outcome === 'info';
-      if (isCrashed ? hasPosition(draft.unused, position) : pending.includes(position)) break;
+      const isInfo = operations[position]?.outcome === 'info';
+      if (isInfo ? hasPosition(draft.unused, position) : pending.includes(position)) break;
       draft.earlyReads -= isPure[position] as number;
     }
     return draft;

@@ -11,7 +11,7 @@ export interface Timeouts {
 
 /**
  * The operations of one object, as a sequence of *marks*. A mark is the last moment at which an
- * operation can take effect: its return, or the deadline of a crashed operation. An operation's
+ * operation can take effect: its return, or the deadline of an info operation. An operation's
  * *position* is its index in `operations`.
  */
 export interface Schedule {
@@ -22,13 +22,13 @@ export interface Schedule {
   /** For each mark, how many operations have been called by then. */
   readonly called: Int32Array;
   readonly isPure: Uint8Array;
-  /** For each crashed operation, the first mark after its timeout. */
+  /** For each info operation, the first mark after its timeout. */
   readonly timeoutMarks: ReadonlyMap<number, number>;
   /** The number that each answer shows (see `Model.monotonic`). NaN if it shows none. */
   readonly numbers: Float64Array;
   /** Entry i is the lowest number that the operations from position i on show. */
   readonly lowestFrom: Float64Array;
-  /** The numbers that crashed operations are known to have caused, by their positions. */
+  /** The numbers that info operations are known to have caused, by their positions. */
   readonly caused: ReadonlyMap<number, number>;
   /** The inverse of `caused`. */
   readonly causes: ReadonlyMap<number, number>;
@@ -65,13 +65,13 @@ export function buildSchedule(
   const isPure = new Uint8Array(length);
   const numbers = new Float64Array(length).fill(Number.NaN);
   const marked: number[] = [];
-  const crashed: number[] = [];
+  const infos: number[] = [];
   for (let position = 0; position < length; position++) {
     const operation = operations[position] as Operation;
     const deadline = findDeadline(operation, timeouts);
     deadlines[position] = deadline;
     isPure[position] = Number(model.isPure(operation));
-    if (operation.outcome === 'info') crashed.push(position);
+    if (operation.outcome === 'info') infos.push(position);
     else if (deadline < endAt)
       numbers[position] = model.monotonic?.inAnswer(operation) ?? Number.NaN;
     if (deadline < endAt) marked.push(position);
@@ -88,7 +88,7 @@ export function buildSchedule(
   const timeoutMarks = new Map<number, number>();
   const [caused, causes] = [new Map<number, number>(), new Map<number, number>()];
   const revealed = model.monotonic?.inLaterAnswers?.(operations);
-  for (const position of crashed) {
+  for (const position of infos) {
     const { id, callAt } = operations[position] as Operation;
     const number = revealed?.get(id);
     if (number !== undefined) {
@@ -112,7 +112,7 @@ export function buildSchedule(
 
 /**
  * Finds the first answer whose number is lower than that of an answer which had arrived before its
- * call. No order explains these two, whatever the crashed operations did.
+ * call. No order explains these two, whatever the info operations did.
  */
 export function findRegression({ operations, due, called, numbers }: Schedule): Regression | null {
   /** For each operation, the one with the highest number that had returned before its call. */

@@ -16,12 +16,12 @@ const LATENESSES: Readonly<Record<ClockKind, readonly number[]>> = {
   index: [0, 30, 300, 3_000],
 };
 
-/** These searches do not support a crashed operation that was split into sub-operations. */
+/** These searches do not support an info operation that was split into sub-operations. */
 export function suitsTimeouts({ subject, context }: Task): boolean {
   if (context.timeouts === undefined) return false;
-  const crashed = subject.operations.filter(({ outcome }) => outcome === 'info');
-  if (crashed.some(({ partOf }) => partOf !== undefined)) return false;
-  return crashed.length > 0 || context.model.monotonic !== undefined;
+  const infos = subject.operations.filter(({ outcome }) => outcome === 'info');
+  if (infos.some(({ partOf }) => partOf !== undefined)) return false;
+  return infos.length > 0 || context.model.monotonic !== undefined;
 }
 
 export function* compareNumbers(task: Task): Work {
@@ -106,7 +106,7 @@ function begin(
 
 function scheduleSimplified(task: Task, endAt?: number): Schedule {
   const [{ operations }, { model }, timeouts] = [task.subject, task.context, getTimeouts(task)];
-  // A model's simplifications assume that a crashed operation can take effect at any time.
+  // A model's simplifications assume that an info operation can take effect at any time.
   const simpler = Number.isFinite(timeouts.maxLateness)
     ? operations
     : (model.simplify?.(operations, model.init())?.operations ?? model.relevant?.(operations));

@@ -10,7 +10,7 @@ import {
   withOldAnswer,
 } from '../testing/histories/own-models.ts';
 
-const PLAN = { operations: 2_000, clients: 8, crashedPerMille: 30, seed: 5 };
+const PLAN = { operations: 2_000, clients: 8, infoPerMille: 30, seed: 5 };
 
 /** Checks with a limit on the model's steps instead of time. */
 function checkWithin(steps: number, history: readonly HistoryEvent[], model: Model) {

@@ -3,7 +3,7 @@ import type { Transactions } from './transactions.ts';
 
 export interface Task {
   readonly history: Transactions;
-  /** Maps each crashed transaction that committed to a transaction that read its write. */
+  /** Maps each info transaction that committed to a transaction that read its write. */
   readonly witnesses: ReadonlyMap<number, number>;
   /** The clock, and the time on it at which a search gives up. */
   readonly nowMs: () => number;

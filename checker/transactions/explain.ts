@@ -57,7 +57,7 @@ export class Explainer {
     );
   }
 
-  /** Adds the transactions that prove that the crashed ones among these committed. */
+  /** Adds the transactions that prove that the info ones among these committed. */
   #addWitnesses(rows: readonly number[]): number[] {
     const all = new Set(rows);
     for (const row of all) all.add(this.#witnesses.get(row) ?? row);

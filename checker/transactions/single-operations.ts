@@ -24,7 +24,7 @@ export function hasSingleOperations(table: OperationTable): boolean {
 export class SingleOperations {
   /** The operations as the model `cas-register` understands them: "not found" is a read of null. */
   readonly table: OperationTable;
-  /** Maps the row of each crashed cas whose new value was seen to the row that saw it. */
+  /** Maps the row of each info cas whose new value was seen to the row that saw it. */
   readonly casWitnesses: Map<number, number> = new Map();
 
   constructor(table: OperationTable) {
@@ -47,20 +47,20 @@ export class SingleOperations {
     return outcome === 'ok' || this.casWitnesses.has(row) ? [['r', key, from], write] : [write];
   }
 
-  /** A crashed cas that took effect has seen its old value, which may come from another one. */
+  /** An info cas that took effect has seen its old value, which may come from another one. */
   #findCasWitnesses(): void {
     const { table } = this;
     const nameValue = ([, key, value]: TransactionStep) => jsonKey([key, value]);
-    const crashed = new Map<JsonKey, number>();
+    const infos = new Map<JsonKey, number>();
     for (let row = 0; row < table.length; row++) {
       const { f, outcome } = table.at(row);
       if (f !== 'cas' || outcome !== 'info') continue;
-      for (const write of this.getSteps(row)) crashed.set(nameValue(write), row);
+      for (const write of this.getSteps(row)) infos.set(nameValue(write), row);
     }
-    for (let row = 0; row < table.length && crashed.size > 0; row++) {
+    for (let row = 0; row < table.length && infos.size > 0; row++) {
       for (let reader = row; ; ) {
         const [step] = this.getSteps(reader);
-        const writer = step?.[0] === 'r' ? crashed.get(nameValue(step)) : undefined;
+        const writer = step?.[0] === 'r' ? infos.get(nameValue(step)) : undefined;
         if (writer === undefined || this.casWitnesses.has(writer)) break;
         this.casWitnesses.set(writer, reader);
         reader = writer;

@@ -36,7 +36,7 @@ describe('expect(history).toBeLinearizable(model)', () => {
   });
 
   it('ends before the timeout of the test, and says what to do', { timeout: 2_000 }, () => {
-    const plan = { operations: 1_000, clients: 50, keys: 1, crashedPerMille: 0, seed: 7 };
+    const plan = { operations: 1_000, clients: 50, keys: 1, infoPerMille: 0, seed: 7 };
     const endless = withFewValues(syntheticHistory(plan), 30);
     expect(() => expect(endless).toBeLinearizable('cas-register', { engines: [] })).toThrow(
       /inconclusive: the time limit of 1\d{3} ms was reached .* Give the test a longer timeout/,

@@ -25,12 +25,12 @@ function repeatValues(history: readonly HistoryEvent[], values: number): History
 }
 
 const hard = repeatValues(
-  syntheticHistory({ operations: 3_000, clients: 30, keys: 6, crashedPerMille: 0, seed: 3 }),
+  syntheticHistory({ operations: 3_000, clients: 30, keys: 6, infoPerMille: 0, seed: 3 }),
   40,
 );
 /** Four keys, each with too many orders to search. */
 const endless = repeatValues(
-  syntheticHistory({ operations: 4_000, clients: 100, keys: 4, crashedPerMille: 0, seed: 7 }),
+  syntheticHistory({ operations: 4_000, clients: 100, keys: 4, infoPerMille: 0, seed: 7 }),
   60,
 );
 
@@ -70,7 +70,7 @@ const BUSY = 'for (;;) beat()';
 test('several threads give the same result as one', async () => {
   const options = { aloneMs: 0, threads: 2, timeLimitMs: 60_000 };
   const small = syntheticHistory({
-    ...{ operations: 400, clients: 5, keys: 10, crashedPerMille: 10, seed: 21 },
+    ...{ operations: 400, clients: 5, keys: 10, infoPerMille: 10, seed: 21 },
   });
   const started = withInitialValue('cas-register', 3);
   for (const [history, model] of [
@@ -136,7 +136,7 @@ test('searches in threads respect the time and memory limits', async () => {
 
 test('the first violation stops the other threads', async () => {
   const stale = withStaleRead(
-    syntheticHistory({ operations: 60, clients: 3, keys: 1, crashedPerMille: 0, seed: 5 }),
+    syntheticHistory({ operations: 60, clients: 3, keys: 1, infoPerMille: 0, seed: 5 }),
   );
   const later = stale.map((event) => ({
     ...event,
@@ -208,7 +208,7 @@ test('threads import a custom model from its module', async () => {
         f !== 'read' ? input : output === held ? held : Symbol.for('splitbrain.refused'),
     };`,
   );
-  const plan = { operations: 600, clients: 8, keys: 2, crashedPerMille: 20, seed: 3 };
+  const plan = { operations: 600, clients: 8, keys: 2, infoPerMille: 20, seed: 3 };
   const history = withFewValues(syntheticHistory(plan), 9);
   const options = { aloneMs: 0, threads: 2, timeLimitMs: 500_000 };
   const { results } = await checkWithWorkers(history, pathToFileURL(module), options);

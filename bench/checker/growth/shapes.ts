@@ -46,10 +46,10 @@ function shape(
   name: string,
   model: string | Model,
   structure: string | null,
-  crashedPerMille = 0,
+  infoPerMille = 0,
 ): Shape {
   const history = (operations: number) => {
-    const plan = planHistory(operations, crashedPerMille);
+    const plan = planHistory(operations, infoPerMille);
     return structure === null
       ? syntheticHistory({ ...plan, keys: 1 })
       : structureHistory(structure, plan);
@@ -68,6 +68,6 @@ function numberedShapes(store: string, { plain, numbered, history }: OwnModel): 
   ];
 }
 
-function planHistory(operations: number, crashedPerMille: number) {
-  return { operations, clients: 10, crashedPerMille, seed: 7 };
+function planHistory(operations: number, infoPerMille: number) {
+  return { operations, clients: 10, infoPerMille, seed: 7 };
 }

@@ -19,7 +19,7 @@ export interface WrongCount {
  * The increments choose in turn. Each takes, among the unused adds that fit, the add that returns
  * first. This greedy choice finds a matching if one exists, because each add fits a consecutive
  * range of increments (Glover 1967). Leftover adds take effect after the last read, or never if
- * they crashed.
+ * they are `info`.
  *
  * @returns indexes into `adds`, in the order in which the adds take effect
  */

@@ -18,7 +18,7 @@ test('many adds without an answer may take effect between two reads, as after a 
 });
 
 /**
- * Generates 2,000 operations, each by a different process. Half of the crashed adds take effect.
+ * Generates 2,000 operations, each by a different process. Half of the info adds take effect.
  */
 function severalAmounts(chance: Chance): string {
   let sum = 0;

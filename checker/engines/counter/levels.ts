@@ -24,13 +24,13 @@ export interface Level {
    */
   readonly called: readonly Operation[];
   /**
-   * The part of this value that must come from running or crashed adds. For example, it is 3 if the
+   * The part of this value that must come from running or info adds. For example, it is 3 if the
    * value is 10, and the adds that returned before the time `from` total 7.
    */
   readonly room: number;
   /**
    * The smallest `room` of this value and all higher values that were read. When the counter is at
-   * this value, the crashed adds that have taken effect cannot total more than this.
+   * this value, the info adds that have taken effect cannot total more than this.
    */
   readonly minRoom: number;
 }

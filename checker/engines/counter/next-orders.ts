@@ -1,5 +1,5 @@
 import type { Operation } from '../../history/operation.ts';
-import { type CrashedAdds, type UsedAddCounts, withUsed } from './crashed-adds.ts';
+import { type InfoAdds, type UsedAddCounts, withUsed } from './info-adds.ts';
 import { getAmount, type Level, sumAmounts } from './levels.ts';
 
 /** `extendOrder` stops a pass when it has found this many ways to reach the next counter value. */
@@ -33,7 +33,7 @@ export function extendOrder(
   order: PrefixOrder,
   levels: readonly Level[],
   number: number,
-  crashed: CrashedAdds,
+  infos: InfoAdds,
 ): PrefixOrder[] {
   const level = levels[number] as Level;
   const open = [...order.open, ...level.called].sort((a, b) => a.returnAt - b.returnAt);
@@ -67,13 +67,13 @@ export function extendOrder(
     sum: number,
     chosen: readonly Operation[],
     skipped: readonly number[],
-    usesCrashed: boolean,
+    usesInfo: boolean,
   ) => {
-    if (usesCrashed && sum > 0 && sum <= level.minRoom - order.usedSum) {
-      const unanswered = crashed.find(sum, order.used, level.to);
+    if (usesInfo && sum > 0 && sum <= level.minRoom - order.usedSum) {
+      const unanswered = infos.find(sum, order.used, level.to);
       if (unanswered !== null) add(chosen, unanswered);
     }
-    if (sum === 0 && !usesCrashed) add(chosen, []);
+    if (sum === 0 && !usesInfo) add(chosen, []);
     if (sum === 0) return;
     const passed = [...skipped];
     for (let index = from; index < open.length && found.length < maxFound && tries > 0; index++) {
@@ -81,24 +81,24 @@ export function extendOrder(
       const one = open[index] as Operation;
       const amount = getAmount(one);
       if (amount === 0 || amount > sum || passed.includes(amount)) continue;
-      choose(index + 1, sum - amount, [...chosen, one], passed, usesCrashed);
+      choose(index + 1, sum - amount, [...chosen, one], passed, usesInfo);
       // Of several add(5), the first to return is the best choice, so skip the remaining add(5).
       // But do try them if this add was called so late that it would delay the reads.
       if (one.callAt <= earliest) passed.push(amount);
     }
   };
 
-  for (const usesCrashed of [false, true]) {
+  for (const usesInfo of [false, true]) {
     tries = MAX_SUBSET_ATTEMPTS;
     maxFound = found.length + MAX_EXTENSIONS;
-    choose(urgent.length, missing, [], [], usesCrashed);
+    choose(urgent.length, missing, [], [], usesInfo);
   }
   return found;
 }
 
 /**
  * @param ahead the linearized adds that may still be pending during later reads
- * @param usedSum the total amount of the linearized crashed adds
+ * @param usedSum the total amount of the linearized info adds
  */
 function hasRoom(
   ahead: readonly Operation[],

@@ -1,7 +1,7 @@
 import type { Operation } from '../../history/operation.ts';
 import { counter } from '../../models/counter/counter.ts';
 import { replay } from '../../replay.ts';
-import { CrashedAdds } from './crashed-adds.ts';
+import { InfoAdds } from './info-adds.ts';
 import { buildLevels, type Level } from './levels.ts';
 import { extendOrder, type Path, type PrefixOrder } from './next-orders.ts';
 
@@ -20,7 +20,7 @@ const MAX_EXTENDED_ORDERS = { perLevel: 20, more: 20_000 };
  * This counter is monotonic, so it takes the values that were read in sorted order. If reads
  * returned 3 and 7, some adds that total 4 must come between them. Usually many subsets of the adds
  * have the right sum, and most of them lead to a linearization. So a beam search is enough. It
- * keeps the partial orders that use the fewest crashed adds. At a dead end it backtracks and widens
+ * keeps the partial orders that use the fewest info adds. At a dead end it backtracks and widens
  * the beam.
  *
  * @returns the operations' ids in order; null if it finds no order, which proves nothing
@@ -35,17 +35,14 @@ export function orderAmounts(operations: readonly Operation[]): number[] | null 
   if (numbers.some((one) => one > 0) && numbers.some((one) => one < 0)) return null;
   const answered = adds.filter(({ outcome }) => outcome === 'ok');
   const levels = buildLevels(reads, answered);
-  const last = followLevels(
-    levels,
-    new CrashedAdds(adds.filter(({ outcome }) => outcome !== 'ok')),
-  );
+  const last = followLevels(levels, new InfoAdds(adds.filter(({ outcome }) => outcome !== 'ok')));
   if (last === null) return null;
   const order = listOrderedIds(last, levels, answered);
   // Verify the order, because the beam search may put an add of 0 where real time forbids it.
   return replay(operations, order, counter) === null ? order : null;
 }
 
-function followLevels(levels: readonly Level[], crashed: CrashedAdds): PrefixOrder | null {
+function followLevels(levels: readonly Level[], infos: InfoAdds): PrefixOrder | null {
   const start = { open: [], ahead: [], used: new Map(), usedSum: 0, usedCount: 0 };
   /**
    * Entry n has the partial linearizations that explain the reads of the n lowest values. Old
@@ -60,7 +57,7 @@ function followLevels(levels: readonly Level[], crashed: CrashedAdds): PrefixOrd
   for (let number = 0; number < levels.length && left > 0; ) {
     const before = orders[number] ?? [];
     left -= before.length;
-    const next = before.flatMap((one) => extendOrder(one, levels, number, crashed));
+    const next = before.flatMap((one) => extendOrder(one, levels, number, infos));
     if (next.length > 0) {
       number += 1;
       orders[number] = selectBest(next, width);

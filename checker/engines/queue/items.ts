@@ -16,7 +16,7 @@ export interface Item extends QueueItem {
 export interface Items {
   readonly items: readonly Item[];
   readonly emptyDequeues: readonly Operation[];
-  readonly crashedDequeues: readonly Operation[];
+  readonly infoDequeues: readonly Operation[];
 }
 
 interface Draft {
@@ -34,10 +34,10 @@ interface RepeatedValue {
 export function findItems(operations: readonly Operation[]): Items | ImpossibleDequeue {
   const drafts = draftItems(operations);
   const emptyDequeues: Operation[] = [];
-  const crashedDequeues: Operation[] = [];
+  const infoDequeues: Operation[] = [];
   for (const operation of operations) {
     if (operation.f !== 'dequeue') continue;
-    if (operation.outcome === 'info') crashedDequeues.push(operation);
+    if (operation.outcome === 'info') infoDequeues.push(operation);
     else if (foundEmpty(operation)) emptyDequeues.push(operation);
     else {
       const impossible = addDequeue(drafts, operation);
@@ -51,11 +51,11 @@ export function findItems(operations: readonly Operation[]): Items | ImpossibleD
       if (impossible !== null) return impossible;
       for (const one of createRepeatedItems(repeated)) items.push(one);
     } else if (dequeue !== null || enqueue.outcome === 'ok') {
-      // A crashed enqueue is left out if no dequeue returned its value.
+      // An info enqueue is left out if no dequeue returned its value.
       items.push(createItem(enqueue, dequeue));
     }
   }
-  return { items, emptyDequeues, crashedDequeues };
+  return { items, emptyDequeues, infoDequeues };
 }
 
 function draftItems(operations: readonly Operation[]): Map<JsonKey, Draft> {

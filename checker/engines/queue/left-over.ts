@@ -20,7 +20,7 @@ interface ValueCount {
 }
 
 /**
- * A crashed dequeue may have removed one item of any value.
+ * An info dequeue may have removed one item of any value.
  *
  * @param operations in call order
  */
@@ -38,12 +38,12 @@ export function findLeftOver(operations: readonly Operation[]): LeftOver | null 
     .sort((a, b) => a.returnAt - b.returnAt)
     .map(({ returnAt, input = null }) => ({ returnAt, count: getCount(input) }));
   const takers = operations.filter((one) => one.f === 'dequeue' && !foundEmpty(one));
-  let [returned, called, crashed, left] = [0, 0, 0, 0];
+  let [returned, called, infos, left] = [0, 0, 0, 0];
   for (const dequeue of empties) {
     for (let next = takers[called]; next !== undefined; next = takers[called]) {
       if (next.callAt > dequeue.returnAt) break;
       called += 1;
-      if (next.output === undefined || next.output === null) crashed += 1;
+      if (next.output === undefined || next.output === null) infos += 1;
       else {
         const count = getCount(next.output);
         if (count.enqueued > count.taken) left -= 1;
@@ -64,18 +64,17 @@ export function findLeftOver(operations: readonly Operation[]): LeftOver | null 
       count.enqueued -= 1;
       if (count.enqueued >= count.taken) left -= 1;
     }
-    if (left > crashed)
-      return { dequeue, values: selectLeftOverValues([...counts.values()], crashed) };
+    if (left > infos) return { dequeue, values: selectLeftOverValues([...counts.values()], infos) };
   }
   return null;
 }
 
-function selectLeftOverValues(counts: readonly ValueCount[], crashed: number): readonly Json[] {
+function selectLeftOverValues(counts: readonly ValueCount[], infos: number): readonly Json[] {
   const bySurplus = counts.toSorted((a, b) => b.enqueued - b.taken - (a.enqueued - a.taken));
   let sum = 0;
   const enough = bySurplus.findIndex(({ enqueued, taken }) => {
     sum += enqueued - taken;
-    return sum > crashed;
+    return sum > infos;
   });
   return bySurplus.slice(0, enough + 1).map(({ value }) => value);
 }

@@ -22,13 +22,13 @@ test('explains a value never enqueued, one dequeued twice, overtaking, and a que
   );
 });
 
-test('a crashed dequeue accounts for one lost value', () => {
+test('an info dequeue accounts for one lost value', () => {
   const lost = '0 1 2 enqueue 1 \n 0 3 4 enqueue 2 \n 0 5 6 enqueue 3 \n 1 7 8 dequeue 3';
   expect(getVerdict(`${lost} \n 2 1 30 dequeue info \n 3 1 30 dequeue info`)).toBe('valid');
   expect(explain(`${lost} \n 2 1 30 dequeue info`)).toBe(
     'no dequeue returned 1, 2, which must have left x by the time process 1 dequeued 3 (called at 0.007 s, answered at 0.008 s); only 1 dequeue without an answer had been called by then.',
   );
-  // The second crashed dequeue was called too late to take a value.
+  // The second info dequeue was called too late to take a value.
   expect(getVerdict(`${lost} \n 2 1 30 dequeue info \n 3 9 30 dequeue info`)).toBe('violation');
   const empty = '0 1 2 enqueue 1 \n 0 3 4 enqueue 2 \n 1 5 6 dequeue null';
   expect(explain(`${empty} \n 2 5 30 dequeue info`)).toBe(
@@ -69,7 +69,7 @@ test('the answer of a program for an empty queue is recognized', () => {
   );
 });
 
-test('a crashed dequeue took the first of two equal values', () => {
+test('an info dequeue took the first of two equal values', () => {
   const enqueues = '0 1 2 enqueue 1 \n 0 3 4 enqueue 2 \n 0 5 6 enqueue 1 \n 0 7 8 enqueue 3';
   const dequeues = '1 11 12 dequeue 2 \n 1 13 14 dequeue 1 \n 1 15 16 dequeue 3';
   expect(getVerdict(`${enqueues} \n 2 9 10 dequeue info \n ${dequeues}`)).toBe('valid');

@@ -10,8 +10,8 @@ import { fifoQueue } from '../../models/fifo-queue/fifo-queue.ts';
 import { replay } from '../../replay.ts';
 import { countLeading } from '../count-leading.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
-import { assignCrashedDequeues, type TooManyLost } from './crashed-dequeues.ts';
 import { delayDrained, findReversed, groupByDrain } from './drains.ts';
+import { assignInfoDequeues, type TooManyLost } from './info-dequeues.ts';
 import { findItems, type Item, pairRepeated } from './items.ts';
 import { findLeftOver, type LeftOver } from './left-over.ts';
 import { findOvertaking, sortItems } from './overtaking.ts';
@@ -24,7 +24,7 @@ import { findOvertaking, sortItems } from './overtaking.ts';
  * - a value is dequeued before one that was enqueued earlier
  * - a dequeue finds the queue empty while an item is certainly in it
  *
- * If dequeues crashed or values repeat, the engine must guess which enqueue belongs to which
+ * If dequeues are `info` or values repeat, the engine must guess which enqueue belongs to which
  * dequeue. If its guess gives no linearization, it leaves the history to the search.
  */
 export const queueEngine: Engine = {
@@ -33,7 +33,7 @@ export const queueEngine: Engine = {
   decide({ operations }: Subject): Decision | null {
     const found = findItems(operations);
     if ('kind' in found) return violation(found.culprits, found);
-    const { emptyDequeues, crashedDequeues } = found;
+    const { emptyDequeues, infoDequeues } = found;
     const hasRepeated = !found.items.every(isUnique);
     const leftOver = hasRepeated ? findLeftOver(operations) : null;
     if (leftOver !== null) {
@@ -41,31 +41,31 @@ export const queueEngine: Engine = {
       return violation(culprits, { kind: 'left over', ...leftOver, culprits });
     }
     const items = delayDrained(found.items);
-    // In a prefix of a history, a dequeue that is still running counts as crashed, but has an output.
-    if (crashedDequeues.some(({ output }) => output !== undefined)) {
+    // In a prefix of a history, a dequeue that is still running counts as `info`, but has an output.
+    if (infoDequeues.some(({ output }) => output !== undefined)) {
       // A running drain must take its items in order, which the assignment does not know.
-      if (hasRepeated || crashedDequeues.some(({ partOf }) => partOf !== undefined)) return null;
-      const assigned = assignCrashedDequeues({ ...found, items });
+      if (hasRepeated || infoDequeues.some(({ partOf }) => partOf !== undefined)) return null;
+      const assigned = assignInfoDequeues({ ...found, items });
       const decision = 'lost' in assigned ? null : findOrder(assigned, emptyDequeues);
       return decision?.verdict === 'valid' && replay(operations, decision.order, fifoQueue) === null
         ? decision
         : null;
     }
-    // First check only the items that no crashed dequeue can have taken. If any dequeue crashed,
+    // First check only the items that no info dequeue can have taken. If any dequeue is `info`,
     // these are the items with a unique value and an answered dequeue.
     const certain =
-      crashedDequeues.length === 0
+      infoDequeues.length === 0
         ? items
         : items.filter(({ dequeue, repeated }) => dequeue !== null && repeated === null);
     const result = findProblem(certain, emptyDequeues);
     if ('verdict' in result) return result;
-    const assigned = assignCrashedDequeues({ ...found, items });
+    const assigned = assignInfoDequeues({ ...found, items });
     if ('lost' in assigned) {
       return violation(blameLost(assigned), toLostConflict(assigned));
     }
     if (items.every(isUnique)) return findOrder(assigned, emptyDequeues);
     const paired = pairRepeated(items);
-    const both = paired && assignCrashedDequeues({ ...found, items: paired });
+    const both = paired && assignInfoDequeues({ ...found, items: paired });
     return both === null || 'lost' in both ? null : findOrder(both, emptyDequeues);
   },
 };
@@ -118,18 +118,18 @@ function blameLeftOver(
   const left = new Set(values.map(jsonKey));
   const others = operations.filter((one) => {
     if (one.f === 'enqueue') return left.has(jsonKey(one.input ?? null));
-    const isCrashed = one.output === undefined && one.callAt <= dequeue.returnAt;
-    return isCrashed || left.has(jsonKey(one.output ?? null));
+    const isInfo = one.output === undefined && one.callAt <= dequeue.returnAt;
+    return isInfo || left.has(jsonKey(one.output ?? null));
   });
   return [dequeue, ...others];
 }
 
-function blameLost({ lost, crashed }: TooManyLost): Operation[] {
+function blameLost({ lost, infos }: TooManyLost): Operation[] {
   const others = lost.flatMap(({ item, reason }) => [
     ...listOperations(item),
     ...('enqueue' in reason ? listOperations(reason) : [reason]),
   ]);
-  return [...crashed, ...others];
+  return [...infos, ...others];
 }
 
 function listOperations({ enqueue, dequeue, repeated }: Item): readonly Operation[] {
@@ -141,13 +141,13 @@ function isUnique({ repeated }: Item): boolean {
   return repeated === null;
 }
 
-function toLostConflict({ lost, crashed }: TooManyLost): QueueConflict | null {
+function toLostConflict({ lost, infos }: TooManyLost): QueueConflict | null {
   const reason = lost.at(-1)?.reason;
   if (reason === undefined || !lost.every(({ item }) => isUnique(item))) return null;
   if ('enqueue' in reason && !isUnique(reason)) return null;
   const dequeue = 'enqueue' in reason ? reason.dequeue : reason;
   if (dequeue === null) return null;
-  return { kind: 'lost', enqueues: lost.map(({ item }) => item.enqueue), dequeue, crashed };
+  return { kind: 'lost', enqueues: lost.map(({ item }) => item.enqueue), dequeue, infos };
 }
 
 function violation(culprits: readonly Operation[], conflict: QueueConflict | null): Decision {

@@ -18,7 +18,7 @@ const ARRAY_FACTOR = 3;
  */
 export interface Columns {
   readonly operations: Rows;
-  /** `OK`, `MISMATCH`, or 0 if the operation crashed. */
+  /** `OK`, `MISMATCH`, or 0 if the operation is info. */
   readonly answers: Uint8Array;
   /** The value that a read returned or a cas compared with; NONE for a write. */
   readonly valueRead: Int32Array;

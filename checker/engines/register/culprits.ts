@@ -4,7 +4,7 @@ import type { Register } from './register.ts';
 
 /**
  * Returns the conflict's operations, plus those that a counterexample needs to stand on its own.
- * For a read of 1, it adds the write of 1. For a crashed write of 1, it adds an operation that saw
+ * For a read of 1, it adds the write of 1. For an info write of 1, it adds an operation that saw
  * 1, which proves that the write took effect.
  *
  * @returns the operations' indexes, in ascending order

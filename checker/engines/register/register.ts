@@ -28,7 +28,7 @@ export interface Writers {
 interface RequiredOperations {
   /** For each operation, 1 if every linearization contains it. */
   readonly isRequired: Uint8Array;
-  /** For each crashed write or cas that certainly took effect, an operation that read its value. */
+  /** For each info write or cas that certainly took effect, an operation that read its value. */
   readonly provenBy: ReadonlyMap<number, number>;
   readonly problem: NeverWritten | null;
 }
@@ -68,8 +68,8 @@ function countRepeats(valueWritten: Int32Array, valueCount: number): number {
 }
 
 /**
- * Every `ok` operation is required. A crashed write is required if a required operation read its
- * value. All other crashed writes can be omitted from a linearization.
+ * Every `ok` operation is required. An info write is required if a required operation read its
+ * value. All other info writes can be omitted from a linearization.
  *
  * @returns null if a value that was read has several writers
  */
@@ -81,8 +81,8 @@ export function findRequired(columns: Columns, writers: Writers): RequiredOperat
   for (let at = 0; at < answers.length; at++) {
     if (answers[at] !== OK) continue;
     isRequired[at] = 1;
-    // The write that this operation saw must have taken effect. Follow crashed cas operations
-    // further back: a read of 2 proves a crashed cas(1, 2), which proves a crashed write(1).
+    // The write that this operation saw must have taken effect. Follow info cas operations
+    // further back: a read of 2 proves an info cas(1, 2), which proves an info write(1).
     for (let reader = at; reader !== NONE; ) {
       const value = valueRead[reader] as number;
       if (value === NONE || isRead[value] === 1) break;

@@ -25,7 +25,7 @@ test(`zones and search agree on histories too large for brute force (${CASES.tit
 });
 
 const plans = [1, 2, 3, 4, 5, 6].map((seed) => ({
-  ...{ operations: 400, clients: 4 + seed, keys: 1, crashedPerMille: 10 * seed, seed },
+  ...{ operations: 400, clients: 4 + seed, keys: 1, infoPerMille: 10 * seed, seed },
 }));
 
 test.each(plans)('zones and search agree on %o, and with a stale read', (plan) => {
@@ -38,7 +38,7 @@ test.each(plans)('zones and search agree on %o, and with a stale read', (plan) =
 });
 
 test('zones decide a hundred thousand operations of fifty clients', () => {
-  const plan = { operations: 100_000, clients: 50, keys: 1, crashedPerMille: 50, seed: 9 };
+  const plan = { operations: 100_000, clients: 50, keys: 1, infoPerMille: 50, seed: 9 };
   const history = syntheticHistory(plan);
   expect(check(history, 'cas-register')).toMatchObject({ verdict: 'valid', engine: 'zones' });
   const { verdict, counterexample } = check(withStaleRead(history), 'cas-register');

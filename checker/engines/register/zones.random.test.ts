@@ -41,7 +41,7 @@ const mistakes: [string, Engine, ((history: readonly HistoryEvent[]) => HistoryE
     ),
   ],
   [
-    'crashed writes are dropped',
+    'info writes are dropped',
     withMistake(({ operations }) => operations.filter(({ outcome }) => outcome !== 'info')),
   ],
   [
@@ -53,7 +53,7 @@ const mistakes: [string, Engine, ((history: readonly HistoryEvent[]) => HistoryE
       ),
   ],
   [
-    'crashed writes are taken as answered',
+    'info writes are taken as answered',
     withMistake(({ operations }) =>
       operations.map((one) => ({ ...one, outcome: one.outcome === 'info' ? 'ok' : one.outcome })),
     ),

@@ -13,7 +13,7 @@ test.each([
   ['a read value that was written twice', '0 1 2 write 1 \n 1 1 2 write 1 \n 2 3 4 read 1'],
   ['a null that was written and read', '0 1 2 write 1 \n 1 3 4 write null \n 2 5 6 read null'],
   [
-    'a failed cas that only a crashed write explains',
+    'a failed cas that only an info write explains',
     '0 1 2 write 9 info \n 1 5 6 cas null 3 mismatch',
   ],
 ])('zones do not decide %s', (_, text) => {

@@ -25,7 +25,7 @@ const MAX_EXAMINED_OPERATIONS = 64;
 /**
  * Decides registers in linear time if every read identifies the write that it saw. That is, each
  * value that is read was written once, or is the initial value and was never written. Supports cas
- * and crashed operations. Based on Gibbons and Korach, "Testing Shared Memories" (1997), and Golab,
+ * and info operations. Based on Gibbons and Korach, "Testing Shared Memories" (1997), and Golab,
  * Li and Shah, "Analyzing Consistency Properties for Fun and Profit" (2011).
  *
  * A cas whose comparison failed is ignored at first. If the remaining operations are not

@@ -10,7 +10,7 @@ import { findSplitLog, joinLogs, toLog } from './join-logs.ts';
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-join-logs-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const PLAN = { operations: 600, clients: 10, crashedPerMille: 0, keys: 1, seed: 20_261_224 };
+const PLAN = { operations: 600, clients: 10, infoPerMille: 0, keys: 1, seed: 20_261_224 };
 const HISTORY = syntheticHistory(PLAN);
 
 /** Splits the text into equal parts, writes each to a file, and returns the paths. */

@@ -251,6 +251,6 @@ function declareFailures(doubt: Doubt, bad: readonly string[], usual: string): D
   const fields = [doubt.fields, ...meanings, 'ok=*'].join(',');
   // Turning answers into timeouts cannot make a valid history invalid. So a guess that only adds
   // timeouts is tried only if the first check found a violation.
-  const areTimeouts = bad.every((word) => usual === 'info' && findingIn(word) === null);
-  return { ...doubt, fields, ...(areTimeouts && { only: 'violation' }) };
+  const areInfos = bad.every((word) => usual === 'info' && findingIn(word) === null);
+  return { ...doubt, fields, ...(areInfos && { only: 'violation' }) };
 }

@@ -52,15 +52,15 @@ export function judgeQueue(plays: readonly Play[], redelivers: boolean): CheckVe
     return redelivers && mayRepeat ? [...firsts, ...listLeftovers(at + 1, free)] : firsts;
   };
   const leftovers = listLeftovers(0, select(plays, 'enqueue', 'ok', 'info'));
-  const countCrashed = (f: string) =>
+  const countInfos = (f: string) =>
     select(plays, f, 'info').filter(({ start }) => !redelivers && start < (drains.at(-1)?.end ?? 0))
       .length;
-  const crashed = countCrashed('dequeue');
+  const info = countInfos('dequeue');
   const countMissed = (left: readonly Play[]) =>
     left.filter(({ end }) => drains.some(({ start }) => end < start)).length;
   if (leftovers.length === 0) return 'violation';
-  if (leftovers.every((left) => countMissed(left) > crashed))
-    return countCrashed('drain') > 0 ? 'inconclusive' : 'violation';
+  if (leftovers.every((left) => countMissed(left) > info))
+    return countInfos('drain') > 0 ? 'inconclusive' : 'violation';
   // No value may still wait in the queue, even if the dequeues took those that a drain should have.
   const fewest = (count: (left: readonly Play[]) => number) => Math.min(...leftovers.map(count));
   const isEmpty = fewest((left) => left.length) === fewest(countMissed);

@@ -49,7 +49,7 @@ export const counter: Model<Json> = {
   interpretsOnlyErrors: true,
   operationNames: OPERATIONS,
   objection: validateCounterOperation,
-  relevant: dropLateCrashedAdds,
+  relevant: dropLateInfoAdds,
   firstWrong: verifyCounterOrder,
   states: createSingleValueStates('add', 'read'),
   findImpossibleAnswer: findImpossibleRead,
@@ -110,7 +110,7 @@ function validateCounterOperation(operation: Operation): string | null {
   return isSum ? `${different}, such as the sum, and read the counter instead` : different;
 }
 
-function dropLateCrashedAdds(operations: readonly Operation[]): readonly Operation[] {
+function dropLateInfoAdds(operations: readonly Operation[]): readonly Operation[] {
   const lastRead = operations.reduce(
     (last, { f, returnAt }) => (f === 'read' ? Math.max(last, returnAt) : last),
     Number.NEGATIVE_INFINITY,

@@ -43,12 +43,12 @@ test('with negative adds: a read outside of what the adds can sum to', () => {
 });
 
 test('a read that is far off is impossible, whichever of 60 adds with an unknown outcome happened', () => {
-  const crashed = Array.from(
+  const infos = Array.from(
     { length: 60 },
     (_, n) => `${n} 1 2 add ${(n % 2 ? 1 : -1) * (n + 1)} info`,
   );
   const rest = ['97 3 4 add 10', '98 5 6 read 10', '99 7 8 read 9000'];
-  const { verdict, counterexample } = check(historyOf([...crashed, ...rest].join('\n')), 'counter');
+  const { verdict, counterexample } = check(historyOf([...infos, ...rest].join('\n')), 'counter');
   expect(verdict).toBe('violation');
   expect(counterexample?.explanation).toMatch(/^process 99 .* sum to between -890 and 940\.$/);
 });

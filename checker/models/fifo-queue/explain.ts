@@ -73,14 +73,14 @@ interface LeftOver {
   readonly culprits: readonly Operation[];
 }
 
-/** More items vanished from the queue than the crashed dequeues can account for. */
+/** More items vanished from the queue than the info dequeues can account for. */
 interface Lost {
   readonly kind: 'lost';
   readonly enqueues: readonly Operation[];
   /** The dequeue that revealed the loss: it skipped the lost items, or found the queue empty. */
   readonly dequeue: Operation;
-  /** The crashed dequeues that were called before `dequeue` returned. */
-  readonly crashed: readonly Operation[];
+  /** The info dequeues that were called before `dequeue` returned. */
+  readonly infos: readonly Operation[];
 }
 
 export function explainQueue(history: ObjectHistory, conflict: QueueConflict): string {
@@ -189,13 +189,13 @@ function explainLeftOver(history: ObjectHistory, { dequeue, values, culprits }: 
   return `${nameProcess(dequeue)} found ${say.where} empty ${say.when(dequeue)}, but ${enqueued} had finished before, and ${others} that can have taken ${them} had been called by ${say.at(dequeue.returnAt)}`;
 }
 
-function explainLost(history: ObjectHistory, { enqueues, dequeue, crashed }: Lost): string {
-  const say = createWording(history, NOUN, [...enqueues, dequeue, ...crashed]);
+function explainLost(history: ObjectHistory, { enqueues, dequeue, infos }: Lost): string {
+  const say = createWording(history, NOUN, [...enqueues, dequeue, ...infos]);
   const values = describeValues(enqueues.map(({ input = null }) => input));
   const gone = foundEmpty(dequeue)
     ? `${nameProcess(dequeue)} found it empty ${say.when(dequeue)}`
     : describeDequeue(dequeue, say);
-  const takers = crashed.length === 0 ? 'no dequeue' : `only ${plural(crashed.length, 'dequeue')}`;
+  const takers = infos.length === 0 ? 'no dequeue' : `only ${plural(infos.length, 'dequeue')}`;
   return `no dequeue returned ${values}, which must have left ${say.where} by the time ${gone}; ${takers} without an answer had been called by then`;
 }
 

@@ -21,7 +21,7 @@ const OPERATIONS = ['enqueue', 'dequeue', 'drain'];
 /**
  * A FIFO queue per key, initially empty. A dequeue returns the value that it took, or `null` if the
  * queue was empty, so null cannot be enqueued. A `fail` with the error `empty` also means an empty
- * queue. A crashed dequeue may have taken whichever value was at the head. A `drain` dequeues until
+ * queue. An info dequeue may have taken whichever value was at the head. A `drain` dequeues until
  * the queue is empty, and returns the values as a list.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"enqueue","key":"x","value":5}
@@ -103,7 +103,7 @@ export function validateQueueOperation(operation: Operation): string | null {
 }
 
 /**
- * Drops each crashed enqueue whose value no dequeue returned. Such an enqueue may simply never have
+ * Drops each info enqueue whose value no dequeue returned. Such an enqueue may simply never have
  * happened.
  */
 function dropUnseenEnqueues(operations: readonly Operation[]): readonly Operation[] {

@@ -21,11 +21,11 @@ interface QueueValue {
    */
   takers: number;
   /**
-   * How many copies of this value crashed dequeues may take. For example, if the whole history has
+   * How many copies of this value info dequeues may take. For example, if the whole history has
    * three enqueues of 5, and two dequeues returned 5, then one copy is spare.
    */
   spare: number;
-  /** How many copies of this value were taken by crashed dequeues in the order built so far. */
+  /** How many copies of this value were taken by info dequeues in the order built so far. */
   lost: number;
   /** The time at which the last answered dequeue of this value returned. */
   lastAt: number;
@@ -46,7 +46,7 @@ export function createQueueOutlook(operations: readonly Operation[]): Outlook {
  *
  * 1. Every item enqueued so far is ahead of 5, so it must leave the queue by that deadline.
  * 2. So each item needs its own dequeue, called by that deadline.
- * 3. That dequeue must have returned the item's value, or have crashed.
+ * 3. That dequeue must have returned the item's value, or be `info`.
  */
 class QueueOutlook implements Outlook {
   refusedForAt: number = Number.NEGATIVE_INFINITY;
@@ -60,13 +60,13 @@ class QueueOutlook implements Outlook {
   readonly #takers: readonly number[];
   /** How many of `#takers` were called at or before the earliest unmet deadline. */
   #called = 0;
-  /** How many crashed dequeues were called at or before the earliest unmet deadline. */
-  #crashed = 0;
+  /** How many info dequeues were called at or before the earliest unmet deadline. */
+  #infos = 0;
   /**
-   * How many enqueued items need a crashed dequeue to remove them, because no answered dequeue can
+   * How many enqueued items need an info dequeue to remove them, because no answered dequeue can
    * do so by the earliest unmet deadline.
    */
-  #needCrashed = 0;
+  #needInfo = 0;
   /** The values enqueued so far, in order. The first `#dequeued` of them have left the queue. */
   readonly #enqueued: QueueValue[] = [];
   #dequeued = 0;
@@ -103,7 +103,7 @@ class QueueOutlook implements Outlook {
   allows(_: Json, index: number): boolean {
     if (this.#operations[index]?.f === 'enqueue')
       return this.#mayEnqueue(this.#valueByIndex[index] as QueueValue);
-    // A crashed dequeue must not take an item that an answered dequeue needs.
+    // An info dequeue must not take an item that an answered dequeue needs.
     return this.#deadlineByIndex.has(index) || this.#mayLose(this.#enqueued[this.#dequeued]);
   }
 
@@ -111,7 +111,7 @@ class QueueOutlook implements Outlook {
     const { first } = this.#deadlines;
     if (first === Number.POSITIVE_INFINITY || enqueued < takers) return true;
     if (enqueued + 1 - takers > spare) return this.#refuse(Math.max(first, lastAt));
-    return this.#needCrashed < this.#crashed || this.#refuse(first);
+    return this.#needInfo < this.#infos || this.#refuse(first);
   }
 
   #mayLose(value: QueueValue | undefined): boolean {
@@ -120,7 +120,7 @@ class QueueOutlook implements Outlook {
 
   #enqueue(value: QueueValue, change: 1 | -1): void {
     const before = change === 1 ? value.enqueued : value.enqueued - 1;
-    if (before >= value.takers) this.#needCrashed += change;
+    if (before >= value.takers) this.#needInfo += change;
     value.enqueued += change;
     if (change === 1) this.#enqueued.push(value);
     else this.#enqueued.pop();
@@ -128,10 +128,10 @@ class QueueOutlook implements Outlook {
     if (deadline !== undefined) this.#meet(deadline, change);
   }
 
-  #dequeue(isCrashed: boolean, change: 1 | -1): void {
+  #dequeue(isInfo: boolean, change: 1 | -1): void {
     if (change === -1) this.#dequeued -= 1;
     const value = this.#enqueued[this.#dequeued];
-    if (isCrashed && value !== undefined) value.lost += change;
+    if (isInfo && value !== undefined) value.lost += change;
     if (change === 1) this.#dequeued += 1;
   }
 
@@ -159,11 +159,11 @@ class QueueOutlook implements Outlook {
   #countTaker(taker: number, change: 1 | -1): void {
     const value = this.#valueByIndex[this.#takers[taker] as number] ?? null;
     if (value === null) {
-      this.#crashed += change;
+      this.#infos += change;
       return;
     }
     const before = change === 1 ? value.takers : value.takers - 1;
-    if (value.enqueued > before) this.#needCrashed -= change;
+    if (value.enqueued > before) this.#needInfo -= change;
     value.takers += change;
   }
 
@@ -183,18 +183,18 @@ function findWrongEmpty(operations: readonly Operation[]): number | null {
   if (empties.length * operations.length > MAX_EMPTY_CHECK_STEPS) return null;
   const wrong = empties.filter((empty) => {
     const left = new Map<JsonKey, number>();
-    let crashed = 0;
+    let info = 0;
     for (const one of operations) {
       const isBefore = one.outcome === 'ok' && one.returnAt < empty.callAt;
       const value = jsonKey((one.f === 'enqueue' ? one.input : one.output) ?? null);
       if (one.f === 'enqueue') {
         if (isBefore) left.set(value, (left.get(value) ?? 0) + 1);
       } else if (one.callAt <= empty.returnAt && !foundEmpty(one)) {
-        if (one.output === undefined) crashed += 1;
+        if (one.output === undefined) info += 1;
         else left.set(value, (left.get(value) ?? 0) - 1);
       }
     }
-    return [...left.values()].reduce((sum, one) => sum + Math.max(0, one), 0) > crashed;
+    return [...left.values()].reduce((sum, one) => sum + Math.max(0, one), 0) > info;
   });
   return wrong.length === 0
     ? null
@@ -202,7 +202,7 @@ function findWrongEmpty(operations: readonly Operation[]): number | null {
 }
 
 /**
- * Operations on the same value share one. A dequeue gets null if it crashed or found the queue
+ * Operations on the same value share one. A dequeue gets null if it is `info` or found the queue
  * empty.
  */
 function collectValues(operations: readonly Operation[]): readonly (QueueValue | null)[] {

@@ -43,7 +43,7 @@ export const listAppend: Model<Json> = {
   interpretsOnlyErrors: true,
   operationNames: OPERATIONS,
   objection: validateListOperation,
-  relevant: dropUnseenCrashes,
+  relevant: dropUnseenInfos,
   restrict: restrictToValues,
   firstWrong: verifyListOrder,
   states: {
@@ -94,8 +94,8 @@ function validateListOperation(operation: Operation): string | null {
   );
 }
 
-/** Drops each crashed append whose value no read saw. It may simply never have happened. */
-function dropUnseenCrashes(operations: readonly Operation[]): readonly Operation[] {
+/** Drops each info append whose value no read saw. It may simply never have happened. */
+function dropUnseenInfos(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
   const seen = new Set<JsonKey>();
   for (const operation of operations) {

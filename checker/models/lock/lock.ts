@@ -14,7 +14,7 @@ export const LOCK_PARTS: Omit<Model<Json>, 'name' | 'describe' | 'step'> = {
   interpret: interpretLock,
   operationNames: LOCK_OPERATIONS,
   objection: validateLockOperation,
-  relevant: dropUnreleasedCrashedAcquires,
+  relevant: dropUnreleasedInfoAcquires,
 };
 
 /**
@@ -63,13 +63,13 @@ export function createOperationBy(holder: Json, f: string): Operation {
 }
 
 /**
- * Drops a crashed acquire if its process never releases the lock afterwards. Such an acquire could
+ * Drops an info acquire if its process never releases the lock afterwards. Such an acquire could
  * only block others, so no valid order needs it.
  *
- * Nothing is dropped if any operation failed with `locked` or `not-held`: a crashed acquire may be
+ * Nothing is dropped if any operation failed with `locked` or `not-held`: an info acquire may be
  * the reason why the lock was taken.
  */
-function dropUnreleasedCrashedAcquires(operations: readonly Operation[]): readonly Operation[] {
+function dropUnreleasedInfoAcquires(operations: readonly Operation[]): readonly Operation[] {
   const some = (outcome: Operation['outcome']) => operations.some((one) => one.outcome === outcome);
   if (!some('info') || some('mismatch')) return operations;
   const lastRelease = new Map<Operation['process'], number>();

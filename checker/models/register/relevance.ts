@@ -4,10 +4,10 @@ import type { Operation } from '../../history/operation.ts';
 import { isRead } from './facts.ts';
 
 /**
- * Drops crashed writes and cas operations whose value nobody observed. Any valid order is also
+ * Drops info writes and cas operations whose value nobody observed. Any valid order is also
  * valid without them.
  *
- * One exception: a crashed write is kept if it may explain why a cas failed with `mismatch`.
+ * One exception: an info write is kept if it may explain why a cas failed with `mismatch`.
  *
  * @param isNeeded returns true for a value whose writes must be kept even if nobody observed it
  */
@@ -15,63 +15,63 @@ export function dropUnobservedWrites(
   operations: readonly Operation[],
   isNeeded: (value: Json) => boolean = () => false,
 ): readonly Operation[] {
-  const crashed = groupCrashedByValue(operations, isNeeded);
-  if (crashed.size === 0) return operations;
+  const infos = groupInfosByValue(operations, isNeeded);
+  if (infos.size === 0) return operations;
   for (const operation of operations) {
     const seen = getObservedValue(operation);
-    const same = seen === undefined ? undefined : crashed.get(jsonKey(seen));
+    const same = seen === undefined ? undefined : infos.get(jsonKey(seen));
     if (same !== undefined) same.observers += 1;
   }
-  const dropped = dropUnobserved(crashed);
+  const dropped = dropUnobserved(infos);
   return dropped.size === 0 ? operations : operations.filter((o) => !dropped.has(o));
 }
 
-interface CrashedWrites {
+interface InfoWrites {
   readonly operations: Operation[];
   /** The number of operations that read the value or compare with it. */
   observers: number;
 }
 
 /**
- * Groups the crashed writes by the value that they write. Writes that must be kept in any case are
- * left out. For example, a crashed `write(2)` may be the reason why `cas(1, 3)` failed.
+ * Groups the info writes by the value that they write. Writes that must be kept in any case are
+ * left out. For example, an info `write(2)` may be the reason why `cas(1, 3)` failed.
  */
-function groupCrashedByValue(
+function groupInfosByValue(
   operations: readonly Operation[],
   isNeeded: (value: Json) => boolean,
-): ReadonlyMap<JsonKey, CrashedWrites> {
+): ReadonlyMap<JsonKey, InfoWrites> {
   let lastMismatchAt = Number.NEGATIVE_INFINITY;
-  let hasCrashed = false;
+  let hasInfo = false;
   for (const { outcome, returnAt } of operations) {
     if (outcome === 'mismatch') lastMismatchAt = Math.max(lastMismatchAt, returnAt);
-    hasCrashed ||= outcome === 'info';
+    hasInfo ||= outcome === 'info';
   }
-  const crashed = new Map<JsonKey, CrashedWrites>();
-  if (!hasCrashed) return crashed;
+  const infos = new Map<JsonKey, InfoWrites>();
+  if (!hasInfo) return infos;
   for (const operation of operations) {
     if (operation.outcome !== 'info' || operation.callAt <= lastMismatchAt) continue;
     const set = getWrittenValue(operation);
     if (isNeeded(set)) continue;
     const value = jsonKey(set);
-    const same = crashed.get(value);
-    if (same === undefined) crashed.set(value, { operations: [operation], observers: 0 });
+    const same = infos.get(value);
+    if (same === undefined) infos.set(value, { operations: [operation], observers: 0 });
     else same.operations.push(operation);
   }
-  return crashed;
+  return infos;
 }
 
 /**
- * Only a crashed `cas(1, 2)` may have observed 1: if the cas is dropped, a crashed `write(1)` is,
+ * Only an info `cas(1, 2)` may have observed 1: if the cas is dropped, an info `write(1)` is,
  * too.
  */
-function dropUnobserved(crashed: ReadonlyMap<JsonKey, CrashedWrites>): ReadonlySet<Operation> {
+function dropUnobserved(infos: ReadonlyMap<JsonKey, InfoWrites>): ReadonlySet<Operation> {
   const dropped = new Set<Operation>();
-  const unobserved = [...crashed.values()].filter(({ observers }) => observers === 0);
+  const unobserved = [...infos.values()].filter(({ observers }) => observers === 0);
   for (let one = unobserved.pop(); one !== undefined; one = unobserved.pop()) {
     for (const operation of one.operations) {
       dropped.add(operation);
       const seen = getObservedValue(operation);
-      const found = seen === undefined ? undefined : crashed.get(jsonKey(seen));
+      const found = seen === undefined ? undefined : infos.get(jsonKey(seen));
       if (found === undefined) continue;
       found.observers -= 1;
       if (found.observers === 0) unobserved.push(found);

@@ -4,7 +4,7 @@ import type { Json, RecordedEvent } from '../../history/event.ts';
 import { Checker } from '../../streaming/checker.ts';
 
 /**
- * A sequential history. Each step is a process, a name, an argument and, unless it crashed, an
+ * A sequential history. Each step is a process, a name, an argument and, unless it is info, an
  * answer.
  */
 function oneByOne(
@@ -33,21 +33,21 @@ test('a put gets any larger revision, and may ask for the current one', () => {
   expect(getVerdict(oneByOne(put, [1, 'put', ['b', null], 7]))).toBe('violation');
 });
 
-test('a crashed put has one revision, which the first read shows', () => {
-  const crashed = [
+test('an info put has one revision, which the first read shows', () => {
+  const infos = [
     [1, 'put', ['a', null], 7],
     [2, 'put', ['b', null]],
   ] as const;
   expect(
-    getVerdict(oneByOne(...crashed, [1, 'get', null, ['b', 9]], [3, 'get', null, ['b', 9]])),
+    getVerdict(oneByOne(...infos, [1, 'get', null, ['b', 9]], [3, 'get', null, ['b', 9]])),
   ).toBe('valid');
   expect(
-    getVerdict(oneByOne(...crashed, [1, 'get', null, ['b', 9]], [3, 'get', null, ['b', 10]])),
+    getVerdict(oneByOne(...infos, [1, 'get', null, ['b', 9]], [3, 'get', null, ['b', 10]])),
   ).toBe('violation');
-  expect(getVerdict(oneByOne(...crashed, [1, 'get', null, ['b', 7]]))).toBe('violation');
+  expect(getVerdict(oneByOne(...infos, [1, 'get', null, ['b', 7]]))).toBe('violation');
 });
 
-test('two crashed puts have two revisions', () => {
+test('two info puts have two revisions', () => {
   const history = (revision: number) =>
     oneByOne(
       [1, 'put', ['a', null], 7],

@@ -28,14 +28,14 @@ export const revisionKv: Model<Json> = {
   init: () => null,
   step: stepRevisionKv,
   keyOf: jsonKey,
-  // A get can change the model's state, so it is not pure. After a crashed put, the state may say
+  // A get can change the model's state, so it is not pure. After an info put, the state may say
   // "revision 5 or higher". A get that saw revision 8 changes that to "revision 8".
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
   operationNames: OPERATIONS,
   objection: validateRevisionOperation,
-  relevant: dropUnseenCrashes,
+  relevant: dropUnseenInfos,
   firstWrong: verifyRevisionOrder,
   explain: explainRevision,
   monotonic: {
@@ -85,10 +85,10 @@ function stepRevisionKv(
 }
 
 /**
- * Drops unanswered gets, and crashed puts whose value no get returned. If any put expects a
- * specific revision, all crashed puts are kept, because one of them may have created that revision.
+ * Drops unanswered gets, and info puts whose value no get returned. If any put expects a
+ * specific revision, all info puts are kept, because one of them may have created that revision.
  */
-function dropUnseenCrashes(operations: readonly Operation[]): readonly Operation[] {
+function dropUnseenInfos(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
   const seen = new Set<JsonKey>();
   let hasConditions = false;

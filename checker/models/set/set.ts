@@ -119,7 +119,7 @@ function validateSetOperation(operation: Operation): string | null {
 }
 
 /**
- * Drops crashed adds of values that were never seen in the set. No operation observed such an add,
+ * Drops info adds of values that were never seen in the set. No operation observed such an add,
  * so any valid order is also valid without it.
  */
 function dropUnseenAdds(operations: readonly Operation[]): readonly Operation[] {

@@ -41,7 +41,7 @@ test.each([
 ] as const)(
   'values that several wrote among 500 operations by 50 clients: %s',
   (verdict, isStale) => {
-    const plan = { operations: 500, clients: 50, keys: 1, crashedPerMille: 10, seed: 5 };
+    const plan = { operations: 500, clients: 50, keys: 1, infoPerMille: 10, seed: 5 };
     const history = isStale ? withStaleRead(syntheticHistory(plan)) : syntheticHistory(plan);
     // With ten operations on one value, no engine can decide this, and a search without pruning
     // has too many orders to try.

@@ -34,7 +34,7 @@ export class RequiredValues {
   readonly #isNeeded: readonly boolean[];
   /** For each value, how many remaining `ok` operations require it, such as reads that saw it. */
   readonly #readers: number[];
-  /** For each value, how many remaining crashed operations require it in order to take effect. */
+  /** For each value, how many remaining info operations require it in order to take effect. */
   readonly #possibleReaders: number[];
   /** How many remaining operations can set each value. */
   readonly #setters: number[];

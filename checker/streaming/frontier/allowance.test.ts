@@ -23,7 +23,7 @@ test('an infinite allowance is never used up', () => {
 });
 
 /** With a frontier, 50 clients exceed the allowance of configurations; 4 clients do not. */
-const plan = { operations: 200, clients: 50, keys: 1, crashedPerMille: 0, seed: 7 };
+const plan = { operations: 200, clients: 50, keys: 1, infoPerMille: 0, seed: 7 };
 const options = { engines: [], configurationsPerEvent: 32, keptOperations: 0 };
 
 test('an object that needs more than its allowance is inconclusive, and the others are still checked', () => {

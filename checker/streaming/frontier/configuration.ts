@@ -12,7 +12,7 @@ export interface FrontierConfiguration {
    * The pending operations that have taken effect, as a bit set. `PendingOperations` assigns bits.
    */
   mask: Int32Array;
-  /** How many of the bits set in `mask` belong to crashed operations. */
+  /** How many of the bits set in `mask` belong to info operations. */
   readonly used: number;
   /** The linearized operations that are not verified yet, as a linked list, newest first. */
   steps: OrderLink | null;

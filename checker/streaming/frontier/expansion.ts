@@ -29,11 +29,11 @@ export class Expansion {
   readonly #context: StreamContext;
   readonly #pending: PendingOperations;
   readonly #states: LiveStates;
-  readonly #crashedClasses: readonly (readonly Operation[])[];
+  readonly #infoClasses: readonly (readonly Operation[])[];
   readonly #returningSlot: number;
   readonly #expanded: ConfigurationSet;
   readonly #kept: ConfigurationSet;
-  /** The candidate orders to examine. `#todo[n]` has those that use n crashed operations. */
+  /** The candidate orders to examine. `#todo[n]` has those that use n info operations. */
   readonly #todo: FrontierConfiguration[][] = [];
   readonly #after: FrontierConfiguration[] = [];
   #bytesTaken = 0;
@@ -46,14 +46,14 @@ export class Expansion {
     returning: Operation,
   ) {
     const { model, memory } = context;
-    const { slotWords, crashedWords } = pending;
+    const { slotWords, infoWords } = pending;
     this.#context = context;
     this.#pending = pending;
     this.#states = states;
     this.#returningSlot = pending.getBit(returning);
-    this.#crashedClasses = findUsableClasses(pending, model);
-    this.#expanded = new ConfigurationSet(slotWords, crashedWords, memory);
-    this.#kept = new ConfigurationSet(slotWords, crashedWords, memory);
+    this.#infoClasses = findUsableClasses(pending, model);
+    this.#expanded = new ConfigurationSet(slotWords, infoWords, memory);
+    this.#kept = new ConfigurationSet(slotWords, infoWords, memory);
   }
 
   get bytes(): number {
@@ -117,20 +117,20 @@ export class Expansion {
       if (!this.#pending.isOpen(slot, one.mask)) continue;
       this.#try(one, operation, slot, 0);
     }
-    for (const crashedClass of this.#crashedClasses) {
-      const operation = this.#pending.findFirstUnused(crashedClass, one.mask);
+    for (const infoClass of this.#infoClasses) {
+      const operation = this.#pending.findFirstUnused(infoClass, one.mask);
       if (operation !== null) this.#try(one, operation, this.#pending.getBit(operation), 1);
     }
   }
 
-  #try(one: FrontierConfiguration, operation: Operation, bit: number, isCrashed: 0 | 1): void {
+  #try(one: FrontierConfiguration, operation: Operation, bit: number, isInfo: 0 | 1): void {
     const state = this.#states.after(one.state, operation);
-    // Do not use up a crashed operation where it has no effect: it may be needed later.
-    if (state === -1 || (isCrashed === 1 && state === one.state)) return;
+    // Do not use up an info operation where it has no effect: it may be needed later.
+    if (state === -1 || (isInfo === 1 && state === one.state)) return;
     const mask = one.mask.slice();
     flip(mask, bit);
     const steps = { operation, before: one.steps };
-    this.#add({ state, mask, used: one.used + isCrashed, steps, from: one.from });
+    this.#add({ state, mask, used: one.used + isInfo, steps, from: one.from });
   }
 
   #add(one: FrontierConfiguration): void {
@@ -153,9 +153,9 @@ export class Expansion {
 }
 
 /**
- * Returns the crashed operations that are worth trying now, in groups of identical ones.
+ * Returns the info operations that are worth trying now, in groups of identical ones.
  *
- * For a register, a crashed write(3) is worth trying only if a pending operation expects 3, such as
+ * For a register, an info write(3) is worth trying only if a pending operation expects 3, such as
  * a read of 3 or cas(3, 4). The exception is a pending cas that will report a mismatch: any write
  * may have caused that, so all are returned.
  */

@@ -16,7 +16,7 @@ const MAX_CONFIGURATIONS_AT_CUT = 4;
 const POSTPONE_FACTOR = 16;
 
 /**
- * Memory use depends only on the number of pending and crashed operations, and on the size of a
+ * Memory use depends only on the number of pending and info operations, and on the size of a
  * state.
  *
  * From time to time the engine makes a checkpoint, called a "cut". It verifies each configuration's
@@ -56,15 +56,15 @@ export class Frontier implements StreamEngine {
   }
 
   call(operation: Operation): true {
-    const { slotWords: oldSlotWords, crashedWords: oldCrashedWords } = this.#pending;
+    const { slotWords: oldSlotWords, infoWords: oldInfoWords } = this.#pending;
     this.#window.push(operation);
     if (Number.isFinite(operation.returnAt)) {
       this.#pending.add(operation, this.#context.model.isPure(operation));
-    } else this.#pending.addCrashed(operation);
-    const { slotWords, crashedWords } = this.#pending;
-    if (slotWords === oldSlotWords && crashedWords === oldCrashedWords) return true;
+    } else this.#pending.addInfo(operation);
+    const { slotWords, infoWords } = this.#pending;
+    if (slotWords === oldSlotWords && infoWords === oldInfoWords) return true;
     for (const one of this.#configurations) {
-      const mask = new Int32Array(slotWords + crashedWords);
+      const mask = new Int32Array(slotWords + infoWords);
       mask.set(one.mask.subarray(0, oldSlotWords));
       mask.set(one.mask.subarray(oldSlotWords), slotWords);
       one.mask = mask;
@@ -110,7 +110,7 @@ export class Frontier implements StreamEngine {
       one.from = number;
     }
     this.#starts = starts;
-    this.#forgetUsedCrashes();
+    this.#forgetUsedInfos();
     this.#window = this.#window.filter((operation) => this.#pending.has(operation));
     this.#forgetUnusedStates();
     this.#returnsSinceCut = 0;
@@ -137,19 +137,19 @@ export class Frontier implements StreamEngine {
     return { state: end, linearized };
   }
 
-  /** Stops tracking the crashed operations that have taken effect in every candidate order. */
-  #forgetUsedCrashes(): void {
+  /** Stops tracking the info operations that have taken effect in every candidate order. */
+  #forgetUsedInfos(): void {
     const pending = this.#pending;
     const isUsedUp = (operation: Operation) =>
       this.#configurations.every(({ mask }) => isSet(mask, pending.getBit(operation)));
-    const usedUp = new Set(pending.crashed.filter(isUsedUp));
+    const usedUp = new Set(pending.infos.filter(isUsedUp));
     if (usedUp.size === 0) return;
     const used = this.#configurations.map(({ mask }) =>
-      pending.crashed.filter((one) => !usedUp.has(one) && isSet(mask, pending.getBit(one))),
+      pending.infos.filter((one) => !usedUp.has(one) && isSet(mask, pending.getBit(one))),
     );
-    pending.keepCrashed((operation) => !usedUp.has(operation));
+    pending.keepInfo((operation) => !usedUp.has(operation));
     for (const [number, one] of this.#configurations.entries()) {
-      const mask = new Int32Array(pending.slotWords + pending.crashedWords);
+      const mask = new Int32Array(pending.slotWords + pending.infoWords);
       mask.set(one.mask.subarray(0, pending.slotWords));
       for (const operation of used[number] ?? []) flip(mask, pending.getBit(operation));
       this.#configurations[number] = { ...one, mask, used: used[number]?.length ?? 0 };

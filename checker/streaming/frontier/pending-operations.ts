@@ -8,15 +8,15 @@ const WORD_BITS = 32;
  * Assigns a bit to every pending operation. Each candidate order (`FrontierConfiguration`) has a bit mask
  * that says which pending operations it has linearized.
  *
- * An operation that did not crash borrows a bit, called its slot, until it returns. The bits of
- * crashed operations come after the slots. A crashed operation keeps its bit until every candidate
+ * An answered operation borrows a bit, called its slot, until it returns. The bits of
+ * info operations come after the slots. An info operation keeps its bit until every candidate
  * order has linearized it.
  *
- * Identical crashed operations, such as all crashed calls of write(3), form a "class". They are
+ * Identical info operations, such as all info calls of write(3), form a "class". They are
  * interchangeable, so they are used in the order of their calls.
  */
 export class PendingOperations {
-  /** The pending operations that did not crash. A free slot is null. */
+  /** The pending operations that get an answer. A free slot is null. */
   readonly slots: (Operation | null)[] = [];
   readonly isPure: boolean[] = [];
   /** Entry i is the sub-operation that must take effect right before `slots[i]`, or null. */
@@ -24,15 +24,15 @@ export class PendingOperations {
   #lastAdded: Operation | null = null;
   /** True once an operation with several sub-operations, such as a drain, has been added. */
   hasSequences = false;
-  /** How many 32-bit words of a mask hold the bits of the pending operations that did not crash. */
+  /** How many 32-bit words of a mask hold the bits of the pending operations that get an answer. */
   slotWords = 1;
-  /** How many 32-bit words of a mask hold the bits of crashed operations. These words come last. */
-  crashedWords = 0;
+  /** How many 32-bit words of a mask hold the bits of info operations. These words come last. */
+  infoWords = 0;
   readonly #slotOf = new Map<Operation, number>();
   readonly #freeSlots: number[] = [];
   readonly #classes = new Map<string, Operation[]>();
-  readonly #crashed: Operation[] = [];
-  readonly #crashedIndex = new Map<Operation, number>();
+  readonly #infos: Operation[] = [];
+  readonly #infoIndex = new Map<Operation, number>();
   readonly #byProcess: boolean;
 
   /** @param byProcess true if the model's `step` may depend on an operation's process or key */
@@ -44,18 +44,18 @@ export class PendingOperations {
     return this.#classes.values();
   }
 
-  get crashed(): readonly Operation[] {
-    return this.#crashed;
+  get infos(): readonly Operation[] {
+    return this.#infos;
   }
 
   has(operation: Operation): boolean {
-    return this.#slotOf.has(operation) || this.#crashedIndex.has(operation);
+    return this.#slotOf.has(operation) || this.#infoIndex.has(operation);
   }
 
   getBit(operation: Operation): number {
     const slot = this.#slotOf.get(operation);
     if (slot !== undefined) return slot;
-    return this.slotWords * WORD_BITS + (this.#crashedIndex.get(operation) ?? 0);
+    return this.slotWords * WORD_BITS + (this.#infoIndex.get(operation) ?? 0);
   }
 
   add(operation: Operation, isPure: boolean): void {
@@ -86,28 +86,27 @@ export class PendingOperations {
     this.#freeSlots.push(slot);
   }
 
-  addCrashed(operation: Operation): void {
-    this.#crashedIndex.set(operation, this.#crashed.length);
-    this.#crashed.push(operation);
-    this.crashedWords = Math.ceil(this.#crashed.length / WORD_BITS);
+  addInfo(operation: Operation): void {
+    this.#infoIndex.set(operation, this.#infos.length);
+    this.#infos.push(operation);
+    this.infoWords = Math.ceil(this.#infos.length / WORD_BITS);
     const name = this.#makeClassKey(operation);
-    const crashedClass = this.#classes.get(name);
-    if (crashedClass === undefined) this.#classes.set(name, [operation]);
-    else crashedClass.push(operation);
+    const infoClass = this.#classes.get(name);
+    if (infoClass === undefined) this.#classes.set(name, [operation]);
+    else infoClass.push(operation);
   }
 
-  keepCrashed(isKept: (operation: Operation) => boolean): void {
-    const kept = this.#crashed.filter(isKept);
-    this.#crashed.length = 0;
-    this.#crashedIndex.clear();
+  keepInfo(isKept: (operation: Operation) => boolean): void {
+    const kept = this.#infos.filter(isKept);
+    this.#infos.length = 0;
+    this.#infoIndex.clear();
     this.#classes.clear();
-    this.crashedWords = 0;
-    for (const operation of kept) this.addCrashed(operation);
+    this.infoWords = 0;
+    for (const operation of kept) this.addInfo(operation);
   }
 
-  findFirstUnused(crashedClass: readonly Operation[], mask: Int32Array): Operation | null {
-    for (const operation of crashedClass)
-      if (!isSet(mask, this.getBit(operation))) return operation;
+  findFirstUnused(infoClass: readonly Operation[], mask: Int32Array): Operation | null {
+    for (const operation of infoClass) if (!isSet(mask, this.getBit(operation))) return operation;
     return null;
   }
 

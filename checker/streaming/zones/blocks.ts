@@ -4,7 +4,7 @@ import type { SettledOperations } from './settled-queue.ts';
 
 /** Tracks the values that can still be read from a register. */
 export class Blocks {
-  /** All readable values, including those of pending and crashed writes. */
+  /** All readable values, including those of pending and info writes. */
   readonly #values = new Map<JsonKey, Value>();
   readonly #active: ActiveBlocks = new ActiveBlocks();
 
@@ -63,7 +63,7 @@ export class Blocks {
   /**
    * Removes and returns the operations that are settled: no future operation can precede them.
    *
-   * @param pendingSince the call time of the oldest pending operation that has not crashed
+   * @param pendingSince the call time of the oldest pending operation that is not `info`
    */
   settle(pendingSince: number): SettledOperations[] {
     const settled = this.#settleBlocks(({ closedAt }) => closedAt < pendingSince);

@@ -5,7 +5,7 @@ import { syntheticHistory, withStaleRead } from '../../testing/histories/synthet
 import { stream } from '../../testing/trials/stream-trial.ts';
 import { Checker } from '../checker.ts';
 
-const plan = { operations: 20_000, clients: 50, keys: 1, crashedPerMille: 20, seed: 9 };
+const plan = { operations: 20_000, clients: 50, keys: 1, infoPerMille: 20, seed: 9 };
 
 test.each([
   ['few cas fail', syntheticHistory(plan)],
@@ -14,17 +14,17 @@ test.each([
     randomRun(busyRegisterPlan(plan.operations, plan.clients, 2), new Chance(plan.seed)),
   ],
 ])(
-  '%s: 20,000 operations of 50 clients on one register, of which 1 in 50 crashed, are valid, and a stale read is found',
+  '%s: 20,000 operations of 50 clients on one register, of which 1 in 50 info, are valid, and a stale read is found',
   (_, history) => {
     const checker = new Checker('cas-register');
     const most = { blocks: 0, values: 0 };
-    let crashed = 0;
+    let info = 0;
     for (const event of history) {
       expect(checker.push(event)).toBe('undecided');
-      if (event.type === 'info') crashed += 1;
+      if (event.type === 'info') info += 1;
       const { configurations, states } = checker.held;
       most.blocks = Math.max(most.blocks, configurations);
-      most.values = Math.max(most.values, states - crashed);
+      most.values = Math.max(most.values, states - info);
     }
     const { verdict, engine } = checker.verdict();
     expect({ verdict, engine }).toEqual({ verdict: 'valid', engine: 'streaming zones' });

@@ -6,7 +6,7 @@ import { syntheticHistory, withStaleRead } from '../../testing/histories/synthet
 import { stream } from '../../testing/trials/stream-trial.ts';
 import { Checker } from '../checker.ts';
 
-const plan = { operations: 2_000, clients: 50, keys: 1, crashedPerMille: 20, seed: 9 };
+const plan = { operations: 2_000, clients: 50, keys: 1, infoPerMille: 20, seed: 9 };
 
 test('zones decide 50 clients on one register, with few blocks at a time', () => {
   const checker = new Checker('cas-register', { keptOperations: 0 });
@@ -97,19 +97,19 @@ test.each<[string, string, string, string]>([
     '0 1 2 write 1 \n 1 3 12 write 2 \n 0 4 5 cas 1 3 mismatch \n 0 6 7 read 1',
   ],
   [
-    'a crashed write that is read long after it',
+    'an info write that is read long after it',
     'valid',
     'zones',
     '0 1 2 write 1 info \n 1 3 4 write 2 \n 1 5 6 write 3 \n 1 7 8 read 1',
   ],
   [
-    'a crashed cas on a value that was replaced',
+    'an info cas on a value that was replaced',
     'violation',
     'zones',
     '0 1 2 write 1 \n 1 3 4 cas 1 5 info \n 0 5 6 write 2 \n 0 7 8 read 5',
   ],
   [
-    'a crashed cas on a value that is written again',
+    'an info cas on a value that is written again',
     'valid',
     'zones',
     '0 1 2 write 1 \n 1 3 4 cas 1 5 info \n 0 5 6 write 2 \n 0 7 8 write 1 \n 0 9 10 read 5',
@@ -164,7 +164,7 @@ test('zones decide deletes, and a frontier continues at the first append', () =>
   expect(by(`${appended} [1,3]`)).toMatchObject({ verdict: 'violation' });
 });
 
-test('a frontier continues with pending and crashed operations', () => {
+test('a frontier continues with pending and info operations', () => {
   const text = `
     0 1 2 write 1 info
     1 3 4 write 2

@@ -40,7 +40,7 @@ export class ZonesStream implements StreamEngine {
   readonly name = 'streaming zones';
   readonly #blocks: Blocks;
   readonly #order: OrderBuilder;
-  /** The operations that were called and have not returned, in call order. Omits crashed ones. */
+  /** The operations that were called and have not returned, in call order. Omits info ones. */
   readonly #pending = new Set<Operation>();
 
   constructor({ model, cutEvery }: StreamContext) {

@@ -116,7 +116,7 @@ class Simulation {
   readonly #test: ModelTest;
   readonly #clients: Client[];
   readonly #objects: readonly StoredObject[];
-  /** Crashed operations that may still take effect. */
+  /** Info operations that may still take effect. */
   readonly #late: OpenOperation[] = [];
   #events = 0;
   #time = 0;

@@ -5,8 +5,8 @@ export interface Synthetic {
   readonly operations: number;
   readonly clients: number;
   readonly keys: number;
-  /** The number of crashed operations per 1000. Half of the crashed operations take effect. */
-  readonly crashedPerMille: number;
+  /** The number of info operations per 1000. Half of the info operations take effect. */
+  readonly infoPerMille: number;
   readonly seed: number;
 }
 
@@ -18,8 +18,8 @@ export interface Turn {
   readonly number: number;
   readonly client: number;
   readonly key: string;
-  readonly hasCrashed: boolean;
-  /** Whether the operation takes effect: a coin flip if it crashed, and otherwise always true. */
+  readonly isInfo: boolean;
+  /** Whether the operation takes effect: a coin flip if it is info, and otherwise always true. */
   readonly takesEffect: () => boolean;
 }
 
@@ -38,7 +38,7 @@ type Moment = Pick<HistoryEvent, 'process' | 'f' | 'type'> & {
 
 /**
  * Generates a history that is linearizable by construction: each operation takes effect at one
- * point within its interval. A client whose operation crashed continues as a new process.
+ * point within its interval. A client whose operation is info continues as a new process.
  *
  * Use this for long histories. `randomRun` has more variety, but copies the whole state in each
  * step.
@@ -60,16 +60,16 @@ export function syntheticHistory(
     const callAt = Math.max(earliest, now - int(100 * plan.clients));
     const returnAt = now + int(100 * plan.clients);
     freeAt[client] = returnAt;
-    const [drawnKey, hasCrashed] = [`k${int(plan.keys)}`, int(1000) < plan.crashedPerMille];
-    const takesEffect = () => !(hasCrashed && int(2) === 0);
-    const turn = { int, number, client, key: drawnKey, hasCrashed, takesEffect };
+    const [drawnKey, isInfo] = [`k${int(plan.keys)}`, int(1000) < plan.infoPerMille];
+    const takesEffect = () => !(isInfo && int(2) === 0);
+    const turn = { int, number, client, key: drawnKey, isInfo, takesEffect };
     const { f, input = null, output = input, key = drawnKey } = store.perform(turn);
     const about = { process: processOfClient[client] as number, f, key };
     moments.push(
       momentOf(about, callAt, 'invoke', input),
-      momentOf(about, returnAt, hasCrashed ? 'info' : 'ok', hasCrashed ? input : output),
+      momentOf(about, returnAt, isInfo ? 'info' : 'ok', hasInfo ? input : output),
     );
-    if (hasCrashed) processOfClient[client] = processes++;
+    if (isInfo) processOfClient[client] = processes++;
   }
   moments.sort((a, b) => a.time - b.time);
   return moments.map(({ process, f, key, time, type, value }, index) => {

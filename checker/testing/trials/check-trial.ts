@@ -39,7 +39,7 @@ export function customModelTrial(model: Model): Trial {
 
 /**
  * Turns a built-in model into one that a user might write. The new model has none of the optional
- * speed-ups, and it ignores the output of a crashed (`info`) operation.
+ * speed-ups, and it ignores the output of an `info` operation.
  */
 function toCustomModel({ name, init, step, isPure, objection, interpret }: Model): Model {
   return defineModel({

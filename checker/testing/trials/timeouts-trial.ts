@@ -29,7 +29,7 @@ export const timeoutsTrial: Trial = (testCase) => {
   return answer;
 };
 
-/** @returns false if the memory ran out, as it does for ten crashed appends in all their orders */
+/** @returns false if the memory ran out, as it does for ten info appends in all their orders */
 function expectVerdict(testCase: TestCase, maxLateness: number, isValid: boolean): boolean {
   const { paired, model } = testCase;
   const operations = splitIntoObjects(paired, model)[0]?.candidates.list ?? [];
@@ -49,7 +49,7 @@ function expectVerdict(testCase: TestCase, maxLateness: number, isValid: boolean
   return true;
 }
 
-/** Brute force may leave out a crashed operation, but never orders it after its `returnAt`. */
+/** Brute force may leave out an info operation, but never orders it after its `returnAt`. */
 function addDeadlines(operations: readonly Operation[], { paired }: TestCase, limit: number) {
   return operations.map((one) => {
     const at = paired.givenUpAt?.get(one.id) ?? 0;

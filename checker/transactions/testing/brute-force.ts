@@ -119,7 +119,7 @@ function toTransaction(operation: Operation, isTimed: boolean): Transaction {
   };
 }
 
-/** Whether the answered transactions, and some of the crashed ones, can run one after another. */
+/** Whether the answered transactions, and some of the info ones, can run one after another. */
 function hasOrder(
   left: Order,
   precedes: Precedes,
@@ -187,7 +187,7 @@ function listCausalOrders(all: Order, isRegister: IsRegister): Precedes[] {
         );
         if (writers.length === 0) continue;
         const options = writers.map((writer) => [[writer, reader]]);
-        // A crashed cas may never have run, and then it has read nothing.
+        // An info cas may never have run, and then it has read nothing.
         if (reader.outcome !== 'ok') options.push([]);
         choices = choices.flatMap((pairs) => options.map((more) => [...pairs, ...more]));
       }

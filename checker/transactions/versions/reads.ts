@@ -130,10 +130,10 @@ function addUpdates(writes: Writes): Cycle | null {
 }
 
 /**
- * Finds the crashed (`info`) transactions that must have committed, because another transaction
+ * Finds the `info` transactions that must have committed, because another transaction
  * (the "witness") read one of their writes.
  *
- * @returns a map from the row of each such crashed transaction to the row of its witness
+ * @returns a map from the row of each such info transaction to the row of its witness
  */
 export function findWitnesses(history: Transactions): ReadonlyMap<number, number> {
   const { table, firstSteps, keyNumbers } = history;

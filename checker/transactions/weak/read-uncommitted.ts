@@ -20,7 +20,7 @@ import { Writes } from '../versions/writes.ts';
  * - A list shows the order of its elements. An append that no read shows comes after the longest.
  * - A transaction that reads a register and then writes it comes after the writer of what it read.
  *
- * A crashed transaction counts as aborted, because reading its writes does not prove a commit.
+ * An info transaction counts as aborted, because reading its writes does not prove a commit.
  */
 export function decideReadUncommitted({ history, wantsExamples = false }: Task): Decision {
   const { table } = history;

@@ -24,7 +24,7 @@ it.each([
 ])(
   'a search that needs tens of gigabytes stops at its limits, and says so (%s)',
   async (_, flags) => {
-    const plan = { operations: 5_000, clients: 50, keys: 1, crashedPerMille: 5, seed: 7 };
+    const plan = { operations: 5_000, clients: 50, keys: 1, infoPerMille: 5, seed: 7 };
     const history = withFewValues(syntheticHistory(plan), 30);
     const file = join(path, 'hard.jsonl');
     writeFileSync(file, history.map((event) => `${JSON.stringify(event)}\n`).join(''));

@@ -85,8 +85,8 @@ test('forms nested more than 500 deep are an error, and do not overflow the stac
 
 test('an exception may hold a symbol and a string of the same name, because it is not compared', () => {
   const kinds = new EdnKinds();
-  const crashed = '{:value 1 :exception {:at [java.lang.Thread run "Thread.java" 9] :cause "run"}}';
-  expect(parseEdn(crashed, kinds)).toMatchObject({ ':value': 1 });
+  const infos = '{:value 1 :exception {:at [java.lang.Thread run "Thread.java" 9] :cause "run"}}';
+  expect(parseEdn(infos, kinds)).toMatchObject({ ':value': 1 });
   expect(parseEdn('{:value "run"}', kinds)).toEqual({ ':value': 'run' });
   expect(() => parseEdn('{:value {:a run}}', kinds)).toThrow(
     'expected "run" to be a string as before',

@@ -90,7 +90,7 @@ export function convertEtcdRecord(record: EtcdRecord, isWhole = false): TimedOpe
     return { ...access, ...times, process: at === 0 ? ClientId : `${ClientId}.${at}` };
   });
   const leased = steps.flatMap(([{ Put }]) => ((Put?.LeaseID ?? 0) === 0 || !Put ? [] : [Put.Key]));
-  // A lease can expire at any time and delete its key, so add a crashed write of null.
+  // A lease can expire at any time and delete its key, so add an info write of null.
   const expiry = {
     f: 'write',
     input: null,

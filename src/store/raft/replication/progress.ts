@@ -30,12 +30,12 @@ export class Progress {
   matchIndex = 0;
   /** The latest round of heartbeats that this follower answered in this term. */
   ackedRound = 0;
-  /** Whether the follower has replied since the last quorum check. */
-  isActive = false;
   /**
    * When that round started. For an election timeout from then on, the follower ignores candidates.
    */
   ackedRoundStartMs: number = NEVER_MS;
+  /** Whether the follower has replied since the last quorum check. */
+  isActive = false;
   lastReplyMs: number = NEVER_MS;
   /** The snapshot that this follower is receiving; null except in `snapshot` mode. */
   outgoingSnapshot: OutgoingSnapshot | null = null;

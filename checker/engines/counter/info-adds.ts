@@ -7,9 +7,9 @@ const MAX_PAIR_ATTEMPTS = 8;
 const MAX_SUBSET_STEPS = 64;
 
 /**
- * Of two crashed add(5), the one called first is used first: it fits wherever the later one does.
+ * Of two info add(5), the one called first is used first: it fits wherever the later one does.
  */
-export class CrashedAdds {
+export class InfoAdds {
   readonly #byAmount = new Map<number, Operation[]>();
   /** The distinct amounts, in descending order. */
   readonly #amounts: readonly number[];

@@ -14,35 +14,35 @@ interface LostItem {
   readonly reason: Item | Operation;
 }
 
-/** A violation: items vanished from the queue, and too few dequeues crashed to explain that. */
+/** A violation: items vanished from the queue, and too few dequeues are `info` to explain that. */
 export interface TooManyLost {
   readonly lost: readonly LostItem[];
-  /** The crashed dequeues that were called early enough to have taken an item in `lost`. */
-  readonly crashed: readonly Operation[];
+  /** The info dequeues that were called early enough to have taken an item in `lost`. */
+  readonly infos: readonly Operation[];
 }
 
 /**
- * Explains vanished items by crashed dequeues. For example, after enqueue(1), enqueue(2) and a
- * dequeue of 2, a crashed dequeue must have taken 1. The item that had to leave the queue first
- * gets the crashed dequeue that was called first, and so on.
+ * Explains vanished items by info dequeues. For example, after enqueue(1), enqueue(2) and a
+ * dequeue of 2, an info dequeue must have taken 1. The item that had to leave the queue first
+ * gets the info dequeue that was called first, and so on.
  */
-export function assignCrashedDequeues({
+export function assignInfoDequeues({
   items,
   emptyDequeues,
-  crashedDequeues,
+  infoDequeues,
 }: Items): Item[] | TooManyLost {
   const lost = findLost(items, emptyDequeues);
   const dequeueByItem = new Map<Item, Operation>();
-  const running = crashedDequeues.filter(({ output }) => output !== undefined);
-  const unknown = crashedDequeues.filter(({ output }) => output === undefined);
+  const running = infoDequeues.filter(({ output }) => output !== undefined);
+  const unknown = infoDequeues.filter(({ output }) => output === undefined);
   let used = 0;
   for (const [n, { item, goneBy }] of lost.entries()) {
     const own = running.find(({ output }) => sameJson(output ?? null, item.enqueue.input ?? null));
-    const crashed = own ?? unknown[used++];
-    if (crashed === undefined || crashed.callAt > goneBy) {
-      return { lost: lost.slice(0, n + 1), crashed: crashedDequeues.slice(0, n) };
+    const info = own ?? unknown[used++];
+    if (info === undefined || info.callAt > goneBy) {
+      return { lost: lost.slice(0, n + 1), infos: infoDequeues.slice(0, n) };
     }
-    dequeueByItem.set(item, crashed);
+    dequeueByItem.set(item, info);
   }
   return items.map((item) => {
     const dequeue = dequeueByItem.get(item);

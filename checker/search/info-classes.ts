@@ -7,16 +7,16 @@ const UNKNOWN = -2;
 const VARIOUS = -3;
 
 /**
- * Caches the effects of crashed operations on the state. Identical crashed operations are handled
- * as one "class": for example, all crashed calls of write(3).
+ * Caches the effects of info operations on the state. Identical info operations are handled
+ * as one "class": for example, all info calls of write(3).
  */
-export class CrashedClasses {
+export class InfoClasses {
   readonly states: States;
   readonly #kinds: readonly number[];
   readonly #kindCount: number;
   readonly #neededBy = new Map<number, readonly number[]>();
   /**
-   * For each group of identical crashed operations, the state that they produce: write(3) always
+   * For each group of identical info operations, the state that they produce: write(3) always
    * produces 3. VARIOUS if the result depends on the previous state, as for an append.
    */
   readonly #results: number[];
@@ -24,9 +24,9 @@ export class CrashedClasses {
   readonly #compared = new Set<number>();
   readonly #combined = new Set<number>();
 
-  constructor({ crashed, kindOf, kinds }: Timeline, states: States) {
+  constructor({ infos, kindOf, kinds }: Timeline, states: States) {
     this.states = states;
-    this.#kinds = crashed.map(([first]) => kindOf[first as number] as number);
+    this.#kinds = infos.map(([first]) => kindOf[first as number] as number);
     this.#kindCount = kinds.examples.length;
     this.#results = this.#kinds.map(() => UNKNOWN);
   }
@@ -36,11 +36,11 @@ export class CrashedClasses {
   }
 
   /**
-   * Returns the crashed operations that are worth trying right before a given operation. For
-   * example, if the register holds 1 and the operation is a read of 3, a crashed write(3) is.
+   * Returns the info operations that are worth trying right before a given operation. For
+   * example, if the register holds 1 and the operation is a read of 3, an info write(3) is.
    *
    * @param kind the id that the given operation has in `Kinds`
-   * @returns indexes into `Timeline.crashed`
+   * @returns indexes into `Timeline.infos`
    */
   neededBy(kind: number, state: number): readonly number[] {
     const key = state * this.#kindCount + kind;
@@ -54,7 +54,7 @@ export class CrashedClasses {
   }
 
   /**
-   * True if several crashed operations in a row may reach a state that none of them reaches alone.
+   * True if several info operations in a row may reach a state that none of them reaches alone.
    * For example, append(1) and append(2) together give [1, 2]. But write(1) and write(2) together
    * give the same state as write(2) alone.
    */
@@ -70,11 +70,11 @@ export class CrashedClasses {
   }
 
   /**
-   * Returns the crashed operations whose result depends on the previous state, such as appends. To
-   * find them, it applies each crashed operation to `before` and to `after`, and compares the
+   * Returns the info operations whose result depends on the previous state, such as appends. To
+   * find them, it applies each info operation to `before` and to `after`, and compares the
    * results with each other and with those of earlier calls.
    *
-   * @returns indexes into `Timeline.crashed`
+   * @returns indexes into `Timeline.infos`
    */
   dependentOn(before: number, after: number): readonly number[] {
     this.#compare(before);
@@ -102,12 +102,12 @@ export class CrashedClasses {
     const alone = states.after(state, kind);
     let needed: number[] | null = null;
     for (let number = 0; number < this.#kinds.length; number++) {
-      const crashed = this.#kinds[number] as number;
-      const before = states.after(state, crashed);
+      const info = this.#kinds[number] as number;
+      const before = states.after(state, info);
       if (before === NONE || before === state) continue;
       const next = states.after(before, kind);
       if (next === NONE || next === alone) continue;
-      if (alone !== NONE && states.after(alone, crashed) === next) continue;
+      if (alone !== NONE && states.after(alone, info) === next) continue;
       needed ??= [];
       needed.push(number);
     }
