@@ -80,6 +80,33 @@ type Judgement = Pick<
   'verdict' | 'sentence' | 'summary' | 'reasons' | 'findings' | 'effects'
 >;
 
+type RunCheck = (facts: RunFacts) => readonly Finding[];
+
+/** Failed restarts and outages come last, so the first finding shows whether there is worse. */
+const VIOLATION_CHECKS: readonly RunCheck[] = [
+  findBrokenSafety,
+  findDivergence,
+  findWrongAnswers,
+  findDeadNodes,
+  findOutages,
+];
+const ERROR_CHECKS: readonly RunCheck[] = [
+  findHarnessFailure,
+  compareChecks,
+  findDiskFailures,
+  findUnexplainedStops,
+];
+/** For a run that was completed. */
+const DOUBT_CHECKS: readonly RunCheck[] = [
+  findBypass,
+  findUndecidedCheck,
+  findWeakPhases,
+  findMissedScenario,
+  findMissingTraces,
+  findMissingAgreement,
+  findMissingEffects,
+];
+
 /** Finds the verdict: violation > error > inconclusive > valid. */
 export function judge(facts: RunFacts): Judgement {
   const effects = countEffects(facts);
@@ -96,11 +123,18 @@ export function judge(facts: RunFacts): Judgement {
       effects,
     };
   };
-  const violations = findViolations(facts);
+  const run = (checks: readonly RunCheck[]) => checks.flatMap((check) => check(facts));
+  const violations = run(VIOLATION_CHECKS);
   if (violations.length > 0) return because('violation', [...violations, ...compareChecks(facts)]);
-  const errors = findErrors(facts);
+  const errors = run(ERROR_CHECKS);
   if (errors.length > 0) return because('error', errors);
-  const doubts = findDoubts(facts, effects);
+  const { how, atNs, ofNs: plannedNs } = facts.ending;
+  // One finding is enough for a run that ended early: everything else is missing because of that.
+  if (how !== 'complete')
+    return because('inconclusive', [
+      { kind: 'ended early', how, atNs, plannedNs, check: facts.check },
+    ]);
+  const doubts = run(DOUBT_CHECKS);
   if (doubts.length > 0) return because('inconclusive', [...findCause(facts), ...doubts]);
   const summary = describeValidRun(facts);
   return {
@@ -115,31 +149,35 @@ export function judge(facts: RunFacts): Judgement {
 /**
  * Violations that clients saw come first, because they need no knowledge of the store's internals.
  * But for a Raft that was observed, a broken rule comes before them, as their likely cause.
- * Both these and broken invariants are listed earliest first. Failed restarts and outages come
- * last, so the first finding shows whether there is anything worse.
+ * Both these and broken invariants are listed earliest first.
  */
-function findViolations(facts: RunFacts): Finding[] {
-  const { check, invariants, wrongAnswers, failedRestarts } = facts;
+function findBrokenSafety(facts: RunFacts): Finding[] {
+  const { check, invariants } = facts;
   const counterexamples = (check?.counterexamples ?? []).map(
     ({ kind: name = 'not linearizable', explanation: detail }) =>
       ({ kind: 'counterexample', name, detail }) as const,
   );
-  const traced = (invariants?.findings ?? []).map(
+  const broken = listTraceFindings(facts).filter(({ isAtStart }) => !isAtStart);
+  const leading = invariants?.rules === undefined ? 0 : 1;
+  return [...broken.slice(0, leading), ...counterexamples, ...broken.slice(leading)];
+}
+
+function listTraceFindings({ invariants }: RunFacts) {
+  return (invariants?.findings ?? []).map(
     ({ invariant, isAtStart = false, atNs, message: detail }) =>
       ({ kind: 'trace finding', invariant, isAtStart, atNs, detail }) as const,
   );
-  const broken = traced.filter(({ isAtStart }) => !isAtStart);
-  const leading = invariants?.rules === undefined ? 0 : 1;
+}
+
+function findWrongAnswers({ wrongAnswers }: RunFacts): readonly Finding[] {
+  return wrongAnswers;
+}
+
+function findDeadNodes(facts: RunFacts): Finding[] {
   return [
-    ...broken.slice(0, leading),
-    ...counterexamples,
-    ...broken.slice(leading),
-    ...findDivergence(facts),
-    ...wrongAnswers,
     ...(facts.uncaught ?? []).map((detail): Finding => ({ kind: UNCAUGHT, detail })),
-    ...failedRestarts.map((detail): Finding => ({ kind: FAILED_RESTART, detail })),
-    ...traced.filter(({ isAtStart }) => isAtStart),
-    ...findOutages(facts),
+    ...facts.failedRestarts.map((detail): Finding => ({ kind: FAILED_RESTART, detail })),
+    ...listTraceFindings(facts).filter(({ isAtStart }) => isAtStart),
   ];
 }
 
@@ -165,16 +203,23 @@ function findBrokenDisks({ invariants, faults }: RunFacts): readonly DiskFailure
   return (invariants?.diskFailures ?? []).filter(({ node }) => !victims.has(node));
 }
 
-/** Errors of the harness, and nodes that stopped although no fault took them down. */
-function findErrors(facts: RunFacts): Finding[] {
-  const { failure, invariants, faults, ending } = facts;
-  const errors: Finding[] = failure === null ? [] : [{ kind: 'harness failure', message: failure }];
-  errors.push(...compareChecks(facts));
+function findHarnessFailure({ failure }: RunFacts): Finding[] {
+  return failure === null ? [] : [{ kind: 'harness failure', message: failure }];
+}
+
+function findDiskFailures(facts: RunFacts): Finding[] {
+  return findBrokenDisks(facts).map(({ node, message: detail }) => ({
+    kind: 'disk failure',
+    node,
+    detail,
+  }));
+}
+
+function findUnexplainedStops(facts: RunFacts): Finding[] {
+  const { invariants, faults, ending } = facts;
+  if (ending.how !== 'complete') return [];
   const diskFailures = findBrokenDisks(facts);
-  for (const { node, message: detail } of diskFailures) {
-    errors.push({ kind: 'disk failure', node, detail });
-  }
-  if (ending.how !== 'complete') return errors;
+  const errors: Finding[] = [];
   for (const [id, starts] of Object.entries(invariants?.starts ?? {})) {
     const node = Number(id);
     const hits = faults.filter((fault) => takesDown(fault) && fault.nodes.includes(node));
@@ -204,37 +249,33 @@ function compareChecks({ check, stream }: RunFacts): Finding[] {
 }
 
 /** Restarts and timeouts are no doubts by themselves, but the likely cause of those that a complete run has. */
-function findCause({ ending, disturbedNodes: nodes = [], timeouts }: RunFacts): Finding[] {
-  if (ending.how !== 'complete') return [];
+function findCause({ disturbedNodes: nodes = [], timeouts }: RunFacts): Finding[] {
   if (nodes.length > 0) return [{ kind: 'disturbed nodes', nodes }];
   return timeouts ? [timeouts] : [];
 }
 
-function findDoubts(facts: RunFacts, effects: Effects): Finding[] {
-  const { check, phases, hasReads, rounds } = facts;
-  const { how, atNs, ofNs: plannedNs } = facts.ending;
-  // One finding is enough for a run that ended early: everything else is missing because of that.
-  if (how !== 'complete') return [{ kind: 'ended early', how, atNs, plannedNs, check }];
-  const doubts: Finding[] = facts.bypass ? [facts.bypass] : [];
-  if (check === null || check.operations === 0) doubts.push({ kind: 'no operations' });
-  else if (check.verdict === 'inconclusive') {
-    doubts.push({ kind: 'check inconclusive', exhausted: check.exhausted });
-  }
-  for (const record of phases) {
+function findBypass({ bypass }: RunFacts): Finding[] {
+  return bypass ? [bypass] : [];
+}
+
+function findUndecidedCheck({ check }: RunFacts): Finding[] {
+  if (check === null || check.operations === 0) return [{ kind: 'no operations' }];
+  if (check.verdict !== 'inconclusive') return [];
+  return [{ kind: 'check inconclusive', exhausted: check.exhausted }];
+}
+
+function findWeakPhases({ phases, hasReads, warmUpError }: RunFacts): Finding[] {
+  return phases.flatMap((record): Finding[] => {
     const { name: phase, okReads, okWrites, endNs } = record;
-    if (phase === 'final' || hasEnoughOperations(record, hasReads)) continue;
-    const wait = phase === 'warm-up' && { waitedNs: endNs, error: facts.warmUpError };
-    doubts.push({ kind: 'weak phase', phase, okReads, okWrites, needed: MIN_OK, ...wait });
-  }
-  if (rounds.total > 0 && rounds.happened === 0) {
-    doubts.push({ kind: 'scenario missed', rounds: rounds.total, detail: rounds.problem ?? '' });
-  }
-  return [
-    ...doubts,
-    ...findMissingTraces(facts),
-    ...findMissingAgreement(facts),
-    ...findMissingEffects(facts, effects),
-  ];
+    if (phase === 'final' || hasEnoughOperations(record, hasReads)) return [];
+    const wait = phase === 'warm-up' && { waitedNs: endNs, error: warmUpError };
+    return [{ kind: 'weak phase', phase, okReads, okWrites, needed: MIN_OK, ...wait }];
+  });
+}
+
+function findMissedScenario({ rounds }: RunFacts): Finding[] {
+  if (rounds.total === 0 || rounds.happened > 0) return [];
+  return [{ kind: 'scenario missed', rounds: rounds.total, detail: rounds.problem ?? '' }];
 }
 
 function findMissingTraces({ evidence, invariants }: RunFacts): Finding[] {
@@ -265,7 +306,9 @@ function countEffects({ kinds, faults }: RunFacts): Effects {
   return effects;
 }
 
-function findMissingEffects({ areKindsDrawn, faults }: RunFacts, effects: Effects): Finding[] {
+function findMissingEffects(facts: RunFacts): Finding[] {
+  const { areKindsDrawn, faults } = facts;
+  const effects = countEffects(facts);
   const hadAnyEffect = Object.values(effects).some(({ effective }) => effective > 0);
   if (areKindsDrawn && hadAnyEffect) return [];
   return Object.entries(effects).flatMap(([name, { injected, effective }]): Finding[] => {
