@@ -67,7 +67,7 @@ export function syntheticHistory(
     const about = { process: processOfClient[client] as number, f, key };
     moments.push(
       momentOf(about, callAt, 'invoke', input),
-      momentOf(about, returnAt, isInfo ? 'info' : 'ok', hasInfo ? input : output),
+      momentOf(about, returnAt, isInfo ? 'info' : 'ok', isInfo ? input : output),
     );
     if (isInfo) processOfClient[client] = processes++;
   }

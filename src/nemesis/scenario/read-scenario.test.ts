@@ -223,7 +223,7 @@ describe('a scenario file is refused with the line and the fix', () => {
     expect(() => read('hello')).toThrow("expected a scenario with 'name' and 'steps'");
     expect(() => read('steps: []')).toThrow("'name' is missing");
     expect(() => scenarioPath('leader-crsh')).toThrow(
-      /Did you mean 'leader-crash'\? The keys are: .* a \.yaml file/,
+      /Did you mean 'leader-crash'\? Choose from .* a \.yaml file/,
     );
   });
 });
