@@ -65,10 +65,8 @@ const NO_TIMES: Timeouts['givenUpAt'] = new Map();
 /**
  * Checks whether a history is linearizable.
  *
- * Each object (usually one key) is checked separately. The checker first tries the engines: fast
- * algorithms for one kind of object, such as a register. If no engine can decide, it searches the
- * possible orders of operations. The objects take turns, so one hard object does not hide a
- * violation in another.
+ * Each object (usually one key) is checked separately. The objects take turns, so one hard object
+ * does not hide a violation in another.
  *
  * Every linearization is verified by replaying it on the model. Every violation that an engine
  * finds is verified by the search, or by arithmetic.

@@ -43,7 +43,7 @@ export interface Counterexample {
   readonly refutedBy: string;
 }
 
-/** The first answer for which a search that ran out of time or memory had no order. */
+/** The first answer for which a search that ran out of time or memory had no order. @internal */
 export interface Unexplained {
   /** The id of the operation. */
   readonly operation: number;

@@ -27,7 +27,10 @@ export interface Completion {
   readonly term?: number;
 }
 
-/** Draws operations from a seed. It receives their outcomes, so that it can replace keys. */
+/**
+ * Draws operations from a seed. It receives their outcomes, so that it can replace keys.
+ * @internal
+ */
 export interface Generator {
   /**
    * The next operation for this process. There always is one.
@@ -74,6 +77,7 @@ export interface SessionOptions {
 /**
  * The property that is checked instead of linearizability. At the end of the run, each node is
  * queried once more.
+ * @internal
  */
 export interface Guarantee {
   /** What holds, for the verdict: `all ids are unique`. */
@@ -98,7 +102,7 @@ export interface Guarantee {
   measureLatenciesMs?(history: readonly HistoryEvent[]): readonly number[];
 }
 
-/** What a run tells its generator. */
+/** What a run tells its generator. @internal */
 export interface GeneratorOptions {
   /** How many keys are in use at any time, at least 1. */
   readonly keys: number;

@@ -5,6 +5,7 @@ import type { Rows } from '../history/table/rows.ts';
 import type { Model } from '../models/model.ts';
 import type { ObjectHistory } from '../models/wording.ts';
 
+/** @internal */
 export interface Subject {
   readonly key: string | null;
   /** The operations in call order, without failed operations and unanswered reads. */
@@ -14,6 +15,7 @@ export interface Subject {
   readonly clock: ClockKind;
 }
 
+/** @internal */
 export type Decision = ValidDecision | ViolationDecision;
 
 interface ValidDecision {
@@ -51,7 +53,10 @@ export interface EngineViolation {
   readonly decision: ViolationDecision;
 }
 
-/** A fast algorithm for certain models, in nearly linear time. It must have no side effects. */
+/**
+ * A fast algorithm for certain models, in nearly linear time. It must have no side effects.
+ * @internal
+ */
 export interface Engine {
   /** The name that results show for this engine. */
   readonly name: string;

@@ -2,6 +2,7 @@ import { HistoryError } from '../history/history-error.ts';
 
 export const CHECK_COMMAND = 'npx splitbrain check';
 
+/** @internal */
 type ErrorFacts =
   | { readonly kind: 'malformed' }
   /** An event contradicts earlier events, or does not fit the model. */

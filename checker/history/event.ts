@@ -16,22 +16,10 @@ export type EventType = 'invoke' | 'ok' | 'fail' | 'info';
 /**
  * One line of a history, in Jepsen's vocabulary.
  *
- * Operation a precedes b if a returned before b was invoked. `time` is in nanoseconds, and must
- * never decrease within one process.
- *
- * - If one program recorded the history, the order of events decides wherever times are equal or
- *   missing.
- * - If several programs recorded it, a return and a call with the same time are concurrent. The
- *   checker assumes several programs if events have a `recorder`, or if times decrease.
- *
- * How to record the operations of a register, which starts as `null`:
- *
- * - The `ok` of a read has the value that was read. The `value` of a `cas` is `[from, to]`.
- * - A cas whose comparison failed is `{"type":"fail","error":"mismatch"}`.
- * - A read without an answer is `fail`, because it had no effect.
- * - A write or cas without an answer is `info`. Its process must not be used again.
- *
- * The checker ignores a `fail` unless its error reveals the object's state, as `mismatch` does.
+ * `time` is in nanoseconds, and must never decrease within one process. If events have a
+ * `recorder`, or if times decrease, the checker assumes that several programs recorded them: see
+ * `Operation`. After an `info`, a process must not be used again. docs/history-format.md says how
+ * to record values and errors.
  */
 export interface HistoryEvent extends RecordedEvent {
   /** The event's position in the history, from 0. */

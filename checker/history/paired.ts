@@ -7,16 +7,18 @@ import type { OperationTable } from './table/table.ts';
  * and then skips the pairing. Use it to save memory, or to check one history several times.
  */
 export interface Paired {
+  /** @internal */
   readonly table: OperationTable;
   readonly clock: ClockKind;
-  /** The events of the nemesis, for reports. The check ignores them. */
+  /** The events of the nemesis, for reports. The check ignores them. @internal */
   readonly notes?: readonly Note[];
   /**
    * Maps the id of each `info` operation to the time at which its client stopped waiting. A verdict
    * depends on these times only under `maxLatenessMs`.
+   * @internal
    */
   readonly givenUpAt?: ReadonlyMap<number, number>;
-  /** Maps the ids of a few operations to what else their events say. */
+  /** Maps the ids of a few operations to what else their events say. @internal */
   readonly extras?: ReadonlyMap<number, Extras>;
 }
 

@@ -29,26 +29,11 @@ const SHARED_PARTS = [
 type StateParts = 'keyOf' | 'isPure' | 'monotonic' | 'describeState';
 
 /**
- * Defines a model for your own data type. A state is a JSON value. `step` must return a new state
- * instead of changing the one it was given; a check reports a model that breaks this rule.
+ * Defines a model for your own data type, as docs/write-a-model.md shows. A state is a JSON value.
+ * `step` must return a new state instead of changing the one it was given.
  *
  * By default each key is a separate object; set `perKey: false` if operations span keys. Use
  * `isPure` to mark read-only operations, which makes checks faster.
- *
- * @example
- * ```ts
- * import { defineModel, REFUSED } from 'splitbrain/checker';
- *
- * const maxRegister = defineModel({
- *   name: 'max-register',
- *   init: () => 0,
- *   step: (max, { f, input, output, outcome }) => {
- *     if (f === 'write') return Math.max(max, Number(input));
- *     return outcome !== 'ok' || output === max ? max : REFUSED;
- *   },
- *   isPure: ({ f }) => f === 'read',
- * });
- * ```
  *
  * If an operation can have several results, write `nextStates` instead of `step`.
  *

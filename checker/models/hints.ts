@@ -9,6 +9,7 @@ import type { StateOperations } from './state-operations.ts';
  *
  * Every built-in model must have `firstWrong`. The `testing.ts` in the model's folder lists example
  * states. If that list has more than the initial state, the model must also have `states`.
+ * @internal
  */
 export interface ModelHints<S = Json> {
   // Reading a history

@@ -44,8 +44,8 @@ export interface Monotonic<S = Json> {
  *
  * You write `name`, `init` and `step`; `defineModel` has defaults for the rest. `isPure` makes
  * checks faster, `objection` rejects malformed operations, `interpret` gives errors a meaning, and
- * `explain` improves the message for a violation. Everything else is tuning: see {@link
- * ModelHints}.
+ * `explain` improves the message for a violation. Everything else is tuning: see
+ * `checker/models/hints.ts`.
  *
  * `step` must be deterministic; `defineModel` also takes steps with several results. `step` must not change the state that it is given, or keep state
  * elsewhere. The checker detects some of these mistakes and throws a `ModelError`.

@@ -19,20 +19,7 @@ const NS_PER_MS = 1e6;
  * `cas(key, from, to)`, which returns whether it swapped the value. If a method throws, nobody
  * knows whether the operation happened, and the history says so. Two exceptions: a failed read is
  * ignored, and an error with `definite: true` says that the operation certainly did not happen.
- *
- * @example
- * ```ts
- * import { check, Recorder } from 'splitbrain/checker';
- *
- * const values = new Map<string, number>();
- * const recorder = new Recorder();
- * const client = recorder.wrap({
- *   read: async (key: string) => values.get(key),
- *   write: async (key: string, value: number) => void values.set(key, value),
- * });
- * await Promise.all([client.write('x', 1), client.write('x', 2), client.read('x')]);
- * console.log(check(recorder, 'register').verdict); // valid
- * ```
+ * docs/check-in-typescript.md has an example.
  */
 export class Recorder implements Iterable<RecordedEvent> {
   readonly #events: RecordedEvent[] = [];

@@ -68,8 +68,8 @@ const DEFAULT_CUT_EVERY = 64;
 
 /**
  * Checks a history while it is recorded. Its memory does not grow with the length of the history,
- * only with the size of the states, and with the number of objects, info operations and info
- * processes. It never contradicts `check`, but it can be much slower, or end as `inconclusive`, where
+ * only with the size of the states, and with the number of objects and of unknown
+ * outcomes. It never contradicts `check`, but it can be much slower, or end as `inconclusive`, where
  * many orders remain possible, as in a queue with ten clients.
  *
  * `push` reports a wrong answer as soon as two things have happened: every operation that was

@@ -17,6 +17,7 @@ export interface MatcherContext {
 interface TimeLimitOption {
   readonly timeLimitMs?: number;
 }
+/** @internal */
 interface VitestTask {
   /** The test's timeout, in milliseconds. */
   readonly timeout?: number;

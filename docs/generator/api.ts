@@ -1,5 +1,7 @@
+import { relative } from 'node:path';
 import ts from 'typescript';
-import { listUsedTypes, renderDeclaration } from './declarations.ts';
+import { packageFolder } from '../../src/base/package-folder.ts';
+import { isInternal, listMembers, listUsedTypes, renderDeclaration } from './declarations.ts';
 import { code, joinBlocks, makeAnchors, renderPage } from './markdown.ts';
 import type { Declared, Source } from './source.ts';
 
@@ -27,16 +29,6 @@ const KINDS: readonly (readonly [string, (node: ts.Node) => boolean])[] = [
 ];
 
 const OTHER_TYPES = 'types.md';
-/** Users write or read values of these types, although the package does not export them. */
-const USED_TYPES = [
-  'CheckedHistory',
-  'Engine',
-  'GeneratorOptions',
-  'HistorySource',
-  'Meaning',
-  'Monotonic',
-  'Random',
-];
 
 /** The pages that describe declarations, and the links between them. */
 export class Api {
@@ -44,6 +36,8 @@ export class Api {
   readonly #exports: ReadonlyMap<string, readonly Declared[]>;
   readonly #others: readonly Declared[];
   readonly #links = new Map<ts.Declaration, string>();
+  /** A member that several declarations share is described in only one of them. */
+  readonly #owners = new Map<ts.Declaration, Declared>();
 
   /** @param stored the types of files and of `--json`, which are described even if not exported */
   constructor(source: Source, stored: readonly Declared[]) {
@@ -56,21 +50,28 @@ export class Api {
     );
     for (const [entry, exports] of this.#exports) this.#addLinks(formatFileName(entry), exports);
     // A Map also iterates over the entries that the loop adds.
-    const roots = [...stored, ...USED_TYPES.map((name) => source.findType(name))];
+    const roots = [...stored, ...[...this.#exports.values()].flat()];
     const reached = new Map(roots.map((one) => [one.node, one]));
     for (const node of reached.keys()) {
-      if (ts.isClassDeclaration(node)) continue;
-      for (const used of listUsedTypes(source, node, true)) reached.set(used.node, used);
+      if (isInternal(node)) continue;
+      for (const used of listUsedTypes(source, node)) reached.set(used.node, used);
     }
     this.#others = [...reached.values()]
-      .filter(({ node }) => !this.#links.has(node))
+      .filter(({ node }) => !this.#links.has(node) && !isInternal(node))
       .sort((a, b) => a.name.localeCompare(b.name, 'en'));
     this.#addLinks(OTHER_TYPES, this.#others);
+    for (const one of [...[...this.#exports.values()].flat(), ...this.#others]) {
+      for (const member of listMembers(source, one.node)) {
+        if (member.parent === one.node || !this.#owners.has(member)) this.#owners.set(member, one);
+      }
+    }
   }
 
-  /** A link to the description of a declaration. */
+  /** A link to the description of a declaration, or the name and the file of an internal one. */
   link({ name, node }: Declared): string {
-    return `[${code(name)}](${this.#links.get(node)})`;
+    const link = this.#links.get(node);
+    if (link !== undefined) return `[${code(name)}](${link})`;
+    return `${code(name)} (in ${code(relative(packageFolder(), node.getSourceFile().fileName))})`;
   }
 
   /** A link to the page of each entry point. */
@@ -85,7 +86,7 @@ export class Api {
       this.#renderEntryPoint(entry, exports),
     ]);
     const others = renderPage('Other types', [
-      'These types appear in [files and in the output of `--json`](files.md), or in arguments that you write. The package does not export them, so their names may change. Any other type that the reference does not describe is internal.',
+      'These types appear in [files and in the output of `--json`](files.md), or in arguments that you write. The package does not export them, so their names may change. Other types are marked `@internal`: they keep working, and the declarations in the package describe them.',
       '## From A to Z',
       ...this.#others.map((one) => this.#render(one)),
     ]);
@@ -111,7 +112,9 @@ export class Api {
       sections.map(({ title, declared }) => `* ${title}: ${this.#linkAll(declared)}`).join('\n'),
       ...sections.flatMap(({ title, declared }) => [
         `## ${title}`,
-        ...declared.map((one) => this.#render(one)),
+        ...declared
+          .filter(({ node }) => this.#links.get(node)?.startsWith(formatFileName(entry)))
+          .map((one) => this.#render(one)),
       ]),
     ]);
   }
@@ -121,7 +124,11 @@ export class Api {
       this.#links.has(node),
     );
     const links = used.length === 0 ? '' : `See ${this.#linkAll(used)}.`;
-    return joinBlocks([renderDeclaration(this.#source, declared), links]);
+    const linkOwner = (member: ts.Declaration) => {
+      const owner = this.#owners.get(member) ?? declared;
+      return owner.node === declared.node ? null : this.link(owner);
+    };
+    return joinBlocks([renderDeclaration(this.#source, declared, linkOwner), links]);
   }
 
   #linkAll(declared: readonly Declared[]): string {

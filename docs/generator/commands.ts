@@ -74,31 +74,31 @@ export function renderCommands(commands: readonly Command[]): string {
   return renderPage('Commands', [
     'Start a command with `npx splitbrain COMMAND`. Every command also takes `--help` (`-h`) and `--version` (`-v`). If you repeat an option, the last value counts, unless its description says otherwise.',
     'See also [environment variables](environment.md) and the [output of `--json`](files.md#output-of---json).',
-    renderTable(
-      ['command', 'what it does'],
-      commands.map(({ name, summary }, i) => [`[${code(name)}](#${anchors[i]})`, summary]),
-    ),
-    '## Exit codes',
-    'A command that uses other codes lists them in its section.',
-    renderTable(
-      ['code', 'meaning'],
-      [
-        ['0', 'success, or the verdict `valid`'],
-        ['1', '`violation`'],
-        ['2', '`inconclusive`'],
-        ['3', '`error`: splitbrain or the machine failed'],
-        ['64', 'An argument or an input file is wrong.'],
-      ],
-    ),
-    ...commands.map(renderCommand),
+    commands.map(({ name }, i) => `[${code(name)}](#${anchors[i]})`).join(', '),
+    'A command ends with the [exit codes of verdicts](../read-a-report.md#verdicts), unless its section lists others.',
+    ...commands.map((command) => renderCommand(command, commands)),
   ]);
 }
 
-function renderCommand({ name, summary, usage, positionals, options, epilogues }: Command): string {
+function renderCommand(command: Command, all: readonly Command[]): string {
+  const { name, summary, usage, positionals, options, epilogues } = command;
   // Help pages name the program in the way in which it was started.
   const plain = (text: string) => text.replaceAll(forReader.command(), 'npx splitbrain');
   const [line = '', about = summary, example = ''] = plain(usage).split('\n\n');
-  const visible = options.filter(([, option]) => option.hidden !== true);
+  const findOwner = ([key, { describe }]: [string, Options]) =>
+    all.find((one) =>
+      one.options.some((other) => other[0] === key && other[1].describe === describe),
+    )?.name ?? name;
+  const shown = options.filter(([, option]) => option.hidden !== true);
+  const visible = shown.filter((option) => findOwner(option) === name);
+  const shared = [...new Set(shown.map(findOwner))]
+    .filter((owner) => owner !== name)
+    .map((owner) => {
+      const flags = shown
+        .filter((option) => findOwner(option) === owner)
+        .map(([key]) => code(`--${key}`));
+      return `As for [${code(owner)}](#${makeAnchors([owner])}): ${flags.join(', ')}.`;
+    });
   const groups = [...new Set(visible.map(([, option]) => option.group))];
   const describe = (option: Options) => escapeHtml(plain(option.describe ?? ''));
   return joinBlocks([
@@ -118,6 +118,7 @@ function renderCommand({ name, summary, usage, positionals, options, epilogues }
           .map(([key, option]) => [code(formatFlag(key, option)), describe(option)]),
       ),
     ),
+    ...shared,
     ...epilogues.flatMap((text) => plain(text).split('\n\n')).map(renderListing),
   ]);
 }
@@ -130,6 +131,8 @@ function formatFlag(key: string, { type }: Options): string {
 /** Turns a `listing` of a help page into a table. Other text stays as it is. */
 function renderListing(text: string): string {
   const [title = '', ...lines] = text.split('\n');
+  if (title === 'Faults:')
+    return 'The list of faults is in [Choose faults](../choose-faults.md#kinds-of-fault).';
   if (!text.includes('\t')) return fence('text', text);
   const rows = lines.map((line) => line.split('\t'));
   return renderTable(

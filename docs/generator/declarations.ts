@@ -4,24 +4,43 @@ import { type Declared, listDescendants, type Source } from './source.ts';
 
 const printer = ts.createPrinter({ removeComments: true });
 
-/** Renders a declaration with its doc comment and its members, below a heading of level 3. */
-export function renderDeclaration(source: Source, { name, node }: Declared): string {
-  const members = listMembers(source, node).flatMap((member) => renderMember(source, member));
+/** The tag `@internal` keeps a type or a member out of the reference. It stays in the package. */
+export function isInternal(node: ts.Node): boolean {
+  return ts.getJSDocTags(node).some(({ tagName }) => tagName.text === 'internal');
+}
+
+/**
+ * Renders a declaration with its doc comment and its members, below a heading of level 3.
+ *
+ * @param linkOwner the link to another declaration, if that one describes the member
+ */
+export function renderDeclaration(
+  source: Source,
+  { name, node }: Declared,
+  linkOwner: (member: ts.Declaration) => string | null,
+): string {
+  const all = listMembers(source, node);
+  const members = all
+    .filter((member) => linkOwner(member) === null)
+    .flatMap((member) => renderMember(source, member));
+  const inherited = [...new Set(all.flatMap((member) => linkOwner(member) ?? []))].map((owner) => {
+    const names = all
+      .filter((member) => linkOwner(member) === owner)
+      .map((member) => code(ts.getNameOfDeclaration(member)?.getText() ?? ''));
+    return `As in ${owner}: ${names.join(', ')}.`;
+  });
   return joinBlocks([
     `### ${code(name)}`,
     // Not `ts`: the tests of the package compile and run such blocks.
     ts.isInterfaceDeclaration(node) ? '' : fence('typescript', printSignature(source, node)),
     ...describe(node),
     renderTable(['member', 'meaning'], members),
+    ...inherited,
   ]);
 }
 
-/**
- * The product's types that appear in the rendering of a declaration.
- *
- * @param onlyData leaves out the types that only its methods and callbacks use
- */
-export function listUsedTypes(source: Source, node: ts.Declaration, onlyData = false): Declared[] {
+/** The product's types that appear in the rendering of a declaration. */
+export function listUsedTypes(source: Source, node: ts.Declaration): Declared[] {
   const hasMembers = ts.isInterfaceDeclaration(node) || ts.isClassDeclaration(node);
   const types = (hasMembers ? listMembers(source, node) : [node]).flatMap((one): ts.Node[] => {
     const { type } = one as ts.PropertyDeclaration;
@@ -32,7 +51,6 @@ export function listUsedTypes(source: Source, node: ts.Declaration, onlyData = f
     types
       .flatMap(listDescendants)
       .filter(ts.isTypeReferenceNode)
-      .filter((reference) => !onlyData || !ts.findAncestor(reference, ts.isFunctionLike))
       .map((reference) => source.checker.getSymbolAtLocation(reference.typeName));
   const targets = new Set(symbols.map((symbol) => symbol && source.resolve(symbol)));
   return [...targets].flatMap((target) => {
@@ -55,7 +73,7 @@ function evaluateUnion({ checker }: Source, node: ts.Declaration): ts.Type[] | n
 }
 
 /** The public members of an interface or a class, including inherited ones. */
-function listMembers({ checker }: Source, node: ts.Declaration): ts.Declaration[] {
+export function listMembers({ checker }: Source, node: ts.Declaration): ts.Declaration[] {
   if (!ts.isInterfaceDeclaration(node) && !ts.isClassDeclaration(node)) return [];
   const own: readonly ts.Declaration[] = node.members;
   const isStatic = (member: ts.Declaration) => hasFlags(member, ts.ModifierFlags.Static);
@@ -78,6 +96,8 @@ function listMembers({ checker }: Source, node: ts.Declaration): ts.Declaration[
   ].filter(
     (member) =>
       !member.getSourceFile().isDeclarationFile &&
+      !isInternal(member) &&
+      !isInternal(member.parent) &&
       !hasFlags(member, ts.ModifierFlags.NonPublicAccessibilityModifier) &&
       !ts.getNameOfDeclaration(member)?.getText().startsWith('#'),
   );
@@ -167,11 +187,11 @@ function describe(node: ts.Declaration): string[] {
     .slice(3, -2)
     .replaceAll(/^ *\* ?/gm, '');
   return text
-    .split(/(?<=^|\s)(?=@(?:param|returns|throws|example|deprecated)\b)/)
+    .split(/(?<=^|\s)(?=@(?:param|returns|throws|example|deprecated|internal)\b)/)
     .map((paragraph) =>
       paragraph
         .trim()
-        .replaceAll(/\{@link (\S+)\}/g, '`$1`')
+        .replaceAll(/\{@link\s+(\S+)\}/g, '`$1`')
         .replace(/^@param (\w+)\s/, '**`$1`:** ')
         .replace(/^@example\s*(.*)/s, (_, example: string) =>
           example.startsWith('```') ? example : fence('typescript', example),

@@ -26,7 +26,7 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
     'On Kubernetes: the context, the namespace, and the prefix of all keys of the run.',
   'nodes/messages.jsonl': 'The messages between [programs that run as nodes](../test-a-node.md).',
   'nodes/raft.jsonl':
-    'The [events of Raft](../check-raft-rules.md#the-events) that were observed in your own store.',
+    'The [events of Raft](../../src/invariants/README.md#the-events) that were observed in your own store.',
   'nodes/<n>-….tar.gz': 'A volume of a node in a container, if the run found a problem.',
   'nodes/<n>-data/': 'The data folder of a node, if the run found a problem.',
   'docker/': 'The compose file that the run started.',

@@ -1,7 +1,6 @@
 /** A page of the reference. Empty blocks are left out. */
 export function renderPage(title: string, blocks: readonly string[]): string {
-  const note =
-    '<!-- Generated. To update it, run: npx vitest run --project fast docs/generator -u -->';
+  const note = '<!-- Generated: see CONTRIBUTING.md. -->';
   return `${joinBlocks([`# ${title}`, note, ...blocks])}\n`;
 }
 

@@ -21,7 +21,7 @@ const FILE = {
   run: '[Settings of the run](#run).',
   every: 'Starts the steps again after this duration. Default: they run once',
   'follow-cluster':
-    'With `true`, steps with `at` [wait for the store](../choose-faults.md#faults-follow-the-cluster) before they stop or isolate nodes.',
+    'With `true`, steps with `at` [wait for the store](../../src/nemesis/README.md#faults-follow-the-cluster) before they stop or isolate nodes.',
   steps: 'A list of [steps](#steps). One pass through them is a *round*.',
   majorities:
     'After the last round, the store [must serve](../choose-faults.md#bare-majorities) without each of these minorities: `{ by: crash, without: [[n1], [n2]] }`. `by` is `crash`, `partition` or `pause`. With `leaders: true`, the leader changes places with the first node of each minority that lacks it.',
@@ -62,7 +62,8 @@ const CLIENTS = {
   rate: 'Operations per second. 0 stops the clients.',
   writers: 'This percentage of the clients only writes.',
   readers: 'This percentage of the clients only reads.',
-  scouts: 'This many clients, at most half of all, are [scouts](../choose-faults.md#scouts).',
+  scouts:
+    'This many clients, at most half of all, are [scouts](../../src/nemesis/README.md#scouts).',
 };
 
 const FAULT_FIELDS = {
@@ -138,10 +139,10 @@ export function renderScenarioFiles(): string {
     '### `clients`',
     renderKeys('clients', listKeys(getProperty(step, 'clients')), CLIENTS),
     '## Faults',
-    '`crash: leader` is short for `crash: { target: leader }`, and `transfer: n2` for `transfer: { order: [n2] }`. Required fields are bold. [Choose faults](../choose-faults.md#kinds-of-fault) says which faults work with which store.',
+    '`crash: leader` is short for `crash: { target: leader }`, and `transfer: n2` for `transfer: { order: [n2] }`. Required fields are bold. [Choose faults](../choose-faults.md#kinds-of-fault) says what each fault does, and with which stores it works.',
     renderTable(
-      ['fault', 'what happens', 'fields'],
-      faults.map(([kind, fault]) => [code(kind), fault.description ?? '', formatFields(fault)]),
+      ['fault', 'fields'],
+      faults.map(([kind, fault]) => [code(kind), formatFields(fault)]),
     ),
     renderKeys('fields of faults', new Map(fields.map((key) => [key, false])), FAULT_FIELDS),
     '### `links`',

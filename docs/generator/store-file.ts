@@ -87,7 +87,7 @@ export function renderStoreFile(source: Source): string {
     new Map([...keys].filter(([key]) => key in SHARED === isShared));
   return renderPage('`splitbrain.yaml`', [
     'This file describes a store. `splitbrain init` writes it, and `--system` names it or its folder. Paths in it are relative to the file, and commands run in its folder. Unknown keys are errors.',
-    'A file with `compose` describes a store in containers, one with `kubernetes` a store on Kubernetes, and one with `node` a program. To make your own claims about the bundled store, write only `name: raft-kv` and `claims`.',
+    'A file with `compose` describes a store in containers, one with `kubernetes` a store on Kubernetes, and one with `node` a program, whatever its name. To make your own claims about the bundled store, write only `name: raft-kv` and `claims`.',
     '## Every store',
     renderKeys('splitbrain.yaml', select(compose, true), SHARED),
     '## A store in containers or on Kubernetes',

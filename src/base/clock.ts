@@ -7,7 +7,7 @@ export interface Clock {
   sleep(durationMs: number): Promise<void>;
 }
 
-/** Which clocks of a node can be skewed. This is fixed when the node starts. */
+/** Which clocks of a node can be skewed. This is fixed when the node starts. @internal */
 export type ClockProfile = 'none' | 'wall' | 'rate';
 
 export interface Skew {

@@ -3,7 +3,7 @@
  * facts. Each piece of advice needs a fact that supports it; without one there is no advice.
  */
 
-/** What was observed of a node. A fact that nobody knows is missing. */
+/** What was observed of a node. A fact that nobody knows is missing. @internal */
 export interface NodeFacts {
   readonly name: string;
   /** Where it should serve clients. */

@@ -1,3 +1,4 @@
+/** @internal */
 export interface DiskProblem {
   /** Each call takes this much longer. */
   readonly latencyMs?: number;

@@ -9,7 +9,7 @@ export function nodeName(node: NodeId, names: NodeNames = []): string {
   return names[node - 1] ?? `n${node}`;
 }
 
-/** A machine that clients run on, such as `c1`. Partitions can cut it off from nodes. */
+/** A machine that clients run on, such as `c1`. Partitions can cut it off from nodes. @internal */
 export type ClientHost = `c${number}`;
 export type Endpoint = NodeId | ClientHost;
 

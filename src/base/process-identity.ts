@@ -1,7 +1,7 @@
 import { readFileSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
 
-/** Identifies a process. Its pid alone does not, because the system reuses pids. */
+/** Identifies a process. Its pid alone does not, because the system reuses pids. @internal */
 export interface ProcessIdentity {
   readonly pid: number;
   /** When the process started, in the system's own unit; empty if unknown. */

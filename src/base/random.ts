@@ -15,6 +15,7 @@ export function hashOf(seed: number, n: number): number {
 /**
  * The only source of random numbers in the harness. The same seed gives the same numbers on every
  * machine, because only integer arithmetic is used.
+ * @internal
  */
 export class Random {
   readonly seed: number;

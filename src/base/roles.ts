@@ -11,7 +11,7 @@ export interface Role {
   readonly disk?: boolean;
 }
 
-/** By name, such as `standbys`. A node can have several roles, or none. */
+/** By name, such as `standbys`. A node can have several roles, or none. @internal */
 export type Roles = Readonly<Record<string, Role>>;
 
 export interface WithRoles {

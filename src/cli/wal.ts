@@ -10,7 +10,7 @@ import type { WalRecord } from '../store/server/wal/record-types.ts';
 import { print, printJson, printWhileRead, tell } from './terminal/print.ts';
 import { describeOptions, introduce, listing } from './usage/help.ts';
 
-/** A problem with a whole log, even if each of its files is intact. */
+/** A problem with a whole log, even if each of its files is intact. @internal */
 interface LogProblem {
   readonly file: string;
   readonly problem: string;

@@ -95,6 +95,7 @@ export const RUN_OPTIONS = {
   },
 } as const satisfies OptionTable;
 
+/** @internal */
 type OptionsWith<Trait> = {
   [Name in keyof typeof RUN_OPTIONS]: (typeof RUN_OPTIONS)[Name] extends Trait ? Name : never;
 }[keyof typeof RUN_OPTIONS];

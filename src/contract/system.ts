@@ -129,7 +129,7 @@ export interface NodeStatus {
   readonly clients?: Readonly<Record<string, number>>;
 }
 
-/** The state of one node at one moment. */
+/** The state of one node at one moment. @internal */
 export interface Observation {
   readonly node: NodeId;
   /** The time on the cluster's clock, halfway between the request and its reply. */
@@ -149,7 +149,7 @@ export interface Observation {
   readonly affectedDiskCalls?: number;
 }
 
-/** Where a user's client has sent its requests since the cluster started. */
+/** Where a user's client has sent its requests since the cluster started. @internal */
 export interface ClientTraffic {
   /** Requests (or packets) that reached the nodes on the links from clients. */
   readonly requests: number;
@@ -157,20 +157,23 @@ export interface ClientTraffic {
   readonly otherAddresses: readonly string[];
 }
 
-/** An administrative command. `transfer` with `to: null` lets the store choose the next leader. */
+/**
+ * An administrative command. `transfer` with `to: null` lets the store choose the next leader.
+ * @internal
+ */
 export type Order =
   | { readonly type: 'transfer'; readonly to: NodeId | null }
   | { readonly type: 'addLearner' | 'promote' | 'remove'; readonly node: NodeId }
   | { readonly type: 'replace'; readonly node: NodeId; readonly by: NodeId }
   | { readonly type: 'setVoters'; readonly voters: readonly NodeId[] };
 
-/** `ok` means that the order was accepted, not that it will succeed. */
+/** `ok` means that the order was accepted, not that it will succeed. @internal */
 export type OrderReply = { readonly ok: true } | { readonly ok: false; readonly error: string };
 
 /** Values of a system's own settings, such as `{"reads": "stale"}`. */
 export type Settings = Readonly<Record<string, Json>>;
 
-/** What the settings of a run mean, for readers of its report. */
+/** What the settings of a run mean, for readers of its report. @internal */
 export interface SettingsNotes {
   /** What the chosen value means, by setting. */
   readonly meanings: Readonly<Record<string, string>>;
@@ -222,7 +225,7 @@ export interface ClusterConfig {
   readonly onDelay?: (reason: string) => void;
 }
 
-/** How an unreliable network treats messages between nodes. */
+/** How an unreliable network treats messages between nodes. @internal */
 export interface Loss {
   readonly dropPercent: number;
   readonly duplicatePercent: number;
@@ -238,6 +241,7 @@ export type Files = ReadonlyMap<string, Uint8Array>;
 /**
  * The files of a node. They may be changed only while it is down, and a change is durable. From then
  * on, the node may end by itself or never start, without a `Cluster.failure`.
+ * @internal
  */
 export interface NodeDisk {
   readFiles(): Promise<Files>;
@@ -378,14 +382,14 @@ export interface ClusterSession extends Session {
   connect?(): Promise<void>;
 }
 
-/** A cluster whose nodes keep their traces in memory. */
+/** A cluster whose nodes keep their traces in memory. @internal */
 export interface ClusterInMemory {
   readonly cluster: Cluster;
   /** Checks what its nodes traced, like `System.checkTraces`. */
   checkTraces(context: TraceContext): TraceCheck;
 }
 
-/** A message between two nodes that arrived a second time, and that changes a key. */
+/** A message between two nodes that arrived a second time, and that changes a key. @internal */
 export interface RepeatedRequest {
   /** On the cluster's clock. */
   readonly atNs: number;

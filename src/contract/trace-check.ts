@@ -1,7 +1,7 @@
 import type { NodeId, NodeNames } from '../base/network.ts';
 import type { Situations } from './situations.ts';
 
-/** What a check of traces needs to know about the run. */
+/** What a check of traces needs to know about the run. @internal */
 export interface TraceContext {
   readonly nodes: readonly NodeId[];
   readonly nodeNames?: NodeNames;
@@ -68,7 +68,7 @@ export interface StoryEvent {
  */
 export type TraceSource = 'messages' | 'state lines' | 'logs';
 
-/** What the nodes' traces showed. */
+/** What the nodes' traces showed. @internal */
 export interface TraceCheck {
   /** The number of checked events. If it is 0, the check proves nothing. */
   readonly events: number;
@@ -123,7 +123,7 @@ export interface TraceFinding {
   /** How many later findings of the same kind are not listed. Missing if all are. */
   readonly more?: number;
 }
-/** The likely cause of a violation, and where to look for it. */
+/** The likely cause of a violation, and where to look for it. @internal */
 export interface Advice {
   /** The rule that prevents this violation, as a sentence that names its source. */
   readonly rule: string;

@@ -10,6 +10,7 @@ import type { Shard } from './shards/shard.ts';
 /**
  * `results/night-<time>/night.json`: one line with everything that a night knows, replaced after
  * each run. Its size does not depend on the number of runs.
+ * @internal
  */
 export interface NightRecord {
   readonly format: 2;
@@ -128,6 +129,7 @@ export interface RunResult {
 /**
  * A line of `results/night-<time>/failures.jsonl`: a run of a seed that failed at least once. So a
  * seed that was tried four times has four lines.
+ * @internal
  */
 export interface FailureLine
   extends Pick<RunResult, 'verdict' | 'what' | 'sentence' | 'summary' | 'run'> {

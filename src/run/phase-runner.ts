@@ -55,6 +55,7 @@ const USUAL_TIMEOUT_MS = 2000;
  */
 const KEPT_NUMBERS = Array.from({ length: 12 }, (_, i) => 98_765_000 + 10 * i);
 
+/** @internal */
 export interface Progress {
   readonly phase: string;
   readonly elapsedMs: number;

@@ -5,7 +5,7 @@ export const MODULE_COPY = 'operations.mjs';
 
 export const OWN_WORKLOAD = 'own';
 
-/** What the module that `operations` names in a `splitbrain.yaml` provides. */
+/** What the module that `operations` names in a `splitbrain.yaml` provides. @internal */
 export interface OwnOperations {
   /** The path of the module, for messages. */
   readonly file: string;

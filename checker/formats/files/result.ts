@@ -73,7 +73,7 @@ export interface CheckedHistory {
   readonly details: ViolationDetails;
 }
 
-/** Facts that help to explain a violation. */
+/** Facts that help to explain a violation. @internal */
 interface ViolationDetails {
   /** Whether events have times. If not, the explanation refers to events by their numbers. */
   readonly hasTimes: boolean;

@@ -4,6 +4,7 @@ import type { FaultType, Timed } from './fault-type.ts';
 import { target } from './fields.ts';
 import { planOutage } from './outage.ts';
 
+/** @internal */
 export interface CrashFault extends Timed {
   readonly kind: 'crash';
   readonly target: Target;

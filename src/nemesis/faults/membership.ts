@@ -15,7 +15,7 @@ import { nodesPhrase, resolve, type Scene, type Target } from '../targets/target
 import type { BodyOf, Effect, FaultSnapshots, FaultType, Plan, Timed } from './fault-type.ts';
 import { target } from './fields.ts';
 
-/** Removes nodes from the configuration in one change, and adds them back at the end. */
+/** Removes nodes from the configuration in one change, and adds them back at the end. @internal */
 export interface MembershipFault extends Timed {
   readonly kind: 'membership';
   readonly target: Target;

@@ -9,7 +9,10 @@ import { nodesPhrase, resolve, type Target } from '../targets/target.ts';
 import type { DrawContext, Effect, FaultSnapshots, FaultType, Timed } from './fault-type.ts';
 import { signedDuration, target } from './fields.ts';
 
-/** Either the wall clock jumps by `offset` ms, or both clocks run at `rate` times their speed. */
+/**
+ * Either the wall clock jumps by `offset` ms, or both clocks run at `rate` times their speed.
+ * @internal
+ */
 export interface SkewFault extends Timed {
   readonly kind: 'skew';
   readonly target: Target;

@@ -14,6 +14,7 @@ const EXPECTED_ORDER = 'a list of nodes, such as [<n2>, <n3>]';
 /**
  * The leader hands leadership to the first node of `order` that votes and does not lead (thesis
  * 3.10).
+ * @internal
  */
 export interface TransferFault extends Timed {
   readonly kind: 'transfer';

@@ -13,6 +13,7 @@ interface Condition {
   holds(snapshot: Snapshot, oldLeader: NodeId | null): boolean;
 }
 
+/** @internal */
 export type ConditionName = GeneralCondition | `n${number} leads`;
 
 type GeneralCondition =

@@ -50,7 +50,10 @@ export interface Scenario {
   readonly expect: readonly ConditionName[];
 }
 
-/** After the last round, the store must serve without each of these minorities in turn. */
+/**
+ * After the last round, the store must serve without each of these minorities in turn.
+ * @internal
+ */
 export interface Majorities {
   readonly by: 'crash' | 'partition' | 'pause';
   readonly without: readonly (readonly NodeId[])[];
@@ -80,6 +83,7 @@ export type Action = FaultAction | HealAction | ClientsAction | RepeatAction;
 /**
  * The step is done as soon as the fault is in force. The fault then lasts for `forMs`, until a step
  * heals it, or until the round ends.
+ * @internal
  */
 export interface FaultAction {
   readonly type: 'fault';
@@ -88,6 +92,7 @@ export interface FaultAction {
   readonly fault: Body;
 }
 
+/** @internal */
 export interface HealAction {
   readonly type: 'heal';
   /** A kind of fault, the id of one, or `all`. */
@@ -96,7 +101,7 @@ export interface HealAction {
   readonly links?: Pick<LinkChoice, 'from' | 'to'>;
 }
 
-/** Changes what clients do until the next such step, or until the round ends. */
+/** Changes what clients do until the next such step, or until the round ends. @internal */
 export interface ClientsAction {
   readonly type: 'clients';
   readonly avoid?: Target | undefined;
@@ -110,7 +115,7 @@ export interface ClientsAction {
   readonly scouts?: number | undefined;
 }
 
-/** Does some steps several times, one after the other. They have no `atMs`. */
+/** Does some steps several times, one after the other. They have no `atMs`. @internal */
 export interface RepeatAction {
   readonly type: 'repeat';
   readonly times: number;

@@ -62,7 +62,7 @@ export interface FailureRow {
   readonly seeds: number;
 }
 
-/** Runs of one claim that were inconclusive for the same reason. */
+/** Runs of one claim that were inconclusive for the same reason. @internal */
 export interface InconclusiveRow {
   readonly claim: string;
   readonly what: string;
@@ -77,7 +77,7 @@ export interface InconclusiveRow {
   readonly href: string | null;
 }
 
-/** One night among others. */
+/** One night among others. @internal */
 export interface TrendPoint {
   readonly startedAt: string;
   readonly verdict: Verdict;

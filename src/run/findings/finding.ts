@@ -7,6 +7,7 @@ import type { Promised } from './promise.ts';
  * One reason for the verdict of a run: its kind and its facts. `describeFinding` words it, and
  * `makeFindingKey` decides which findings are the same failure. A `detail` is text for readers,
  * and nothing depends on it.
+ * @internal
  */
 export type Finding = ViolationFinding | ErrorFinding | DoubtFinding;
 
@@ -129,7 +130,10 @@ export const FAILED_RESTART = 'failed restart';
 export const OUTAGE = 'no service';
 export const UNCAUGHT = 'uncaught exception';
 
-/** A store failed to stay up or to recover. That is a violation, but its answers may be right. */
+/**
+ * A store failed to stay up or to recover. That is a violation, but its answers may be right.
+ * @internal
+ */
 export type RecoveryProblem = typeof FAILED_RESTART | typeof OUTAGE | typeof UNCAUGHT;
 
 export function findRecoveryProblem(key: string | undefined): RecoveryProblem | null {

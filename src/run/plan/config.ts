@@ -53,7 +53,7 @@ export interface RunConfig {
   readonly failoverMs?: number;
 }
 
-/** The system that was tested. The verdict requires all evidence that it offers. */
+/** The system that was tested. The verdict requires all evidence that it offers. @internal */
 export interface SystemRecord
   extends Pick<System, 'canSetTimeouts' | 'hasOnlyDriver' | 'durableFiles'> {
   readonly name: string;

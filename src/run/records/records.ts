@@ -30,6 +30,7 @@ export interface RunRecords {
 /**
  * What the harness observed: one line of `observations.jsonl`, written at once. Times are relative
  * to the start of the run.
+ * @internal
  */
 export type RunObservation =
   /**

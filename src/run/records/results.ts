@@ -68,7 +68,7 @@ export interface Ending {
   readonly ofNs: number;
 }
 
-/** What the nodes' traces showed. */
+/** What the nodes' traces showed. @internal */
 export interface InvariantsRecord
   extends Omit<TraceCheck, 'story' | 'clues' | 'advice' | 'situations'> {
   readonly findings: readonly (TraceFinding & {
@@ -77,19 +77,19 @@ export interface InvariantsRecord
   })[];
 }
 
-/** What a node did. */
+/** What a node did. @internal */
 export interface StoryLine extends Omit<StoryEvent, 'time'> {
   /** On the run's clock. */
   readonly atNs: number;
 }
 
-/** One of the few events that decide a violation. */
+/** One of the few events that decide a violation. @internal */
 export interface ClueLine extends Omit<Clue, 'time'> {
   /** On the run's clock. */
   readonly atNs: number;
 }
 
-/** A change of leader: `node` led from `atNs` on. */
+/** A change of leader: `node` led from `atNs` on. @internal */
 export interface LeaderRecord {
   readonly atNs: number;
   readonly node: number | null;
@@ -101,7 +101,7 @@ export interface LeaderRecord {
   readonly former?: 'leads' | 'follows' | 'unknown';
 }
 
-/** A node got a new process. */
+/** A node got a new process. @internal */
 export interface RestartRecord {
   readonly node: number;
   /** When its old process was last seen, and when the new one was first seen. */
@@ -109,6 +109,7 @@ export interface RestartRecord {
   readonly endNs: number;
 }
 
+/** @internal */
 export interface ClockRecord {
   readonly atNs: number;
   readonly node: number;
@@ -228,6 +229,7 @@ export interface VerdictFile {
 /**
  * The result of the check during the run, which stops the run at the first violation. The run's
  * verdict comes from the check of the whole history; the two must agree.
+ * @internal
  */
 export interface StreamRecord {
   /** `inconclusive` if it found no violation but gave up on some keys. */

@@ -20,7 +20,7 @@ const FILE = 'shrunk.json';
 /** How often to repeat a nondeterministic run. */
 const REPETITIONS = 10;
 
-/** `shrunk/shrunk.json` */
+/** `shrunk/shrunk.json` @internal */
 export interface ShrunkFile {
   /** The folder of the simplest run, relative to that of the original run. */
   readonly run: string;

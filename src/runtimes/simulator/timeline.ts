@@ -20,6 +20,7 @@ const DAY = { startMs: Date.UTC(2026, 0, 1), lengthMs: 86_400_000 };
  *
  * Time passes only while the harness (clients, nemesis, tests) waits for something. So whatever the
  * harness does between two waits takes no virtual time, however long it really takes.
+ * @internal
  */
 export class Timeline implements Scheduler {
   readonly #queue = new TinyQueue<Event>(

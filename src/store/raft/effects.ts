@@ -2,7 +2,7 @@ import type { Configuration, Entry, NodeId, RaftMessage, Snapshot } from './mess
 
 export type Role = 'follower' | 'candidate' | 'leader';
 
-/** The persistent state of Figure 2, except for the log. */
+/** The persistent state of Figure 2, except for the log. @internal */
 export interface HardState {
   readonly term: number;
   readonly votedFor: NodeId | null;

@@ -1,4 +1,4 @@
-/** The id of a server, from 1. */
+/** The id of a server, from 1. @internal */
 export type NodeId = number;
 
 /**
@@ -17,6 +17,7 @@ export interface Configuration {
 /**
  * One entry of the replicated log. Raft does not interpret `command`. It is a string, so that
  * nobody can change it after it was appended. The no-op that starts a term has an empty command.
+ * @internal
  */
 export interface Entry {
   readonly index: number;

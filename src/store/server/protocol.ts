@@ -110,7 +110,7 @@ export interface LinkCounters {
   repliesReceived: number;
 }
 
-/** The answer to `GET /status`, also used by `Cluster.observe`. */
+/** The answer to `GET /status`, also used by `Cluster.observe`. @internal */
 export interface Status {
   readonly node: NodeId;
   /** Number of times this node has started on the same disk, from 1. */

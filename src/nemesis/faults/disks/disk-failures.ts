@@ -16,6 +16,7 @@ import { target } from '../fields.ts';
 import { hasRestarted } from '../outage.ts';
 import { measureDiskEffect } from './effect.ts';
 
+/** @internal */
 export interface DiskFailureFault extends Timed {
   readonly kind: 'full-disk' | 'disk-error';
   readonly target: Target;

@@ -4,6 +4,7 @@ import { drawLeaderOrNode, type FaultType, type Timed } from '../fault-type.ts';
 import { target } from '../fields.ts';
 import { measureDiskEffect } from './effect.ts';
 
+/** @internal */
 export interface StalledDiskFault extends Timed {
   readonly kind: 'stalled-disk';
   readonly target: Target;

@@ -11,6 +11,7 @@ import { stoppedEffect } from './effect.ts';
 /**
  * Old messages arrive when the cluster has moved on: requests of a leader that was replaced, votes
  * of an old term.
+ * @internal
  */
 export interface HoldFault extends Timed, LinkChoice, Return {
   readonly kind: 'hold';

@@ -12,6 +12,7 @@ import { endpoint, link, nodeId, type Return, returnFields } from '../fields.ts'
 import { chooseLinks, type LinkChoice, linkChoice, silencesLeader, stopProblem } from './choice.ts';
 import { stoppedEffect } from './effect.ts';
 
+/** @internal */
 export interface PartitionFault extends Timed, PartitionShape, Return {
   readonly kind: 'partition';
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '../messages.ts';
 import type { RaftState } from '../state.ts';
 
-/** Whether a transfer has started, or why not. */
+/** Whether a transfer has started, or why not. @internal */
 export type TransferOutcome =
   | 'begun'
   | 'not_leader'

@@ -14,7 +14,10 @@ import {
 } from './membership.ts';
 import { Quorum } from './quorum.ts';
 
-/** Whether a membership change has started, or why not. A refused change has no effect. */
+/**
+ * Whether a membership change has started, or why not. A refused change has no effect.
+ * @internal
+ */
 export type ChangeOutcome =
   | 'begun'
   | 'not_leader'

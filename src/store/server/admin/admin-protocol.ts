@@ -10,7 +10,7 @@ export type AdminOrder =
   | { readonly type: 'transfer'; readonly to: NodeId | null }
   | MembershipChange;
 
-/** The answer to an order. `ok` means that it was started, not that it will succeed. */
+/** The answer to an order. `ok` means that it was started, not that it will succeed. @internal */
 export type AdminReply =
   | { readonly ok: true; readonly node: NodeId }
   | {

@@ -10,7 +10,7 @@ import { segmentsAmong, separateStaleSegments } from '../wal/segment-files.ts';
 import { readHeader } from '../wal/segment-reader.ts';
 import { WalReader } from '../wal/wal-reader.ts';
 
-/** One segment file, read to its end. */
+/** One segment file, read to its end. @internal */
 export interface WalFile {
   readonly file: string;
   readonly bytes: number;
@@ -93,7 +93,7 @@ function inspectSegment(
   return { file, bytes: bytes.length, records, entries, tornBytes, corruption, isStale: false };
 }
 
-/** One snapshot file, read to its end. */
+/** One snapshot file, read to its end. @internal */
 export interface SnapshotFile {
   readonly file: string;
   readonly bytes: number;

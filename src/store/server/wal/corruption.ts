@@ -1,4 +1,4 @@
-/** Where a file of the log or a snapshot is corrupted. */
+/** Where a file of the log or a snapshot is corrupted. @internal */
 export interface Corruption {
   readonly file: string;
   readonly offset: number;

@@ -22,7 +22,7 @@ export const RECORD_TYPES = {
   entryConfiguration: 10,
 } as const;
 
-/** One record of the write-ahead log. */
+/** One record of the write-ahead log. @internal */
 export type WalRecord =
   /** A server started. Counts the starts on this disk. */
   | { readonly type: 'incarnation'; readonly incarnation: number }

@@ -41,6 +41,7 @@ export type StoreReply =
       readonly term?: number;
     };
 
+/** @internal */
 export interface StoreClient {
   /** Nodes that can be asked, in ascending order. */
   readonly nodes: readonly number[];

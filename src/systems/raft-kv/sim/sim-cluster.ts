@@ -32,13 +32,14 @@ import { SimClient } from './sim-client.ts';
 import { SimNode } from './sim-node.ts';
 import { Wire } from './wire.ts';
 
-/** Bugs and disk failures to inject. Default: none. */
+/** Bugs and disk failures to inject. Default: none. @internal */
 export interface SimFlaws {
   readonly diskFailures?: DiskFailureRates;
   /** The Raft rules of all servers. Override one to inject a bug. */
   readonly rules?: ServerRules;
 }
 
+/** @internal */
 export interface SimClusterConfig extends Omit<StoreClusterConfig, 'nodesFolder'> {
   readonly nodesFolder: string | TraceMemory;
 }

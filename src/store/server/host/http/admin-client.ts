@@ -5,7 +5,7 @@ import { encodeOrder } from './admin-routes.ts';
 const ANSWER_TIMEOUT_MS = 2000;
 const POLL_MS = 50;
 
-/** The address of a node and its status; null if it does not answer. */
+/** The address of a node and its status; null if it does not answer. @internal */
 export interface AddressedStatus {
   readonly address: string;
   readonly status: Status | null;
