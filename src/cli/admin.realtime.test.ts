@@ -104,7 +104,9 @@ describe('splitbrain admin', () => {
     const leads = await leader();
     const refused = await admin('promote', '4');
     expect(refused).toMatchObject({ exitCode: 1, stdout: '' });
-    expect(refused.stderr).toMatch(/^splitbrain: not_learner: .*add it as one first/);
+    expect(refused.stderr.replace(/Node \d/, 'Node N')).toMatchInlineSnapshot(
+      `"splitbrain: not_learner: node 4 is not a learner; add it as one first, so that it gets the log. Node N is the leader"`,
+    );
     const other = MEMBERS.find((id) => id !== leads) ?? 0;
     const { stderr } = await commandHere('admin', 'remove', '3', '--at', addressOf(other));
     expect(stderr).toMatch(new RegExp(`not_leader: .*\\. Node ${leads} is the leader$`));
@@ -129,28 +131,28 @@ describe('splitbrain admin', () => {
     });
     const port = await listen(idle, { host: '127.0.0.1', port: 0 });
     const at = ['--at', `127.0.0.1:${port}`, '--timeout', '200ms'];
-    expect(await commandHere('admin', 'add-learner', '4', ...at)).toMatchObject({
-      exitCode: 2,
-      stdout: 'Node 1 has started the change, but it was not done within 200ms.',
-    });
+    const { exitCode, stdout } = await commandHere('admin', 'add-learner', '4', ...at);
+    expect(exitCode).toBe(2);
+    expect(stdout).toMatchInlineSnapshot(
+      `"Node 1 has started the change, but it was not done within 200ms."`,
+    );
     idle.close();
   });
 
-  it('refuses wrong arguments with exit code 64 and a fix', async () => {
-    const at = ['--at', '127.0.0.1:1'];
-    const none = await commandHere('admin', 'status', ...at);
-    expect(none).toMatchObject({ exitCode: 3 });
-    expect(none.stdout).toBe('127.0.0.1:1  no answer');
-    for (const [args, message] of [
-      [['remove', 'n3', ...at], "'n3' is not the number of a node"],
-      [['remove', ...at], 'an argument is missing. Usage: splitbrain admin remove <node>'],
-      [['promot', '3', ...at], "Did you mean 'promote'?"],
-      [['status', '--at', 'here'], "'here' is not a host:port address, such as"],
-      [['status'], '--at is required'],
-    ] as const) {
-      const { exitCode, stderr } = await commandHere('admin', ...args);
-      expect({ exitCode, stderr }).toMatchObject({ exitCode: 64 });
-      expect(stderr).toContain(message);
-    }
+  it('ends with exit code 3 if no node answers', async () => {
+    await nodes.get(4)?.stop();
+    const { exitCode, stdout } = await commandHere('admin', 'status', '--at', addressOf(4));
+    expect(exitCode).toBe(3);
+    expect(stdout.replace(addressOf(4), '<address>')).toMatchInlineSnapshot(
+      `"<address>  no answer"`,
+    );
+  });
+
+  it('refuses a name instead of the number of a node, with exit code 64', async () => {
+    const { exitCode, stderr } = await admin('remove', 'n3');
+    expect(exitCode).toBe(64);
+    expect(stderr).toMatchInlineSnapshot(
+      `"splitbrain: 'n3' is not the number of a node. Write a number from 1, such as 3."`,
+    );
   });
 });

@@ -26,14 +26,16 @@ describe('splitbrain admin status', () => {
       { address: 'd:1', status: statusOf(4) },
       { address: 'e:1', status: statusOf(5, { configuration: { ...configuration, index: 0 } }) },
     ];
-    expect(formatStatus(seen)).toEqual([
-      'a:1  node 1, leader, term 3; last 9, committed 8, applied 8',
-      'b:1  node 2, follower, term 3; last 9, committed 8, applied 8',
-      'c:1  no answer',
-      'd:1  node 4, learner, term 3; last 9, committed 8, applied 8',
-      'e:1  node 5, not a member, term 3; last 9, committed 8, applied 8',
-      'voters 1, 2, 3; learners 4 (entry 7, committed)',
-    ]);
+    expect(formatStatus(seen)).toMatchInlineSnapshot(`
+      [
+        "a:1  node 1, leader, term 3; last 9, committed 8, applied 8",
+        "b:1  node 2, follower, term 3; last 9, committed 8, applied 8",
+        "c:1  no answer",
+        "d:1  node 4, learner, term 3; last 9, committed 8, applied 8",
+        "e:1  node 5, not a member, term 3; last 9, committed 8, applied 8",
+        "voters 1, 2, 3; learners 4 (entry 7, committed)",
+      ]
+    `);
   });
 
   it('shows a change in progress, from the latest configuration if there is no leader', () => {
@@ -42,12 +44,16 @@ describe('splitbrain admin status', () => {
       { address: 'a:1', status: statusOf(1) },
       { address: 'b:1', status: statusOf(2, { configuration: { ...joint, learners: [] } }) },
     ];
-    expect(formatStatus(seen).at(-1)).toBe(
-      'voters 1, 2, 3 → 3, 4, 5 (entry 8, change in progress)',
+    expect(formatStatus(seen).at(-1)).toMatchInlineSnapshot(
+      `"voters 1, 2, 3 → 3, 4, 5 (entry 8, change in progress)"`,
     );
   });
 
   it('does not show members if no node answers', () => {
-    expect(formatStatus([{ address: 'a:1', status: null }])).toEqual(['a:1  no answer']);
+    expect(formatStatus([{ address: 'a:1', status: null }])).toMatchInlineSnapshot(`
+      [
+        "a:1  no answer",
+      ]
+    `);
   });
 });

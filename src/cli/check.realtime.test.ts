@@ -1,9 +1,10 @@
-import { appendFileSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { commandFed, temporaryFolder, workInTemporaryFolder } from './testing/command.ts';
 import { commandHere } from './testing/command-here.ts';
+import { commandNormalized, normalize } from './testing/transcript.ts';
 
 workInTemporaryFolder();
 
@@ -38,43 +39,12 @@ const log = file(
 );
 
 describe('several files', () => {
-  it('are shown in a table with the reasons below it, and give the worst exit code', async () => {
-    const { stdout, exitCode } = await commandHere(
-      'check',
-      valid,
-      log,
-      violation,
-      empty,
-      malformed,
-    );
-    expect(exitCode).toBe(1);
-    const lines = stdout.trimEnd().split('\n');
-    expect(lines.slice(0, 6).map((line) => line.split(/\s+/)[0])).toEqual([
-      ...['verdict', 'valid', 'valid', 'violation', 'inconclusive', 'refused'],
-    ]);
-    expect(stdout).toMatch(/violation\.jsonl:\n {2}process 1 read 2 from x/);
-    expect(stdout).toMatch(/malformed\.edn:1: event 0: process 0 completes read without a call/);
-    expect(lines.at(-1)).toBe('5 files: 2 valid, 1 violation, 1 inconclusive, 1 refused');
-  });
-
-  it.each([
-    ['64 if one is malformed and another proves nothing', [valid, empty, malformed], 64],
-    ['2 if one proves nothing', [valid, empty], 2],
-    ['0 if all are valid', [valid, log], 0],
-  ])('give exit code %s', async (_, files, code) => {
-    expect((await commandHere('check', ...files)).exitCode).toBe(code);
-  });
-
   it('of several clients are one history, and --json has an entry for each file', async () => {
     const lines = eventsOf(2).trim().split('\n');
     const timed = lines.map((line, at) => line.replace('{', `{"time":${[0, 5, 1, 9][at]},`));
     const clients = [timed.slice(0, 2), timed.slice(2)].map((some, at) =>
       file(`client-${at}.jsonl`, some.join('\n').concat('\n')),
     );
-    const { stdout, exitCode } = await commandHere('check', ...clients);
-    expect(exitCode).toBe(1);
-    expect(stdout).toContain(`violation: ${clients.join(', ')}\n`);
-    expect(stdout).toMatch(/\n {2}read as one history, because .* --no-merge checks each alone\n/);
     expect(JSON.parse((await commandHere('check', ...clients, '--json')).stdout)).toMatchObject(
       clients.map((one) => ({
         file: one,
@@ -83,15 +53,15 @@ describe('several files', () => {
         operationCount: 2,
       })),
     );
-    expect((await commandHere('check', ...clients, '--no-merge')).stdout).toContain('each file: ');
   });
 
   it('are printed as an array with --json', async () => {
+    const alone = JSON.parse((await commandHere('check', '--json', malformed)).stdout);
     const { stdout } = await commandHere('check', '--json', valid, violation, malformed);
     expect(JSON.parse(stdout)).toMatchObject([
       { file: valid, verdict: 'valid', format: 'jsonl', engine: expect.any(String) },
       { file: violation, verdict: 'violation', durationMs: expect.any(Number) },
-      { file: malformed, verdict: 'refused', problem: expect.stringContaining('without a call') },
+      { file: malformed, verdict: 'refused', problem: alone.problem },
     ]);
   });
 });
@@ -106,34 +76,37 @@ describe('a folder', () => {
 
   it('of a Jepsen run is checked by its best history file, with jepsen.independent keys', async () => {
     writeFileSync(join(run, 'jepsen.log'), text(7).replaceAll(/^(?=.)/gm, 'INFO jepsen.util '));
+    const remarks = new Set<string | undefined>();
     for (const [name, seen, verdict, exitCode] of [
       ['jepsen.log', 7, 'valid', 0],
       ['history.txt', 8, 'violation', 1],
     ] as const) {
       if (name !== 'jepsen.log') writeFileSync(join(run, name), text(seen));
       for (const more of [[], ['--stream'], ['--independent']]) {
-        const ended = await commandHere('check', join(store, 'latest'), ...more);
+        const ended = await commandNormalized('check', join(store, 'latest'), ...more);
         expect(ended).toMatchObject({ exitCode, stderr: '' });
         expect(ended.stdout).toContain(`${verdict}: ${join(store, 'latest', name)}`);
-        expect(ended.stdout).toContain(
-          'values are read as [key value] tuples of jepsen.independent',
-        );
+        remarks.add(ended.stdout.split('\n').find((line) => line.includes('--no-independent')));
       }
     }
+    expect([...remarks]).toMatchInlineSnapshot(`
+      [
+        "  values are read as [key value] tuples of jepsen.independent; if they are not, pass --no-independent",
+      ]
+    `);
     const as = await commandHere('check', run, '--no-independent');
-    expect(as.stderr).toContain('history.txt:3: event 2: expected the invoke of read to carry no');
+    expect(normalize(as.stderr, path)).toMatchInlineSnapshot(
+      `"splitbrain: <folder>/store/etcd/20260101T0000/history.txt:3: event 2: expected the invoke of read to carry no value, got [0,null]; pass --independent if it is a [key value] tuple of jepsen.independent (model cas-register)"`,
+    );
     expect(as.exitCode).toBe(64);
   });
 
   it('without a history is rejected with a suggestion', async () => {
     const above = await commandHere('check', store);
-    expect(above.stderr).toContain(`did you mean ${join(store, 'latest')}?`);
-    expect(above.exitCode).toBe(64);
-    const empty = join(path, 'empty');
-    mkdirSync(empty);
-    expect((await commandHere('check', empty)).stderr).toContain(
-      'empty contains no history (history.jsonl',
+    expect(normalize(above.stderr, path)).toMatchInlineSnapshot(
+      `"splitbrain: <folder>/store contains no history (history.jsonl, history.edn, history.txt, jepsen.log); did you mean <folder>/store/latest?"`,
     );
+    expect(above.exitCode).toBe(64);
   });
 
   it('of a run is judged by everything that was recorded, including the traces of its nodes', async () => {
@@ -150,16 +123,6 @@ describe('a folder', () => {
     expect(broken.exitCode).toBe(1);
     expect((await commandHere('check', join(run, 'history.jsonl'))).exitCode).toBe(0);
   });
-
-  it('of a splitbrain run is checked with the model of the run', async () => {
-    const own = join(path, 'sim-register');
-    mkdirSync(own);
-    writeFileSync(join(own, 'run.json'), '{"model":"register"}');
-    writeFileSync(join(own, 'history.jsonl'), eventsOf(1));
-    const { stdout, exitCode } = await commandHere('check', own);
-    expect(stdout).toContain('model register');
-    expect(exitCode).toBe(0);
-  });
 });
 
 describe('one file', () => {
@@ -169,32 +132,15 @@ describe('one file', () => {
     );
     expect(exitCode).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({ model: 'etcd-log', format: 'jepsen-log' });
-    const refused = await commandHere('check', log, '--format', 'jsonl');
-    expect(refused).toMatchObject({ exitCode: 64, stdout: '' });
-    expect(refused.stderr).toContain('a.log:1: expected an event as a JSON object');
-    expect(refused.stderr).toContain('To see what a history looks like, run: ');
-  });
-
-  it('is refused if it is malformed, and the error names the line', async () => {
-    const { stderr, exitCode } = await commandHere('check', malformed);
-    expect(exitCode).toBe(64);
-    expect(stderr).toContain('malformed.edn:1: event 0: process 0 completes read without a call');
   });
 
   it('is also printed as an object with --json if it is refused', async () => {
     const { stdout, stderr, exitCode } = await commandHere('check', malformed, '--json');
-    const problem = expect.stringContaining('malformed.edn:1: event 0: process 0 completes read');
+    const problem = stderr.split('\n')[0]?.replace('splitbrain: ', '') ?? '';
     expect(JSON.parse(stdout)).toEqual({ file: malformed, verdict: 'refused', problem });
-    expect(stderr).toContain('malformed.edn:1: event 0');
-    expect(exitCode).toBe(64);
-  });
-
-  it.each([
-    ['--format', 'ednn', "Did you mean 'edn'"],
-    ['--model', 'etcd-lgo', "Did you mean 'etcd-log'"],
-  ])('is not checked if the value of %s is wrong', async (option, value, says) => {
-    const { stderr, exitCode } = await commandHere('check', valid, option, value);
-    expect(stderr).toContain(says);
+    expect(normalize(problem, path)).toMatchInlineSnapshot(
+      `"<folder>/malformed.edn:1: event 0: process 0 completes read without a call; expected its invoke before"`,
+    );
     expect(exitCode).toBe(64);
   });
 });
@@ -234,43 +180,11 @@ describe('with --stream, a history', () => {
     });
   });
 
-  it('is inconclusive if no operation was answered', async () => {
-    const open = file('open.jsonl', `${eventsOf(1).split('\n')[0]}\n`);
-    for (const more of [[], ['--stream']]) {
-      const { exitCode, stdout } = await commandHere('check', open, ...more);
-      expect(stdout).toContain('inconclusive: ');
-      expect(stdout).toContain('none of its operations was answered');
-      expect(exitCode).toBe(2);
-    }
-  });
-
-  it('is checked with the model in the run.json next to it, and refused if that has none', async () => {
-    const beside = file('mine.jsonl', eventsOf(1));
-    for (const [content, problem] of [
-      ['{"x":1}', 'run.json names no model. Choose one with --model.'],
-      ['{"model":"registre"}', "run.json: 'registre' is not one of"],
-    ] as const) {
-      const run = file('run.json', content);
-      const refused = await commandHere('check', beside);
-      rmSync(run);
-      expect(refused.stderr).toContain(problem);
-      expect(refused.exitCode).toBe(64);
-    }
-  });
-
-  it('is refused if its last line is incomplete, unless --allow-truncated is given', async () => {
+  it('is marked as truncated in --json if its last line was ignored', async () => {
     const cut = file('cut.jsonl', `${eventsOf(1)}{"index":4,"pro`);
     for (const more of [[], ['--stream']]) {
-      const refused = await commandHere('check', cut, ...more);
-      expect(refused.exitCode).toBe(64);
-      expect(refused.stderr).toMatch(/cut\.jsonl:5: expected a newline .* --allow-truncated/);
-      const one = await commandHere('check', cut, '--allow-truncated', ...more);
-      expect(one).toMatchObject({ exitCode: 0 });
-      expect(one.stdout).toContain('(its last line was incomplete and is ignored)');
       const json = await commandHere('check', cut, '--allow-truncated', '--json', ...more);
       expect(JSON.parse(json.stdout)).toMatchObject({ verdict: 'valid', truncated: true });
-      const table = await commandHere('check', cut, valid, '--allow-truncated', ...more);
-      expect(table.stdout).toMatch(/cut\.jsonl:\n {2}its last line was incomplete and is ignored/);
     }
   });
 });

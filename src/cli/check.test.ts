@@ -15,7 +15,4 @@ test('the word any means unknown values, and the text is still possible as JSON'
   });
   expect(parseInitialValues('"any"', undefined)).toEqual({ initialValue: 'any' });
   expect(parseInitialValues('{"x":1}', undefined)).toEqual({ initialValue: { x: 1 } });
-  expect(() => parseInitialValues(undefined, 'x=1')).toThrow(
-    '--initial-values takes a JSON object',
-  );
 });

@@ -3,6 +3,7 @@ import { thisProcess } from '../base/process-identity.ts';
 import type { ListedRun } from '../run/records/list.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import { tableOf } from './list.ts';
+import { normalize } from './testing/transcript.ts';
 
 function listed(changes: Partial<ListedRun>, config: object = {}): ListedRun {
   const run = {
@@ -22,12 +23,14 @@ it('list shows each run in a row', () => {
     listed({ verdict: verdict('violation', 'x') }, { settings: { reads: 'stale' } }),
     listed({ run: null, problem: 'run.json is damaged' }),
   ];
-  expect(tableOf(runs, 60)).toEqual([
-    'run                 verdict     result',
-    'sim-register-seed5  valid       12 operations are lineariza…',
-    'sim-register-seed5  violation   with --reads stale: x',
-    'sim-register-seed5  unreadable  run.json is damaged',
-  ]);
+  expect(tableOf(runs, 60)).toMatchInlineSnapshot(`
+    [
+      "run                 verdict     result",
+      "sim-register-seed5  valid       12 operations are lineariza…",
+      "sim-register-seed5  violation   with --reads stale: x",
+      "sim-register-seed5  unreadable  run.json is damaged",
+    ]
+  `);
 });
 
 it('list says whether a run without a verdict is still running or was killed', () => {
@@ -40,5 +43,7 @@ it('list says whether a run without a verdict is still running or was killed', (
     Infinity,
   );
   expect(alive).toContain(`  running  process ${process.pid}`);
-  expect(killed).toMatch(/ {2}killed {3}for its verdict, run: .* report sim-register-seed5$/);
+  expect(normalize(killed ?? '')).toMatchInlineSnapshot(
+    `"sim-register-seed5  killed   for its verdict, run: splitbrain report sim-register-seed5"`,
+  );
 });

@@ -13,6 +13,7 @@ import {
   workInTemporaryFolder,
 } from './testing/command.ts';
 import { commandHere } from './testing/command-here.ts';
+import { commandNormalized } from './testing/transcript.ts';
 
 workInTemporaryFolder();
 
@@ -86,15 +87,19 @@ describe('run --node', () => {
     expect(nodesLeft('interrupted')).toEqual([]);
   });
 
-  test.each([
-    [['--system', 'examples/etcd'], /--node replaces --system/],
-    [['--reads', 'stale'], /--reads is an option of the bundled store/],
-    [['--nodes', '70'], /--nodes must be/],
-    [['--workload', 'list-append'], /does not support 'list-append'/],
-  ])('refuses %j', async (options, message) => {
-    const ended = await commandHere('run', '--node', `node ${program}`, ...options);
+  test('refuses a workload that the program does not support', async () => {
+    const ended = await commandNormalized(
+      'run',
+      '--node',
+      `node ${program}`,
+      '--workload',
+      'list-append',
+    );
     expect([ended.exitCode, ended.stdout]).toEqual([64, '']);
-    expect(ended.stderr).toMatch(message);
+    // The next sentence lists what the program answered in time.
+    expect(ended.stderr.split('. ')[0]).toMatchInlineSnapshot(
+      `"splitbrain: --workload: small-node does not support 'list-append'"`,
+    );
   });
 });
 

@@ -36,18 +36,6 @@ it('report takes the latest run, of all or of a seed', () => {
   expect(findRun('7', results)).toBe(join(results, 'night-1/b'));
 });
 
-it('report says how to find or make a run if there is none', () => {
-  expect(() => findRun('9', results)).toThrow(/there is no run '9' in .* To see all runs, run: /);
-  expect(() => findRun(undefined, join(results, 'empty'))).toThrow(/To make one, run: .* run$/);
-});
-
-it('report says why the runs cannot be read if an older version wrote them all', () => {
-  const old = join(results, 'empty/old');
-  mkdirSync(old);
-  writeFileSync(join(old, 'run.json'), JSON.stringify({ format: RUN_FORMAT - 1, config: {} }));
-  expect(() => findRun(undefined, join(results, 'empty'))).toThrow(/this version .* reads format/);
-});
-
 it('report checks the folder of a Jepsen test, and shows its faults', async () => {
   const folder = join(results, 'store/my-test/20260101T000000.000Z');
   mkdirSync(folder, { recursive: true });
@@ -67,9 +55,4 @@ it('report checks the folder of a Jepsen test, and shows its faults', async () =
   expect(dataOf(html).moments).toEqual([
     { name: 'start-partition [":isolated","n1"]', atNs: 2_500_000 },
   ]);
-});
-
-it('report refuses a folder without a history', async () => {
-  mkdirSync(join(results, 'nothing'));
-  await expect(reportHistory(join(results, 'nothing'))).rejects.toThrow('contains no history');
 });

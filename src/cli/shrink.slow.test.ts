@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { temporaryFolder, workInTemporaryFolder } from './testing/command.ts';
 import { commandHere } from './testing/command-here.ts';
+import { normalize } from './testing/transcript.ts';
 
 workInTemporaryFolder();
 
@@ -47,6 +48,8 @@ test('a valid run is refused, and nothing is written', async () => {
   expect(verdict).toBe('valid');
   const { exitCode, stderr } = await commandHere('shrink', folder);
   expect(exitCode).toBe(64);
-  expect(stderr).toContain('has no violation. Only runs that failed can be shrunk.');
+  expect(normalize(stderr, folder)).toMatchInlineSnapshot(
+    `"splitbrain: <folder> has no violation. Only runs that failed can be shrunk."`,
+  );
   expect(existsSync(join(folder, 'shrunk'))).toBe(false);
 });

@@ -7,6 +7,7 @@ import { snapshotName } from '../store/server/snapshots/snapshot-file.ts';
 import { makeSnapshot } from '../store/server/testing/snapshot.ts';
 import { BIN, temporaryFolder } from './testing/command.ts';
 import { commandHere } from './testing/command-here.ts';
+import { normalize } from './testing/transcript.ts';
 
 let folder: ReturnType<typeof temporaryFolder>;
 let first: string;
@@ -20,10 +21,17 @@ afterEach(() => folder.remove());
 describe('splitbrain wal', () => {
   it('prints every record of all segments, with its position', async () => {
     const { exitCode, stdout, stderr } = await commandHere('wal', 'print', folder.path);
-    const lines = stdout.split('\n');
-    expect(lines).toHaveLength(8);
-    expect(lines[1]).toMatch(/wal-00000001\.log:\d+ {2}term 2, voted for 3$/);
-    expect(lines[7]).toMatch(/wal-00000002\.log:\d+ {2}entry 4 of term 2 {2}\{"n":4\}$/);
+    expect(stdout.split('\n')).toHaveLength(8);
+    expect(normalize(stdout, folder.path)).toMatchInlineSnapshot(`
+      "<folder>/wal-00000001.log:47  incarnation 1
+      <folder>/wal-00000001.log:57  term 2, voted for 3
+      <folder>/wal-00000001.log:89  entry 1 of term 2  {"n":1}
+      <folder>/wal-00000001.log:117  entry 2 of term 2  {"n":2}
+      <folder>/wal-00000002.log:47  entry 3 of term 2  {"n":3}
+      <folder>/wal-00000002.log:75  truncate from 3
+      <folder>/wal-00000002.log:85  entry 3 of term 2  {"n":3}
+      <folder>/wal-00000002.log:113  entry 4 of term 2  {"n":4}"
+    `);
     expect({ exitCode, stderr }).toEqual({ exitCode: 0, stderr: '' });
   });
 
@@ -43,11 +51,17 @@ describe('splitbrain wal', () => {
   it('accepts an intact log, and one with a torn tail', async () => {
     const whole = await commandHere('wal', 'verify', folder.path);
     expect(whole).toMatchObject({ exitCode: 0, stderr: '' });
-    expect(whole.stdout).toMatch(/wal-00000002\.log: ok; 4 records, entries 3 to 4/);
+    expect(normalize(whole.stdout, folder.path)).toMatchInlineSnapshot(`
+      "<folder>/wal-00000001.log: ok; 4 records, entries 1 to 2, 145 bytes
+      <folder>/wal-00000002.log: ok; 4 records, entries 3 to 4, 141 bytes"
+    `);
     truncateSync(second, readFileSync(second).length - 1);
     const torn = await commandHere('wal', 'verify', folder.path);
     expect(torn.exitCode).toBe(0);
-    expect(torn.stdout).toMatch(/wal-00000002\.log: torn tail; 3 records/);
+    expect(normalize(torn.stdout, folder.path)).toMatchInlineSnapshot(`
+      "<folder>/wal-00000001.log: ok; 4 records, entries 1 to 2, 145 bytes
+      <folder>/wal-00000002.log: torn tail; 3 records, entries 3 to 3, 140 bytes, of which the last 27 are an incomplete record"
+    `);
   });
 
   it('verifies snapshots next to the log, and detects corruption', async () => {
@@ -55,12 +69,20 @@ describe('splitbrain wal', () => {
     writeFileSync(file, makeSnapshot(2, 1).bytes);
     const whole = await commandHere('wal', 'verify', folder.path);
     expect(whole.exitCode).toBe(0);
-    expect(whole.stdout).toMatch(/snapshot-0+2\.snap: ok; state after entry 2 of term 1/);
+    expect(normalize(whole.stdout, folder.path)).toMatchInlineSnapshot(`
+      "<folder>/snapshot-000000000000002.snap: ok; state after entry 2 of term 1, 180 bytes
+      <folder>/wal-00000001.log: ok; 4 records, entries 1 to 2, 145 bytes
+      <folder>/wal-00000002.log: ok; 4 records, entries 3 to 4, 141 bytes"
+    `);
     writeFileSync(file, flipByte(readFileSync(file), 20));
     for (const path of [folder.path, file]) {
       const { exitCode, stdout } = await commandHere('wal', 'verify', path);
       expect(exitCode).toBe(1);
-      expect(stdout).toMatch(/snapshot-0+2\.snap: corrupted at byte 0 of/);
+      expect(
+        normalize(stdout.split('\n').find((line) => line.startsWith(file)) ?? '', folder.path),
+      ).toMatchInlineSnapshot(
+        `"<folder>/snapshot-000000000000002.snap: corrupted at byte 0 of 180: a part is unreadable"`,
+      );
     }
   });
 
@@ -68,27 +90,38 @@ describe('splitbrain wal', () => {
     writeFileSync(second, flipByte(readFileSync(second), 64));
     const verified = await commandHere('wal', 'verify', folder.path, second);
     expect(verified.exitCode).toBe(1);
-    expect(verified.stdout.match(/wal-00000002\.log: corrupted at byte 47 of/g)).toHaveLength(2);
+    expect(normalize(verified.stdout, folder.path)).toMatchInlineSnapshot(`
+      "<folder>/wal-00000001.log: ok; 4 records, entries 1 to 2, 145 bytes
+      <folder>/wal-00000002.log: corrupted at byte 47 of 141: a record is unreadable, and valid records follow
+      <folder>/wal-00000002.log: corrupted at byte 47 of 141: a record is unreadable, and valid records follow"
+    `);
     const json = JSON.parse((await commandHere('wal', 'verify', '--json', second)).stdout);
     expect(json).toMatchObject([{ corruption: { offset: 47 } }]);
     const printed = await commandHere('wal', 'print', folder.path);
     expect(printed.exitCode).toBe(1);
     expect(printed.stdout.split('\n')).toHaveLength(4);
-    expect(printed.stderr).toMatch(/corrupted at byte 47/);
+    expect(normalize(printed.stderr, folder.path)).toMatchInlineSnapshot(
+      `"splitbrain: <folder>/wal-00000002.log: corrupted at byte 47 of 141: a record is unreadable, and valid records follow"`,
+    );
   });
 
   it('reports a missing segment, with exit code 1', async () => {
     rmSync(first);
-    for (const what of ['verify', 'print']) {
-      const { exitCode, stdout, stderr } = await commandHere('wal', what, folder.path);
-      expect(exitCode).toBe(1);
-      expect(stdout + stderr).toMatch(
-        /a node cannot start with this log: wal-00000001\.log is missing/,
-      );
-    }
+    const verified = await commandHere('wal', 'verify', folder.path);
+    const printed = await commandHere('wal', 'print', folder.path);
+    expect([verified.exitCode, printed.exitCode]).toEqual([1, 1]);
+    expect(normalize(verified.stdout, folder.path)).toMatchInlineSnapshot(`
+      "<folder>/wal-00000002.log: ok; 4 records, entries 3 to 4, 141 bytes
+      <folder>: a node cannot start with this log: wal-00000001.log is missing: entries 1 to 2 are lost; replace this node: start one with a new number and an empty disk, and run 'splitbrain admin add-learner' and 'splitbrain admin replace'"
+    `);
+    expect(normalize(printed.stderr, folder.path)).toMatchInlineSnapshot(
+      `"splitbrain: <folder>: a node cannot start with this log: wal-00000001.log is missing: entries 1 to 2 are lost; replace this node: start one with a new number and an empty disk, and run 'splitbrain admin add-learner' and 'splitbrain admin replace'"`,
+    );
     const json = JSON.parse((await commandHere('wal', 'verify', '--json', folder.path)).stdout);
     expect(json).toMatchObject([{ file: second }, { file: folder.path }]);
-    expect(json[1].problem).toContain('entries 1 to 2 are lost');
+    expect(normalize(json[1].problem, folder.path)).toMatchInlineSnapshot(
+      `"wal-00000001.log is missing: entries 1 to 2 are lost; replace this node: start one with a new number and an empty disk, and run 'splitbrain admin add-learner' and 'splitbrain admin replace'"`,
+    );
   });
 
   it('names a path that cannot be read, with exit code 64', async () => {
@@ -97,7 +130,9 @@ describe('splitbrain wal', () => {
     for (const what of ['verify', 'print']) {
       const { exitCode, stderr } = await commandHere('wal', what, loop);
       expect(exitCode).toBe(64);
-      expect(stderr).toMatch(/^splitbrain: .*loop cannot be read: ELOOP[^\n]*$/);
+      expect(normalize(stderr, folder.path)).toMatchInlineSnapshot(
+        `"splitbrain: <folder>/loop cannot be read: ELOOP: …"`,
+      );
     }
   });
 });

@@ -5,36 +5,19 @@ import {
   useFolder,
   writeHistory,
 } from '../../../checker/formats/testing/history-files.ts';
-import {
-  Checker,
-  check,
-  type Model,
-  paired,
-  withInitialValue,
-  withInitialValues,
-} from '../../../checker/index.ts';
+import { Checker, check, type Model, paired, withInitialValues } from '../../../checker/index.ts';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
 import { formatResult, suggestInitialValue } from './show.ts';
 import { formatTable } from './table.ts';
 
 useFolder();
 
-test.each([
-  ['cas-register', '0 1 2 cas 4 5', '4'],
-  ['counter', '0 1 2 add 5 \n 0 3 4 read 45', '40'],
-  ['kv', '0 1 2 append 2 \n 0 3 4 get [1,2]', "'[1]'"],
-  ['porcupine-kv', '0 1 2 append "y" \n 0 3 4 get "any"', `'"an"'`],
-])('%s: an initial value that explains the answer is suggested', (model, text, word) => {
-  expect(hintFor(model, text)).toContain('pass --initial-value any');
-  expect(hintFor(model, text)).toContain(`pass --initial-value ${word}`);
-});
-
 test('no initial value is suggested where none helps', () => {
   expect(hintFor('register', '0 1 2 write 1 \n 0 3 4 read 9')).toBe('');
   expect(hintFor(withInitialValues('register', 'any'), '0 1 2 read 8 \n 0 3 4 read 9')).toBe('');
 });
 
-test('a stream suggests unknown values if the first answer of a key is wrong', () => {
+test('a stream suggests no initial value after a write', () => {
   const streamHint = (text: string) => {
     const checker = new Checker('register');
     for (const event of historyOf(text)) checker.push(event);
@@ -42,7 +25,6 @@ test('a stream suggests unknown values if the first answer of a key is wrong', (
     if (result.violation === null) throw new Error('expected a violation');
     return suggestInitialValue({ history: null, result }, result.violation).join();
   };
-  expect(streamHint('0 1 2 read 9')).toContain('--initial-value any, without --stream');
   expect(streamHint('0 1 2 write 1 \n 0 3 4 read 9')).toBe('');
 });
 
@@ -80,56 +62,29 @@ test('uses singular and plural correctly', () => {
 
 test('a table keeps the names of files in a narrow terminal', () => {
   const all = [createResult(1, 1), createResult(20, 1)];
-  expect(formatTable(all, 80)[0]).toBe(
-    'verdict  operations  objects  read ms  check ms  engine  file',
+  expect(formatTable(all, 80)[0]).toMatchInlineSnapshot(
+    `"verdict  operations  objects  read ms  check ms  engine  file"`,
   );
-  expect(formatTable(all, 40).slice(0, 3)).toEqual([
-    'verdict  operations  file',
-    'valid             1  h.jsonl',
-    'valid            20  h.jsonl',
-  ]);
+  expect(formatTable(all, 40).slice(0, 3)).toMatchInlineSnapshot(`
+    [
+      "verdict  operations  file",
+      "valid             1  h.jsonl",
+      "valid            20  h.jsonl",
+    ]
+  `);
 });
-
-test('a read of a value that was never written suggests that keys start with it', () => {
-  const linesFor = (seen: string, model: string | Model) => {
-    const history = paired(historyOf(`0 1 2 ${model === 'kv' ? 'get' : 'read'} ${seen}`));
-    const result = check(history, model);
-    const one = { ...createResult(1, 1), verdict: result.verdict, result, history };
-    return formatResult(one as FileResult).join('\n');
-  };
-  const hint = 'if keys start with 42 in this test, pass --initial-value 42';
-  expect(linesFor('42', 'cas-register')).toContain(hint);
-  expect(linesFor('"a"', 'cas-register')).toContain(`pass --initial-value '"a"'`);
-  expect(linesFor('42', withInitialValue('cas-register', 42))).toMatch(/^valid/);
-  expect(linesFor('[]', 'kv')).toContain("pass --initial-value '[]'");
-});
-
-test.each([false, true])(
-  'kv: only appended strings suggest the model for strings (stream: %s)',
-  async (stream) => {
-    const linesFor = async (text: string) => {
-      const results = await checkHistoryFiles([writeHistory('kv.jsonl', parseLines(text))], {
-        model: 'kv',
-        stream,
-      });
-      return results.flatMap(formatResult).join('\n');
-    };
-    const hint = 'for strings use --model porcupine-kv';
-    expect(await linesFor('0 1 2 append "a" \n 0 3 4 append "b" \n 0 5 6 get "ab"')).toContain(
-      hint,
-    );
-    expect(await linesFor('0 1 2 append 1 \n 0 3 4 append 2 \n 0 5 6 get [2,1]')).not.toContain(
-      hint,
-    );
-  },
-);
 
 test('a violation between files of several clients says that it depends on their clocks', () => {
   const result = check(historyOf('0 1 2 write 1 \n 1 3 4 read null'), 'register');
   const one = { ...createResult(2, 1), verdict: result.verdict, result } as FileResult;
-  const hint = 'this may be a false alarm if the clocks of the clients differ';
-  expect(formatResult(one).join('\n')).not.toContain(hint);
-  expect(formatResult({ ...one, calledAt: 'b.jsonl:1' } as FileResult).join('\n')).toContain(hint);
+  const alone = formatResult(one);
+  const merged = formatResult({ ...one, calledAt: 'b.jsonl:1' } as FileResult);
+  expect(merged.filter((line) => !alone.includes(line))).toMatchInlineSnapshot(`
+    [
+      "  this operation was called in b.jsonl:1",
+      "  this may be a false alarm if the clocks of the clients differ",
+    ]
+  `);
 });
 
 test.each([

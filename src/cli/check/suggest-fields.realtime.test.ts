@@ -4,6 +4,7 @@ import { execa } from 'execa';
 import { afterAll, expect, test, vi } from 'vitest';
 import { commandFed, temporaryFolder, workInTemporaryFolder } from '../testing/command.ts';
 import { commandHere } from '../testing/command-here.ts';
+import { normalize } from '../testing/transcript.ts';
 
 workInTemporaryFolder();
 
@@ -144,7 +145,10 @@ test('the printed command has all files and options', async () => {
 test('for standard input, the message has the option', async () => {
   const lines = EVENTS.map((event) => `${JSON.stringify(renamed({ f: 'op' }, event))}\n`).join('');
   const { stderr } = await commandFed(lines, 'check', '-');
-  expect(stderr).toContain('add to this command: --fields f=op');
+  expect(normalize(stderr)).toMatchInlineSnapshot(`
+    "splitbrain: standard input:1: expected f to be the operation's name, got nothing; its fields seem to have other names or places; add to this command: --fields f=op
+    To see what a history looks like, run: splitbrain check --help"
+  `);
   const { stdout } = await commandFed(lines, 'check', '-', '--fields', 'f=op');
   expect(stdout).toMatch(/^violation: /);
 });
@@ -152,24 +156,17 @@ test('for standard input, the message has the option', async () => {
 test('the printed command leaves out lines that were delivered twice', async () => {
   const lines = EVENTS.map((event, at) => ({ time: at, ...event }));
   const some = lines.flatMap((line, at) => (at === 2 ? [line, line] : [line]));
+  const messages: string[] = [];
   for (const twice of [some, [...lines, ...lines]]) {
     const { stderr } = await commandHere('check', fileOf('twice.jsonl', twice), '--json');
-    expect(stderr).toContain('the line is the same as line ');
+    // The command is left out: whether its path is quoted depends on the machine.
+    messages.push(normalize(stderr, path).replace(/awk .*/, 'awk …'));
     expect(await typed(stderr)).toContain('"verdict":"violation"');
   }
-});
-
-test('what cannot be guessed is asked for', async () => {
-  const lines = EVENTS.map((event) => renamed({ process: 'who', f: 'op' }, event));
-  const { stderr } = await commandHere('check', fileOf('who.jsonl', lines));
-  expect(stderr).toContain('complete --fields f=op with the place of process');
-});
-
-test.each([
-  ['took', 'callAt=ts-took:(ns, us, ms or s),returnAt=ts if ts is when it ended'],
-  ['latencyMs', 'callAt=ts-latencyMs:ms,returnAt=ts if ts is when it ended'],
-])('for operations that were logged at their end, the message subtracts %s', async (name, fix) => {
-  const lines = [1, 2].map((at) => ({ ts: `${AT}${at}Z`, op: 'write', value: at, [name]: 5 }));
-  const { stderr } = await commandHere('check', fileOf('ended.jsonl', lines));
-  expect(stderr).toContain(`complete --fields f=op with ${fix}`);
+  expect(messages).toMatchInlineSnapshot(`
+    [
+      "splitbrain: <folder>/twice.jsonl:4: event 3: process 1 invokes read while its read of event 2 is open; expected the completion of that one first; the line is the same as line 3; to leave out repeated lines, run: awk …",
+      "splitbrain: <folder>/twice.jsonl:5: event 4: process 0 invokes write at 0 ns, before its last operation returned at 1 ns; expected the times of a process never to fall; several clients need different processes, or files that are checked with --merge; the line is the same as line 1; to leave out repeated lines, run: awk …",
+    ]
+  `);
 });

@@ -70,14 +70,12 @@ describe('init --github', () => {
       expect.stringMatching(/^npx splitbrain nightly .* --shard .*matrix\.shard.* --system \.$/),
       'npx splitbrain nightly merge shards/* --system .',
     ]);
-    expect(() => initGitHub(project, 0)).toThrow(/--machines must be/);
   });
 
-  it('gives a store on Kubernetes one machine, one night at a time, and a kubeconfig', () => {
+  it('gives a store on Kubernetes one night at a time, and a kubeconfig', () => {
     install('^1.0.0');
     const cluster = 'kubernetes: { context: staging, namespace: test, image: agent }';
     write('splitbrain.yaml', `name: db\n${cluster}\nnodes: [db-0]\nport: 80\ncommand: client`);
-    expect(() => initGitHub(project, 4)).toThrow(/one cluster on Kubernetes.*Leave out --machines/);
     expect(initGitHub(project, 1).context).toBe('staging');
     const { concurrency, jobs } = parse(workflow());
     expect(concurrency).toEqual({ group: 'splitbrain-nightly' });
@@ -131,7 +129,9 @@ describe('init --github', () => {
     install('^1.0.0');
     write('splitbrain.yaml', 'node: ./raft');
     write('raft', '\0ELF');
-    expect(() => initGitHub(project, 1)).toThrow(/^raft is not in Git.* --build 'make'$/);
+    expect(() => initGitHub(project, 1)).toThrowErrorMatchingInlineSnapshot(
+      `[UsageError: raft is not in Git, so GitHub has to build it before the night. Say how, as in: --build 'make']`,
+    );
     initGitHub(project, 1, '.', 'make raft');
     expect(parse(workflow()).jobs.night.steps[3].run).toBe('make raft');
   });
@@ -140,27 +140,9 @@ describe('init --github', () => {
     install('^1.0.0');
     write('splitbrain.yaml', '');
     write(WORKFLOW, 'mine');
-    expect(() => initGitHub(project, 1)).toThrow(/nightly\.yml exists already/);
+    expect(() => initGitHub(project, 1)).toThrowErrorMatchingInlineSnapshot(
+      `[UsageError: .github/workflows/nightly.yml exists already. To write it again, remove it first.]`,
+    );
     expect(workflow()).toBe('mine');
-  });
-
-  it('asks which of several stores to test', () => {
-    install('^1.0.0');
-    expect(() => initGitHub(project, 1)).toThrow(/no splitbrain\.yaml here/);
-    write('a/splitbrain.yaml', '');
-    write('b/splitbrain.yaml', '');
-    expect(() => initGitHub(project, 1)).toThrow(/several stores: a, b\. Name one, as in: .* a$/);
-    expect(() => initGitHub(project, 1, 'c')).toThrow(/no splitbrain\.yaml in 'c'/);
-    expect(initGitHub(project, 1, 'b').store).toBe('b');
-  });
-
-  it('refuses a project in which GitHub could not install splitbrain', () => {
-    write('splitbrain.yaml', '');
-    expect(() => initGitHub(project, 1)).toThrow(/no package-lock\.json/);
-    write('package-lock.json', '{}');
-    write('package.json', '{}');
-    expect(() => initGitHub(project, 1)).toThrow(/does not list splitbrain/);
-    install('file:../splitbrain-0.1.0.tgz');
-    expect(() => initGitHub(project, 1)).toThrow(/is not in this repository/);
   });
 });

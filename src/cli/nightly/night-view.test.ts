@@ -19,10 +19,14 @@ const failure: FailureRow = {
 
 test('a night lists what fails, with commands, and then what no longer does', () => {
   const fixed: FailureRow = { ...failure, what: 'answers out of order', status: 'fixed' };
-  expect(failureLines([fixed, failure])).toEqual([
-    '  since 2026-12-22, failed 3 of 3 runs: Reads are linearizable: process 1 read 1',
-    '    repeat: npx splitbrain run --seed 7',
-    '  fixed: Reads are linearizable: answers out of order',
-  ]);
-  expect(failureLines(Array(7).fill(fixed)).at(-1)).toBe('  and 2 more on the page');
+  expect(failureLines([fixed, failure])).toMatchInlineSnapshot(`
+    [
+      "  since 2026-12-22, failed 3 of 3 runs: Reads are linearizable: process 1 read 1",
+      "    repeat: npx splitbrain run --seed 7",
+      "  fixed: Reads are linearizable: answers out of order",
+    ]
+  `);
+  expect(failureLines(Array(7).fill(fixed)).at(-1)).toMatchInlineSnapshot(
+    `"  and 2 more on the page"`,
+  );
 });

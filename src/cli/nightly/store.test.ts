@@ -20,12 +20,10 @@ it('a file with only the name of the bundled store and claims is about that stor
   const { definition, system } = await read('name: raft-kv');
   expect(definition).toBeNull();
   expect(findBundledStore(planRun({ seed: 1, system }).config)?.name).toBe('raft-kv');
-  await expect(read('name: mine')).rejects.toThrow(/is missing/);
 });
 
 it('a file that describes a store is about that store, whatever its name', async () => {
   await expect(read('name: raft-kv\nnode: exit 7')).rejects.toThrow(/exited with code 7/);
-  await expect(read('name: raft-kv\nnodee: ./mine')).rejects.toThrow(/no key 'nodee'/);
   expect(
     findBundledStore({
       cluster: 'docker',

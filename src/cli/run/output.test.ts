@@ -17,12 +17,14 @@ const options = {
 it('a run begins with what it does, and leaves out settings that only authors know', () => {
   const { config } = planRun({ ...options, system, settings: { reads: 'log' } });
   expect(config.settings).toHaveProperty('electionTimeoutMs');
-  expect(describePlan(config, 'the bundled store')).toEqual([
-    'seed 1: the bundled store on 3 nodes in the simulator',
-    '  workload    kv: 1 client, up to 90 operations per second on 2 keys',
-    '  reads       log: every read is an entry in the log',
-    '  faults      none',
-  ]);
+  expect(describePlan(config, 'the bundled store')).toMatchInlineSnapshot(`
+    [
+      "seed 1: the bundled store on 3 nodes in the simulator",
+      "  workload    kv: 1 client, up to 90 operations per second on 2 keys",
+      "  reads       log: every read is an entry in the log",
+      "  faults      none",
+    ]
+  `);
 });
 
 it('a run of a store that explains no settings begins with all of them', () => {

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join, relative } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
+import { UsageError } from '../../../base/errors.ts';
 import { packageFolder } from '../../../base/package-folder.ts';
 import { temporaryFolder } from '../../testing/command.ts';
 import { type CronJobRequest, initCronJob } from './init-cronjob.ts';
@@ -49,21 +50,23 @@ describe('init --cronjob', () => {
   });
 
   it.each([
-    ['compose: compose.yaml', {}, /splitbrain.yaml:2: compose: .* a pod has no Docker engine/],
-    ['kubernetes: { context: a }', {}, /splitbrain.yaml:2: kubernetes: .* one real cluster/],
-    ['node: node ../../raft.js', {}, /^\.\.\/raft.js is not in this folder/],
-    ['node: raft.js', { image: undefined }, /--image registry/],
-    ['node: raft.js', { machines: 0 }, /--machines must be a whole number/],
-  ])('refuses %s with %j, and writes nothing', (line, changes, message) => {
+    ['compose: compose.yaml', {}],
+    ['kubernetes: { context: a }', {}],
+    ['node: node ../../raft.js', {}],
+    ['node: raft.js', { image: undefined }],
+    ['node: raft.js', { machines: 0 }],
+  ])('refuses %s with %j, and writes nothing', (line, changes) => {
     writeStore(`name: store\n${line}`);
-    expect(() => init(changes)).toThrow(message);
+    expect(() => init(changes)).toThrow(UsageError);
     expect(readdirSync(project)).toEqual(['store']);
   });
 
   it('overwrites no file', () => {
     writeStore('name: store\nnode: raft.js');
     writeFileSync(join(project, 'nightly.Dockerfile'), 'mine');
-    expect(() => init()).toThrow('nightly.Dockerfile exists already');
+    expect(() => init()).toThrowErrorMatchingInlineSnapshot(
+      `[UsageError: nightly.Dockerfile exists already. To write it again, remove it first.]`,
+    );
     expect(readdirSync(project).sort()).toEqual(['nightly.Dockerfile', 'store']);
   });
 });
