@@ -62,7 +62,10 @@ function findWorst(ours: readonly number[], theirs: readonly number[]): Row {
 }
 
 function measureFirstPass(): number {
-  const args = [fileURLToPath(new URL('./first-pass.js', import.meta.url)), publishedFolder() ?? ''];
+  const args = [
+    fileURLToPath(new URL('./first-pass.js', import.meta.url)),
+    publishedFolder() ?? '',
+  ];
   const run = () => Number(execFileSync(process.execPath, args, { encoding: 'utf8' }));
   return median(Array.from({ length: FIRST_PASSES }, run));
 }

@@ -13,10 +13,7 @@ export const GROUPS = [
 ] as const;
 export type Group = (typeof GROUPS)[number];
 
-/**
- * A profile of the simulation of the Raft core. The catalogue only names it, because nodes in
- * Docker load the catalogue, and their image has no `testing/` folders.
- */
+/** A profile of the simulation of the Raft core. */
 export type ProfileName = keyof typeof profiles;
 
 /** How the simulation of the Raft core detects a bug. */

@@ -25,6 +25,7 @@ export interface Violation {
 export interface Monotonic<S = Json> {
   /** What explanations call the number, such as `revision`. */
   readonly name: string;
+  /** Returns the number of a state. */
   inState(state: S): number;
   /**
    * Returns the number that the state has right after this answered operation, or undefined if its
@@ -62,7 +63,7 @@ export interface Model<S = Json> extends ModelHints<S> {
 
   /**
    * Returns the state after the operation, or REFUSED if its recorded answer is impossible in this
-   * state. For an info operation (`info`), return the state as if it took effect, or REFUSED if
+   * state. For an `info` operation, return the state as if it took effect, or REFUSED if
    * it cannot take effect here.
    */
   step(state: S, operation: Operation): S | typeof REFUSED;
