@@ -10,6 +10,8 @@ export interface Spelling {
   rewrite?(message: string): string;
 }
 
+const MAX_QUOTED = 200;
+
 const TYPES: Readonly<Record<string, string>> = {
   string: 'text',
   number: 'a number without quotes',
@@ -44,11 +46,10 @@ export function parseWithSchema<T>(
   const issue = issues[0] as z.core.$ZodIssue;
   const { path, input, message } = issue;
   if (path.length === 0) throw yaml.error([], `expected ${message}`);
-  const got = input === null || input === '' ? 'nothing' : JSON.stringify(input);
   const problem =
     input === undefined
       ? `'${nameField(path)}' is missing. Add ${message}.`
-      : `${nameField(path)}: expected ${message}, got ${got}${suggestValue(issue)}`;
+      : `${nameField(path)}: expected ${message}, got ${quote(input)}${suggestValue(issue)}`;
   throw yaml.error(path, rewrite(problem));
 }
 
@@ -70,6 +71,11 @@ function listKeys(schema: z.core.$ZodType | undefined, path: Path): string[] {
   if (!(schema instanceof z.ZodObject)) return [];
   if (key === undefined) return Object.keys(schema.shape);
   return listKeys(schema.shape[String(key)] ?? schema.def.catchall, rest);
+}
+
+function quote(value: unknown): string {
+  const text = value === null || value === '' ? 'nothing' : JSON.stringify(value);
+  return text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED)}…` : text;
 }
 
 function suggestValue(issue: z.core.$ZodIssue): string {

@@ -63,6 +63,6 @@ function usageIn(help: string): string {
 
 function commandIn(help: string): readonly string[] {
   const words = usageIn(help).split(' ').slice(1);
-  const end = words.findIndex((word) => /^[<[]/.test(word));
+  const end = words.findIndex((word) => /^[-<[]/.test(word));
   return end < 0 ? words : words.slice(0, end);
 }

@@ -71,7 +71,12 @@ const run = z.strictObject({
   ...options,
   'network-latency': duration.optional(),
   'disk-latency': duration.optional(),
-  settings: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])).optional(),
+  settings: z
+    .record(
+      z.string(),
+      z.union([z.string(), z.number(), z.boolean()], 'text, a number, true or false'),
+    )
+    .optional(),
 });
 
 const majorities = z.strictObject({
@@ -88,7 +93,7 @@ export const scenarioFile = z.strictObject(
     run: run.optional(),
     every: duration.optional(),
     'follow-cluster': z.boolean().optional(),
-    steps: z.array(step),
+    steps: z.array(step, 'a list, such as [{ crash: leader }]'),
     majorities: majorities.optional(),
     expect: z.array(condition).optional(),
   },

@@ -35,7 +35,7 @@ import { type ClientFinding, checkClient, checkRefusals } from './check-client.t
 import { checkAddresses } from './check-names.ts';
 import { catchStrayErrors, checkConnect, checkLeads, checkState } from './check-nodes.ts';
 
-const LINES = 5;
+const LOG_LINES = 5;
 const MAX_LINE_LENGTH = 200;
 /** The runtime adds it to each line. */
 const TIMESTAMP = /^\d{4}-\S+Z /;
@@ -244,7 +244,7 @@ function describeLogs(nodesFolder: string, nodes: readonly string[]): string {
     if (log === '') return [`${name} printed nothing.`];
     const lines = log
       .split('\n')
-      .slice(-LINES)
+      .slice(-LOG_LINES)
       .map((line) => line.replace(TIMESTAMP, ''));
     const shown = lines.map((line) => `  ${visible(line.slice(0, MAX_LINE_LENGTH))}`);
     return [`The end of ${name}'s log:`, ...shown];
