@@ -67,7 +67,7 @@ test('a failure names the seed, the command that repeats it, and the page', asyn
   );
   expect(message).toMatch(/^Error: seed 7: violation: /);
   expect(message).toMatch(
-    /npx splitbrain run --seed 7 --node .* --rate 30 --duration 10000ms --faults none\n/,
+    /npx splitbrain run --seed 7 --node .* --duration 10000ms --rate 30 --faults none\n/,
   );
   expect(existsSync(/report +(.*report\.html)$/.exec(message)?.[1] ?? '')).toBe(true);
 });

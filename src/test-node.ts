@@ -1,6 +1,7 @@
 import { forFile } from './base/command-line.ts';
 import { checkCount } from './base/count.ts';
 import { UsageError } from './base/errors.ts';
+import { formatFlags, RUN_OPTIONS, toFlags } from './contract/run-options.ts';
 import { writeReport } from './report/write.ts';
 import { type PlannedRun, planRun, type RunOptions } from './run/plan/plan.ts';
 import { executeRun } from './run/run.ts';
@@ -64,7 +65,12 @@ export async function testNode(
 async function reportFailure(plan: PlannedRun, options: TestNodeOptions): Promise<string> {
   const { node, results = 'results' } = options;
   const { seed } = plan.config;
-  const command = forFile.command('run', ...listFlags({ ...options, seed }));
+  const faults = options.faults && (options.faults.join() || 'none');
+  const flags = formatFlags(
+    RUN_OPTIONS,
+    toFlags(RUN_OPTIONS, { ...options, seed: undefined, faults }),
+  );
+  const command = forFile.command('run', '--seed', String(seed), '--node', node, ...flags);
   const { folder, verdict } = await executeRun({
     ...{ ...plan, results, command, target: ['--node', node], startedAt: new Date() },
     stop: { stopped: false },
@@ -72,16 +78,4 @@ async function reportFailure(plan: PlannedRun, options: TestNodeOptions): Promis
   });
   const report = await writeReport(folder);
   return `seed ${seed}: ${verdict.sentence}\n  repeat      ${command}\n  report      ${report}`;
-}
-
-function listFlags(options: TestNodeOptions): string[] {
-  const { seed, node, nodes, workload, rate, scenario, durationMs, faults } = options;
-  const flags = {
-    ...{ seed, node, nodes, workload, rate, scenario },
-    duration: durationMs === undefined ? undefined : `${durationMs}ms`,
-    faults: faults && (faults.join(',') || 'none'),
-  };
-  return Object.entries(flags).flatMap(([name, value]) =>
-    value === undefined ? [] : [`--${name}`, String(value)],
-  );
 }

@@ -24,8 +24,7 @@ import { formatTable } from './check/table.ts';
 import { chooseExitCode } from './process/exit-codes.ts';
 import { print, printJson, printLine, tell } from './terminal/print.ts';
 import { columnsOf } from './terminal/text.ts';
-import type { Flags } from './usage/flags.ts';
-import { describeOptions, introduce, listing } from './usage/help.ts';
+import { describeOptions, type Flags, introduce, listing } from './usage/help.ts';
 import { oneOf } from './usage/one-of.ts';
 
 type CheckArguments = Flags<typeof OPTIONS> & { readonly file: readonly string[] };

@@ -10,8 +10,7 @@ import { initGitHub, type NewWorkflow } from './init/init-github.ts';
 import { buildLab, prepareLab } from './init/init-lab.ts';
 import { BUDGET } from './init/workflow-text.ts';
 import { print } from './terminal/print.ts';
-import type { Flags } from './usage/flags.ts';
-import { describeOptions, introduce } from './usage/help.ts';
+import { describeOptions, type Flags, introduce } from './usage/help.ts';
 
 const OPTIONS = {
   compose: {

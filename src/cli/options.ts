@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import type { Argv, Options } from 'yargs';
 import type { CommandStyle } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
-import { RUN_OPTIONS, SCENARIO_OPTIONS } from '../contract/run-options.ts';
+import { formatFlags, RUN_OPTIONS, readFlags, SCENARIO_OPTIONS } from '../contract/run-options.ts';
 import { FAULT_KINDS, parseKinds } from '../nemesis/kinds.ts';
 import {
   describeScenarios,
@@ -17,8 +17,7 @@ import {
   type TestedStore,
   targetWords,
 } from './run/target.ts';
-import { type Flags, formatFlags, readFlags } from './usage/flags.ts';
-import { describeOptions, JSON_OPTION, listing, RESULTS_OPTION } from './usage/help.ts';
+import { describeOptions, type Flags, JSON_OPTION, listing, RESULTS_OPTION } from './usage/help.ts';
 
 /** Random seeds are short enough to remember. */
 const MAX_RANDOM_SEED = 1_000_000;

@@ -41,8 +41,7 @@ import {
 import { print, printJson, printLine, tell } from './terminal/print.ts';
 import { progressView } from './terminal/progress.ts';
 import { verdictLines } from './terminal/verdict-lines.ts';
-import type { Flags } from './usage/flags.ts';
-import { introduce } from './usage/help.ts';
+import { type Flags, introduce } from './usage/help.ts';
 
 const OPTIONS = {
   seeds: {

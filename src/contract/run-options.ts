@@ -1,6 +1,7 @@
 import { CONSISTENCIES, DEFAULT_CONSISTENCY } from '../../checker/transactions/consistency.ts';
 import { workloads } from '../../workloads/index.ts';
 import { OWN_WORKLOAD } from '../../workloads/own/own-operations.ts';
+import { parseDurationMs } from '../base/duration.ts';
 
 // Flags, help, the key `run` of scenario files, the command that repeats a run and the reference
 // all derive from the tables in this file.
@@ -116,4 +117,38 @@ export function listOptions(table: OptionTable) {
     const name = flag.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase());
     return { ...option, flag, property: option.isDuration ? `${name}Ms` : name };
   });
+}
+
+type Values = Readonly<Record<string, unknown>>;
+
+/** Turns `--session-timeout 2s` into `{ sessionTimeoutMs: 2000 }`. Missing flags are left out. */
+export function readFlags(table: OptionTable, flags: Values): Values {
+  const given = listOptions(table).filter(({ flag }) => flags[flag] !== undefined);
+  return Object.fromEntries(
+    given.map(({ flag, property, isDuration }) => [
+      property,
+      isDuration ? parseDurationMs(String(flags[flag]), `--${flag}`) : flags[flag],
+    ]),
+  );
+}
+
+/** The inverse of `readFlags`. */
+export function toFlags(table: OptionTable, values: Values): Values {
+  const given = listOptions(table).filter(({ property }) => values[property] !== undefined);
+  return Object.fromEntries(
+    given.map(({ flag, property, isDuration }) => [
+      flag,
+      isDuration ? `${values[property]}ms` : values[property],
+    ]),
+  );
+}
+
+/** The words of a command line, without the flags that have their default. */
+export function formatFlags(table: OptionTable, flags: Values): string[] {
+  return Object.entries(table).flatMap(([flag, option]) =>
+    [flags[flag] ?? []].flat().flatMap((value) => {
+      if (value === (option.default ?? option.defaultDescription)) return [];
+      return value === true ? [`--${flag}`] : [`--${flag}`, String(value)];
+    }),
+  );
 }

@@ -1,7 +1,6 @@
 import { RUN_OPTIONS } from '../../contract/run-options.ts';
 import { TARGET_OPTIONS } from '../run/target.ts';
-import type { Flags } from '../usage/flags.ts';
-import { JSON_OPTION, RESULTS_OPTION } from '../usage/help.ts';
+import { type Flags, JSON_OPTION, RESULTS_OPTION } from '../usage/help.ts';
 
 /**
  * Many short runs find more than a few long ones, because each seed draws other settings and

@@ -1,6 +1,7 @@
 import { forFile } from '../../base/command-line.ts';
 import { packageFolder } from '../../base/package-folder.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import { toFlags } from '../../contract/run-options.ts';
 import type { System } from '../../contract/system.ts';
 import type { Claim } from '../../nightly/claims/claim.ts';
 import { readClaims } from '../../nightly/claims/read-claims.ts';
@@ -11,7 +12,6 @@ import { bundledSystem } from '../../systems/index.ts';
 import { loadSystem } from '../../systems/load-system.ts';
 import { commandOf } from '../options.ts';
 import { SETTING_OPTIONS } from '../run/target.ts';
-import { toFlags } from '../usage/flags.ts';
 
 export interface ClaimedStore extends StoreIdentity {
   /** The folder or file that the user named; missing for the bundled store. */

@@ -3,13 +3,19 @@ import { transactions } from '../../../workloads/transactions/transactions.ts';
 import type { CommandStyle } from '../../base/command-line.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
-import { DRAWN, type OptionTable, RUN_OPTIONS } from '../../contract/run-options.ts';
+import {
+  DRAWN,
+  formatFlags,
+  type OptionTable,
+  RUN_OPTIONS,
+  readFlags,
+} from '../../contract/run-options.ts';
 import type { Settings, System } from '../../contract/system.ts';
 import type { RunNeeds } from '../../nemesis/scenario/scenario.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { MISTAKE_NAMES, MISTAKES } from '../../systems/raft-kv/mistakes.ts';
 import { READ_MODES } from '../../systems/raft-kv/settings.ts';
-import { type Flags, formatFlags, readFlags } from '../usage/flags.ts';
+import type { Flags } from '../usage/help.ts';
 
 /** The options that choose what is tested. */
 export const TARGET_OPTIONS = {

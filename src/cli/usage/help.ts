@@ -1,4 +1,4 @@
-import type { Argv, Options } from 'yargs';
+import type { Argv, InferredOptionTypes, Options } from 'yargs';
 import { forReader } from '../../base/command-line.ts';
 
 export interface Introduction {
@@ -14,6 +14,14 @@ export const RESULTS_OPTION = {
   default: 'results',
   describe: 'Folder for the records and reports of runs',
 } as const;
+
+/** What yargs returns for these options. Those without a default may be missing. */
+export type Flags<
+  Table extends Record<string, Options>,
+  All = InferredOptionTypes<Table>,
+> = Partial<All> & {
+  [Name in keyof All as undefined extends All[Name] ? never : Name]: All[Name];
+};
 
 export const JSON_OPTION = {
   type: 'boolean',
