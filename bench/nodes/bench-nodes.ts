@@ -1,7 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { NS_PER_S } from '../../src/base/time.ts';
 import type { Cluster, System } from '../../src/contract/system.ts';
 import { planRun } from '../../src/run/plan/plan.ts';
@@ -15,15 +14,13 @@ const CLIENTS = 6;
 /** Operations a second. The first is more than any program does, so that clients never wait. */
 const RATES = { most: 100_000, usual: 160 };
 const SECONDS = { whole: 60, quick: 26 };
-/** Idle threads end within this time. Until then, they would count as memory of the next row. */
-const IDLE_THREADS_END_MS = 7000;
 
 /** What one runtime does with the same program and the same clients. */
 interface Row {
   readonly runtime: string;
   readonly operationsPerSecond: number;
   readonly simulatedPerCpuSecond: number | null;
-  readonly memoryMb: number;
+  readonly memoryMb: number | null;
   readonly startSeconds: number;
 }
 
@@ -93,7 +90,6 @@ async function measureSimulated(
   seconds: number,
   load: keyof typeof RATES,
 ): Promise<Row> {
-  await sleep(IDLE_THREADS_END_MS);
   const beforeMb = process.memoryUsage.rss() / 2 ** 20;
   const { system, plan, loadSeconds } = await planFor(program, seconds, RATES[load]);
   let memoryMb = 0;
@@ -105,7 +101,8 @@ async function measureSimulated(
     runtime: load === 'most' ? 'simulator' : `simulator, ${RATES.usual} operations a second`,
     operationsPerSecond: measured.operations / measured.simulatedSeconds,
     simulatedPerCpuSecond: measured.simulatedSeconds / measured.simulation,
-    memoryMb,
+    // The second simulation reuses and frees memory of the first, so its growth says nothing.
+    memoryMb: load === 'most' ? memoryMb : null,
     startSeconds: loadSeconds,
   };
 }
@@ -156,11 +153,11 @@ function formatBody(rows: readonly Row[], peer: MaelstromResult | null): string 
     value === null ? '' : value.toFixed(digits);
   const lines = rows.map(
     (row) =>
-      `| ${row.runtime} | ${number(row.operationsPerSecond)} | ${number(row.simulatedPerCpuSecond, 1)} | ${number(row.memoryMb)} MB | ${number(row.startSeconds, 1)} s |`,
+      `| ${row.runtime} | ${number(row.operationsPerSecond)} | ${number(row.simulatedPerCpuSecond, 1)} | ${number(row.memoryMb)} | ${number(row.startSeconds, 1)} s |`,
   );
   if (peer !== null)
     lines.push(`| Maelstrom, processes | ${number(peer.operationsPerSecond)} | | | |`);
-  return `| runtime | operations a second | simulated seconds in a second of CPU time | memory of a node | nodes ready after |
+  return `| runtime | operations a second | simulated seconds in a second of CPU time | MB of a node | nodes ready after |
 | --- | --- | --- | --- | --- |
 ${lines.join('\n')}
 
