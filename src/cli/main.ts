@@ -13,8 +13,12 @@ import { parsePlainArguments } from './usage/plain-arguments.ts';
 /** How long open work gets to finish by itself. */
 const GRACE_MS = 500;
 
+/** A program may run one command after another in its process. Only the latest may end it. */
+let latestCommand = 0;
+
 /** Never throws. */
 export async function main(args: readonly string[]): Promise<void> {
+  const command = ++latestCommand;
   surviveLostOutput();
   if (isUnderNohup()) process.on('SIGHUP', () => {});
   process.on('uncaughtException', endAfterBug);
@@ -25,7 +29,7 @@ export async function main(args: readonly string[]): Promise<void> {
   await execute(args);
   if (args[0] === 'check') return;
   const { hasLoadedClient } = await import('../systems/own-store/client/module-client.ts');
-  if (hasLoadedClient()) endSoon();
+  if (hasLoadedClient()) endSoon(command);
 }
 
 /** Never throws. */
@@ -47,8 +51,11 @@ async function preparePlainCheck(words: readonly string[]) {
 }
 
 /** Ends the process once everything is printed, whatever a user's client has left open. */
-function endSoon(): void {
-  process.stdout.write('', () => setTimeout(() => process.exit(), GRACE_MS).unref());
+function endSoon(command: number): void {
+  const end = () => {
+    if (command === latestCommand) process.exit();
+  };
+  process.stdout.write('', () => setTimeout(end, GRACE_MS).unref());
 }
 
 /**
