@@ -78,6 +78,18 @@ test('revisions never decrease, even after a delete', () => {
   );
 });
 
+test('an info get does not say that the key is absent', () => {
+  const history: RecordedEvent[] = [
+    ...oneByOne([1, 'delete', null]),
+    { process: 3, type: 'invoke', f: 'put', value: ['a', null] },
+    { process: 2, type: 'invoke', f: 'get' },
+    { process: 3, type: 'ok', f: 'put', value: 2 },
+    ...oneByOne([0, 'get', null]),
+    { process: 2, type: 'fail', f: 'get', error: 'ErrNoKey' },
+  ];
+  expect(getVerdict(history)).toBe('valid');
+});
+
 test('an older revision is explained', () => {
   const history = oneByOne(
     [1, 'put', ['a', null], 7],

@@ -131,6 +131,7 @@ function verifyRevisionOrder(order: Iterable<Operation>): Operation | null {
       [held, min, max] = ['null', 0, 0];
       continue;
     }
+    if (f === 'get' && output === undefined) continue;
     const [value, at] = (f === 'get' ? (output ?? [null, 0]) : input) as [unknown, number | null];
     const isPossible = at === null || (at >= min && at <= max);
     if (outcome === 'mismatch') {
