@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { toOperations } from '../history/operations.ts';
 import { checkTransactions, type Json, type RecordedEvent } from '../index.ts';
+import { hasExecution } from './testing/brute-force.ts';
 import { parseTransactions } from './testing/history.ts';
 
 const all = (text: string) =>
@@ -56,6 +58,18 @@ test.each([
     consistency,
   });
   expect(counterexample?.explanation).toContain(sentence);
+});
+
+test.each([
+  // Each process applies its own write to x first, and then that of the other.
+  ['@a x=1 y=1 | @b x=2 | @a x?2 y?1 | @b x?1', 'valid'],
+  // The same, but now no single order makes both reads atomic.
+  ['@a x=1 y=1 | @b x=2 z=2 | @a x?2 y?1 | @b x?1 z?2', 'violation'],
+])('under causal, the checker and brute force both call %s %s', (text, verdict) => {
+  const history = parseTransactions(...text.split(' | '));
+  expect(checkTransactions(history, { consistency: 'causal' }).verdict).toBe(verdict);
+  const { operations } = toOperations(history);
+  expect(hasExecution(operations, 'causal', () => true)).toBe(verdict === 'valid');
 });
 
 test('all gives one example of each kind of anomaly', () => {

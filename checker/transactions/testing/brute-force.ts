@@ -47,28 +47,29 @@ export function hasExecution(
           sees(one, state),
       ),
     );
-  /** Like `sees`, but each list may have the appends of the visible transactions in any order. */
-  const seesAnyOrder = (one: Transaction, visible: Order) =>
-    one.steps.every(([, key, result], at) => {
-      const findPlace = ({ steps }: Transaction) =>
-        [result].flat().findIndex((value) => steps.some((step) => writes(step, key, value)));
-      const order = isRegister(key)
-        ? visible
-        : visible.toSorted((a, b) => findPlace(a) - findPlace(b));
-      return fits(one, at, order, isRegister);
-    });
+  /** Like `fits`, but a list may have the appends of the visible transactions in any order. */
+  const fitsAnyOrder = (one: Transaction, at: number, visible: Order) => {
+    const [, key, result] = one.steps[at] as TransactionStep;
+    const findPlace = ({ steps }: Transaction) =>
+      [result].flat().findIndex((value) => steps.some((step) => writes(step, key, value)));
+    const order = isRegister(key)
+      ? visible
+      : visible.toSorted((a, b) => findPlace(a) - findPlace(b));
+    return fits(one, at, order, isRegister);
+  };
   const isAtomic = () =>
     hasOrder(possible, never, (one, done) =>
       consistency === 'causal'
-        ? someSubset(done, (some) => seesAnyOrder(one, some))
+        ? someSubset(done, (some) => one.steps.every((_, at) => fitsAnyOrder(one, at, some)))
         : readsCommitted(one, done) && someSubset(done, (some) => sees(one, some)),
     );
   const isCausal = (causes: Precedes) =>
     [...new Set(possible.map(({ process }) => process))].every((process) =>
       hasOrder(possible, causes, (one, done) => {
         const past = done.filter((other) => causes(other, one));
-        const isPossible = () => someSubset(done, (some) => seesAnyOrder(one, some));
-        return one.process === process ? sees(one, past) : isPossible();
+        if (one.process === process) return sees(one, past);
+        // Another process has its own order. In this one, its reads only need their writers.
+        return one.steps.every((_, at) => someSubset(done, (some) => fitsAnyOrder(one, at, some)));
       }),
     );
   switch (consistency) {
