@@ -15,6 +15,8 @@ export const tests: TestingModule['tests'] = {
         return holder === process ? changeTo({ holder: null, token }) : mismatch(state, 'not-held');
       }
       if (holder !== null) return mismatch(state, 'locked');
+      // Tokens need not be whole numbers, so an unknown one fits between any two.
+      if (request.outcome === 'info') return changeTo({ holder: process, token });
       // Accept the recorded token if it exceeds the previous one, no matter by how much.
       const isLarger = 'output' in request && Number(request.output) > token;
       const next = isLarger ? Number(request.output) : Math.max(token, 0) + 1;
