@@ -59,6 +59,7 @@ export const DEFAULT_TIME_LIMIT_MS = 60_000;
 export const DEFAULT_MEMORY_LIMIT_BYTES: number = 1024 ** 3;
 export const DEFAULT_MINIMIZING_MS = 2_000;
 
+/** `checkAsync` yields to the event loop at this interval. */
 const TURN_MS = 10;
 const NO_TIMES: Timeouts['givenUpAt'] = new Map();
 
@@ -110,7 +111,10 @@ export async function checkAsync(
   return combineResults(objects);
 }
 
-/** Splits a history into objects (usually one per key), without checking them yet. */
+/**
+ * Splits a history into objects (usually one per key), without checking them yet. The caller then
+ * runs `steps()` on the result, and calls `combineResults`. Throws the same errors as `check`.
+ */
 export function beginCheck(
   history: History,
   model: string | Model,
@@ -133,6 +137,7 @@ export function beginCheck(
   });
 }
 
+/** @throws RangeError if the limit is no duration, or the history has no times */
 function describeTimeouts(
   { givenUpAt = NO_TIMES, clock }: Paired,
   limitMs = Number.POSITIVE_INFINITY,
@@ -170,6 +175,7 @@ export function combineResults(objects: ObjectChecks, elsewhere?: WorkerResults)
   return unexplained === undefined ? result : { ...result, unexplained };
 }
 
+/** Returns the counterexample whose violating operation was called first. */
 function findEarliest(results: readonly PartitionResult[]): Counterexample | null {
   let earliest: Counterexample | null = null;
   for (const { counterexample: one } of results) {
@@ -189,8 +195,8 @@ function findWorstVerdict(results: readonly PartitionResult[]): CheckVerdict {
 }
 
 /**
- * Returns a single name, such as `zones`, if all objects used the same algorithm. Otherwise it
- * counts the objects of each: `zones 30, search 2`.
+ * Names the algorithms that reached the verdicts. Returns a single name, such as `zones`, if all
+ * objects used the same algorithm. Otherwise it counts the objects of each: `zones 30, search 2`.
  */
 export function summarizeEngines(results: readonly { readonly engine: string }[]): string {
   const first = results[0]?.engine ?? 'none';

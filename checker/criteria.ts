@@ -22,8 +22,10 @@ const TRANSACTION_MODELS: readonly unknown[] = [
   DEFAULT_MODEL,
 ];
 
+/** Thrown if options are invalid or contradict each other, or if a folder has no history. */
 export class ArgumentError extends RangeError {}
 
+/** What a user asks of a history. */
 export interface Request {
   readonly model?: string | Model | undefined;
   readonly consistency?: Consistency | 'all' | undefined;
@@ -42,6 +44,7 @@ export interface Result extends CheckResult, Partial<Omit<TransactionResult, key
   readonly wrongAnswers?: readonly WrongAnswer[];
 }
 
+/** A result, and the sentences that go with it. */
 export interface Checked {
   readonly result: Result;
   /** What the verdict rests on. */
@@ -50,14 +53,21 @@ export interface Checked {
   readonly anomalyLines?: readonly string[];
 }
 
+/** What a history must satisfy: linearizability, a consistency of transactions, or a guarantee. */
 export interface Criterion {
   /** Set for linearizability, whose objects a thread or a stream can check one by one. */
   readonly objectModel?: string | Model;
   /** Whether a history passes more easily if its operations overlap in time. */
   needsRealTime(result: Pick<Result, 'model' | 'consistency'>): boolean;
+  /** @throws HistoryError if an operation does not fit the model */
   check(history: Paired, options: CheckOptions & Pick<Circumstances, 'nodeOf'>): Checked;
 }
 
+/**
+ * Chooses the check for a file or a run.
+ *
+ * @throws ArgumentError if an option cannot apply to that check
+ */
 export function chooseCriterion(request: Request): Criterion {
   if (request.consistency !== undefined) return transactions(request, request.consistency);
   const model = guaranteeModels.find(({ name }) => name === request.model);

@@ -10,6 +10,7 @@ export class Memory {
     this.limitBytes = limitBytes;
   }
 
+  /** Reserves memory. Returns false if that would exceed the budget. */
   take(bytes: number): boolean {
     if (this.#usedBytes + bytes > this.limitBytes) return false;
     this.#usedBytes += bytes;

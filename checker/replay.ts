@@ -6,6 +6,7 @@ import { ListRows, type Rows } from './history/table/rows.ts';
 import type { Model } from './models/model.ts';
 import { REFUSED } from './models/model.ts';
 
+/** Tells whether an order must contain the operation at `position` in `rows`. */
 export type MustContain = (rows: Rows, position: number) => boolean;
 
 /**
@@ -20,6 +21,7 @@ export type MustContain = (rows: Rows, position: number) => boolean;
  *
  * @param operations all operations on the object
  * @param order ids of operations
+ * @param mustContain by default, selects all answered operations
  * @returns what is wrong, or null
  */
 export function replay(
@@ -52,16 +54,18 @@ export function replay(
   return outOfSequence ?? findRealTimeProblem(rows, positions, isInOrder);
 }
 
+/** True if the operation has an answer, so that every linearization must contain it. */
 export function hasAnswer({ outcome }: Operation): boolean {
   return outcome === 'ok' || outcome === 'mismatch';
 }
 
-/** Does not allocate an `Operation`. */
+/** True if the operation at `position` has an answer. Does not allocate an `Operation`. */
 export function isAnswered({ outcomes }: Rows, position: number): boolean {
   const outcome = outcomes[position];
   return outcome === OK || outcome === MISMATCH;
 }
 
+/** Returns the position of the first required operation that the order lacks, or -1. */
 function findFirstMissing(rows: Rows, isInOrder: Uint8Array, mustContain: MustContain): number {
   for (let position = 0; position < isInOrder.length; position++) {
     if (isInOrder[position] === 0 && mustContain(rows, position)) return position;
@@ -69,6 +73,7 @@ function findFirstMissing(rows: Rows, isInOrder: Uint8Array, mustContain: MustCo
   return -1;
 }
 
+/** Returns a message if sub-operations, such as a drain's dequeues, are out of order, or null. */
 function findSequenceProblem(ordered: Iterable<Operation>): string | null {
   const last = new Map<number, number>();
   for (const operation of ordered) {
@@ -81,7 +86,10 @@ function findSequenceProblem(ordered: Iterable<Operation>): string | null {
   return null;
 }
 
-/** An answered operation that the order leaves out is treated as if it came last. */
+/**
+ * Returns a message if the order contradicts real time, or null. An answered operation that the
+ * order leaves out is treated as if it came last.
+ */
 function findRealTimeProblem(
   rows: Rows,
   positions: Int32Array,

@@ -62,6 +62,7 @@ export async function testNode(
   return { valid: seeds - inconclusive, inconclusive };
 }
 
+/** Repeats a run to get its records, and says where they are. */
 async function reportFailure(plan: PlannedRun, options: TestNodeOptions): Promise<string> {
   const { node, results = 'results' } = options;
   const { seed } = plan.config;

@@ -9,6 +9,7 @@ import type { Guarantee } from './workload.ts';
 /** As long as in Maelstrom. */
 export const SETTLE_MS = 10_000;
 
+/** Gives a model of the checker the public shape of a guarantee. */
 export function toGuarantee(model: GuaranteeModel, initialValue?: Json): Guarantee {
   const check = (history: readonly HistoryEvent[], nameOf: (node: number) => string) => {
     const nodeOf = findAnsweringNodes(history, nameOf);

@@ -9,7 +9,10 @@ import {
   NOT_SUPPORTED,
 } from './workload.ts';
 
-/** Short histories are faster to check. */
+/**
+ * A key is used for this many operations, including its final read. Short histories are faster to
+ * check.
+ */
 export const OPERATIONS_PER_KEY = 200;
 /**
  * A write with an unknown outcome may take effect at any later time. Each one doubles the search.
@@ -31,6 +34,7 @@ const CYCLE = { operations: 600, rest: 150 };
 /** With fewer operations a second, these reads are left out: they would fill whole phases. */
 export const MIN_RESTING_RATE = 50;
 
+/** The operations of a workload. */
 export interface Mix {
   /** The name of the key with this number, from 1. Default: k1, k2, … */
   nameOf?(number: number): string;
@@ -70,6 +74,7 @@ export class KeyedGenerator implements Generator {
   readonly #live: LiveKey[] = [];
   readonly #retired: string[] = [];
   readonly #kept: string[] = [];
+  /** The `f`s that the store does not support. */
   readonly #unsupported = new Set<string>();
   readonly #rest: number;
   /** How long the reads of a rest take at the run's rate. */

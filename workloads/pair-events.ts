@@ -1,7 +1,9 @@
 import type { HistoryEvent } from '../checker/history/event.ts';
 
+/** The two events of an operation. */
 export interface EventPair {
   readonly call: HistoryEvent;
+  /** Null if the history has none. */
   readonly answer: (HistoryEvent & { readonly type: 'ok' | 'fail' | 'info' }) | null;
 }
 
@@ -38,6 +40,7 @@ export function findAnswer(
   return history.find((event, i) => i > call && event.process === process);
 }
 
+/** Returns a function that names the node that answered a call, given by its index. */
 export function findAnsweringNodes(
   history: readonly HistoryEvent[],
   nameOf: (node: number) => string,

@@ -5,6 +5,7 @@ import type { Culprits } from './minimize.ts';
 import { type RefuteContext, searchSubset } from './refute.ts';
 import { hasNoOrder, MAX_FOR_ALL_ORDERS } from './try-all-orders.ts';
 
+/** The operations of a counterexample, after a second check confirmed that they are a violation. */
 export interface ConfirmedCulprits extends Culprits {
   /** What confirmed the violation: `brute force`, `search`, `numbers`, or the name of an engine. */
   readonly refutedBy: string;

@@ -17,7 +17,10 @@ import { type FirstViolation, isRefuted, type RefuteContext } from './refute.ts'
 import { listUnits, removeUnits, type Unit } from './units.ts';
 import { createValueLookup, type ValueLookup } from './values-used.ts';
 
-/** A counterexample that needs more memory to check would be too hard for a person to follow. */
+/**
+ * The memory limit of each search while minimizing. A counterexample that needs more memory to
+ * check would be too hard for a person to follow.
+ */
 const MAX_MEMORY_BYTES = 64 * 1024 ** 2;
 /** The fraction of `minimizingMs` that is spent on minimizing. The rest is for confirming. */
 const MINIMIZING_SHARE = 0.7;
@@ -25,13 +28,22 @@ const MINIMIZING_SHARE = 0.7;
 const FIRST_WINDOW_SIZE = 8;
 const WINDOW_GROWTH = 4;
 
+/** The limits of a check that also apply to building a counterexample. */
 export interface CounterexampleLimits {
   readonly memoryLimitBytes: number;
+  /** True until the time limit of the check is reached. */
   readonly hasTime: () => boolean;
   /** True until the fraction `share` (0 to 1) of the time for minimizing is used up. */
   readonly canContinue: (share: number) => boolean;
 }
 
+/**
+ * Builds the counterexample of an object that has no linearization. It finds the first wrong
+ * answer, and removes as many operations as time allows. Then it confirms that the remaining
+ * operations (the culprits) are still a violation.
+ *
+ * @throws ContradictionError if the culprits turn out to be linearizable
+ */
 export function buildCounterexample(
   task: Task,
   found: ProvenRefutation,
@@ -164,6 +176,7 @@ function locateViolation(
   return proof.mayStopEarly ? findFirstViolation(among, found, context, budget) : found;
 }
 
+/** A counterexample whose `explanation` is computed only when that property is first read. */
 class LazyCounterexample implements Counterexample {
   /**
    * The getter for `explanation`, shared by all counterexamples. Creating a new getter for each one
@@ -221,6 +234,8 @@ export function getExplanation(one: Counterexample): Explanation {
 
 /**
  * Looks for a violation in a small window, which is much faster to check than the whole history.
+ * The window has the last few operations before the wrong answer, plus all operations on the same
+ * values. The window grows until it contains a violation.
  *
  * @param operations in the order of their calls, known to have no linearization
  * @returns a subset that has no linearization, or `operations` if none was found

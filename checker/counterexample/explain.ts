@@ -22,22 +22,29 @@ import { type FirstViolation, type RefuteContext, searchSubset } from './refute.
 import { suggestFailedOperations } from './unless-failed.ts';
 import { createValueLookup } from './values-used.ts';
 
+/** An explanation lists at most this many operations. */
 const MAX_LISTED_OPERATIONS = 8;
 /** The step limit of each search that an explanation needs. Reaching it takes under a second. */
 const MAX_STEPS = 200_000;
 
 export interface Findings {
   readonly history: ObjectHistory;
+  /** The verdict and evidence of the engine that found the violation, if an engine did. */
   readonly decision: ViolationDecision | undefined;
   readonly culprits: Culprits;
   readonly first: FirstViolation;
   readonly isWindow: boolean;
+  /** True if `first` is proven to be the earliest wrong answer in the object's history. */
   readonly isEarliest: boolean;
+  /** True if there is time left to look for operations that were wrongly recorded as `fail`. */
   readonly hasTime: boolean;
 }
 
+/** Why the operations of a counterexample have no linearization. */
 interface Reason {
+  /** The explanation, without its final punctuation. */
   readonly text: string;
+  /** The final punctuation. Default: a period. */
   readonly end?: string;
   /** True if the text says "one of these answers is wrong" instead of naming a single answer. */
   readonly isRange?: boolean;
@@ -53,6 +60,7 @@ export interface Explanation {
   readonly failedOperations?: readonly number[];
 }
 
+/** The text may end with a caveat, such as `unless write(1) by process 2 took effect`. */
 export function explainViolation(findings: Findings, context: RefuteContext): Explanation {
   const { history, culprits, isEarliest, hasTime } = findings;
   const [reason, named] = collectNamed(() => findReason(findings, context));
@@ -72,6 +80,14 @@ export function explainViolation(findings: Findings, context: RefuteContext): Ex
   };
 }
 
+/**
+ * Returns the first of these reasons that is available:
+ *
+ * 1. the explanation of the engine that found the violation
+ * 2. the model's explanation
+ * 3. a list of the counterexample's operations, if they are few
+ * 4. how far the search got
+ */
 function findReason(findings: Findings, context: RefuteContext): Reason {
   const { history, decision, culprits, first } = findings;
   const found = chooseEngineExplanation(findings, context);
@@ -117,6 +133,7 @@ function chooseEngineExplanation(
   return (again?.verdict === 'violation' ? again.explanation : null) ?? decision.explanation;
 }
 
+/** Returns the operation with the first wrong answer when the culprits are checked alone. */
 function findViolatingAmong(
   { culprits, first, isWindow }: Findings,
   context: RefuteContext,
@@ -132,7 +149,12 @@ function findViolatingAmong(
   );
 }
 
-/** @param relevant the elements to mention when a long list is summarized */
+/**
+ * Lists the culprits in a sentence, such as `no order explains the answers of these 3 operations on
+ * x: write(1) by process 0 …`.
+ *
+ * @param relevant the elements to mention when a long list is summarized
+ */
 function listCulprits(
   history: ObjectHistory,
   culprits: Culprits,
@@ -163,12 +185,15 @@ function describeCulprit(operation: Operation, say: Wording, relevant: readonly 
   return `${describeCall(operation)} ${say.when(operation, answer)}`;
 }
 
+/** Formats an output. A long list is summarized, as in `600 values without 7`. */
 function describeOutput(output: Json, relevant: readonly JsonKey[]): string {
   if (relevant.length === 0 || !isList(output) || !isLongValue(output)) return valueText(output);
   return summarizeList(output, relevant.map(fromJsonKey));
 }
 
 /**
+ * Explains a violation whose first wrong answer is not known exactly, because the budget ran out.
+ *
  * @param earliest the first operation whose answer may be wrong
  * @param latestAt the time by which a wrong answer had certainly arrived
  */
@@ -181,7 +206,12 @@ function explainRange(history: ObjectHistory, earliest: Operation, latestAt: num
   return `no order explains all answers on ${where} until ${at(latestAt)}. The first that none explains is ${which}`;
 }
 
-/** @param prefix a linearization (as ids) of the history before the violating operation returned */
+/**
+ * Explains a violation by saying how far the search got. The text names the answer that the search
+ * could not explain, and the last answered operation that it could linearize.
+ *
+ * @param prefix a linearization (as ids) of the history before the violating operation returned
+ */
 export function explainSearch(violation: Violation, prefix: readonly number[]): string {
   const { operations, violatingOperation } = violation;
   const hadReturned = (one: Operation) =>
@@ -198,6 +228,7 @@ export function explainSearch(violation: Violation, prefix: readonly number[]): 
   return `${describeUnexplained(violatingOperation, say)}: every order of the operations that had returned before it fails there; ${end}`;
 }
 
+/** Returns a text such as `no order explains process 1's read on x, answered 'ok 7' (…)`. */
 export function describeUnexplained(operation: Operation, say: Wording): string {
   const { process, outcome, output, error } = operation;
   const value = output === undefined ? '' : ` ${valueText(output)}`;

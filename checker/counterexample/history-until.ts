@@ -27,11 +27,13 @@ export function takePrefix(
   return history;
 }
 
+/** When the last answer to these operations arrived. */
 export function findLastReturn(operations: readonly Operation[]): number {
   const answers = operations.map(({ returnAt }) => returnAt).filter(Number.isFinite);
   return answers.reduce((a, b) => Math.max(a, b), Number.NEGATIVE_INFINITY);
 }
 
+/** Returns a copy of the operation as `info`: its outcome is unknown, and it never returns. */
 export function toPending(operation: Operation): Operation {
   return { ...operation, outcome: 'info', returnAt: Number.POSITIVE_INFINITY };
 }

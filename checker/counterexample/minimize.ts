@@ -2,6 +2,7 @@ import type { Operation } from '../history/operation.ts';
 import { isRefuted, type RefuteContext } from './refute.ts';
 import { listUnits, removeUnits, type Unit } from './units.ts';
 
+/** A few operations that contradict each other: a history of only these is not linearizable. */
 export interface Culprits {
   readonly operations: readonly Operation[];
   /** True if it is proven that no further unit can be removed. */
@@ -9,8 +10,9 @@ export interface Culprits {
 }
 
 /**
- * Minimizes a violation by delta debugging (Zeller and Hildebrandt 2002). If time runs out, it
- * returns the smallest result so far.
+ * Minimizes a violation by delta debugging (Zeller and Hildebrandt 2002). It removes groups of
+ * operations (see `Unit`) as long as the rest has no linearization: many at a time at first, and
+ * finally one by one. If time runs out, it returns the smallest result so far.
  *
  * @param operations in the order of their calls, known to have no linearization
  */
@@ -35,6 +37,7 @@ interface Pass {
   readonly isUnsure: boolean;
 }
 
+/** Tries to remove `size` units at a time, and keeps each removal that leaves a violation. */
 function runPass(operations: readonly Operation[], size: number, context: RefuteContext): Pass {
   let smallest = operations;
   let isUnsure = false;

@@ -6,14 +6,17 @@ import type { Model } from '../models/model.ts';
 import { type Budget, limitSteps, runSearch } from '../search/budget.ts';
 import { beginSearch, type Search } from '../search/search.ts';
 
+/** The context for checking a subset of an object's operations. */
 export interface RefuteContext {
   readonly model: Model;
   readonly engines: readonly Engine[];
   readonly subject: Subject;
   readonly memoryLimitBytes: number;
+  /** Returns true while there is time left. */
   readonly canContinue: () => boolean;
 }
 
+/** Where a history stops being linearizable. */
 export interface FirstViolation {
   /** The operation whose return ends the shortest non-linearizable prefix of the history. */
   readonly violatingOperation: Operation;

@@ -3,6 +3,7 @@ import { partIndex, recordedId } from '../history/sub-operations.ts';
 import { type Model, REFUSED } from '../models/model.ts';
 import { possibleStarts } from '../models/unknown-start.ts';
 
+/** The maximum number of operations for brute force. */
 export const MAX_FOR_ALL_ORDERS = 8;
 
 /**
@@ -30,6 +31,7 @@ function canOrder(
   });
 }
 
+/** True if `a` returned before `b` was called, or is an earlier part of the same operation. */
 function isBefore(a: Operation, b: Operation): boolean {
   return a.returnAt < b.callAt || (recordedId(a) === recordedId(b) && partIndex(a) < partIndex(b));
 }

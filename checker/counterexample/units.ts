@@ -34,6 +34,7 @@ export function listUnits(operations: readonly Operation[], model: Model): Unit[
   return [...[...required].map((value): Unit => ({ kind: 'value', value })), ...single];
 }
 
+/** Removes the units, and every operation that depends on them. */
 export function removeUnits(
   operations: readonly Operation[],
   units: readonly Unit[],
@@ -61,8 +62,8 @@ export function removeUnits(
 }
 
 /**
- * This spreads through cas: if the history has `cas(1→2)`, dropping the value 1 also drops the
- * value 2.
+ * Adds to `dropped` every operation that reads or writes one of `values`. This spreads through cas:
+ * if the history has `cas(1→2)`, dropping the value 1 also drops the value 2.
  */
 function dropOnValues(
   operations: readonly Operation[],

@@ -8,6 +8,7 @@ import { type Budget, limitSteps } from '../search/budget.ts';
 import { findLastReturn, takePrefix, toPending } from './history-until.ts';
 import { isRefuted, type RefuteContext } from './refute.ts';
 
+/** The explanation names at most this many failed operations. */
 const MAX_NAMED_OPERATIONS = 3;
 /**
  * A cas may have failed only because the client retried it after a successful first attempt. At
@@ -35,12 +36,13 @@ interface Doubt {
 
 /**
  * Looks for operations that were recorded as `fail` but would explain the violation if they had
- * taken effect. There are two common recording mistakes:
+ * taken effect. It prefers the latest ones. There are two common recording mistakes:
  *
  * - A timeout is recorded as `fail`.
  * - A client retries a cas whose first attempt succeeded, and records only the failed retry.
  *
  * @param operations all operations on the object, in call order
+ * @returns null if no failed operation explains the violation
  */
 export function suggestFailedOperations(
   operations: readonly Operation[],
@@ -82,7 +84,14 @@ export function suggestFailedOperations(
 
 type Explains = (lost: readonly Operation[], attempt?: Operation) => boolean;
 
-/** @returns that cas, plus the operations in `lost` that must also have taken effect; or null */
+/**
+ * Finds a failed cas that explains the violation if the client sent it twice and the first attempt
+ * succeeded.
+ *
+ * @param repeated the failed cas operations to test, latest first
+ * @param lost failed operations that may have taken effect, latest first
+ * @returns that cas, plus the operations in `lost` that must also have taken effect; or null
+ */
 function findExplainingAttempt(
   repeated: readonly Operation[],
   lost: readonly Operation[],
@@ -94,7 +103,13 @@ function findExplainingAttempt(
   return others === null ? null : [...others, attempt];
 }
 
-/** @returns null if more than `MAX_NAMED_OPERATIONS` are needed */
+/**
+ * Finds a minimal set of failed operations that would explain the violation if they had taken
+ * effect. It prefers later operations.
+ *
+ * @param lost failed operations that may have taken effect, latest first
+ * @returns null if more than `MAX_NAMED_OPERATIONS` are needed
+ */
 function minimizeLost(
   lost: readonly Operation[],
   explains: (some: readonly Operation[]) => boolean,
@@ -119,6 +134,7 @@ function isLost({ f, outcome, error }: Operation): boolean {
   return outcome === 'fail' && (f !== 'cas' || error !== undefined);
 }
 
+/** True if the operation is a cas that failed because its comparison did not match. */
 function isRepeatable({ f, outcome, error }: Operation): boolean {
   return outcome === 'mismatch' || (outcome === 'fail' && f === 'cas' && error === undefined);
 }

@@ -3,6 +3,7 @@ import type { Operation } from '../history/operation.ts';
 import { isBuiltIn } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 
+/** The values that an operation depends on and changes. */
 interface UsedValues {
   /** The value that the operation read, compared or removed. */
   readonly requires?: JsonKey;
@@ -15,6 +16,9 @@ export type ValueLookup = (operation: Operation) => UsedValues;
 const REGISTERS = ['register', 'cas-register', 'kv', 'etcd-log', 'knossos-cas-register'];
 
 /**
+ * Returns a function that tells which value an operation reads and which it writes. Minimizing uses
+ * it to remove all operations on one value together.
+ *
  * @returns null if values cannot be removed independently, as in a list, where one read returns
  *   many values
  */

@@ -5,7 +5,7 @@ import type { Rows } from '../history/table/rows.ts';
 import type { Model } from '../models/model.ts';
 import type { ObjectHistory } from '../models/wording.ts';
 
-/** @internal */
+/** The input of an engine: the history of one object. @internal */
 export interface Subject {
   readonly key: string | null;
   /** The operations in call order, without failed operations and unanswered reads. */
@@ -15,7 +15,11 @@ export interface Subject {
   readonly clock: ClockKind;
 }
 
-/** @internal */
+/**
+ * An engine's verdict with its evidence. The checker verifies the evidence. For `valid` it replays
+ * the order. For `violation`, it confirms that the culprits are not linearizable.
+ * @internal
+ */
 export type Decision = ValidDecision | ViolationDecision;
 
 interface ValidDecision {
@@ -33,7 +37,7 @@ export interface ViolationDecision {
    * checker ignores all other elements when it verifies the culprits (see `Model.restrict`).
    */
   readonly values?: readonly JsonKey[];
-  /** Default: `Model.restrict`. */
+  /** Returns an operation with only the elements in `values`. Default: `Model.restrict`. */
   readonly restrict?: Model['restrict'];
   /**
    * How to explain the violation:
@@ -45,9 +49,10 @@ export interface ViolationDecision {
   readonly explanation: Explain | string | null;
 }
 
-/** Called only if the explanation is needed. */
+/** Puts an engine's findings into words. It is called only if the explanation is needed. */
 export type Explain = (history: ObjectHistory) => string;
 
+/** A violation, and the name of the engine that found it. */
 export interface EngineViolation {
   readonly engine: string;
   readonly decision: ViolationDecision;
@@ -77,7 +82,10 @@ export interface Engine {
  */
 const MAX_UNRESTRICTED_CULPRITS = 10;
 
-/** If only element 1 matters, a read of [1, 2] becomes a read of [1], and add(2) is dropped. */
+/**
+ * Strips the violating operations (`culprits`) of all set or list elements that do not matter. If
+ * only element 1 matters, a read of [1, 2] becomes a read of [1], and add(2) is dropped.
+ */
 export function restrictCulprits(
   culprits: readonly Operation[],
   decision: ViolationDecision,
@@ -89,6 +97,13 @@ export function restrictCulprits(
   return culprits.flatMap((operation) => restrict(operation, values) ?? []);
 }
 
+/**
+ * Creates the decision for a violation in a set or list.
+ *
+ * @param culprits the conflicting operations, plus the adds or appends of all values that they saw
+ * @param values the elements that suffice to show the violation
+ * @param restrict see `ViolationDecision`
+ */
 export function createValueViolation(
   culprits: readonly Operation[],
   values: readonly JsonKey[],

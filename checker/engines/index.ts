@@ -9,7 +9,11 @@ import { setEngine } from './set/set.ts';
 import { createWitnessEngine } from './witness.ts';
 
 /**
- * Witness engines come last, because they cannot find violations and are at least six times slower.
+ * All engines except the search, in the order in which they are tried on each object. To add one,
+ * create a folder here and add an entry to this list.
+ *
+ * A witness engine tests the order in which the replicated log applied the operations. Witness
+ * engines come last, because they cannot find violations and are at least six times slower.
  */
 export const engines: readonly Engine[] = [
   zones,
@@ -20,12 +24,15 @@ export const engines: readonly Engine[] = [
   ...models.map(createWitnessEngine),
 ];
 
+/** A decision, and the name of the engine that made it. */
 interface EngineDecision {
   readonly engine: string;
   readonly decision: Decision;
 }
 
 /**
+ * Tries each engine that supports the model, and returns the first decision.
+ *
  * An engine lists its models by name, but the name alone is not trusted:
  *
  * - A custom model may reuse a built-in name. It gets only the `witness` engine, which is safe for

@@ -6,6 +6,7 @@ import { casRegister, register } from '../models/register/registers.ts';
 import { replay } from '../replay.ts';
 import type { Decision, Engine, Subject } from './engine.ts';
 
+/** How many info operations `insertInfo` may try, on average, per answered operation. */
 const TRIES_PER_OPERATION = 20;
 
 /** The models for which `insertInfo` is used. It calls `step` often, so that must be fast. */
@@ -42,6 +43,7 @@ function decide(subject: Subject, model: Model): Decision | null {
   return { verdict: 'valid', order: longer };
 }
 
+/** Sorts the answered operations; returns null if one of them has no log index. */
 function sortByLogIndex(operations: readonly Operation[], model: Model): Operation[] | null {
   const answered = operations.filter(({ outcome }) => outcome !== 'info');
   if (answered.some(({ logIndex }) => logIndex === undefined)) return null;
@@ -50,6 +52,10 @@ function sortByLogIndex(operations: readonly Operation[], model: Model): Operati
   return answered.sort((a, b) => (a.logIndex ?? 0) - (b.logIndex ?? 0) || isRead(a) - isRead(b));
 }
 
+/**
+ * Returns the order with info operations inserted where an answer needs one. For example, a
+ * info `write(3)` goes right before a read of 3. Returns null if an answer stays unexplained.
+ */
 function insertInfo(
   order: readonly Operation[],
   infos: readonly Operation[],

@@ -30,6 +30,7 @@ import type { RecordReader } from './records/records.ts';
 import { describeUnsupportedForm } from './records/unsupported-forms.ts';
 import type { ClockStart, EventTimes } from './values/event-times.ts';
 
+/** How many characters from the start of the file are kept for error messages. */
 const MAX_BEGINNING_LENGTH = 64_000;
 /**
  * A file is refused if it has more than this many skipped log entries per event. The reader has
@@ -72,6 +73,7 @@ export interface EventStreamOptions extends HistoryFileOptions {
   readonly continuedBy?: readonly string[];
   /** Whether to read `5.0` in a table as the integer 5. */
   readonly hasFloats?: boolean;
+  /** A copy of the bytes read from a pipe, so that the input can be read a second time. */
   readonly copy?: PipeCopy;
   /** Called before each block of lines is parsed. It may throw to stop reading. */
   readonly beforeParse?: (file: string, bytes: number) => void;
@@ -100,7 +102,16 @@ export interface FileFacts {
   readonly doubts: readonly Doubt[];
 }
 
+/**
+ * Reads a history from a file or standard input without keeping it in memory, in three stages:
+ *
+ * - The bytes are split into lines.
+ * - A `RecordReader` parses the lines into records. A record is one JSON object, EDN map, log entry
+ *   or table row, with the field names that the file uses.
+ * - An `Interpreter` turns the records into standard events.
+ */
 export class EventStream {
+  /** The file's format, or null until it is detected. */
   format: FormatName | null = null;
   #truncated = false;
   readonly #file: string;
@@ -113,6 +124,7 @@ export class EventStream {
   /** The parser for the file's format. It is a JSON Lines parser until the format is detected. */
   #records: RecordReader;
   #interpreter: Interpreter;
+  /** For each file, the total number of lines in the files before it. */
   readonly #linesBefore: number[] = [];
   /** The first lines, buffered until the format is detected. */
   readonly #firstLines: Line[] = [];
@@ -140,11 +152,12 @@ export class EventStream {
     return this.#list.times;
   }
 
+  /** Whether the file's operations have no process names. */
   get isUnnamed(): boolean {
     return this.#interpreter.isUnnamed === true;
   }
 
-  /** This is complete only after the whole file has been read. */
+  /** What is known about the file. This is complete only after the whole file has been read. */
   get facts(): FileFacts {
     const interpreter = this.#interpreter;
     return {
@@ -180,7 +193,12 @@ export class EventStream {
     return { file: this.#files[at] ?? this.#file, line: line - (this.#linesBefore[at] ?? 0) };
   }
 
-  /** Call this only once. */
+  /**
+   * Reads the file and yields its events in batches. Call this only once.
+   *
+   * @throws FileFormatError if the file cannot be read, has no events, has a malformed record, or
+   *   ends with an incomplete event
+   */
   async *batches(): AsyncGenerator<HistoryEvent[]> {
     try {
       yield* this.#allBatches();
@@ -300,7 +318,11 @@ export class EventStream {
     return error instanceof SyntaxError ? locateSyntaxError(error, this.#file, line) : error;
   }
 
-  /** @param isLast whether to choose a format now, without waiting for more lines */
+  /**
+   * Starts parsing if the lines so far reveal the file's format.
+   *
+   * @param isLast whether to choose a format now, without waiting for more lines
+   */
   #detect(isLast: boolean): void {
     const lines = this.#firstLines.map(({ text }) => text);
     const format = detectFormat(lines, isLast, this.#options.fields !== undefined);
@@ -327,6 +349,8 @@ export class EventStream {
 /**
  * Refuses a history if `--fields` names a path that is in none of the files, as the typo `key=idd`
  * does. Reading on without that field would give a wrong verdict.
+ *
+ * @throws FileFormatError if a path is missing from every file
  */
 export function refuseMissingFields([first, ...others]: readonly FileFacts[]): void {
   const name = first?.missing.find((one) => others.every(({ missing }) => missing.includes(one)));

@@ -1,9 +1,11 @@
 import { HistoryError } from '../history/history-error.ts';
 
+/** The command that checks a file, as it is shown in error messages. */
 export const CHECK_COMMAND = 'npx splitbrain check';
 
-/** @internal */
+/** Why a file was refused. Code must look at these facts, never at the message. @internal */
 type ErrorFacts =
+  /** The file breaks the rules of its format. */
   | { readonly kind: 'malformed' }
   /** An event contradicts earlier events, or does not fit the model. */
   | { readonly kind: 'invalid event' }
@@ -17,6 +19,7 @@ type ErrorFacts =
   | { readonly kind: 'unsorted' }
   /** The verdict depends on a guess, such as whether the field `id` is the key. */
   | { readonly kind: 'ambiguous' }
+  /** Reading the file would exhaust the heap. */
   | { readonly kind: 'out of memory' }
   /** Another program must convert the file first. `converter` is its shell command. */
   | { readonly kind: 'needs conversion'; readonly advice: string; readonly converter: string };
@@ -47,17 +50,25 @@ export class FileFormatError extends Error {
   }
 }
 
+/** Thrown by a parser if its input is nested too deeply or is too long. */
 export class LimitError extends SyntaxError {}
 
+/** Whether `error` is a FileFormatError of this kind. */
 export function hasKind(error: unknown, kind: ErrorFacts['kind']): boolean {
   return error instanceof FileFormatError && error.facts.kind === kind;
 }
 
+/** Returns a copy of the error with more text at the end of its message. */
 export function extendError(error: FileFormatError, text: string): FileFormatError {
   const { file, line, problem, facts } = error;
   return new FileFormatError(file, line, `${problem}${text}`, { cause: error, facts });
 }
 
+/**
+ * Creates an error whose message ends with a shell pipeline that converts and checks the file.
+ *
+ * @param checkCommand the last command of the pipeline
+ */
 export function createConversionError(
   { file, line }: Pick<FileFormatError, 'file' | 'line'>,
   { advice, converter }: { readonly advice: string; readonly converter: string },
@@ -67,18 +78,25 @@ export function createConversionError(
   return new FileFormatError(file, line, `${advice}: ${converter} | ${checkCommand}`, { facts });
 }
 
+/** Adds the file and line to a parser's error. */
 export function locateSyntaxError(error: SyntaxError, file: string, line: number): FileFormatError {
   const kind = error instanceof LimitError ? 'over limit' : 'malformed';
   return new FileFormatError(file, line, error.message, { facts: { kind } });
 }
 
+/** The file and line where an event begins. */
 export interface FileLocation {
   readonly file: string;
   /** The 1-based line number. */
   readonly line: number;
 }
 
-/** @param locate finds an event by its position in the history, counted from 0 */
+/**
+ * Runs `work`, and adds the file and line to any HistoryError that it throws.
+ *
+ * @param locate finds an event by its position in the history, counted from 0
+ * @throws FileFormatError instead of a HistoryError
+ */
 export async function locateErrors<T>(
   locate: (event: number) => FileLocation,
   work: () => T | Promise<T>,

@@ -6,21 +6,29 @@ import { EventStream, type EventStreamOptions, type FileFacts } from './event-st
 import { type FileLocation, locateErrors } from './file-format-error.ts';
 import type { EventTimes } from './values/event-times.ts';
 
+/** The operations read from one file. A history may consist of several files, one per client. */
 export interface FilePart extends FileFacts {
   readonly history: Paired;
   /** The moment that the file's times count from, in nanoseconds. */
   readonly origin: bigint;
   readonly times: EventTimes;
+  /** Whether the file's operations have no process names. */
   readonly isUnnamed: boolean;
+  /** The number of events. */
   readonly events: number;
+  /** Whether the events appear in time order. */
   readonly isSorted: boolean;
   readonly lineOf: (event: number) => number;
   readonly locate: (event: number) => FileLocation;
   readonly readMs: number;
+  /** Reads the file again with a different `fields` option. */
   readonly readAgain: (fields: string) => Promise<FilePart>;
 }
 
-/** A pipe can be read only once. */
+/**
+ * A pipe can be read only once. For a pipe, this adds the option `copy`, which keeps the bytes in
+ * memory for a second read.
+ */
 export function addPipeCopy(file: string, options: EventStreamOptions): EventStreamOptions {
   const isNeeded =
     options.copy === undefined && options.continuedBy === undefined && !isRegularFile(file);
@@ -88,6 +96,7 @@ function isNewestFirst(events: readonly HistoryEvent[]): boolean {
   );
 }
 
+/** Reads the remaining events of a newest-first file, and returns all events oldest first. */
 async function readReversed(
   first: readonly HistoryEvent[],
   rest: AsyncIterable<HistoryEvent[]>,

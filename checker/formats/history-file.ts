@@ -91,8 +91,9 @@ async function readEvents(file: string, options: EventStreamOptions): Promise<Ev
 type EventsWithStream = { readonly events: HistoryEvent[]; readonly stream: EventStream };
 
 /**
- * Returns the file's format and notes, after testing the reader's guesses. These checks use
- * `options.model`, or else the first built-in model that accepts the operations.
+ * Returns the file's format and notes, after testing the reader's guesses. For example, if an
+ * unused field `id` may be the key, the history is checked both with and without that key. These
+ * checks use `options.model`, or else the first built-in model that accepts the operations.
  *
  * @throws FileFormatError if the verdict depends on a guess
  */

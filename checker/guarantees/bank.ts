@@ -14,6 +14,7 @@ interface BankFacts {
   readonly isStated: boolean;
 }
 
+/** What a read saw. */
 interface Statement {
   readonly read: Operation;
   readonly balances: readonly (readonly [account: string, balance: number | null])[];

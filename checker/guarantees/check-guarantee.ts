@@ -20,6 +20,7 @@ import {
 
 const ENGINE = 'guarantee';
 
+/** The judgement of one key. */
 interface JudgedObject extends Judgement<unknown> {
   readonly key: string | null;
   readonly operations: readonly Operation[];
@@ -35,6 +36,12 @@ interface Reported {
   readonly explain: () => string;
 }
 
+/**
+ * Checks whether each key of a history keeps a guarantee.
+ *
+ * @returns the result, and sentences that the user must see with it
+ * @throws HistoryError if the model cannot interpret an operation
+ */
 export function checkGuarantee(
   history: Paired,
   model: GuaranteeModel,

@@ -17,15 +17,18 @@ export interface WrongAnswer {
   readonly contradicts: readonly number[];
 }
 
+/** The ids of the operations that contradict each other, in the order of their calls. */
 export function listCulprits({ operation, contradicts }: WrongAnswer): number[] {
   return [operation, ...contradicts].sort((a, b) => a - b);
 }
 
+/** What the caller of a check knows besides the operations. */
 export interface Circumstances {
   /** Formats a `callAt` or a `returnAt`: `3.102 s`. */
   when(at: number): string;
   /** Throws, because the model cannot interpret this operation. */
   refuse(operation: Operation, problem: string): never;
+  /** The name of the node that answered the operation with this id, if that is known. */
   readonly nodeOf?: ((id: number) => string | undefined) | undefined;
   /**
    * In a run: when all faults had healed and the clients fell silent. Infinity if the run did not
@@ -36,6 +39,7 @@ export interface Circumstances {
   readonly extras?: ReadonlyMap<number, Extras> | undefined;
 }
 
+/** What a model gets to check one object. */
 export interface Context extends Circumstances {
   /** The node that answered, or else the process that asked. */
   who(operation: Operation): string;
@@ -48,6 +52,7 @@ export interface Context extends Circumstances {
   ): void;
 }
 
+/** What a model found out about one object, besides its wrong answers. */
 export interface Judgement<Facts> {
   /** Why the object is not valid, even if no answer is wrong. Null if it is. */
   readonly doubt: string | null;
@@ -56,6 +61,10 @@ export interface Judgement<Facts> {
   readonly facts: Facts;
 }
 
+/**
+ * A promise that is weaker than linearizability, such as "no element is lost". It needs no search
+ * for an order of the operations. Files and runs are checked by the same models.
+ */
 export interface GuaranteeModel<Facts = unknown> {
   readonly name: string;
   /** What holds, for the verdict: `no element is lost`. */
@@ -65,9 +74,11 @@ export interface GuaranteeModel<Facts = unknown> {
   objectionToInitial?(value: Json): string | null;
   /** @param operations those of one key, in the order of their calls */
   judge(operations: readonly Operation[], context: Context): Judgement<Facts>;
+  /** Says what a verdict rests on, from the facts of all objects. */
   describeBasis(facts: readonly Facts[], isValid: boolean): string[];
 }
 
+/** Adds up one count of all objects. */
 export function sumOf<Name extends string>(
   facts: readonly Readonly<Record<Name, number>>[],
   name: Name,
@@ -75,6 +86,7 @@ export function sumOf<Name extends string>(
   return facts.reduce((sum, counts) => sum + counts[name], 0);
 }
 
+/** Returns the entry of a map, after adding it if it is missing. */
 export function ensureEntry<Key, Value>(map: Map<Key, Value>, key: Key, make: () => Value): Value {
   const found = map.get(key);
   if (found !== undefined) return found;
@@ -88,11 +100,13 @@ export function stripColon(word: Json | undefined): Json | undefined {
   return typeof word === 'string' && word.startsWith(':') ? word.slice(1) : word;
 }
 
+/** Says why a value cannot be there although a client tried to write it. */
 export function describeFailedWrite({ f, error }: Operation): string {
   const how = error === undefined ? '' : ` with '${visible(error)}'`;
   return `although its ${f} had failed${how}, which means that it was not done`;
 }
 
+/** Says when an operation gave its answer: `at 3.102 s`. */
 export function describeEnd(
   { outcome, f, callAt, returnAt }: Operation,
   { when }: Context,

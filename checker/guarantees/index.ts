@@ -6,6 +6,7 @@ import { kafka } from './kafka/kafka.ts';
 import { broadcast, gSet, setFull } from './set-full.ts';
 import { totalQueue, unorderedQueue } from './unordered-queue.ts';
 
+/** The promises that `--model` accepts besides linearizability and transactions. */
 export const guaranteeModels: readonly GuaranteeModel[] = [
   setFull,
   unorderedQueue,

@@ -20,6 +20,7 @@ import {
   sumOf,
 } from './guarantee-model.ts';
 
+/** What a set calls its elements, and whose rules it follows. */
 interface SetRules {
   /** The operation that adds one. */
   readonly add: string;
@@ -130,7 +131,7 @@ function collectElements(adds: readonly Operation[]): Elements {
   return elements;
 }
 
-/** Each copy of an element needs an add of its own. */
+/** Notes what a read returned. Each copy of an element needs an add of its own. */
 function examineRead(read: Operation, elements: Elements, rules: SetRules, context: Context): void {
   const answered = (what: string) =>
     `${context.who(read)} returned ${what} at ${context.when(read.returnAt)}`;
@@ -157,6 +158,7 @@ function examineRead(read: Operation, elements: Elements, rules: SetRules, conte
   }
 }
 
+/** Reports the elements that a final read lacks, although clients knew that they were there. */
 function findLost(read: Operation, elements: Elements, rules: SetRules, context: Context): void {
   const { who, when, settledAt = read.callAt } = context;
   const returned = new Set(valuesOf(read).map(jsonKey));

@@ -18,9 +18,11 @@ interface QueueFacts {
   readonly dequeued: number;
   /** Acknowledged values that never came out. */
   readonly missing: number;
+  /** Dequeues with an unknown outcome. Each may have taken one value. */
   readonly infos: number;
 }
 
+/** All operations with one value. */
 interface Item {
   readonly value: Json;
   /** Those that may have happened, in the order of their calls. */
@@ -119,6 +121,7 @@ function collectItems(operations: readonly Operation[]): Item[] {
   return [...items.values()];
 }
 
+/** Reports the first dequeue of a value that returned before there was an enqueue for it. */
 function findSurplus(item: Item, { who, when, report }: Context, redelivers: boolean): void {
   const { value, enqueues, dequeues, failedEnqueue } = item;
   const at = dequeues.findIndex(({ returnAt }, i) => (enqueues[i]?.callAt ?? Infinity) > returnAt);

@@ -14,7 +14,9 @@ const EXACT_DIGITS = 15;
  * - Events arrive in order of index and time, unless the caller will sort them by time.
  */
 export class EventOrder {
+  /** Whether any event arrived out of order. If so, the history must be sorted by time. */
   isUnsorted = false;
+  /** Whether events have a time; null before the first event. */
   hasTimes: boolean | null = null;
   /** The position of the last event, from 1. In a JSON Lines file, this is the event's line. */
   line = 0;
@@ -41,6 +43,7 @@ export class EventOrder {
     this.#canSort = canSort;
   }
 
+  /** @throws HistoryError if the event has the wrong shape, or does not fit the events before it */
   check(event: HistoryEvent): void {
     const problem = findShapeProblem(event);
     if (problem !== null) throw new HistoryError(this.line + 1, readValidIndex(event), problem);
@@ -63,6 +66,7 @@ export class EventOrder {
     if (this.#hasKeys !== (event.key !== undefined)) this.#refuseMixed(event, 'key');
   }
 
+  /** Throws a `HistoryError` about the event that was checked last. */
   refuse(event: HistoryEvent, problem: string): never {
     throw new HistoryError(this.line, event.index, problem);
   }
@@ -88,6 +92,7 @@ export class EventOrder {
     );
   }
 
+  /** Returns the value for `at`. */
   #checkTime(event: HistoryEvent, time: number): number {
     const last = this.#lastTime;
     if (time < last) this.#noteFall(event, time, last);
@@ -127,6 +132,7 @@ export class EventOrder {
   }
 }
 
+/** Returns a floating-point number that is barely larger than `at`. */
 export function justAfter(at: number): number {
   return Math.max(at * (1 + Number.EPSILON), STEP_AFTER_ZERO);
 }

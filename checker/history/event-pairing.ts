@@ -19,13 +19,17 @@ export abstract class EventPairing {
   readonly #states: number[] = [];
   readonly #processNames: NameNumbers<string> = new NameNumbers();
 
+  /**
+   * @param canSort whether to accept events out of time order. The subclass must then sort them.
+   */
   constructor(canSort: boolean) {
     this.#order = new EventOrder((process) => this.#openCallAt(process), canSort);
   }
 
+  /** Stores a newly invoked operation, and returns its row. */
   protected abstract invoke(event: HistoryEvent, process: number): number;
 
-  /** `outcome` is an index into `OUTCOMES`. */
+  /** Stores the completion of the operation in `row`. `outcome` is an index into `OUTCOMES`. */
   protected abstract complete(row: number, event: HistoryEvent, outcome: number): void;
 
   /** Called for each nemesis event. */
@@ -42,6 +46,7 @@ export abstract class EventPairing {
     return this.#order.at;
   }
 
+  /** True if the events arrived out of time order. */
   get isUnsorted(): boolean {
     return this.#order.isUnsorted;
   }
@@ -51,10 +56,12 @@ export abstract class EventPairing {
     return this.#order.line;
   }
 
+  /** The processes that are strings, such as `alice`, and not numbers. */
   protected get processNames(): readonly string[] {
     return this.#processNames.all;
   }
 
+  /** @throws HistoryError if the event contradicts the format or an earlier event */
   add(event: HistoryEvent): void {
     this.#order.check(event);
     this.#pair(event);

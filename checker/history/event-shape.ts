@@ -1,12 +1,13 @@
 import type { HistoryEvent } from './event.ts';
 import { isPlainObject } from './json.ts';
 
-/** Deeper values could overflow the stack. */
+/** The maximum nesting depth of a value. Deeper values could overflow the stack. */
 export const MAX_DEPTH = 500;
 export const TOO_DEEP: string = `expected value to be nested ${MAX_DEPTH} deep at most`;
 /** Makes V8 expect floats, so that it need not recompile the code when times pass 2^31. */
 export const FLOAT_ZERO: number = -0;
 
+/** Describes what is wrong with a malformed event. Returns null for a well-formed one. */
 export function findShapeProblem(event: unknown): string | null {
   if (typeof event !== 'object' || event === null || Array.isArray(event)) {
     return `expected an event, that is an object with index, process, type and f, got ${show(event)}`;
@@ -29,14 +30,15 @@ export function findShapeProblem(event: unknown): string | null {
   return value === undefined || isSmall(value) ? null : findValueProblem(value);
 }
 
+/** Returns the `index` of a possibly malformed event, or null if it has no valid index. */
 export function readValidIndex(event: unknown): number | null {
   const index = (event as Partial<HistoryEvent> | null | undefined)?.index;
   return isIndex(index) ? index : null;
 }
 
 /**
- * Integers from 2^53 up count as invalid, because JavaScript may round two different ones to the
- * same number.
+ * Describes why a value is not valid JSON, or returns null. Integers from 2^53 up count as invalid,
+ * because JavaScript may round two different ones to the same number.
  */
 function findValueProblem(value: unknown, depth = 0): string | null {
   if (typeof value === 'number') {
@@ -61,7 +63,7 @@ function findValueProblem(value: unknown, depth = 0): string | null {
   return null;
 }
 
-/** This runs for every event, and `===` is faster than a `Set`. */
+/** True for a valid event type. This runs for every event, and `===` is faster than a `Set`. */
 function isType(type: unknown): boolean {
   return type === 'invoke' || type === 'ok' || type === 'info' || type === 'fail';
 }

@@ -58,6 +58,10 @@ export interface RecordedEvent {
   readonly term?: number;
 }
 
+/**
+ * Returns the event, with `position` as its `index` if it has none. A value that is not an object
+ * is returned unchanged.
+ */
 export function withIndex(event: RecordedEvent, position: number): HistoryEvent {
   const hasIndex = typeof event !== 'object' || event === null || event.index !== undefined;
   return hasIndex ? (event as HistoryEvent) : { ...event, index: position };

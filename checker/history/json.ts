@@ -3,17 +3,23 @@ import type { Json } from './event.ts';
 /** A key for a `Map` or `Set` of JSON values. Equal values have equal keys. */
 export type JsonKey = string | number | boolean | null;
 
-/** A string gets a leading quote, so that the string `[1]` differs from the list `[1]`. */
+/**
+ * Converts a JSON value to a key for a `Map` or `Set`. Numbers, booleans and null stay as they are.
+ * Lists and objects become JSON text. A string gets a leading quote, so that the string `[1]`
+ * differs from the list `[1]`.
+ */
 export function jsonKey(value: Json): JsonKey {
   if (typeof value === 'string') return `"${value}`;
   return typeof value === 'object' && value !== null ? toCanonicalText(value) : value;
 }
 
+/** The inverse of `jsonKey`. */
 export function fromJsonKey(key: JsonKey): Json {
   if (typeof key !== 'string') return key;
   return key.startsWith('"') ? key.slice(1) : (JSON.parse(key) as Json);
 }
 
+/** Returns a string unchanged, and any other value as JSON text. */
 export function nameOf(value: Json): string {
   if (typeof value === 'string') return value;
   return Number.isInteger(value) ? String(value) : JSON.stringify(value);
@@ -28,6 +34,7 @@ export function sameJson(a: Json, b: Json): boolean {
   return jsonKey(a) === jsonKey(b);
 }
 
+/** Whether `start` is a prefix of the list: `[1,2,3]` begins with `[1,2]`, but not with `1`. */
 export function beginsWith(list: readonly Json[], start: Json): boolean {
   if (!isList(start) || start.length > list.length) return false;
   for (let at = 0; at < start.length; at++) {
@@ -41,7 +48,10 @@ export function isList(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-/** This also works for objects from an iframe or a `vm` context. */
+/**
+ * Whether the value is a plain object, not a class instance. This also works for objects from an
+ * iframe or a `vm` context.
+ */
 export function isPlainObject(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === null || Object.getPrototypeOf(prototype) === null;
@@ -58,6 +68,7 @@ function toCanonicalText(value: Json): string {
   return `{${properties.map(([k, v]) => `${JSON.stringify(k)}:${toCanonicalText(v)}`).join(',')}}`;
 }
 
+/** True if the list contains an object, directly or in a nested list. */
 function containsObject(list: readonly Json[]): boolean {
   return list.some((value) => {
     return typeof value === 'object' && value !== null && (!isList(value) || containsObject(value));

@@ -7,11 +7,12 @@ import { NameNumbers } from './table/name-numbers.ts';
 import { outcomeNumber } from './table/outcomes.ts';
 import { OperationTable } from './table/table.ts';
 
+/** One of the histories to merge, such as the file of one client. */
 export interface HistoryPart {
   readonly history: Paired;
-  /** The nanoseconds to add to this history's times when merging. */
+  /** The nanoseconds to add to this history's times when merging. Default: 0. */
   readonly startsAt?: number;
-  /** The total number of events in the histories before this one. */
+  /** The total number of events in the histories before this one. Default: 0. */
   readonly eventsBefore?: number;
   /**
    * This history's name, used to keep process names unique. If an earlier history also has a
@@ -26,6 +27,8 @@ export interface HistoryPart {
  *
  * Each operation gets a new id: the index that its `invoke` would have if the histories were
  * concatenated.
+ *
+ * @throws HistoryError if a process has overlapping operations, or if its times decrease
  */
 export function mergeHistories(parts: readonly HistoryPart[]): Paired {
   const length = parts.reduce((sum, { history }) => sum + history.table.length, 0);
@@ -79,10 +82,12 @@ function copyAnswer(operation: Operation, columns: Columns, row: number): void {
 /** Numbers the processes of the merged history, and checks that no process goes back in time. */
 class Clients {
   readonly #names = new NameNumbers<string>();
+  /** The processes of the histories that have been merged so far. */
   readonly #taken = new Set<number | string>();
   /** Maps each process of the current input history to its number in the merged history. */
   #numbers = new Map<number | string, number>();
   #part: string | undefined;
+  /** When the last operation of each process returned. */
   readonly #returnsAt = new Map<number, number>();
 
   get names(): readonly string[] {
@@ -138,6 +143,7 @@ function shiftToZero({ callsAt, returnsAt }: Columns): number {
   return first;
 }
 
+/** Returns the row numbers, sorted by time. */
 function sortRowsByTime(times: Float64Array): Int32Array {
   // The rows are nearly sorted. For such input, a plain array sorts faster than a typed array.
   const rows = Array.from(times, (_, row) => row);

@@ -33,12 +33,17 @@ export function paired(history: History): Paired {
   if (problem !== null) throw new TypeError(`expected a history, got ${problem}`);
   if ('table' in history) return history;
   if (areOperations(history)) return pairTimedOperations(history);
+  // Estimate the number of operations as half the number of events.
   const pairing = new Pairing(Array.isArray(history) ? history.length >> 1 : 0);
   let position = 0;
   for (const event of history) pairing.add(withIndex(event, position++));
   return pairing.paired;
 }
 
+/**
+ * Describes an argument that is not a history, and what to pass instead. Returns null if the
+ * argument is a history.
+ */
 function describeNonHistory(value: unknown): string | null {
   if (typeof value === 'string')
     return "a string; for a file, pass (await readOperations(file)).history, with readOperations from 'splitbrain/checker/formats'";

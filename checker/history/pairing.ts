@@ -20,6 +20,7 @@ import { OperationTable, TableRow } from './table/table.ts';
 const MIN_ROWS = 16;
 const LOG_STEPS: readonly unknown[] = ['send', ':send', 'poll', ':poll'];
 
+/** Pairs events into a table of operations, without keeping the events. */
 export class Pairing extends EventPairing {
   readonly #fs: NameNumbers<string> = new NameNumbers();
   readonly #keys: NameNumbers<string | null> = new NameNumbers();
@@ -30,12 +31,17 @@ export class Pairing extends EventPairing {
   readonly #givenUpAt = new Map<number, number>();
   readonly #extras = new Map<number, Extras>();
 
+  /** @param expected an estimate of the number of operations. The table grows as needed. */
   constructor(expected = 0) {
     super(true);
     this.#columns = allocateColumns(Math.max(MIN_ROWS, expected));
   }
 
-  /** Do not add more events afterwards. */
+  /**
+   * Returns the history as operations. Do not add more events afterwards.
+   *
+   * @throws HistoryError if the events were unsorted, and the times of a process are inconsistent
+   */
   get paired(): Paired {
     const paired = {
       table: new OperationTable(this.#rows, this.#columns, this.#names),

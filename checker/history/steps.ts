@@ -4,6 +4,7 @@ import { isList, sameJson } from './json.ts';
 /** One operation of a transaction: `["append","x",1]`, `["w","x",1]` or `["r","x",[1]]`. */
 export type TransactionStep = readonly [f: string, key: Json, value: Json];
 
+/** The operation name that marks an event as a transaction: `"f":"txn"`. */
 export const TXN = 'txn';
 
 export const READ = 0;
@@ -17,7 +18,10 @@ const KINDS: ReadonlyMap<unknown, number> = new Map(
   ),
 );
 
-/** A step is `[f, key, value]`; a read may also be `[f, key]`. */
+/**
+ * Returns the kind of a transaction step: `READ`, `APPEND` or `WRITE`. Returns undefined for
+ * anything that is not a step. A step is `[f, key, value]`; a read may also be `[f, key]`.
+ */
 export function kindOf(step: unknown): number | undefined {
   if (!Array.isArray(step)) return undefined;
   const f: unknown = step[0];
@@ -25,6 +29,7 @@ export function kindOf(step: unknown): number | undefined {
   return step.length === 3 || (step.length === 2 && kind === READ) ? kind : undefined;
 }
 
+/** True if the value is a non-empty list of transaction steps. */
 export function areSteps(value: unknown): value is readonly TransactionStep[] {
   return (
     Array.isArray(value) && value.length > 0 && value.every((step) => kindOf(step) !== undefined)
@@ -66,16 +71,18 @@ export function isWithoutAnswers(asked: Json | undefined, steps: Json | undefine
   return true;
 }
 
-/** Database drivers often return one in place of the other. */
+/** Converts 7 to "7" and "7" to 7. Database drivers often return one in place of the other. */
 export function swapNumberAndString(value: Json): string | number | undefined {
   if (typeof value === 'number') return String(value);
   return typeof value === 'string' && String(Number(value)) === value ? Number(value) : undefined;
 }
 
+/** True if `f` is one of the usual names for a transaction. */
 export function isTransaction(f: string): boolean {
   return /^(?:txn|tx|transact|transaction)$/i.test(f);
 }
 
+/** True if the value is a read-only transaction. */
 export function onlyReads(value: Json | undefined): boolean {
   return isList(value) && value.every((step) => kindOf(step) === READ);
 }

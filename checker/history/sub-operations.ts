@@ -14,11 +14,14 @@ import type { Operation } from './operation.ts';
  */
 const FIRST_EXTRA_ID = -2;
 
-/** The ids are unique within one object, such as one queue. */
+/** Assigns ids to sub-operations. The ids are unique within one object, such as one queue. */
 export class SubOperationIds {
   #nextId = FIRST_EXTRA_ID;
 
   /**
+   * Gives each of `parts` an id, and marks it as a sub-operation of `recorded`.
+   *
+   * @param recorded the operation in the history, such as a drain
    * @param parts what it was split into, such as dequeues, in the order in which they take effect
    */
   assign(recorded: Operation, parts: readonly Operation[]): Operation[] {
@@ -43,23 +46,32 @@ export function createSuccessor(operation: Operation, others: readonly Operation
   };
 }
 
+/** Whether the id appears in the recorded history. Negative ids are made up for sub-operations. */
 export function isRecordedId(id: number): boolean {
   return id >= 0;
 }
 
+/** Returns the id in the recorded history: for a dequeue split off a drain, the drain's id. */
 export function recordedId(operation: Operation): number {
   return operation.partOf?.id ?? operation.id;
 }
 
+/** Returns a sub-operation's index within its parent, from 0. Returns 0 for other operations. */
 export function partIndex(operation: Operation): number {
   return operation.partOf?.index ?? 0;
 }
 
+/** A comparator that sorts operations by id, and keeps sub-operations together and in order. */
 export function compareRecorded(a: Operation, b: Operation): number {
   return recordedId(a) - recordedId(b) || partIndex(a) - partIndex(b);
 }
 
-/** @param operations must include every operation that `ids` refers to */
+/**
+ * Converts ids to those of the recorded history. If drain 7 was split into the dequeues 7, -2 and
+ * -3, then `[4, 7, -2, -3]` becomes `[4, 7]`.
+ *
+ * @param operations must include every operation that `ids` refers to
+ */
 export function toRecordedIds(
   ids: readonly number[],
   operations: Iterable<Operation>,

@@ -10,19 +10,23 @@ const MAX_LENGTH = 80;
  */
 const KEY_END = 16;
 
+/** Formats a value for a message, and truncates it if it is long. */
 export function valueText(value: Json | undefined): string {
   const text = JSON.stringify(value ?? null);
   return text.length > MAX_LENGTH ? `${partOf(text, 0, MAX_LENGTH)}…` : text;
 }
 
+/** Whether the value is too long to show in full in a message. */
 export function isLongValue(value: Json | undefined): boolean {
   return JSON.stringify(value ?? null).length > MAX_LENGTH;
 }
 
+/** Returns `once`, `2 times`, and so on. */
 export function timesText(count: number): string {
   return count === 1 ? 'once' : `${count} times`;
 }
 
+/** Formats a key for a message. A null key is shown as "the register" by default. */
 export function keyText(key: string | null, withoutKey = 'the register'): string {
   if (key === null) return withoutKey;
   const isLong = key.length > 3 * KEY_END;
@@ -36,6 +40,11 @@ export function callText({ f, input }: Operation): string {
   return input === undefined || input === null ? f : `${f}(${valueText(input)})`;
 }
 
+/**
+ * Describes a read's answer for a message: `read 7`, or `got the error "not-found"`.
+ *
+ * @param value the text to show instead of the output
+ */
 export function readText({ output, error }: Operation, value: string = valueText(output)): string {
   return error === undefined ? `read ${value}` : `got the error ${formatError(error)}`;
 }
@@ -53,6 +62,7 @@ export function momentText(clock: ClockKind, moments: readonly number[]): (at: n
   return (at) => `${seconds(at, digits)} s`;
 }
 
+/** Formats an error for a message. Adds quotes, unless the error is a JSON list or object. */
 function formatError(error: string): string {
   try {
     return valueText(/^[[{]/.test(error) ? JSON.parse(error) : error);

@@ -58,6 +58,7 @@ interface Moment {
   readonly isNew: boolean;
 }
 
+/** Describes what is wrong with the operation's error or times. Returns null if they are valid. */
 function findOperationProblem(operation: TimedOperation): string | null {
   const { callAt, returnAt, outcome } = operation;
   const error: unknown = operation.error ?? '';
@@ -79,8 +80,10 @@ function findOperationProblem(operation: TimedOperation): string | null {
   return `expected returnAt to be callAt, ${callAt}, or later, got ${returnAt}`;
 }
 
+/** The names of read-only operations. */
 const READS: readonly string[] = ['read', 'get', 'contains'];
 
+/** Derives the outcome of a returned operation from its error. */
 export function inferOutcome(f: string, error: string | undefined): Outcome {
   if (error === undefined || error === '') return 'ok';
   const finding = findingIn(error);
@@ -93,6 +96,7 @@ export function inferOutcome(f: string, error: string | undefined): Outcome {
 
 type Fields = { -readonly [K in keyof RecordedEvent]: RecordedEvent[K] };
 
+/** Converts an operation to its invocation and its completion. */
 export function toEvents(
   operation: TimedOperation,
   position: number,
@@ -120,6 +124,8 @@ export function toEvents(
 /**
  * Builds a history from timed operations, which may be unsorted. Each operation's id is its index
  * in `operations`.
+ *
+ * @throws HistoryError if an operation does not have the right shape, or contradicts another
  */
 export function pairTimedOperations(operations: readonly TimedOperation[]): Paired {
   const pairing = new Pairing(operations.length);
@@ -156,8 +162,9 @@ function toMoments(operation: TimedOperation, position: number): Moment[] {
 }
 
 /**
- * At equal times, the returns of running operations come before new calls. Otherwise a process that
- * returns at 20 and calls again at 20 would have two open operations.
+ * Sorts calls and returns by time. At equal times, the returns of running operations come before
+ * new calls. Otherwise a process that returns at 20 and calls again at 20 would have two open
+ * operations.
  */
 function sortMoments(moments: Moment[]): Moment[] {
   return moments.sort(

@@ -62,6 +62,7 @@ export function addRuntimeChecks(model: Model): Model {
   };
 }
 
+/** Makes the functions of `monotonic` throw a `ModelError` unless they return numbers. */
 function checkNumbers(model: string, monotonic: Monotonic): Monotonic {
   const expectNumber = (
     from: () => string,
@@ -94,6 +95,7 @@ function checkNumbers(model: string, monotonic: Monotonic): Monotonic {
   };
 }
 
+/** Says how a step contradicts what `monotonic` promises; null if it does not. */
 function findNumberProblem(
   monotonic: Monotonic,
   state: Json,
@@ -109,6 +111,11 @@ function findNumberProblem(
   return `accepted an answer with the ${name} ${shown}, but its new state has ${after}. Refuse such an answer, or fix monotonic.`;
 }
 
+/**
+ * Runs a call to the custom model, and rethrows any error as a `ModelError`.
+ *
+ * @param from describes the call, for the error message
+ */
 function attempt<T>(model: string, from: () => string, action: () => T): T {
   try {
     return action();
@@ -159,6 +166,7 @@ export function copyProperties(model: Model): Model {
   return parts as unknown as Model;
 }
 
+/** Thrown for a part of a state that is not a JSON value. */
 class NotJson {
   readonly value: unknown;
   /** The kind of value, such as `a Map`. */
@@ -172,6 +180,11 @@ class NotJson {
   }
 }
 
+/**
+ * Copies a state deeply.
+ *
+ * @throws NotJson if a part of it is not a JSON value
+ */
 function copyState(state: unknown): Json {
   // Allow a state of ±Infinity: a model that tracks a maximum often starts at -Infinity. Inside a
   // list or object, Infinity is rejected, because `jsonKey` would turn it into null.
@@ -194,7 +207,7 @@ function copyValue(value: unknown): Json {
   return properties;
 }
 
-/** Much faster than comparing with `keyOf`. */
+/** True if the copy still deeply equals the state. Much faster than comparing with `keyOf`. */
 function isUnchanged(copy: unknown, state: Json): boolean {
   if (typeof state !== 'object' || state === null) return copy === state;
   if (typeof copy !== 'object' || copy === null) return false;

@@ -2,10 +2,15 @@ import type { Operation } from '../history/operation.ts';
 
 /** What the error of a failed operation says about the object. */
 export type FailureMeaning =
+  /** The queue was empty. */
   | 'empty'
+  /** There was no such key or element. */
   | 'not found'
+  /** The key or element already existed. */
   | 'exists'
+  /** The key's version was not the expected one. */
   | 'other version'
+  /** A cas did not find the expected value. */
   | 'other value'
   /** The operation may have taken effect despite the error. */
   | 'maybe'
@@ -91,6 +96,7 @@ function interpretFalsyAnswer({ f, input, output }: Operation): FailureMeaning |
   return f === 'cas' && output === false ? 'other value' : null;
 }
 
+/** Returns what an error message reveals about the object; null if it reveals nothing. */
 export function findingIn(error: string): FailureMeaning | null {
   const letters = normalizeErrorName(headOfError(error));
   // Strip the usual prefixes and suffixes, as in `ErrKeyNotFound` and `KeyNotFoundException`.
@@ -102,6 +108,7 @@ export function findingIn(error: string): FailureMeaning | null {
   );
 }
 
+/** Extracts the error's name from a message that also has details. */
 export function headOfError(error: string): string {
   // Jepsen often writes a list of a keyword and details: `[:not-found "x"]`.
   // gRPC writes `rpc error: code = NotFound desc = …`.

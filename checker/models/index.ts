@@ -39,13 +39,19 @@ export const models: readonly Model[] = [
 /** Every model that `--model` accepts: `models`, plus presets that imitate other checkers. */
 export const namedModels: readonly Model[] = [...models, ...presets];
 
+/** The models that `withInitialValue` and `withInitialValues` have returned. */
 const initialValueVariants = new WeakSet<Model>();
 
-/** Compares identity, because a custom model may reuse a name. */
+/** True for a built-in model. Compares identity, because a custom model may reuse a name. */
 export function isBuiltIn(model: Model): boolean {
   return namedModels.includes(model) || initialValueVariants.has(model);
 }
 
+/**
+ * Looks up a model by name, or wraps a custom model in runtime checks.
+ *
+ * @throws RangeError if no model has this name
+ */
 export function modelOf(model: string | Model): Model {
   if (typeof model === 'string') return modelByName(model);
   return isBuiltIn(model) ? model : addRuntimeChecks(model);
@@ -116,12 +122,20 @@ export function withInitialValues(
   return registerVariant({ ...others, initialValues: { ...others.initialValues, ...values } });
 }
 
+/** Returns the model for one key, with that key's own initial value if it has one. */
 export function modelOfKey(model: Model, key: string | null): Model {
   const { initialValues: values } = model;
   if (values === undefined || key === null || !Object.hasOwn(values, key)) return model;
   return withInitialValue(model, values[key] as Json);
 }
 
+/**
+ * Returns the built-in model that `model` is based on, with its default initial value.
+ *
+ * @param needed the optional property that the model must have, such as `objectionToInitial`
+ * @param lack what is missing, for the error message: `model 'x' has <lack>`
+ * @throws RangeError if the model is not built in, or lacks that property
+ */
 function findBaseModel(model: string | Model, needed: keyof Model, lack: string): Model {
   const known = typeof model === 'string' ? modelByName(model) : model;
   if (isBuiltIn(known) && known[needed] !== undefined) return modelByName(known.name);
@@ -151,6 +165,7 @@ export function modelByName(name: string): Model {
   );
 }
 
+/** The Levenshtein distance between two names. */
 function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, j) => j);
   for (const [i, letter] of [...a].entries()) {

@@ -4,10 +4,12 @@ import type { Operation } from '../history/operation.ts';
 
 // Building blocks for `Model.objection`. Each `reject…` function returns a message, or null.
 
+/** Rejects an operation that the model does not support. */
 export function rejectUnknownOperation({ f }: Operation, known: readonly string[]): string | null {
   return known.includes(f) ? null : `expected f to be one of ${known.join(', ')}, got '${f}'`;
 }
 
+/** Rejects an `ok` that lacks its result. */
 export function rejectMissingAnswer({ f, outcome, output }: Operation): string | null {
   if (outcome !== 'ok' || output !== undefined) return null;
   return `expected the ok of ${f} to carry the value it saw, got none; write null if there was no value, or pass --fields optional=value if the file leaves null out`;
@@ -32,6 +34,7 @@ export function rejectReadArgument({ f, input, output, outcome }: Operation): st
 const MULTI_OBJECT_ADVICE =
   'this model checks operations on one object at a time, not on several. For those, pass --consistency (docs/check-transactions.md), or write a model of your own: docs/write-a-model.md';
 
+/** Rejects a transaction over several objects, such as `[["w",1,5],["w",2,6]]`. */
 export function rejectTransaction({ f, input }: Operation): string | null {
   if (!isList(input) || !isTransaction(input)) return null;
   return `expected the value of ${f} to be about one object, got ${JSON.stringify(input)}; ${MULTI_OBJECT_ADVICE}`;
@@ -43,7 +46,7 @@ export function isZeroValue(value: Json | undefined): value is undefined | null 
   return value === undefined || value === null || value === 0 || value === '' || value === false;
 }
 
-/** Invocations often have null where a result will go. */
+/** True if a list or object contains null. Invocations often have null where a result will go. */
 function containsNull(value: Json): boolean {
   return typeof value === 'object' && value !== null && Object.values(value).includes(null);
 }
@@ -59,21 +62,28 @@ function isTransaction(value: Json): boolean {
   return isList(value) && value.length > 0 && value.every(isPart);
 }
 
+/** Rejects an invocation that lacks its argument. */
 export function rejectMissingArgument({ f, input }: Operation): string | null {
   return input === undefined ? `expected the invoke of ${f} to carry a value, got none` : null;
 }
 
+/** Rejects an argument to an operation that takes none. A zero value such as 0 or "" is allowed. */
 export function rejectArgument({ f, input }: Operation): string | null {
   if (isZeroValue(input)) return null;
   return `expected the invoke of ${f} to carry no value, got ${JSON.stringify(input)}`;
 }
 
-/** Go clients log "" when there is no result. */
+/** True for a plain acknowledgement such as "OK". Go clients log "" when there is no result. */
 export function isConfirmation(answer: Json): boolean {
   return answer === true || answer === 'OK' || answer === 'ok' || answer === '';
 }
 
-/** @param isCounted true if the answer may also be 1, the number of elements changed */
+/**
+ * Rejects an unexpected answer to an operation that has no result, such as a write. The answer must
+ * be absent, repeat the argument, or be an acknowledgement such as "OK".
+ *
+ * @param isCounted true if the answer may also be 1, the number of elements changed
+ */
 export function rejectDifferentAnswer(
   { f, input, output }: Operation,
   isCounted = false,
@@ -84,10 +94,12 @@ export function rejectDifferentAnswer(
   return `expected the ok of ${f} to carry what its invoke carried, ${sent}, got ${got}; ${adviseOnAnswer(output)}`;
 }
 
+/** Returns advice on how to fix an unexpected `answer`, for the end of an error message. */
 export function adviseOnAnswer(answer: Json): string {
   return answer === false ? 'write fail if it did not happen' : 'leave out other answers';
 }
 
+/** Returns the message for a value of the wrong type. */
 export function describeWrongType(what: string, type: string, value: Json | undefined): string {
   return `expected ${what} to be ${type}, got ${JSON.stringify(value ?? null)}`;
 }

@@ -10,7 +10,12 @@ import { operation } from './state-operations.ts';
  */
 const MAX_INITIAL_VALUES = 1_000;
 
-/** @returns null if there are more than `max` */
+/**
+ * Returns the states that a linearization may start from: the model's initial state, or several
+ * candidates if the initial value is unknown.
+ *
+ * @returns null if there are more than `max`
+ */
 export function possibleStarts(
   model: Model,
   operations: readonly Operation[],
@@ -20,6 +25,7 @@ export function possibleStarts(
   return model.possibleInitialValues?.(operations, max) ?? null;
 }
 
+/** Returns a variant of a built-in model whose initial value is unknown. */
 export function withUnknownInitialValue(model: Model): Model {
   // The hints `states` and `simplify` assume a single known initial state.
   const { states: _, simplify: __, ...rest } = model;
@@ -34,6 +40,7 @@ export function withUnknownInitialValue(model: Model): Model {
   };
 }
 
+/** Finds an initial value that makes this order valid; undefined if there is none. */
 export function findInitialValue(model: Model, order: Iterable<Operation>): Json | undefined {
   const first: Operation[] = [];
   for (const { f, input, output, outcome } of order) {
@@ -54,8 +61,8 @@ export function findInitialValue(model: Model, order: Iterable<Operation>): Json
 }
 
 /**
- * The explanation assumes the most favorable case: if the violating operation read 7, it assumes
- * that the object started as 7.
+ * Explains a violation when the initial value is unknown. The explanation assumes the most
+ * favorable case: if the violating operation read 7, it assumes that the object started as 7.
  */
 function explainFromAnyValue(model: Model, violation: Violation): string | null {
   const { operations, violatingOperation } = violation;

@@ -8,6 +8,7 @@ import type { ClockKind, Operation } from '../history/operation.ts';
 import { callText, keyText, momentText, valueText } from '../history/text.ts';
 import type { Violation } from './model.ts';
 
+/** The object that an explanation is about. */
 export interface ObjectHistory {
   readonly key: string | null;
   readonly clock: ClockKind;
@@ -15,16 +16,23 @@ export interface ObjectHistory {
   readonly operations: readonly Operation[];
 }
 
+/** Helpers for writing one sentence of an explanation. They name the object and format times. */
 export interface Wording {
   /** The object's key, or a noun such as `the queue` if the history has no keys. */
   readonly where: string;
   /** Formats a time: `1.204 s`, or `event 12` if the history has no times. */
   at(moment: number): string;
-  /** Formats an interval: `(called at 1.201 s, answered at 1.204 s)`. */
+  /**
+   * Formats an interval: `(called at 1.201 s, answered at 1.204 s)`.
+   *
+   * @param answer text to insert after the word `answered`
+   */
   when(operation: Operation, answer?: string): string;
 }
 
 /**
+ * Creates the `Wording` for one sentence.
+ *
  * @param noun the object's name if it has no key, such as `the queue`
  * @param about the operations and times in the sentence. Times are printed with enough digits to
  *   distinguish them
@@ -46,6 +54,11 @@ export function createWording(
   return { where: keyText(key, noun), at, when };
 }
 
+/**
+ * Returns the helpers that name the object and format times in a sentence about a violation.
+ *
+ * @param others the operations and times that the sentence mentions besides the violating operation
+ */
 export function wordViolation(
   { clock, violatingOperation }: Violation,
   noun: string,
@@ -71,11 +84,13 @@ export function collectNamed<T>(explain: () => T): readonly [T, readonly Operati
   }
 }
 
+/** Names an operation by its caller: `process 2`. */
 export function nameProcess(operation: Operation): string {
   named?.push(operation);
   return `process ${operation.process}`;
 }
 
+/** Describes a call, for example `write(9) by process 2`. */
 export function describeCall(operation: Operation): string {
   return `${callText(operation)} by ${nameProcess(operation)}`;
 }
@@ -95,6 +110,8 @@ export function summarizeList(list: readonly Json[], relevant: readonly Json[]):
 /**
  * Returns a phrase such as `7 was never written`. If the value was written with another type ("7"
  * instead of 7), the phrase says so, because database drivers often return numbers as strings.
+ *
+ * @param operations all operations on the object
  */
 export function describeUnwritten(
   value: Json,

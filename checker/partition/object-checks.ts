@@ -4,6 +4,7 @@ import { buildObjectResult, limitMinimizing } from './object-result.ts';
 import type { Partition } from './partition.ts';
 import { RoundRobin } from './round-robin.ts';
 
+/** The limits of a check, and its clock. */
 interface CheckLimits {
   readonly nowMs: () => number;
   /** When the check began, on the clock of `nowMs`. */
@@ -14,6 +15,7 @@ interface CheckLimits {
   readonly stopAtViolation: boolean;
 }
 
+/** The results of objects that worker threads decided. */
 export type WorkerResults = ReadonlyMap<Partition, PartitionResult>;
 
 /** Decides the objects of a history incrementally, so that the caller can pause or stop. */
@@ -44,11 +46,12 @@ export class ObjectChecks {
     this.stopIf(this.#rounds.hasRefuted);
   }
 
+  /** Stops the check if `stopAtViolation` is set and this or another thread found a violation. */
   stopIf(hasViolation: boolean): void {
     this.isStopped ||= this.limits.stopAtViolation && hasViolation;
   }
 
-  /** This verifies orders and minimizes counterexamples. */
+  /** Returns the result of every object. This verifies orders and minimizes counterexamples. */
   results(elsewhere: WorkerResults = new Map()): PartitionResult[] {
     for (const { verdict } of elsewhere.values()) this.stopIf(verdict === 'violation');
     const { nowMs, startMs, timeLimitMs, memoryLimitBytes, minimizingMs } = this.limits;

@@ -35,13 +35,19 @@ const MAX_OPERATIONS_TO_MINIMIZE = 100;
 /** The search gets this many steps to find culprits for a violation that a dive or a sweep found. */
 const STEPS_FOR_CULPRITS = 400_000;
 
+/** The limits of a check. They bound the work on a counterexample, and appear in messages. */
 interface ResultLimits extends CounterexampleLimits {
   readonly timeLimitMs: number;
   /** Whether the check stopped early because an object has a violation. */
   readonly isStopped: boolean;
 }
 
-/** @param endMs when the whole check must end, on the clock of `nowMs` */
+/**
+ * Starts the time budget for minimizing counterexamples. Returns a function `hasTime(share)`: for
+ * example, `hasTime(0.5)` is true until half of the budget is spent.
+ *
+ * @param endMs when the whole check must end, on the clock of `nowMs`
+ */
 export function limitMinimizing(
   minimizingMs: number,
   endMs: number,
@@ -52,6 +58,12 @@ export function limitMinimizing(
   return (share) => nowMs() < startMs + share * leftMs;
 }
 
+/**
+ * Builds the result for one object. If a linearization was found, it is verified by replaying it.
+ * If a violation was found, it is minimized and explained.
+ *
+ * @throws ContradictionError if a linearization fails its replay, or the culprits have an order
+ */
 export function buildObjectResult(partition: Partition, limits: ResultLimits): PartitionResult {
   const { subject, rows, outcome: decided, progress } = partition;
   const { ids, outcomes } = rows;
@@ -86,7 +98,9 @@ export function buildObjectResult(partition: Partition, limits: ResultLimits): P
   return result.verdict === 'inconclusive' ? addProgress(result, partition, limits) : result;
 }
 
-/** The verdict stands even if explaining fails, unless it shows a contradiction. */
+/**
+ * Makes the counterexample. The verdict stands even if that fails, unless it shows a contradiction.
+ */
 function explain(
   partition: Partition,
   decided: Refutation,
@@ -121,6 +135,7 @@ function countAnswersBefore({ returnAt }: Operation, { operations }: Subject): n
   return operations.filter((one) => one.returnAt < returnAt && isRecordedId(one.id)).length;
 }
 
+/** Adds to an `inconclusive` result which limit was reached, and how far the check had got. */
 function addProgress(
   result: PartitionResult,
   partition: Partition,
@@ -146,6 +161,7 @@ function addProgress(
   return { ...result, exhausted, explained, unexplained };
 }
 
+/** Returns the obstacle of the search that got furthest. */
 function findObstacle({ progress }: Partition): Obstacle | null {
   const [obstacle, { search }] = [findTimeoutObstacle(progress), progress];
   const operation = search?.furthest.violatingOperation;

@@ -32,11 +32,17 @@ interface Classification {
   readonly rows: Rows;
 }
 
+/**
+ * Divides operations into objects: one per key, or only one if the model is not per key.
+ *
+ * @throws HistoryError if an operation is malformed for the model
+ */
 export function splitIntoObjects(history: Paired, model: Model): ObjectRows[] {
   const objects = splitRecordedObjects(history, model);
   return model.expand === undefined ? objects : objects.map((one) => expandAll(one, model));
 }
 
+/** Splits each compound operation, such as a drain. If there is none, returns the same object. */
 function expandAll(object: ObjectRows, model: Model): ObjectRows {
   const expand = (operation: Operation) => model.expand?.(operation) ?? null;
   let isSame = true;
@@ -68,7 +74,10 @@ function splitRecordedObjects({ table }: Paired, model: Model): ObjectRows[] {
   });
 }
 
-/** Failed operations did not happen, and an unanswered read neither changes nor proves anything. */
+/**
+ * Whether a linearization may need the operation. Failed operations did not happen, and an
+ * unanswered read neither changes nor proves anything.
+ */
 export function isCandidate(operation: Operation, model: Model): boolean {
   const { outcome } = operation;
   if (outcome === 'ok' || outcome === 'mismatch') return true;
@@ -108,6 +117,9 @@ function classify(table: OperationTable, model: Model): Classification {
 }
 
 /**
+ * Applies the model's `interpret` to every operation. For example, a read that failed with
+ * `not-found` becomes a read of null.
+ *
  * A built-in model gets each operation as a view into the table, which is cheap. A custom model
  * gets a plain object instead, because that model may keep or copy the operation.
  */
@@ -119,6 +131,7 @@ function interpretAll(model: Model, table: OperationTable): Rows {
   return table.interpret(model.interpret, model.interpretsOnlyErrors);
 }
 
+/** Returns each index `i` for which `marks[i]` is 1. */
 function findMarkedPositions(marks: Uint8Array): Int32Array {
   let count = 0;
   for (let position = 0; position < marks.length; position++) count += marks[position] as number;
@@ -129,6 +142,7 @@ function findMarkedPositions(marks: Uint8Array): Int32Array {
   return positions;
 }
 
+/** Filters a list of row numbers, keeping those whose entry in `marks` is 1. */
 function select(positions: Int32Array, marks: Uint8Array): Int32Array {
   let count = 0;
   for (const position of positions) count += marks[position] as number;
@@ -139,6 +153,7 @@ function select(positions: Int32Array, marks: Uint8Array): Int32Array {
   return selected;
 }
 
+/** Returns, for each object, the row numbers of its operations in the history's table. */
 function groupByObject(objects: Int32Array, count: number): Int32Array[] {
   const sizes = new Int32Array(count);
   for (const object of objects) sizes[object] = (sizes[object] as number) + 1;

@@ -18,6 +18,7 @@ import { findDeadline } from '../timeouts/schedule.ts';
 import { suitsTimeouts } from '../timeouts/timeout-searches.ts';
 import { isCandidate, splitIntoObjects } from './objects.ts';
 
+/** A strategy at work on one object. */
 interface Runner {
   readonly strategy: Strategy;
   /** Its start, plus its steps divided by its share. The lowest goes next. Infinity when it has ended. */
@@ -25,12 +26,14 @@ interface Runner {
   work?: Work;
 }
 
+/** The part of a history that belongs to one object. It lets the strategies take turns on it. */
 export class Partition implements Task {
   readonly subject: Subject;
   readonly rows: Rows;
   readonly context: CheckContext;
   readonly progress: Progress = {};
   outcome: Outcome | null = null;
+  /** True if all strategies have ended without an outcome. */
   hasGivenUp = false;
   readonly #strategies: readonly Strategy[];
   #runners: Runner[] = [];
@@ -52,6 +55,7 @@ export class Partition implements Task {
     return this.rows.list;
   }
 
+  /** Whether it is certain that there is no linearization. */
   get isRefuted(): boolean {
     return this.outcome !== null && this.outcome.kind !== 'order';
   }
@@ -78,11 +82,13 @@ export class Partition implements Task {
     return this.outcome === null;
   }
 
+  /** Stops the strategies, and frees their memory. */
   abandon(): void {
     for (const { work } of this.#runners) work?.return(null);
     this.#runners = [];
   }
 
+  /** Says why an order is no linearization of the object. Returns null if it is one. */
   replay(order: readonly number[]): string | null {
     const { model, timeouts } = this.context;
     if (timeouts === undefined || !this.#hasDeadlines) return replay(this.rows, order, model);
@@ -114,12 +120,18 @@ export class Partition implements Task {
   }
 }
 
+/**
+ * Divides a history into objects: one per key, or only one if the model is not per key.
+ *
+ * @throws HistoryError if an operation is malformed for the model
+ */
 export function createPartitions(history: Paired, context: CheckContext): Partition[] {
   return splitIntoObjects(history, context.model).map(({ key, rows, candidates }) => {
     return new Partition(new RowSubject(key, history.clock, candidates), rows, context);
   });
 }
 
+/** The operations on one object, as engines receive them. `operations` is built on first use. */
 class RowSubject implements Subject {
   readonly key: string | null;
   readonly clock: ClockKind;
@@ -142,6 +154,7 @@ class RowSubject implements Subject {
   }
 }
 
+/** Leaves out failed operations and unanswered reads. */
 export function selectCandidates(
   operations: readonly Operation[],
   model: Model,

@@ -1,13 +1,15 @@
 import type { Partition } from './partition.ts';
 
 /**
- * A slice is long enough that reading the clock costs little, and short enough that a time limit is
- * barely exceeded.
+ * The target duration of a time slice. A slice is long enough that reading the clock costs little,
+ * and short enough that a time limit is barely exceeded.
  */
 const SLICE_MS = { min: 1, max: 4 };
+/** The initial and the maximum number of search steps per slice. */
 const FIRST_SLICE_STEPS = 50;
 const MAX_SLICE_STEPS = 1_000_000;
 
+/** The conditions that stop `RoundRobin` before all objects are decided. */
 export interface StopConditions {
   readonly nowMs: () => number;
   /** The deadline, on the clock of `nowMs`. */
@@ -17,18 +19,23 @@ export interface StopConditions {
 }
 
 /**
- * Gives each object a short time slice in turn, so that a hard object does not delay an easy one.
+ * Gives each object a short time slice in turn, so that a hard object does not delay an easy one. A
+ * round gives one slice to every undecided object. Rounds repeat until all objects are decided or
+ * time runs out.
  *
  * The number of search steps per slice adapts to the measured time, because a step can take a
  * thousand times longer in one model than in another.
  */
 export class RoundRobin {
+  /** True once an object is known to have a violation. */
   hasRefuted = false;
   readonly #partitions: readonly Partition[];
   readonly #end: StopConditions;
+  /** The objects that get a time slice in this round. */
   #round: readonly Partition[];
   /** The number of objects that have had their time slice in this round. */
   #served = 0;
+  /** The objects for the next round: they had their slice and are still undecided. */
   #next: Partition[] = [];
 
   constructor(partitions: readonly Partition[], end: StopConditions) {
@@ -47,7 +54,7 @@ export class RoundRobin {
     return [...this.#next, ...this.#round.slice(this.#served)];
   }
 
-  /** Yields after every slice, so that the caller can do other work or stop. */
+  /** Runs the rounds. Yields after every slice, so that the caller can do other work or stop. */
   *run(): Generator<void> {
     try {
       yield* this.#runSlices();

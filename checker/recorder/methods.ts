@@ -2,6 +2,7 @@ import type { Json, RecordedEvent } from '../history/event.ts';
 import { isPlainObject, jsonKey } from '../history/json.ts';
 import { areSteps, TXN } from '../history/steps.ts';
 
+/** Describes how calls of a client's method are recorded. */
 export interface Method {
   /** How many arguments after the key are recorded as the input. Later arguments are ignored. */
   readonly values: number;
@@ -15,6 +16,7 @@ const look = (values: number): Method => ({ values, returns: 'value', isPure: tr
 const change = (values: number): Method => ({ values, returns: 'nothing', isPure: false });
 const transact: Method = { values: 1, returns: 'value', isPure: false };
 
+/** The methods that are recorded by default: those of the built-in models, and transactions. */
 export const builtInMethods: ReadonlyMap<string, Method> = new Map<string, Method>([
   ['read', look(0)],
   ['get', look(0)],
@@ -40,13 +42,15 @@ export const ownMethod: Method = {
   isPure: false,
 };
 
+/** The fields that the invocation and the completion of a call share. */
 export type Call = Pick<RecordedEvent, 'f' | 'key' | 'value'>;
 
+/** How a call ended. */
 export type Completion = Pick<RecordedEvent, 'type' | 'value' | 'error'>;
 
 /**
- * The first argument is the key, as in `enqueue('q', 5)`. A built-in method may be called without
- * the key, as in `enqueue(5)`.
+ * Converts the arguments of a call to event fields. The first argument is the key, as in
+ * `enqueue('q', 5)`. A built-in method may be called without the key, as in `enqueue(5)`.
  *
  * @returns null if the call is not to be recorded, like a `transact` that takes a function
  */
@@ -63,6 +67,11 @@ export function toCall(f: string, method: Method, args: readonly unknown[]): Cal
   };
 }
 
+/**
+ * Returns the completion of a call that returned `answer`.
+ *
+ * @throws TypeError if the answer is not JSON, or if a cas did not return a boolean
+ */
 export function toCompletion({ returns }: Method, answer: unknown): Completion {
   if (returns === 'nothing') return { type: 'ok' };
   if (returns === 'value') return { type: 'ok', value: copyAsJson(answer) };
@@ -73,6 +82,10 @@ export function toCompletion({ returns }: Method, answer: unknown): Completion {
   return answer ? { type: 'ok' } : { type: 'fail', error: 'mismatch' };
 }
 
+/**
+ * Returns the completion of a call that threw. The outcome is unknown (`info`), unless the method
+ * is read-only or the error has `definite: true`.
+ */
 export function toFailure({ isPure }: Method, error: unknown): Completion {
   const isDefinite =
     (error as { readonly definite?: unknown } | null | undefined)?.definite === true;
@@ -80,7 +93,7 @@ export function toFailure({ isPure }: Method, error: unknown): Completion {
   return { type: isDefinite || isPure ? 'fail' : 'info', error: text };
 }
 
-/** Different lists and objects give different strings. */
+/** Converts a key to a string. Different lists and objects give different strings. */
 function formatKey(key: unknown): string {
   const hasParts = typeof key === 'object' && key !== null;
   const isJson = hasParts && (Array.isArray(key) || isPlainObject(key));
@@ -95,6 +108,10 @@ function copyAsJson(value: unknown): Json {
   return JSON.parse(JSON.stringify(value, replaceNonJson)) as Json;
 }
 
+/**
+ * A replacer for `JSON.stringify`. Converts a BigInt to a number or a string, and a `Map` or `Set`
+ * to a sorted list.
+ */
 function replaceNonJson(_name: string, value: unknown): unknown {
   if (typeof value === 'bigint') {
     const number = Number(value);

@@ -70,7 +70,7 @@ export class Recorder implements Iterable<RecordedEvent> {
   }
 
   /**
-   * As in Jepsen, a process is never reused after an `info`.
+   * Runs and records one call. As in Jepsen, a process is never reused after an `info`.
    *
    * @param idle the ids of the processes that are free to make a call
    */

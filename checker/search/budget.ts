@@ -13,6 +13,7 @@ export function limitSteps(maxSteps: number, hasTime = () => true): Budget {
   };
 }
 
+/** Runs work to its end, or until the budget is used up. */
 export function finish<Result>(
   work: Generator<number, Result | null>,
   budget: Budget = () => true,
@@ -24,6 +25,7 @@ export function finish<Result>(
   }
 }
 
+/** Runs a search until it ends or the budget is used up. */
 export function runSearch(search: Search, budget: Budget): Search {
   finish(search.work(STEPS_PER_SLICE), budget);
   return search;

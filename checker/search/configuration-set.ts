@@ -5,8 +5,9 @@ const FIRST_CAPACITY = 16;
 const NO_ROWS: Int32Array = new Int32Array(0);
 
 /**
- * The search's visited set, like Porcupine's cache. Each entry is a row of 32-bit words in one hash
- * table with open addressing.
+ * The search's visited set, like Porcupine's cache. An entry is a "configuration": the index of the
+ * next return, the object's state, and a bit mask of the linearized pending operations. Each entry
+ * is a row of 32-bit words in one hash table with open addressing.
  *
  * Suppose that configurations A and B differ only in that B has also used up an info write(3).
  * Every order that continues from B also continues from A. We say that A "dominates" B, and B is
@@ -38,8 +39,8 @@ export class ConfigurationSet {
   }
 
   /**
-   * Returns false if the set has the entry already, or has an entry that differs only by using a
-   * subset of its info operations.
+   * Adds an entry. Returns false if the set has it already, or has an entry that differs only by
+   * using a subset of its info operations.
    */
   add(event: number, state: number, mask: ArrayLike<number>): boolean {
     const isFull = this.#size * 2 >= this.#capacity && !this.#grow();
@@ -62,6 +63,7 @@ export class ConfigurationSet {
     return this.#put(row, event, state, mask);
   }
 
+  /** Removes all configurations and frees their memory. */
   clear(): void {
     this.#memory.giveBack(this.#bytes(this.#capacity));
     this.#rows = NO_ROWS;
@@ -83,6 +85,10 @@ export class ConfigurationSet {
     return true;
   }
 
+  /**
+   * True if every info operation that is linearized in the stored row is also linearized in
+   * `mask`.
+   */
   #dominates(at: number, mask: ArrayLike<number>): boolean {
     for (let i = this.#keyWords; i < this.#width; i++) {
       if (((this.#rows[at + i] ?? 0) & ~(mask[i - 2] ?? 0)) !== 0) return false;
@@ -97,7 +103,9 @@ export class ConfigurationSet {
     return true;
   }
 
-  /** Returns false if the old and the new table do not both fit in memory. */
+  /**
+   * Doubles the hash table. Returns false if the old and the new table do not both fit in memory.
+   */
   #grow(): boolean {
     const before = this.#capacity;
     const capacity = Math.max(this.#firstCapacity, before * 2);

@@ -1,5 +1,6 @@
 import { NONE, type Timeline } from './timeline.ts';
 
+/** A listener that is notified of each step of a search. */
 interface StepObserver {
   /** Reports that an operation was linearized (`change` is 1) or taken back (`change` is -1). */
   count(position: number, change: 1 | -1): void;
@@ -57,13 +58,15 @@ export class SearchConfiguration {
     return ((this.#open[slot >>> 5] ?? 0) & (1 << (slot & 31))) !== 0;
   }
 
+  /** Returns the pending operation with bit number `slot`, as an index into the operations. */
   openIn(slot: number): number {
     return this.#pending[slot] ?? NONE;
   }
 
   /**
-   * Returns the first slot at or after `from` whose operation can go next, or `Timeline.slots` if
-   * there is none.
+   * Iterates over the pending operations that can be linearized next. Each pending operation has a
+   * bit number, called its slot. Returns the first slot at or after `from` whose operation can go
+   * next, or `Timeline.slots` if there is none.
    */
   nextOpen(from: number): number {
     const { slots, slotWords } = this.#timeline;
@@ -109,8 +112,8 @@ export class SearchConfiguration {
   }
 
   /**
-   * The returning operation must be linearized already. Its bit in `mask` is cleared, so that a
-   * later operation can reuse the bit.
+   * Moves past the next return. The returning operation must be linearized already. Its bit in
+   * `mask` is cleared, so that a later operation can reuse the bit.
    */
   passReturn(): void {
     const { calledBefore } = this.#timeline;
@@ -122,6 +125,7 @@ export class SearchConfiguration {
     this.event += 1;
   }
 
+  /** Backtracks until the trail (the undo log) has this length. */
   undoTo(length: number): void {
     for (let left = this.trail.length; left > length; left--) {
       const entry = this.trail.pop() ?? 0;
@@ -153,7 +157,11 @@ export class SearchConfiguration {
     }
   }
 
-  /** @param pending `position` to mark the operation, or NONE to undo that */
+  /**
+   * Marks an operation as pending when the search reaches its call, or undoes that on backtracking.
+   *
+   * @param pending `position` to mark the operation, or NONE to undo that
+   */
   #toggleCalled(position: number, pending: number): void {
     this.#pending[this.#slot(position)] = pending;
     // A sub-operation, such as the second dequeue of a drain, must wait for the one before it.
@@ -165,6 +173,7 @@ export class SearchConfiguration {
     this.#open[slot >>> 5] = (this.#open[slot >>> 5] ?? 0) ^ (1 << (slot & 31));
   }
 
+  /** Linearizes the operation if `used` is 1, and undoes that if it is -1. */
   #toggle(position: number, used: 1 | -1): void {
     this.observer?.count(position, used);
     const slot = this.#slot(position);

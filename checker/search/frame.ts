@@ -5,6 +5,7 @@ import { NONE, type Timeline } from './timeline.ts';
 /** The value of `Frame.#next` that means "try the operation that returns next". */
 const REQUIRED = -1;
 
+/** A stack frame of the depth-first search. It remembers which operations were tried from here. */
 export class Frame {
   readonly state: number;
   /** The length of the search's undo log when this frame was pushed. */
@@ -28,6 +29,11 @@ export class Frame {
     this.answer = answer;
   }
 
+  /**
+   * Returns the position of the next operation to try, or NONE.
+   *
+   * @param withInfo false to skip info operations
+   */
   nextCandidate(
     current: SearchConfiguration,
     { pureSlots, slots, infos }: Timeline,

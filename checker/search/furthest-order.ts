@@ -21,6 +21,7 @@ export class FurthestOrder {
     return listTrailIds(this.#trail, this.#timeline);
   }
 
+  /** The first operation whose answer this order does not explain; undefined if it explains all. */
   get violatingOperation(): Operation | undefined {
     const { operations, returnOrder } = this.#timeline;
     return operations[returnOrder[this.event] ?? NONE];
@@ -32,6 +33,7 @@ export class FurthestOrder {
    */
   update({ event, trail }: SearchConfiguration, start: number): void {
     if (event < this.event) return;
+    // If both orders explain equally many returns, keep the one with more operations.
     if (event === this.event && trail.length <= this.#trail.length) return;
     this.event = event;
     this.start = start;
@@ -40,7 +42,7 @@ export class FurthestOrder {
     this.#shared = trail.length;
   }
 
-  /** Call it on every backtrack. */
+  /** Records that the search has shortened its undo log to `length`. Call it on every backtrack. */
   undoTo(length: number): void {
     this.#shared = Math.min(this.#shared, length);
   }

@@ -20,6 +20,7 @@ export class InfoClasses {
    * produces 3. VARIOUS if the result depends on the previous state, as for an append.
    */
   readonly #results: number[];
+  /** The info operations, such as appends, whose result depends on the previous state. */
   readonly #dependent: number[] = [];
   readonly #compared = new Set<number>();
   readonly #combined = new Set<number>();
@@ -82,6 +83,10 @@ export class InfoClasses {
     return this.#dependent;
   }
 
+  /**
+   * Applies each distinct info operation to `state`. If an operation gave a different result for
+   * another state, it is added to `#dependent`.
+   */
   #compare(state: number): void {
     if (this.#compared.has(state)) return;
     this.#compared.add(state);

@@ -23,7 +23,9 @@ export class Insertions {
   readonly #current: SearchConfiguration;
   readonly #timeline: Timeline;
   readonly #classes: InfoClasses;
+  /** The positions of the read-only operations that can be linearized next. */
   readonly #pure: number[] = [];
+  /** The positions of the state-changing operations that can be linearized next. */
   readonly #other: number[] = [];
   /** The sequence of info operations being built, as indexes into `Timeline.operations`. */
   readonly #chain: number[] = [];
@@ -31,6 +33,7 @@ export class Insertions {
   readonly #taken: number[] = [];
   /** The states along `#chain`. For append(1), append(2) on an empty list: [], [1], [1, 2]. */
   readonly #along: number[];
+  /** The greatest length that `#chain` has had so far. */
   #longest = 1;
   #steps = 0;
   #all: Generator<readonly number[] | null, undefined> | null = null;
@@ -76,6 +79,7 @@ export class Insertions {
     }
   }
 
+  /** Yields each single info operation that a pending operation needs. */
   *#single(): Generator<readonly number[], void> {
     for (const reader of this.#pure) {
       for (const number of this.#classes.neededBy(this.#getKind(reader), this.#last)) {

@@ -54,6 +54,11 @@ export class LookAhead {
     return NONE;
   }
 
+  /**
+   * True if `state` is a prefix of a read's result.
+   *
+   * @param answer the read's index in `Timeline.operations`; NONE accepts every state
+   */
   canReach(state: number, answer: number): boolean {
     if (answer === NONE || this.#reachable[state] === answer) return true;
     const read = this.#operation(answer);
@@ -63,7 +68,10 @@ export class LookAhead {
   }
 
   /**
-   * True if the state is still a prefix of a read's result after one more operation.
+   * True if the state is still a prefix of a read's result after one more operation. For example,
+   * appending 2 to [1] fits a read of [1, 2, 3].
+   *
+   * @param position the operation's index in `Timeline.operations`
    * @param answer the read's index in `Timeline.operations`; NONE accepts every operation
    */
   canReachAfter(state: number, position: number, answer: number): boolean {

@@ -5,10 +5,12 @@ import { OUTCOMES, outcomeNumber } from '../history/table/outcomes.ts';
 
 /** Every result of `shortCode` is less than this. */
 const CODES = 2 ** 18;
+/** The result of `shortCode` for values that it cannot encode. */
 const NONE = -1;
 const BITS = 6;
 /** A code has two fields for the input, as in cas(1, 2). For write(3), this fills the second. */
 const NO_SECOND = 63;
+/** The largest integer that `shortCode` can encode. */
 const MAX_INTEGER = 60;
 /** The code for an output that repeats the input pair, as when cas [1, 2] returns [1, 2]. */
 const AS_INPUT = 63;
@@ -18,6 +20,7 @@ const AS_INPUT = 63;
  * successful calls of write(3) on a register have one kind, whatever their times.
  */
 export class Kinds {
+  /** One operation of each kind. */
   readonly examples: Operation[] = [];
   readonly #byProcess: boolean;
   readonly #numbers = new Map<number | string, number>();
@@ -28,6 +31,7 @@ export class Kinds {
     this.#byProcess = byProcess;
   }
 
+  /** Returns the id of the operation's kind. Ids start at 0. */
   of(operation: Operation): number {
     const name = this.#makeKey(operation);
     const known = this.#numbers.get(name);

@@ -14,11 +14,13 @@ import { States } from './states.ts';
 import { Steps, takeForcedSteps } from './steps.ts';
 import { buildTimeline, listTrailIds, NONE, type Timeline } from './timeline.ts';
 
+/** The status of a search. `found` means that a linearization exists, `refuted` that none does. */
 type SearchStatus = 'running' | 'found' | 'refuted' | 'out-of-memory' | 'abandoned';
 
 interface SearchOptions {
   /** The search restarts with pruning after visiting this many nodes of its search tree. */
   readonly hardAfter?: number;
+  /** The states from which an order may begin. Default: those of the model. */
   readonly starts?: readonly Json[];
   /** If `model.simplify` rewrote the operations: the latest return time of an answer it used. */
   readonly knownAt?: number;
@@ -34,8 +36,10 @@ interface Entry {
 /** One step of the search moves past at most this many returns, so that no step takes long. */
 const MAX_RETURNS_PER_STEP = 16;
 
+/** The search's visited set is initially sized for at most this many entries. */
 const MAX_INITIAL_CAPACITY = 256;
 
+/** By default, pruning starts after `HARD_AFTER + 2 * operations.length` visited search nodes. */
 const HARD_AFTER = 500;
 
 /** The cost, in search steps, of choosing which info operations to try next. */
@@ -44,12 +48,16 @@ const STEPS_PER_INSERTION = 100;
 /** The estimated memory per operation that the search needs before its first step. */
 const BYTES_PER_OPERATION = 140;
 const BYTES_PER_START = 1_000;
-/** Stays well below 2^24, the size limit of the `Set` that collects them. */
+/**
+ * The maximum number of initial states to try. It stays well below 2^24, the size limit of the
+ * `Set` that collects them.
+ */
 const MAX_STARTS = 2 ** 22;
 
 /** `model.simplify` rarely pays off for fewer operations. With `hardAfter`, it is always used. */
 const MIN_OPERATIONS_TO_SIMPLIFY = 100;
 
+/** Creates a search. First lets the model simplify the operations or drop irrelevant ones. */
 export function beginSearch(
   operations: readonly Operation[],
   model: Model,
@@ -70,9 +78,10 @@ export function beginSearch(
  * the operation that returns. Before that, it may linearize any other pending operation. Info
  * operations never return: they stay pending and may be left out.
  *
- * The search enters each configuration only once. It also skips one that equals an earlier one
- * except for having used up extra info operations. `run`, `#enter` and `#advance` are that loop.
- * The rest of the class is for hard searches.
+ * A node of the search tree is called a configuration. It consists of the next return, the
+ * linearized pending operations and the state. The search enters each configuration only once. It
+ * also skips one that equals an earlier one except for having used up extran info operations.
+ * `run`, `#enter` and `#advance` are that loop. The rest of the class is for hard searches.
  *
  * A search that takes long counts as "hard", and restarts with pruning. From then on, it linearizes
  * an info write(3) only right before an operation that needs it, such as a read of 3. At first it
@@ -81,12 +90,13 @@ export function beginSearch(
 export class Search {
   status: SearchStatus = 'running';
   readonly furthest: FurthestOrder;
+  /** How many nodes of the search tree ("configurations") the search has entered. */
   entered = 0;
   readonly #timeline: Timeline;
   readonly #current: SearchConfiguration;
   readonly #visited: ConfigurationSet;
   readonly #states: States;
-  /** Null until the search restarts with pruning. */
+  /** Caches the effects of info operations. Null until the search restarts with pruning. */
   #infos: InfoClasses | null = null;
   readonly #steps: Steps;
   readonly #memory: Memory;
@@ -142,6 +152,7 @@ export class Search {
     if (this.#states.isFull || !fits || first === null) this.#end('out-of-memory');
   }
 
+  /** Runs the search for about `maxSteps` steps, or until it ends. */
   run(maxSteps: number): SearchStatus {
     for (const endAt = this.#spent + maxSteps; this.#spent < endAt && this.status === 'running'; ) {
       const frame = this.#stack[this.#stack.length - 1];
@@ -152,6 +163,10 @@ export class Search {
     return this.status;
   }
 
+  /**
+   * Enters a node of the search tree: takes all steps that involve no choice, and then pushes a
+   * stack frame. Backtracks instead if the node is a dead end or was visited before.
+   */
   #enter({ state, trail }: Entry): void {
     const returnsPassed = takeForcedSteps(
       this.#current,
@@ -180,6 +195,7 @@ export class Search {
     this.#undoTo(trail);
   }
 
+  /** Linearizes the next operation that the frame has not tried yet. Backtracks if none is left. */
   #advance(frame: Frame): void {
     this.#spent += 1;
     for (;;) {
@@ -223,14 +239,17 @@ export class Search {
     return listTrailIds(this.#current.trail, this.#timeline);
   }
 
+  /** The order that has explained the most answers so far, as operation ids. */
   get longestOrder(): readonly number[] {
     return this.furthest.order;
   }
 
+  /** How many answers that order explains. */
   get answersExplained(): number {
     return this.furthest.event;
   }
 
+  /** The id of the first operation whose answer the best order so far cannot explain, or null. */
   get violatingOperation(): number | null {
     return this.furthest.violatingOperation?.id ?? null;
   }
@@ -296,12 +315,14 @@ export class Search {
     return true;
   }
 
+  /** Linearizes an operation and returns the new state, or NONE if the step is ruled out. */
   #step(state: number, position: number, answer: number): number {
     const next = this.#steps.take(state, position, answer);
     if (this.#states.isFull) this.#end('out-of-memory');
     return next;
   }
 
+  /** Restarts the search with pruning. */
   #startHard(): void {
     const bytes = this.#timeline.operations.length * PRUNING_BYTES_PER_OPERATION;
     this.#infos = new InfoClasses(this.#timeline, this.#states);
@@ -319,6 +340,10 @@ export class Search {
     return true;
   }
 
+  /**
+   * Called when the search has run out of orders to try. If it skipped orders with several info
+   * operations in a row, it restarts and includes them. Otherwise no linearization exists.
+   */
   #finish(): void {
     if (!this.#isCut) return this.#end('refuted');
     this.#insertsMany = true;
@@ -339,6 +364,7 @@ export class Search {
     this.furthest.undoTo(length);
   }
 
+  /** Ends the search and frees everything but the result. */
   #end(status: SearchStatus): void {
     if (status !== 'found') this.furthest.update(this.#current, this.#start);
     this.status = status;

@@ -42,6 +42,7 @@ export class States {
     this.#recent = this.#rowLength === 0 ? new RecentSteps(count, memory) : null;
   }
 
+  /** True if a state could not be stored because the memory ran out. */
   get isFull(): boolean {
     return this.#numbers.isFull;
   }
@@ -71,6 +72,7 @@ export class States {
     return next;
   }
 
+  /** Removes all states and frees their memory. */
   clear(): void {
     this.#numbers.clear();
     this.#rows.length = 0;
@@ -110,6 +112,7 @@ class RecentSteps {
     this.#to = new Int32Array(size);
   }
 
+  /** Returns the cached next state, or calls `compute` on a cache miss. */
   after(state: number, kind: number, compute: (state: number, kind: number) => number): number {
     const from = state * MAX_KINDS + kind + 1;
     const slot = ((Math.imul(state, 0x9e3779b1) ^ Math.imul(kind, 0x85ebca6b)) >>> 7) & this.#mask;
@@ -121,6 +124,7 @@ class RecentSteps {
   }
 }
 
+/** Gives each state an id, starting at 0. Equal states get the same id. */
 export class StateNumbers {
   readonly #model: Model;
   readonly #memory: Memory;
@@ -128,6 +132,7 @@ export class StateNumbers {
   #states: Json[] = [];
   readonly #numbers = new Map<JsonKey, number>();
   #bytes = 0;
+  /** True if a state could not be stored because the memory ran out. */
   isFull = false;
 
   /**
@@ -164,6 +169,7 @@ export class StateNumbers {
     return this.#states.push(state) - 1;
   }
 
+  /** Empties the table and frees its memory. Returns the states that it held. */
   clear(): readonly Json[] {
     const old = this.#states;
     this.#memory.giveBack(this.#bytes);

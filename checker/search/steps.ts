@@ -5,6 +5,7 @@ import { Pruning } from './pruning/pruning.ts';
 import type { States } from './states.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
+/** Takes the steps of a search. A step linearizes one operation, unless pruning rules it out. */
 export class Steps {
   readonly #model: Model;
   readonly #timeline: Timeline;
@@ -24,17 +25,20 @@ export class Steps {
         : new LookAhead(model.growth, (one) => model.isPure(one), timeline, states);
   }
 
-  /** Call it before the first step. */
+  /** Turns on pruning. Call it before the first step. */
   prune(): void {
     this.#pruning = new Pruning(this.#model, this.#timeline, this.#states);
     this.#current.observer = this.#pruning;
   }
 
+  /** True if pruning has proven that no linearization exists. */
   get isHopeless(): boolean {
     return this.#pruning?.isHopeless === true;
   }
 
   /**
+   * Linearizes the operation at `position`, unless the model or pruning rules that out.
+   *
    * @param answer for lists and strings, the position of the next read, or NONE. The new state must
    *   be a prefix of what that read returns.
    * @returns the new state; NONE if the operation was not linearized
@@ -53,6 +57,10 @@ export class Steps {
     return next;
   }
 
+  /**
+   * Only for lists and strings: the next read, as an index into `Timeline.operations`. If that read
+   * returned [1, 2], the state must stay [], [1] or [1, 2]. NONE if no read limits the state.
+   */
   get nextAnswer(): number {
     return this.#ahead?.nextAnswer(this.#current) ?? NONE;
   }
@@ -61,6 +69,7 @@ export class Steps {
     return this.#ahead?.canReach(state, answer) ?? true;
   }
 
+  /** The latest return time of any answer that has ruled out a step of the search. */
   get refusedForAt(): number {
     const never = Number.NEGATIVE_INFINITY;
     const pruning = this.#pruning;
@@ -92,8 +101,9 @@ export function takeForcedSteps(
 }
 
 /**
- * This never rules out a valid order. Writes are excluded even if they leave this state unchanged,
- * because their effect may be needed later.
+ * Linearizes every pending read-only operation whose answer fits the state. This never rules out a
+ * valid order. Writes are excluded even if they leave this state unchanged, because their effect
+ * may be needed later.
  */
 function linearizePure(
   current: SearchConfiguration,

@@ -3,6 +3,7 @@ import { isRecordedId, recordedId } from '../history/sub-operations.ts';
 import type { Model } from '../models/model.ts';
 import { Kinds } from './operation-kinds.ts';
 
+/** Stands for a missing index, such as "no operation". */
 export const NONE = -1;
 
 /**
@@ -29,7 +30,10 @@ export interface Timeline {
    * extra last entry holds the total number of operations.
    */
   readonly calledBefore: readonly number[];
-  /** For each operation, the index of its bit in the mask of linearized operations. */
+  /**
+   * For each operation, the index of its bit in the mask of linearized operations. A bit is reused
+   * after its operation has returned. Info operations keep their bits.
+   */
   readonly slotOf: readonly number[];
   readonly pureSlots: number;
   readonly slots: number;
@@ -49,8 +53,8 @@ export interface Timeline {
 }
 
 /**
- * If a call and a return have the same time, the call comes first: the two operations are
- * concurrent.
+ * Prepares the operations of one object. If a call and a return have the same time, the call comes
+ * first: the two operations are concurrent.
  */
 export function buildTimeline(operations: readonly Operation[], model: Model): Timeline {
   const kinds = new Kinds(model.onlyValuesCount !== true);
@@ -84,6 +88,7 @@ export function buildTimeline(operations: readonly Operation[], model: Model): T
   };
 }
 
+/** Returns the ids of the linearized operations in a trail (the search's undo log). */
 export function listTrailIds(trail: readonly number[], { operations }: Timeline): number[] {
   const ids: number[] = [];
   for (const entry of trail) {
@@ -126,6 +131,7 @@ function assignSlots(
   return { calledBefore, slotOf, pureSlots: pure.size, slots };
 }
 
+/** Groups identical info operations: for example, all info calls of write(3). */
 function classifyInfos(
   operations: readonly Operation[],
   kindOf: readonly number[],
@@ -155,7 +161,7 @@ function orderByReturn(operations: readonly Operation[]): readonly number[] {
     .sort((a, b) => at(a) - at(b));
 }
 
-/** Typed arrays are slow to allocate, and there are many small searches. */
+/** Creates a plain array. Typed arrays are slow to allocate, and there are many small searches. */
 function createArray(length: number, value: number): number[] {
   return new Array<number>(length).fill(value);
 }
@@ -177,7 +183,11 @@ class SlotPool {
   }
 }
 
-/** Records the order of sub-operations. Each is identified by its index in `operations`. */
+/**
+ * Records the order of sub-operations. For example, the drain of a queue is split into one dequeue
+ * per item. These dequeues overlap in time, but must take effect in a fixed order. Each is
+ * identified by its index in `operations`.
+ */
 class Sequences {
   readonly #next = new Map<number, number>();
   readonly #followers = new Set<number>();
@@ -194,6 +204,7 @@ class Sequences {
     }
   }
 
+  /** Returns the sub-operation that must take effect right after this one, or NONE. */
   next(position: number): number {
     return this.#next.get(position) ?? NONE;
   }
@@ -205,6 +216,7 @@ class Sequences {
     return this.#followers.has(position);
   }
 
+  /** True if this is one of several sub-operations that must take effect in a fixed order. */
   isOrdered(position: number): boolean {
     return this.#followers.has(position) || this.#next.has(position);
   }

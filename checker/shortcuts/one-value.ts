@@ -22,6 +22,8 @@ const MAX_READ_ELEMENTS_PER_STEP = 10;
 const MAX_CONCURRENT_READS = 8;
 
 /**
+ * Searches for a linearization of the operations on one element of a set or list.
+ *
  * @param own the operations on that element, except reads of the whole set or list
  * @param pin narrows a read's interval to a single point in time
  * @returns the search, and the operations that it ran on, including the reads
@@ -33,8 +35,9 @@ type SearchValue = (
 ) => { readonly left: readonly Operation[]; readonly search: Search };
 
 /**
- * If the operations on one element have no linearization, the object has none. If every element has
- * a linearization, this function tries to merge those into one order.
+ * Checks each element of a set or list separately. If the operations on one element have no
+ * linearization, the object has none. If every element has a linearization, this function tries to
+ * merge those into one order.
  *
  * @param operations in the order of their calls
  * @param maxSteps the step budget of all elements together
@@ -119,7 +122,7 @@ function alignReads(
   return all;
 }
 
-/** Whole-object reads are left out. */
+/** Groups the operations by their input value. Whole-object reads are left out. */
 function groupByValue(
   operations: readonly Operation[],
   seen: Iterable<JsonKey>,
@@ -142,6 +145,7 @@ function mergeByCall(some: readonly Operation[], others: readonly Operation[]): 
 
 interface Point {
   readonly id: number;
+  /** When the operation takes effect: a time between its call and its return. */
   readonly at: number;
   /** Breaks ties with a read at the same time: -1 for before the read, 1 for after it. */
   readonly rank: number;
@@ -229,6 +233,7 @@ class WholeReads {
     return some;
   }
 
+  /** Returns the index of the first read that was called after `moment`. */
   #findFirstAfter(moment: number): number {
     const reads = this.#reads;
     return countLeading(reads.length, (at) => (reads[at] as Operation).callAt <= moment);

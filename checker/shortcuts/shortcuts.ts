@@ -23,6 +23,7 @@ const STEPS = { first: 20_000, max: 200_000 };
 /** The searches count as stuck if they get no further while the windows pause this long. */
 const STEPS_TO_WAIT = 3_000;
 
+/** Checks each element of a set or list separately, with ever more steps. */
 export function* searchEachValue(task: Task): Work {
   const { subject, context, progress } = task;
   for (let steps = STEPS.first; progress.search?.status === 'running'; steps *= 2) {
@@ -34,6 +35,7 @@ export function* searchEachValue(task: Task): Work {
   return null;
 }
 
+/** Looks for a few consecutive operations without an order, where the searches are stuck. */
 export function* searchWindows(task: Task): Work {
   const { progress } = task;
   let finder: WindowFinder | undefined;

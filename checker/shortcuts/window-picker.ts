@@ -62,6 +62,7 @@ export class WindowPicker {
     return window;
   }
 
+  /** Returns the number of operations that were called at or before `moment`. */
   #countCalledUntil(moment: number): number {
     const all = this.#operations;
     return countLeading(all.length, (at) => (all[at] as Operation).callAt <= moment);

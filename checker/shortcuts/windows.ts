@@ -12,6 +12,7 @@ import { beginSearch, type Search } from '../search/search.ts';
 import { repeatInfos } from './repeat-infos.ts';
 import { WindowPicker } from './window-picker.ts';
 
+/** A window (a short run of operations) that has no linearization from any start state. */
 export interface RefutedWindow {
   readonly culprits: readonly Operation[];
   /**
@@ -21,6 +22,7 @@ export interface RefutedWindow {
   readonly operations: readonly Operation[];
   /** The model to explain the violation with. Its initial state explains the most answers. */
   readonly model: Model;
+  /** True if no operation can be removed from `culprits` without losing the violation. */
   readonly minimal: boolean;
   /**
    * True if `model.simplify` has rewritten `operations`. They then prove a violation only if the
@@ -80,6 +82,10 @@ export class Windows {
     this.#picker = new WindowPicker(operations, this.#model);
   }
 
+  /**
+   * Looks for a violation among the last operations that returned by the time `until`. Tries the
+   * last operation alone, then the last 2, the last 4, and so on up to 32.
+   */
   refuteUntil(until: number, maxSteps: number): RefutedWindow | null {
     if (!this.#knowsStates(maxSteps)) return null;
     const windows = SIZES.map((size) => this.#picker.until(until, size));
@@ -127,8 +133,8 @@ export class Windows {
   }
 
   /**
-   * An operation that loses its answer is marked as `info`, or dropped if it is
-   * read-only.
+   * Minimizes a violation by removing every answer that it does not depend on. An operation that
+   * loses its answer is marked as `info`, or dropped if it is read-only.
    */
   #minimize(first: Found, maxSteps: number): RefutedWindow {
     let found = first;
@@ -237,10 +243,12 @@ export class Windows {
   }
 }
 
+/** Counts the info operations before the first answered one. */
 function countInfos(window: readonly Operation[]): number {
   return window.findIndex(({ outcome }) => outcome !== 'info');
 }
 
+/** Returns the operation's return time, or -Infinity if it has no answer. */
 function answeredAt({ outcome, returnAt }: Operation): number {
   return outcome === 'info' ? Number.NEGATIVE_INFINITY : returnAt;
 }
@@ -302,6 +310,7 @@ function findReachableStates(
   const states = [...starts];
   const known = new Set<JsonKey>(starts.map((state) => model.keyOf(state)));
   let steps = 0;
+  // This is a breadth-first search: `states` is the queue, and grows during the loop.
   for (const state of states) {
     // Long states count more, or a queue that only grows would fill the memory.
     steps += examples.length * (1 + Math.floor(measureState(state) / ELEMENTS_PER_STEP));

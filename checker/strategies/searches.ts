@@ -20,11 +20,13 @@ const STEPS_TO_CONFIRM = 10_000;
 /** The limit for ordering the answers before one that arithmetic has refuted. */
 const STEPS_FOR_ORDER = 10_000_000;
 
+/** Asks the fast engines. A violation counts only when another method has confirmed it. */
 export function* useEngines(task: Task): Work {
   const decided = askEngines(task.subject, task.context.model, task.context.engines);
   return decided && (yield* followDecision(task, decided.engine, decided.decision));
 }
 
+/** Searches for an order of all operations. This decides every model, given enough time. */
 export function* searchAll({ subject, context, progress }: Task): Work {
   const search = beginSearch(subject.operations, context.model, context.memory);
   progress.search = search;
@@ -54,7 +56,11 @@ export function* followDecision(task: Task, engine: string, decision: Decision):
   return proof && { kind: 'proof', proof, operations: culprits, violation: { engine, decision } };
 }
 
-/** Proves that the operations which an engine has blamed have no order. */
+/**
+ * Proves that the operations which an engine has blamed have no order.
+ *
+ * @throws ContradictionError if they have one
+ */
 function* confirmCulprits(task: Task, engine: string, culprits: readonly Operation[]): Work<Proof> {
   const { model, memory } = task.context;
   const wrong = model.findImpossibleAnswer?.(culprits) ?? null;

@@ -16,7 +16,10 @@ const ALONE = Number.POSITIVE_INFINITY;
 /** Most objects need fewer steps of the search, and never see another strategy. */
 const HARD_AFTER = 30_000;
 
-/** If several are due, the first in this list goes first. */
+/**
+ * All that is tried on an object. The strategies take turns, and the first outcome counts. If
+ * several are due, the first in this list goes first.
+ */
 export const strategies: readonly Strategy[] = [
   { name: 'engines', decide: useEngines, startsAfter: () => 0, share: () => ALONE },
   { name: 'first try', decide: tryFirst, startsAfter: () => 0, share: () => ALONE },

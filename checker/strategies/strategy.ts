@@ -11,7 +11,8 @@ import type { Timeouts } from '../timeouts/schedule.ts';
 
 /**
  * One way to decide an object. The unit of work is a *step*: one try of an operation, or one call
- * of the model.
+ * of the model. Unlike time, steps are the same on every machine, so the same strategy wins
+ * everywhere.
  */
 export interface Strategy {
   readonly name: string;
@@ -28,6 +29,7 @@ export type Work<Result = Outcome> = Generator<number, Result | null>;
 /** The steps between two yields. A time limit is exceeded by at most this much work. */
 export const STEPS_PER_YIELD = 50;
 
+/** What all objects of a check share. */
 export interface CheckContext {
   readonly model: Model;
   readonly memory: Memory;
@@ -63,6 +65,7 @@ export interface Order {
   readonly order: readonly number[];
 }
 
+/** The object has no linearization. */
 export type Refutation = ProvenRefutation | TimeoutViolation;
 
 /** Some of the object's operations, and the proof that they have no order. */

@@ -96,6 +96,7 @@ export class Checker {
   #startMs = 0;
   #violation: StreamViolation | null = null;
   #result: StreamResult | null = null;
+  /** The error that `push` or `verdict` threw. */
   #failure: { readonly error: unknown } | null = null;
 
   /**
@@ -188,6 +189,10 @@ export class Checker {
     return this.#result;
   }
 
+  /**
+   * Replaces `invocation.operation` with its meaning in the model. For example, a dequeue that
+   * failed with `empty` becomes one that returned null. Throws if the model does not support it.
+   */
   #interpret(invocation: Invocation): void {
     const { line } = invocation;
     const recorded = invocation.operation;
@@ -198,6 +203,7 @@ export class Checker {
     throw new HistoryError(line, id, describeRefusal(this.#model, recorded, problem));
   }
 
+  /** Returns the stream's status. If an engine has found a violation, confirms it first. */
   #updateStatus(): StreamStatus {
     const { refuted } = this.#partitions;
     if (refuted === null) {
@@ -239,12 +245,14 @@ export class Checker {
   }
 }
 
+/** The model and the limits of a stream, for its results and messages. */
 interface StreamLimits {
   readonly model: Model;
   readonly timeLimitMs: number;
   readonly memoryLimitBytes: number;
 }
 
+/** Combines the results of all objects into the result of the streaming check. */
 function summarize(
   streams: readonly PartitionStream[],
   limits: StreamLimits,

@@ -18,6 +18,7 @@ export interface Invocation {
   expanded?: readonly Operation[];
 }
 
+/** What an event did: it invoked or completed an operation. */
 export interface Change {
   readonly kind: 'invoked' | 'completed';
   readonly invocation: Invocation;
@@ -25,6 +26,7 @@ export interface Change {
 
 /** Pairs events into operations, and keeps only the pending ones. */
 export class Invocations extends EventPairing {
+  /** The pending operations. An unused entry is null. */
   readonly #rows: (Invocation | null)[] = [];
   readonly #freeRows: number[] = [];
   #change: Change | null = null;
@@ -33,11 +35,17 @@ export class Invocations extends EventPairing {
     super(false);
   }
 
+  /** The pending operations, in the order of their calls. */
   get open(): Invocation[] {
     return this.#rows.filter((one) => one !== null).sort((a, b) => a.line - b.line);
   }
 
-  /** @returns null for an event of the nemesis */
+  /**
+   * Processes the next event: starts an operation, or completes a pending one.
+   *
+   * @returns null for an event of the nemesis
+   * @throws HistoryError if the event contradicts the format or an earlier event
+   */
   next(event: HistoryEvent): Change | null {
     this.#change = null;
     this.add(event);

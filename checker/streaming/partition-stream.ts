@@ -12,8 +12,10 @@ const BYTES_PER_OPERATION = 400;
 /** The memory budget for rechecking a violation, to see whether an earlier answer is wrong too. */
 const FIRST_VIOLATION_BYTES = 2 ** 24;
 
+/** An object's status so far: undecided, refuted, or given up because a budget ran out. */
 export type PartitionStatus = 'undecided' | 'refuted' | ExhaustedBudget;
 
+/** Checks the operations on one object while they are recorded. */
 export class PartitionStream {
   readonly key: string | null;
   status: PartitionStatus = 'undecided';
@@ -21,6 +23,7 @@ export class PartitionStream {
   operations = 0;
   /** The number of answers that have been linearized so far. */
   explained = 0;
+  /** The first operation whose answer no order explains. */
   violatingOperation: Operation | null = null;
   engine: StreamEngine;
   readonly queue: EventQueue = new EventQueue();
@@ -45,6 +48,7 @@ export class PartitionStream {
     this.queue.addCall(invocation);
   }
 
+  /** Processes an `ok`, `fail` or `info` event: queues the return, if any, and runs the engine. */
   addCompletion(invocation: Invocation): void {
     const { outcome, returnAt } = invocation.operation;
     if (outcome !== 'fail') this.operations += 1;
@@ -68,6 +72,7 @@ export class PartitionStream {
     }
   }
 
+  /** Verifies the part of the order that is still unverified. Call it after the last event. */
   finish(): void {
     if (this.status !== 'undecided') return;
     if (!this.engine.finish() && this.#switchToFrontier()) this.engine.finish();
@@ -79,6 +84,7 @@ export class PartitionStream {
     this.clear();
   }
 
+  /** Forgets everything and returns the memory to the budget. */
   clear(): void {
     this.past = null;
     this.queue.clear();
@@ -110,6 +116,7 @@ export class PartitionStream {
     } else this.giveUp(result);
   }
 
+  /** True for an info read. It imposes no constraint, so the engine never gets it. */
   #isUnansweredRead(operation: Operation): boolean {
     return operation.outcome === 'info' && this.#context.model.isPure(operation);
   }
@@ -128,7 +135,12 @@ export class PartitionStream {
     this.explained += explained;
   }
 
-  /** @returns true if the frontier explained all of those events */
+  /**
+   * Switches from the register engine (`ZonesStream`) to the general one (`Frontier`), which
+   * replays the events that are not verified yet.
+   *
+   * @returns true if the frontier explained all of those events
+   */
   #switchToFrontier(): boolean {
     if (!(this.engine instanceof ZonesStream)) {
       throw new Error('internal error: a frontier can decide every object');
@@ -148,6 +160,7 @@ export class PartitionStream {
     return true;
   }
 
+  /** Releases the memory of operations that are no longer kept. */
   #releaseMemory(): void {
     const bytes = (this.queue.size + this.engine.size.operations) * BYTES_PER_OPERATION;
     if (bytes >= this.#bytes) return;
@@ -156,6 +169,10 @@ export class PartitionStream {
   }
 }
 
+/**
+ * The result of switching engines: a new `Frontier` has replayed the events that `ZonesStream` had
+ * not verified yet.
+ */
 interface Continuation {
   readonly frontier: Frontier;
   /**
@@ -170,6 +187,7 @@ interface Continuation {
   } | null;
 }
 
+/** Creates a `Frontier`, and feeds it all events that `zones` has not verified. */
 function continueWithFrontier(zones: ZonesStream, context: StreamContext): Continuation {
   const { state, events } = zones.handOver();
   const frontier = new Frontier(context, state);
@@ -208,6 +226,7 @@ class EventQueue {
     return this.#events.length - this.#head + this.#returns.length;
   }
 
+  /** True if some returns are held back until the clock advances. */
   get hasReturns(): boolean {
     return this.#returns.length > 0;
   }
@@ -222,6 +241,10 @@ class EventQueue {
     this.#returns.push(invocation);
   }
 
+  /**
+   * Advances the clock to `time`, and releases the returns that were held back. A return is held
+   * back until the clock moves on, because calls with the same time must come first.
+   */
   advanceTo(time: number): void {
     if (time <= this.#time) return;
     this.#time = time;
@@ -229,6 +252,7 @@ class EventQueue {
     this.#returns.length = 0;
   }
 
+  /** Removes and returns the next event. Returns null if no event is ready. */
   next(): QueuedEvent | null {
     const event = this.#events[this.#head];
     if (event === undefined || !event.invocation.isCompleted) return null;

@@ -4,10 +4,13 @@ import type { Invocation } from './invocations.ts';
 import { PartitionStream } from './partition-stream.ts';
 import type { ExhaustedBudget } from './stream-engine.ts';
 
+/** The objects of a stream: one per key, or a single one if the model is not per key. */
 export class Partitions {
   /** All objects, in the order of their first operations. */
   readonly all: PartitionStream[] = [];
+  /** The first object that was found to have a violation. */
   refuted: PartitionStream | null = null;
+  /** Whether an object was given up because a budget ran out. */
   hasGivenUp = false;
   readonly #context: StreamContext;
   readonly #byKey = new Map<string | null, PartitionStream>();
@@ -33,6 +36,10 @@ export class Partitions {
     return held;
   }
 
+  /**
+   * Advances the clock to `time`, and lets each object process the returns that it held back. A
+   * return is held back until the clock moves on, because calls with the same time must come first.
+   */
   advanceTo(time: number): void {
     // Many events can have the same time, so do not loop over the objects for each of them.
     if (time <= this.#time) return;
@@ -61,6 +68,7 @@ export class Partitions {
     this.#noteStatus(one);
   }
 
+  /** Verifies the part of each order that is still unverified. Call it after the last event. */
   finish(): void {
     for (const one of this.all) {
       one.finish();
@@ -116,7 +124,11 @@ export class KeptOperations<T> {
     this.#maxKept = maxKept;
   }
 
-  /** @returns the object that must now drop its operations to stay within the limit, or null */
+  /**
+   * Adds 1 to the number of operations that are kept for an object.
+   *
+   * @returns the object that must now drop its operations to stay within the limit, or null
+   */
   add(one: T): T | null {
     const count = (this.#countOf.get(one) ?? 0) + 1;
     this.#groups[count - 1]?.delete(one);
@@ -132,6 +144,7 @@ export class KeptOperations<T> {
     return forgetting;
   }
 
+  /** Stops counting an object that has dropped its operations. */
   remove(one: T): void {
     const count = this.#countOf.get(one);
     if (count === undefined) return;

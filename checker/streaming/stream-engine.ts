@@ -13,7 +13,9 @@ export type ExhaustedBudget = 'time' | 'memory' | 'allowance';
  */
 export type ReturnResult = 'explained' | 'refuted' | 'undecidable' | ExhaustedBudget;
 
+/** Decides the operations on one object while they are recorded. */
 export interface StreamEngine {
+  /** The engine's name in results. */
   readonly name: string;
   /**
    * How much data the engine holds. `configurations` counts candidate orders. For `ZonesStream` it
@@ -21,7 +23,8 @@ export interface StreamEngine {
    */
   readonly size: { configurations: number; states: number; operations: number };
   /**
-   * The operations that were pending at the last checkpoint or were called since, in call order.
+   * The operations that were pending at the last checkpoint or were called since, in call order. At
+   * a checkpoint, the engine verifies its linearization so far and discards it.
    */
   readonly window: readonly Operation[];
   /**

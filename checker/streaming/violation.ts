@@ -18,8 +18,10 @@ import type { PartitionStream } from './partition-stream.ts';
 import type { StreamViolation } from './result.ts';
 import { getStateOperations, type SegmentStart } from './segment/segment.ts';
 
+/** How many steps a search runs between two checks of the time limit. */
 const STEPS_PER_SLICE = 10_000;
 
+/** What is needed to verify a violation and to minimize its counterexample. */
 interface ViolationContext extends CounterexampleLimits {
   readonly model: Model;
   readonly engines: readonly Engine[];
@@ -28,9 +30,11 @@ interface ViolationContext extends CounterexampleLimits {
 }
 
 /**
- * If the object's whole history is still in memory, it looks for a counterexample. Otherwise it
- * rechecks the operations since the engine's last checkpoint, from each state that was possible
- * there.
+ * Confirms and explains a violation that a streaming engine found. If the object's whole history is
+ * still in memory, it looks for a counterexample. Otherwise it rechecks the operations since the
+ * engine's last checkpoint, from each state that was possible there.
+ *
+ * @throws Error if the operations are linearizable after all, which is a bug in this checker
  */
 export function confirmViolation(
   stream: PartitionStream,

@@ -85,6 +85,7 @@ export class BestFirstSearch {
     for (const root of roots) if (this.status === 'running') this.#enter(root, 0);
   }
 
+  /** The work so far. Unlike time, it is the same on every machine. */
   get steps(): number {
     return this.#tries + this.#moves.steps;
   }
@@ -120,6 +121,7 @@ export class BestFirstSearch {
     return operations[position] as Operation;
   }
 
+  /** Runs until the search ends, or `steps` reaches the limit. */
   runUntil(maxSteps: number): Status {
     while (this.status === 'running' && this.steps < maxSteps) {
       const choice = this.#pop();
@@ -198,6 +200,7 @@ export class BestFirstSearch {
     return Math.round(COST * (1 + Math.log2(1 + lateness / MARKS_PER_LATENESS)));
   }
 
+  /** The priority of the next move of a choice. */
   #prioritize({ from, cost, next, unused }: Choice): number {
     const isInfo = next >= from.pending.length && unused !== null;
     const total = cost + (isInfo ? this.#price(unused.first, from.mark) : 0);

@@ -32,6 +32,7 @@ export function removePosition(list: Positions, position: number): Positions {
   return before.reduceRight<Positions>((rest, first) => ({ first, rest }), cell?.rest ?? null);
 }
 
+/** Whether a list of unused operations has `position`. */
 export function hasPosition(list: Positions, position: number): boolean {
   let cell = list;
   while (cell !== null && cell.first > position) cell = cell.rest;
@@ -46,6 +47,7 @@ type Group = TimeoutSearchConfiguration | Map<JsonKey, TimeoutSearchConfiguratio
 
 /** The configurations that a search has visited. It forgets them mark by mark. */
 export class Visited {
+  /** True if the memory ran out. */
   isFull = false;
   readonly #model: Model;
   readonly #memory: Memory;
@@ -59,8 +61,8 @@ export class Visited {
   }
 
   /**
-   * Returns false if an earlier configuration can do all that this one can: it is equal, except
-   * that it may have more unused operations.
+   * Adds a configuration. Returns false if an earlier one can do all that this one can: it is
+   * equal, except that it may have more unused operations.
    */
   add(configuration: TimeoutSearchConfiguration): boolean {
     let known = this.#marks.get(configuration.mark);

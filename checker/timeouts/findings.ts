@@ -20,6 +20,7 @@ export interface Obstacle {
   readonly lateness: number | null;
 }
 
+/** A violation that a strategy for timeouts found. */
 export type TimeoutViolation =
   | (Obstacle & { readonly kind: 'no order'; readonly lateness: number })
   | (Regression & {

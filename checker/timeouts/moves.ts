@@ -4,6 +4,7 @@ import { type Model, REFUSED } from '../models/model.ts';
 import { hasPosition, removePosition, type TimeoutSearchConfiguration } from './configurations.ts';
 import type { Schedule } from './schedule.ts';
 
+/** A configuration that is still being built. */
 type Draft = {
   -readonly [Name in keyof TimeoutSearchConfiguration]: TimeoutSearchConfiguration[Name];
 } & {
@@ -29,6 +30,7 @@ export class Moves {
     );
   }
 
+  /** Lets a pending or unused operation take effect. Returns null if it cannot do so now. */
   apply(from: TimeoutSearchConfiguration, position: number): TimeoutSearchConfiguration | null {
     const { operations, called, numbers } = this.#schedule;
     const { mark, state, pending, unused } = from;
@@ -96,6 +98,7 @@ export class Moves {
     return lowest;
   }
 
+  /** Whether this is a sub-operation, and the one before it has not taken effect. */
   #waitsForPart(position: number, pending: readonly number[]): boolean {
     const index = this.#schedule.operations[position]?.partOf?.index ?? 0;
     return index > 0 && pending.includes(position - 1);
@@ -131,6 +134,7 @@ export class Moves {
     return draft;
   }
 
+  /** Whether the operation is a read whose answer fits the state. */
   #fits(position: number, state: Json): boolean {
     const { operations, isPure, numbers } = this.#schedule;
     if (isPure[position] === 0) return false;

@@ -2,6 +2,7 @@ import { countLeading } from '../engines/count-leading.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Model } from '../models/model.ts';
 
+/** What is known about the info operations of a history. */
 export interface Timeouts {
   /** When the client stopped waiting, by the operation's id. Missing if the history does not say. */
   readonly givenUpAt: ReadonlyMap<number, number>;
@@ -34,12 +35,14 @@ export interface Schedule {
   readonly causes: ReadonlyMap<number, number>;
 }
 
+/** Two answers whose numbers are in the wrong order. */
 export interface Regression {
   /** It returned before `lower` was called. */
   readonly higher: Operation;
   readonly lower: Operation;
 }
 
+/** Returns the last moment at which the operation can take effect, which may be Infinity. */
 export function findDeadline(
   { id, outcome, callAt, returnAt }: Operation,
   { givenUpAt, maxLateness }: Timeouts,

@@ -16,7 +16,10 @@ const LATENESSES: Readonly<Record<ClockKind, readonly number[]>> = {
   index: [0, 30, 300, 3_000],
 };
 
-/** These searches do not support an info operation that was split into sub-operations. */
+/**
+ * Whether the object has timeouts, or numbers that never go back. These searches do not support a
+ * info operation that was split into sub-operations.
+ */
 export function suitsTimeouts({ subject, context }: Task): boolean {
   if (context.timeouts === undefined) return false;
   const infos = subject.operations.filter(({ outcome }) => outcome === 'info');
@@ -24,6 +27,7 @@ export function suitsTimeouts({ subject, context }: Task): boolean {
   return infos.length > 0 || context.model.monotonic !== undefined;
 }
 
+/** Two answers whose numbers are in the wrong order are a violation, whatever the timeouts did. */
 export function* compareNumbers(task: Task): Work {
   if (task.context.model.monotonic === undefined) return null;
   const regression = findRegression(scheduleSimplified(task));
@@ -32,6 +36,7 @@ export function* compareNumbers(task: Task): Work {
   return null;
 }
 
+/** Looks for an order in which timeouts take effect early, or never. */
 export function* dive(task: Task): Work {
   const search = begin(task, scheduleSimplified(task), 'dive');
   if (search === null) return null;
@@ -71,6 +76,7 @@ export function findOrderBefore(
   return outcome?.kind === 'order' ? outcome.order : null;
 }
 
+/** How far the dive or the sweeps have explained the history. */
 export function findTimeoutObstacle({ dive, sweep }: Progress): Obstacle | null {
   const [stuckAt, refutedAt] = [dive?.stuckAt ?? null, sweep?.search.stuckAt];
   if (sweep && refutedAt && refutedAt.returnAt >= (stuckAt?.returnAt ?? 0)) {

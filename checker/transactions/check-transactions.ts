@@ -47,6 +47,7 @@ export function checkTransactions(
   return analyzeTransactions(history, options).result;
 }
 
+/** Like `checkTransactions`, but also returns the explanation of an anomaly as separate lines. */
 export function analyzeTransactions(
   history: History,
   options: TransactionOptions,

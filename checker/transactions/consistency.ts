@@ -43,6 +43,7 @@ export const RULES: Readonly<Record<Consistency, Rules>> = {
   'read-uncommitted': { reads: 'uncommitted', order: 'none' },
 };
 
+/** The adjective for each level, for messages such as "The transactions are serializable". */
 export const ADJECTIVES: Readonly<Record<Consistency, string>> = {
   'strict-serializable': 'strictly serializable',
   'strong-session-serializable': 'strong session serializable',
@@ -69,6 +70,7 @@ export function isForSingleOperations(consistency: string | undefined): boolean 
   return consistency === 'sequential' || consistency === 'causal';
 }
 
+/** True if every history that satisfies `consistency` also satisfies `other`. */
 export function implies(consistency: Consistency, other: Consistency): boolean {
   const [one, two] = [RULES[consistency], RULES[other]];
   return readsAtLeast(one, two.reads) && ORDERS.indexOf(one.order) >= ORDERS.indexOf(two.order);

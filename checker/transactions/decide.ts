@@ -27,6 +27,11 @@ import { decideVisibility } from './weak/visibility.ts';
 const OUT_OF_TIME =
   'the time limit ran out in the search for an order of writes that no read shows; appends to lists that are read at the end need no search';
 
+/**
+ * Decides whether the transactions satisfy the given consistency level.
+ *
+ * @throws Error if the order that was found fails the replay, which is a bug in this checker
+ */
 export function decide(task: Task, consistency: Consistency): Decision {
   const { isSingle, table } = task.history;
   const { reads, order } = RULES[consistency];

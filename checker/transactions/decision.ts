@@ -1,6 +1,7 @@
 import type { AnomalyEvidence } from './anomalies.ts';
 import type { Transactions } from './transactions.ts';
 
+/** A history to decide, and how much effort to spend on it. */
 export interface Task {
   readonly history: Transactions;
   /** Maps each info transaction that committed to a transaction that read its write. */
@@ -23,7 +24,12 @@ export function hasTime({ nowMs, untilMs }: Task): boolean {
   return nowMs() < untilMs;
 }
 
-/** @param doubt why the order may be wrong; null if it must be right */
+/**
+ * Turns the result of a replay into a decision.
+ *
+ * @param doubt why the order may be wrong; null if it must be right
+ * @throws Error if an order that must be right failed its replay, which is a bug in this checker
+ */
 export function judgeReplay(
   order: Int32Array,
   problem: string | null,

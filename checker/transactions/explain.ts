@@ -12,6 +12,7 @@ import type { Transactions } from './transactions.ts';
 import { addReads } from './versions/reads.ts';
 import { type Version, Writes } from './versions/writes.ts';
 
+/** An explanation lists at most this many edges or transactions. Beyond that it gives a count. */
 const MAX_NAMED_TRANSACTIONS = 12;
 
 export interface Explanation {
@@ -22,12 +23,14 @@ export interface Explanation {
   readonly rows: readonly number[];
 }
 
+/** Explains a wrong read or a dependency cycle in sentences. */
 export class Explainer {
   readonly #history: Transactions;
   readonly #witnesses: ReadonlyMap<number, number>;
   readonly #consistency: Consistency;
   readonly #keys = new Map<number, Writes>();
 
+  /** @param witnesses maps an info transaction to a transaction that read its write */
   constructor(
     history: Transactions,
     witnesses: ReadonlyMap<number, number>,

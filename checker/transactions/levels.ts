@@ -38,7 +38,9 @@ const GAVE_UP = {
     'values repeat, and the search for an order reached its limit; write each value only once',
 } as const;
 
-/** What is valid at a stronger level is valid here, and may be easier to show. */
+/**
+ * Decides one level. What is valid at a stronger level is valid here, and may be easier to show.
+ */
 export function decideLevel(task: Task, level: Consistency): Decision {
   // The check for causal consistency takes a pass over the history for each process.
   const first = level === 'causal' ? decide({ ...task, isQuick: true }, 'sequential') : null;
@@ -60,6 +62,7 @@ function searchRepeated(task: Task, level: Consistency, decision: Decision): Dec
   return found.verdict === 'valid' || equal === 'sequential' ? found : decision;
 }
 
+/** The decisions for all levels. */
 export class Levels {
   /** The levels to name in a result, strongest first. */
   readonly named: readonly Consistency[];
@@ -121,6 +124,7 @@ export class Levels {
     return this.get(level)[1].verdict === verdict;
   }
 
+  /** Returns the level that stands for all that are equal to this one. */
   #findEqual(level: Consistency): Consistency {
     if (this.#isSingle) return EQUAL_FOR_SINGLE_OPERATIONS[level] ?? level;
     return level === 'sequential' ? 'strong-session-serializable' : level;
@@ -133,7 +137,10 @@ export class Levels {
   }
 }
 
-/** Unlike the dependency graph, this allows repeated values, but it can take exponential time. */
+/**
+ * Decides whether single operations are sequentially consistent. Unlike the dependency graph, this
+ * allows repeated values, but it can take exponential time.
+ */
 function decideSequential(task: Task): Decision {
   const { history, nowMs, untilMs } = task;
   const { table, firstSteps, keyNumbers } = history;
@@ -156,7 +163,7 @@ function decideSequential(task: Task): Decision {
   return found === null ? GAVE_UP : { verdict: 'violation', findings: [found] };
 }
 
-/** Null if the orders contradict the order of some process. */
+/** Merges the orders of all keys. Null if they contradict the order of some process. */
 function mergeOrders({ table }: Transactions, orders: readonly Int32Array[]): Int32Array | null {
   const graph = new Graph(table.length, false, 0);
   for (const order of orders)

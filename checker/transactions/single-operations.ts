@@ -8,6 +8,7 @@ import { casRegister } from '../models/register/registers.ts';
 /** How many operations to examine. One is not enough, because a test may begin with a setup. */
 const MAX_SEARCHED_OPERATIONS = 100;
 
+/** True if the history consists of plain reads, writes and cas, and not of transactions. */
 export function hasSingleOperations(table: OperationTable): boolean {
   const length = Math.min(MAX_SEARCHED_OPERATIONS, table.length);
   const first = Array.from({ length }, (_, row) => table.at(row));
@@ -32,6 +33,7 @@ export class SingleOperations {
     this.#findCasWitnesses();
   }
 
+  /** Returns why the operation is no read, write or cas, or null. */
   findProblem(operation: Operation): string | null {
     return operation.outcome === 'fail' ? null : (casRegister.objection?.(operation) ?? null);
   }

@@ -38,6 +38,7 @@ export interface Key {
 export class Transactions {
   readonly table: OperationTable;
   readonly clock: ClockKind;
+  /** The initial value of every register. */
   readonly initialValue: Json;
   readonly keys: Key[] = [];
   /**
@@ -45,6 +46,7 @@ export class Transactions {
    * before `firstSteps[r + 1]`.
    */
   readonly firstSteps: Int32Array;
+  /** For each step, the row of the transaction that it belongs to. */
   readonly rows: Int32Array;
   readonly keyNumbers: Int32Array;
   readonly kinds: Uint8Array;
@@ -58,6 +60,7 @@ export class Transactions {
   readonly #numbers = new Map<JsonKey, number>();
   #count = 0;
 
+  /** @throws HistoryError if an operation is not a transaction */
   constructor(history: Paired, initialValue: Json) {
     this.single = hasSingleOperations(history.table) ? new SingleOperations(history.table) : null;
     const table = this.single?.table ?? history.table;
@@ -140,6 +143,7 @@ export class Transactions {
     });
   }
 
+  /** Throws a HistoryError that points at the transaction in this row. */
   refuse(row: number, problem: string): never {
     throw new HistoryError(this.table.lineOf(row), this.table.at(row).id, problem);
   }

@@ -17,7 +17,7 @@ export interface MatcherContext {
 interface TimeLimitOption {
   readonly timeLimitMs?: number;
 }
-/** @internal */
+/** The part of vitest's running test that is used here. @internal */
 interface VitestTask {
   /** The test's timeout, in milliseconds. */
   readonly timeout?: number;
@@ -30,7 +30,8 @@ const RESERVED_SHARE = 0.1;
 const MIN_SHARE = 0.25;
 
 /**
- * By default, the check stops before the test would time out.
+ * Runs a check and converts its verdict to a matcher result. By default, the check stops before the
+ * test would time out.
  *
  * @param promise returns the adjective for failure messages, such as `linearizable`
  */

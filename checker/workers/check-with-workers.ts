@@ -41,6 +41,7 @@ export interface WorkersOptions
 
 interface ThreadsOptions {
   readonly count: number;
+  /** The module whose default export the threads run. */
   readonly worker: URL;
   readonly signal?: AbortSignal;
 }
@@ -75,6 +76,7 @@ export async function checkWithWorkers(
 }
 
 /**
+ * Checks objects in the calling thread for `aloneMs`, and returns those that have no verdict yet.
  * If only one object is left, the calling thread finishes it, because a worker would be no faster.
  */
 function tryAlone(
@@ -101,7 +103,11 @@ function chooseThreads(
   return { count, worker: worker ?? OWN_WORKER, ...(signal === undefined ? {} : { signal }) };
 }
 
-/** @returns each object's result. If a thread did not stop in time, its objects are missing. */
+/**
+ * Decides the given objects in worker threads, which check each object from scratch.
+ *
+ * @returns each object's result. If a thread did not stop in time, its objects are missing.
+ */
 async function decideInThreads(
   objects: readonly Partition[],
   { count, ...threads }: ThreadsOptions,
@@ -139,6 +145,7 @@ async function decideInThreads(
   return decided;
 }
 
+/** Divides the objects into groups of similar size: round-robin, largest object first. */
 function divide(objects: readonly Partition[], count: number): Partition[][] {
   const groups: Partition[][] = Array.from({ length: count }, () => []);
   const bySize = objects.toSorted((a, b) => b.operations.length - a.operations.length);

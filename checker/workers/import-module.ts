@@ -1,6 +1,7 @@
 import * as nodeModule from 'node:module';
 import { pathToFileURL } from 'node:url';
 
+/** Matches `splitbrain` and `splitbrain/…`. */
 export const OWN_PACKAGE: RegExp = /^splitbrain(\/|$)/;
 
 type Resolve = (

@@ -8,6 +8,11 @@ import { importUserModule } from './import-module.ts';
 /** The module of each model that `loadModel` has returned. Threads import it again. */
 const modules = new WeakMap<Model, URL>();
 
+/**
+ * Imports a model from a module whose default export is a model, or the argument of `defineModel`.
+ *
+ * @throws RangeError if the module cannot be imported, or exports no model
+ */
 export async function loadModel(module: URL): Promise<Model> {
   const exported: unknown = await importUserModule(module).then(
     ({ default: value }) => (value as { default?: unknown } | undefined)?.default ?? value,
@@ -37,6 +42,7 @@ function findMissingPart(exported: unknown): string | null {
   return typeof (step ?? nextStates) === 'function' ? null : 'a model without the function step';
 }
 
+/** Names the module's file, with the line of the error if the stack has it. */
 function describeModule(module: URL, error?: unknown): string {
   if (module.protocol !== 'file:') return module.href;
   const path = fileURLToPath(module);

@@ -5,9 +5,11 @@ import type { Timeouts } from '../timeouts/schedule.ts';
 
 /** The work of one thread. A task is copied to its thread, so it cannot contain functions. */
 export interface Task {
+  /** The model's name. */
   readonly model: string;
   /** The URL of a custom model's module. */
   readonly module: string | null;
+  /** The model's settings for initial values. */
   readonly initial: {
     readonly [Name in 'initialValue' | 'initialValues' | 'isInitialUnknown']: Model[Name];
   };

@@ -5,15 +5,17 @@ import type { Task, TaskResult } from './task.ts';
 const GRACE_MS = 1_000;
 
 export interface Threads {
+  /** The module whose default export the threads run. */
   readonly worker: URL;
   readonly timeLimitMs: number;
+  /** A flag that all threads share: one 32-bit integer, non-zero once they should stop. */
   readonly stop: SharedArrayBuffer;
   readonly signal?: AbortSignal;
 }
 
 /**
- * All threads have ended when this returns, also after a violation, a timeout, an error or an
- * abort.
+ * Runs every task in its own thread. All threads have ended when this returns, also after a
+ * violation, a timeout, an error or an abort.
  *
  * @returns the results; null for a task that did not stop in time
  * @throws the error of a task, or the signal's reason
@@ -47,6 +49,7 @@ export async function runInThreads(
   }
 }
 
+/** A timer that limits how long the calling thread waits for the workers. */
 class Deadline {
   readonly reached: Promise<void>;
   #resolve: () => void = () => undefined;

@@ -8,6 +8,10 @@ import { Partition, selectCandidates } from '../partition/partition.ts';
 import { loadModel } from './load-model.ts';
 import type { Task, TaskResult } from './task.ts';
 
+/**
+ * The entry point of a worker thread. It checks the task's objects (usually keys), taking turns
+ * between them. With `stopAtViolation`, it stops once any thread has found a violation.
+ */
 export default async function decideObjects(task: Task): Promise<TaskResult> {
   const { clock, timeouts, timeLimitMs, memoryLimitBytes, minimizingMs, stopAtViolation } = task;
   const model =

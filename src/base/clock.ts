@@ -4,6 +4,7 @@
 export interface Clock {
   /** Nanoseconds since the start of the cluster, as an integer that never decreases. */
   nowNs(): number;
+  /** Resolves after `durationMs` on this clock. */
   sleep(durationMs: number): Promise<void>;
 }
 
@@ -17,10 +18,12 @@ export interface Skew {
   readonly rate?: number;
 }
 
+/** An event on a clock that has not happened yet. */
 export interface Timer {
   cancel(): void;
 }
 
+/** A clock that can also start events. */
 export interface Scheduler extends Clock {
   after(delayNs: number, action: () => void): Timer;
   /**

@@ -4,7 +4,9 @@ import { packageFolder } from './package-folder.ts';
 
 /** Writes splitbrain commands so that the reader can copy them. */
 export interface CommandStyle {
+  /** The command with these arguments, quoted for the shell where needed. */
   command(...words: readonly string[]): string;
+  /** A path as an argument of such a command. */
   path(path: string): string;
 }
 
@@ -30,6 +32,7 @@ export const forFile: CommandStyle = {
   },
 };
 
+/** Quotes a word for the shell, if it needs quotes. */
 export function shellWord(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -1,5 +1,8 @@
 import { UsageError } from './errors.ts';
 
+/**
+ * @throws UsageError that names the option, unless its value is a whole number within these limits
+ */
 export function checkCount(option: string, value: unknown, least: number, most: number): number {
   if (typeof value === 'number' && Number.isInteger(value) && value >= least && value <= most) {
     return value;

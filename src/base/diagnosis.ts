@@ -62,6 +62,11 @@ export function describeNode(facts: NodeFacts): string {
   return `${name} ${findProblem(facts) ?? `${silence}${error ? ` (${error})` : ''}`}${describeProbe([facts])}`;
 }
 
+/**
+ * Lists the errors of a client, and adds what the runtime saw of the first node with a problem.
+ *
+ * @param errors the last one of each node, by its name
+ */
 export function explainErrors(
   errors: ReadonlyMap<string, string>,
   known: readonly NodeFacts[],
@@ -85,10 +90,12 @@ export function advise(facts: NodeFacts, goal: NodeGoal): string {
   return advice === null ? '' : ` ${advice}`;
 }
 
+/** Whether Kubernetes has restarted the node by itself, or keeps it down. */
 export function isDisturbed({ restarts, waitingReason, lacks }: NodeFacts): boolean {
   return restarts !== undefined || waitingReason !== undefined || lacks === 'pod';
 }
 
+/** What happened to the nodes for which `isDisturbed` holds, as a sentence without a full stop. */
 export function describeRestarts(nodes: readonly NodeFacts[]): string {
   const states = nodes.map((facts) => `${facts.name} ${findProblem(facts)}`);
   return `${states.join('; ')}${describeProbe(nodes)}`;

@@ -18,5 +18,6 @@ export interface Disk {
   remove(name: string, done: DiskCallback): void;
   /** Makes the content of a file survive a power cut (fdatasync). */
   syncFile(name: string, done: DiskCallback): void;
+  /** Makes created, renamed and removed files survive a power cut. */
   syncDirectory(done: DiskCallback): void;
 }

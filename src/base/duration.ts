@@ -15,6 +15,12 @@ function msOf(text: string): number {
   return (/[a-z]\s*$/i.test(text) ? ms(text as StringValue) : undefined) ?? Number.NaN;
 }
 
+/**
+ * Parses a duration such as `60s`, `1.5m` or `250ms`.
+ *
+ * @param name the option that it belongs to, for the error message
+ * @throws UsageError if the text is not a positive duration with a unit
+ */
 export function parseDurationMs(text: string, name: string): number {
   const value = durationMsOf(text);
   if (value === undefined || value <= 0) {

@@ -20,6 +20,7 @@ export class HarnessError extends Error {
   override readonly name = 'HarnessError';
 }
 
+/** The message of a caught error, which may be any value. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

@@ -8,7 +8,10 @@ import { formatSeconds, NS_PER_MS } from './time.ts';
  */
 const SETTLE_MS = 2000;
 
-/** Unlike a `HarnessError`, this is a finding about the store. */
+/**
+ * A node did not start again after a fault had stopped it. Unlike a `HarnessError`, this is a
+ * finding about the store.
+ */
 export class RestartError extends Error {
   override readonly name = 'RestartError';
   readonly node: NodeId;
@@ -33,14 +36,16 @@ export function describeStartMoment(servedMs: number | null): string | null {
 }
 
 /**
- * A full disk is a problem of the machine, and says nothing about the store.
+ * The error for a node on a real disk that did not start again. A full disk is a problem of the
+ * machine, and says nothing about the store.
+ *
  * @param message what the node did, with the end of its log and the line about a full disk, if any
  */
 export function blameFailedRestart(node: NodeId, message: string): RestartError | HarnessError {
   return mentionsFullDisk(message) ? new HarnessError(message) : new RestartError(node, message);
 }
 
-/** Only the simulator fills disks on purpose. */
+/** Whether a log says that the disk is full. Only the simulator fills disks on purpose. */
 export function mentionsFullDisk(log: string): boolean {
   return /no space left on device|ENOSPC/i.test(log);
 }

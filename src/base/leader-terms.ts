@@ -10,6 +10,7 @@ export class LeaderTerms {
   readonly #terms = new Map<NodeId, number>();
   #latest = 0;
 
+  /** The highest term so far. */
   get latest(): number {
     return this.#latest;
   }

@@ -1,8 +1,10 @@
 /** Lines are messages, so a longer one is a mistake. */
 const MAX_LENGTH = 64 * 1024 * 1024;
 
+/** Joins the parts of a stream, and splits them into lines. */
 export class LineSplitter {
   readonly #onLine: (line: string) => void;
+  /** The parts of the last line, which has no end yet. */
   #parts: Uint8Array[] = [];
   #length = 0;
 
@@ -10,6 +12,7 @@ export class LineSplitter {
     this.#onLine = onLine;
   }
 
+  /** @throws RangeError if a line is far too long */
   push(bytes: Uint8Array): void {
     let from = 0;
     for (;;) {

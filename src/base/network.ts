@@ -13,6 +13,7 @@ export function nodeName(node: NodeId, names: NodeNames = []): string {
 export type ClientHost = `c${number}`;
 export type Endpoint = NodeId | ClientHost;
 
+/** Whether `endpoint` is a node rather than a client host. */
 export function isNode(endpoint: Endpoint): endpoint is NodeId {
   return typeof endpoint === 'number';
 }
@@ -28,6 +29,7 @@ export interface Link {
   readonly carries: 'requests' | 'replies' | 'both';
 }
 
+/** Clients share at most this many hosts. */
 export const MAX_CLIENT_HOSTS = 10;
 
 /** The host that client `i` (from 0) runs on. */

@@ -1,5 +1,6 @@
 import type { ClientHost, NodeId } from './network.ts';
 
+/** How many requests each client host has sent to each node, whether they arrived or not. */
 export class OfferedRequests {
   readonly #byNode = new Map<NodeId, Record<ClientHost, number>>();
 
@@ -9,6 +10,7 @@ export class OfferedRequests {
     this.#byNode.set(to, counts);
   }
 
+  /** A snapshot of the counts for one node, by client host. */
   to(node: NodeId): Readonly<Record<string, number>> {
     return { ...this.#byNode.get(node) };
   }

@@ -7,6 +7,7 @@ interface PackageFile {
   readonly version?: string;
 }
 
+/** The folder of this package, whether it runs from the sources or from `dist/`. */
 export function packageFolder(): string {
   let folder = dirname(fileURLToPath(import.meta.url));
   while (packageFileIn(folder)?.name !== 'splitbrain') {
@@ -18,6 +19,7 @@ export function packageFolder(): string {
   return folder;
 }
 
+/** This package's version. */
 export function packageVersion(): string {
   return packageFileIn(packageFolder())?.version ?? 'unknown';
 }

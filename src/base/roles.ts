@@ -14,6 +14,7 @@ export interface Role {
 /** By name, such as `standbys`. A node can have several roles, or none. @internal */
 export type Roles = Readonly<Record<string, Role>>;
 
+/** A system, its definition, or the configuration of a run. */
 export interface WithRoles {
   readonly roles?: Roles | undefined;
 }
@@ -50,7 +51,10 @@ export function hasDisk(store: WithRoles, node: NodeId): boolean {
   return listRoles(store, node).every(({ disk }) => disk !== false);
 }
 
-/** If no node has a disk, the store keeps its data in the memory of all nodes. */
+/**
+ * The nodes that hold the data. Only they can lead, and only they count for a majority. If no node
+ * has a disk, the store keeps its data in the memory of all nodes.
+ */
 export function listReplicas(store: WithRoles, nodes: readonly NodeId[]): readonly NodeId[] {
   const replicas = nodes.filter((node) => hasDisk(store, node));
   return replicas.length > 0 ? replicas : nodes;

@@ -1,12 +1,14 @@
 import { mentionsFullDisk } from './failed-restart.ts';
 import type { NodeId } from './network.ts';
 
+/** An uncaught exception or a panic that ended a program. */
 export interface Uncaught {
   /** The line that says what went wrong. */
   readonly reason: string;
   readonly stack: readonly string[];
 }
 
+/** A node ended with an uncaught exception or a panic. This is a finding about the store. */
 export class UncaughtError extends Error {
   override readonly name = 'UncaughtError';
   readonly node: NodeId;
@@ -80,14 +82,17 @@ export function findLastWords(log: readonly string[], exitCode: number): string 
   return words === undefined ? '' : `: ${words.slice(0, LINE_LENGTH)}`;
 }
 
+/** The exit code of `abort()`. */
 export const ABORTED_CODE = 134;
 const RUST_CODES = [101, ABORTED_CODE];
 
+/** The lines from the last one that matches; none if there is no such line. */
 function takeFrom(lines: readonly string[], start: RegExp): readonly string[] {
   const index = lines.findLastIndex((line) => start.test(line));
   return index < 0 ? [] : lines.slice(index);
 }
 
+/** Whether there is a first frame, and only frames follow it. */
 function endsWithFrames(stack: readonly string[], first: RegExp, frame: RegExp): boolean {
   const index = stack.findIndex((line) => first.test(line));
   return index >= 0 && stack.slice(index + 1).every((line) => frame.test(line));

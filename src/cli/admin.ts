@@ -97,6 +97,7 @@ export const adminCommand: CommandModule<object, object> = {
   handler: () => {},
 };
 
+/** The values of a subcommand's positional arguments, in order. */
 function positionalsOf(command: string, args: ArgumentsCamelCase<AdminArguments>): string[] {
   const names = [...command.matchAll(/[<[](\w+)/g)].map((match) => match[1] ?? '');
   return names.flatMap((name) => args[name] ?? []).map(String);
@@ -139,6 +140,7 @@ export function formatStatus(seen: readonly AddressedStatus[]): string[] {
   return best === null ? lines : [...lines, formatConfiguration(best.configuration)];
 }
 
+/** The members, and whether they are changing. */
 function formatConfiguration(configuration: ConfigurationStatus): string {
   const { voters, outgoing, learners, index, isCommitted } = configuration;
   const old = outgoing.length > 0 ? `${outgoing.join(', ')} → ` : '';

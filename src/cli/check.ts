@@ -186,6 +186,7 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
   },
 };
 
+/** Returns the error to throw if the only file could not be checked. `--json` also prints it. */
 async function explainFailure(
   failure: HistorySource & Failure,
   invocation: Invocation,
@@ -204,7 +205,12 @@ async function printResult(result: PathResult, args: CheckArguments): Promise<vo
   if (page !== null) printLine(`  report: ${forReader.path(page)}`);
 }
 
-/** @returns the path of the page, or null if none was written */
+/**
+ * Writes the HTML page if `--report` asks for it. A violation, or an answer at which the search was
+ * stuck, also gets a page, except with `--json`.
+ *
+ * @returns the path of the page, or null if none was written
+ */
 async function writePageIfNeeded(result: PathResult, args: CheckArguments): Promise<string | null> {
   const { report, ...others } = args;
   if (report === undefined && (args.json || result.verdict === 'valid')) return null;
@@ -217,6 +223,7 @@ async function writePageIfNeeded(result: PathResult, args: CheckArguments): Prom
   );
 }
 
+/** Formats the arguments as a command line that the user can copy. */
 function formatCommand(args: CheckArguments, style: CommandStyle = forReader): string {
   const words = args.file.map((file) => (file === STANDARD_INPUT ? '-' : file));
   for (const [name, option] of Object.entries(OPTIONS)) {
@@ -228,6 +235,7 @@ function formatCommand(args: CheckArguments, style: CommandStyle = forReader): s
   return style.command('check', ...words);
 }
 
+/** If an option is repeated, the last value wins, as with the other commands. */
 function takeLast<T>(given: T | readonly T[]): T | undefined {
   return Array.isArray(given) ? given.at(-1) : (given as T);
 }
@@ -253,6 +261,11 @@ function parseSettings(args: CheckArguments): CheckSettings {
   };
 }
 
+/**
+ * Parses `--initial-value` and `--initial-values`.
+ *
+ * @throws UsageError if `--initial-values` is not a JSON object
+ */
 export function parseInitialValues(
   all: string | undefined,
   byKey: string | undefined,

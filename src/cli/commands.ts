@@ -2,6 +2,7 @@ import type { CommandModule } from 'yargs';
 
 type Command = CommandModule<object, never>;
 
+/** What the main help page shows of a command, and how to load its options and its handler. */
 interface ListedCommand {
   /** Its name and its arguments. */
   readonly command: string;

@@ -43,6 +43,10 @@ function summarizeScenario({ folder, run, verdict, problem }: ListedRun): object
 
 const HEADER = ['run', 'verdict', 'result'];
 
+/**
+ * One line for each run, below a header. The name of a run says what was tested, when, and with
+ * which seed.
+ */
 export function tableOf(runs: readonly ListedRun[], columns: number): readonly string[] {
   return alignColumns([HEADER, ...runs.map(rowOf)], columns);
 }

@@ -16,7 +16,7 @@ const GRACE_MS = 500;
 /** A program may run one command after another in its process. Only the latest may end it. */
 let latestCommand = 0;
 
-/** Never throws. */
+/** The whole life of a process that runs one command. Never throws. */
 export async function main(args: readonly string[]): Promise<void> {
   const command = ++latestCommand;
   surviveLostOutput();
@@ -32,7 +32,7 @@ export async function main(args: readonly string[]): Promise<void> {
   if (hasLoadedClient()) endSoon(command);
 }
 
-/** Never throws. */
+/** Runs one command and sets the exit code of the process. Never throws. */
 export async function execute(args: readonly string[]): Promise<void> {
   try {
     const plain = args[0] === 'check' ? await preparePlainCheck(args.slice(1)) : null;

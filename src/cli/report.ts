@@ -62,9 +62,11 @@ export const reportCommand: CommandModule<object, ReportArguments> = {
 
 interface WrittenReport {
   readonly page: string;
+  /** The verdict, for the terminal. */
   readonly lines: readonly string[];
 }
 
+/** @throws UsageError if the run is not over, or `model` is not the module that it had */
 async function reportRun(folder: string, model: string | undefined): Promise<WrittenReport> {
   const own = model === undefined ? undefined : await loadModule(folder, model);
   await ensureVerdict(folder, findBundledStore, own);
@@ -85,6 +87,12 @@ async function loadModule(folder: string, model: string): Promise<OwnOperations>
   return own;
 }
 
+/**
+ * Checks a history and writes its page beside it.
+ *
+ * @throws FileFormatError if it is malformed
+ * @throws UsageError if it is more than one history
+ */
 export async function reportHistory(path: string): Promise<WrittenReport> {
   const limits = { timeLimitMs: 60_000, memoryLimitBytes: 1024 ** 3 };
   const options = { ...limits, allowTruncated: true, stream: false, beforeParse: watchHeap };

@@ -134,9 +134,11 @@ interface FinishedRun {
   readonly planned: PlannedRun;
   readonly outcome: RunOutcome;
   readonly report: string;
+  /** Whether the user stopped it. */
   readonly isInterrupted: boolean;
 }
 
+/** Whether a run failed, unexpectedly, where it can be repeated exactly. */
 function canShrink({ shrink, quiet, json }: RunArguments, done: FinishedRun): boolean {
   const { planned, outcome, isInterrupted } = done;
   const { run, verdict } = outcome;

@@ -46,6 +46,7 @@ export const serveCommand: CommandModule<object, ServeArguments> = {
   },
 };
 
+/** @throws UsageError if the port that the user chose cannot be used */
 async function listen(results: string, port: number | undefined): Promise<PageServer> {
   if (port !== undefined && !(Number.isInteger(port) && port >= 0 && port <= 65_535)) {
     throw new UsageError('--port must be a whole number from 0 to 65535');

@@ -76,6 +76,7 @@ function withLatency(args: TargetArguments, run: RunFile): TargetArguments {
   return { ...args, latency: targetOf(run).latency };
 }
 
+/** The store of a run, as options of a command. */
 function targetOf({ target, config }: RunFile): TargetArguments {
   if (target === undefined && findBundledStore(config) === null) {
     throw new UsageError(

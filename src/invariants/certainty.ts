@@ -3,6 +3,7 @@ import { brokenAtNs, type TraceContext } from '../contract/trace-check.ts';
 import { isUnclear, type Line, type TraceLine } from './events.ts';
 import type { BrokenInvariant } from './finding.ts';
 
+/** The findings that do not rest on a doubtful reading of the messages. */
 export interface CertainFindings {
   readonly found: readonly BrokenInvariant[];
   /** What was not checked, and why. */

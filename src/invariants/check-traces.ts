@@ -23,6 +23,7 @@ import { storyOf } from './story/story.ts';
 
 const CONSEQUENCES: readonly string[] = ['leader completeness', 'committed entries never change'];
 
+/** What the events of a Raft showed. */
 export interface StoreTraceCheck extends TraceCheck {
   readonly findings: readonly BrokenInvariant[];
 }
@@ -187,6 +188,10 @@ function markRefusal(finding: BrokenInvariant): BrokenInvariant {
   return isAtStart && finding.events.length > 0 ? { ...finding, isAtStart } : finding;
 }
 
+/**
+ * The story of the first violation, whether the traces show it or clients saw it, and the rule that
+ * it breaks.
+ */
 function tellFirst(
   traces: Iterable<NodeTrace>,
   findings: readonly BrokenInvariant[],

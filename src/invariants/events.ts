@@ -195,6 +195,7 @@ type EntryEvent =
 
 export type RaftEvent = CommonEvent | LogEndEvent | EntryEvent;
 
+/** An event with the state of its node. */
 export type TraceRecord = RaftEvent & {
   /** Counts the node's starts. It is 0 if the node did not start. */
   readonly incarnation: number;
@@ -208,6 +209,7 @@ export type TraceRecord = RaftEvent & {
   readonly group?: string;
 };
 
+/** One line of a trace. */
 export type TraceLine = TraceRecord & {
   /** In nanoseconds. */
   readonly time: number;
@@ -221,6 +223,7 @@ export type TraceLine = TraceRecord & {
   readonly bootId?: string;
 };
 
+/** The lines of one kind. */
 export type Line<E extends RaftEvent['ev']> = TraceLine & { readonly ev: E };
 
 /** Whether an event only says that others may be missing. */
@@ -228,6 +231,7 @@ export function isUnclear(record: TraceRecord): record is TraceRecord & UnclearE
   return record.ev === 'unclear' || record.ev === 'gap' || record.ev === 'lostTrack';
 }
 
+/** The end of the log that an event shows; null if it shows none. */
 export function findLogEnd({ lastIndex, lastTerm }: MaybeLogEnd): LogEnd | null {
   return lastIndex === undefined || lastTerm === undefined
     ? null

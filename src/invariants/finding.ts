@@ -31,6 +31,7 @@ export type InvariantName =
   | 'internal error'
   | 'corrupted log';
 
+/** A broken invariant, and the events that contradict each other. */
 export interface BrokenInvariant {
   readonly invariant: InvariantName;
   /** What happened, in a sentence. */
@@ -53,6 +54,7 @@ export function wrongAmong(events: readonly TraceLine[]): TraceLine | undefined 
 /** One bug can break the same invariant thousands of times. The first few show what is wrong. */
 const MAX_PER_INVARIANT = 5;
 
+/** Collects findings, and keeps the earliest few for each invariant. */
 export class Findings {
   readonly #byInvariant = new Map<InvariantName, BrokenInvariant[]>();
   readonly #counts = new Map<InvariantName, number>();
@@ -94,10 +96,12 @@ export class Findings {
     return `${nodes.length > 1 ? 'nodes' : 'node'} ${nodes.join(' and ')}`;
   }
 
+  /** @param lines the events that contradict each other; nulls are ignored */
   add(invariant: InvariantName, message: string, ...lines: (TraceLine | null)[]): void {
     this.addAbout({ invariant, message }, ...lines);
   }
 
+  /** Like `add`, for a finding with more facts. */
   addAbout(facts: Omit<BrokenInvariant, 'events'>, ...lines: (TraceLine | null)[]): void {
     const { invariant } = facts;
     const events = [...new Set(lines)].filter((line) => line !== null);
@@ -110,10 +114,12 @@ export class Findings {
     if (wrong) this.#wrong.set(invariant, this.wrongEvents(invariant).add(keyOf(wrong)));
   }
 
+  /** The keys of all events that broke this invariant. */
   wrongEvents(invariant: InvariantName): Set<string> {
     return this.#wrong.get(invariant) ?? new Set();
   }
 
+  /** All findings, earliest first. */
   inOrder(): readonly BrokenInvariant[] {
     const all = [...this.#byInvariant].flatMap(([invariant, findings]) => {
       const more = (this.#counts.get(invariant) ?? 0) - findings.length;

@@ -13,6 +13,7 @@ const OBSERVED_FILE = 'raft.jsonl';
 
 const BUFFER_LENGTH = 256 * 1024;
 
+/** Keeps the events of a Raft that was observed from outside: in a file, or in memory. */
 export class ObservedEvents {
   /** Empty if there is a file. */
   readonly lines: TraceLine[] = [];
@@ -40,6 +41,7 @@ export class ObservedEvents {
   }
 }
 
+/** The lines of a file of any size; none if it does not exist. */
 export function* readLines(file: string): Generator<string> {
   if (!existsSync(file)) return;
   const lines: string[] = [];

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { TraceLine } from './events.ts';
 
+/** One node's trace, as far as it could be read. */
 export interface NodeTrace {
   readonly node: number;
   readonly lines: readonly TraceLine[];

@@ -2,6 +2,7 @@ import type { Advice } from '../contract/trace-check.ts';
 import type { RaftEvent } from './events.ts';
 import type { BrokenInvariant, InvariantName } from './finding.ts';
 
+/** The rule that a finding breaks, and what to look at first. */
 export function ruleBehind({ invariant, events }: BrokenInvariant): Advice | undefined {
   const [first, last] = [events[0], events.at(-1)];
   const isAfterRestart = last?.ev === 'start' || first?.incarnation !== last?.incarnation;
@@ -33,6 +34,7 @@ const NEEDS: Readonly<Partial<Record<InvariantName, readonly (readonly RaftEvent
   'state machine safety': [['apply']],
 };
 
+/** The rules that can be decided from observed events of these kinds. */
 export function listDecidableRules(kinds: ReadonlySet<RaftEvent['ev']>): readonly string[] {
   return Object.entries(NEEDS)
     .filter(([, needs]) => needs.every((choice) => choice.some((ev) => kinds.has(ev))))

@@ -41,6 +41,7 @@ export class TraceFiles {
   }
 }
 
+/** The nodes' traces, kept in memory instead of files. */
 export class TraceMemory {
   readonly #lines = new Map<NodeId, TraceLine[]>();
 
@@ -53,6 +54,7 @@ export class TraceMemory {
 
   flush(): void {}
 
+  /** The traces of these nodes, as `tracesIn` reads them from files. */
   of(nodes: readonly NodeId[]): readonly NodeTrace[] {
     return nodes.map((node) => {
       const lines = this.#lines.get(node) ?? [];

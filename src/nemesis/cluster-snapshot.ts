@@ -21,6 +21,7 @@ export class Snapshot {
     return this.#byNode.get(node) ?? null;
   }
 
+  /** When the first node was observed. */
   get atNs(): number {
     return Math.min(...[...this.#byNode.values()].map(({ atNs }) => atNs));
   }
@@ -40,6 +41,7 @@ export class Snapshot {
     return this.leaders[0] ?? null;
   }
 
+  /** All nodes that believe they lead, highest term first. */
   get leaders(): readonly NodeStatus[] {
     const leaders = this.statuses.filter((each) => each.role === 'leader');
     return leaders.sort((a, b) => (b.term ?? 0) - (a.term ?? 0));
@@ -57,19 +59,23 @@ export class Snapshot {
     return [...followers.filter(isAfter), ...followers.filter((node) => !isAfter(node))];
   }
 
+  /** The highest term that any node reports; 0 if none answered. */
   get highestTerm(): number {
     return Math.max(0, ...this.statuses.map((each) => each.term ?? 0));
   }
 
+  /** Whether all nodes that answered report their role. */
   get knowsRoles(): boolean {
     return this.statuses.every(({ role }) => role !== undefined);
   }
 
+  /** The status of each node that answered. */
   get statuses(): readonly NodeStatus[] {
     return [...this.#byNode.values()].map(({ status }) => status).filter((each) => each !== null);
   }
 }
 
+/** Each pair of consecutive snapshots. */
 export function windows(
   snapshots: readonly Snapshot[],
 ): readonly (readonly [Snapshot, Snapshot])[] {
@@ -86,11 +92,16 @@ export function leaderChanged(before: Snapshot, later: readonly Snapshot[]): boo
   return later.some((snapshot) => (snapshot.leader?.term ?? 0) > term);
 }
 
+/** The first node of `order` that votes and does not lead. Null if there is none, or no leader. */
 export function successorIn(order: readonly NodeId[], { leader }: Snapshot): NodeId | null {
   if (leader === null) return null;
   return order.find((each) => each !== leader.node && canVote(each, leader)) ?? null;
 }
 
+/**
+ * Whether a node votes, according to the leader. If the leader does not report who votes, all nodes
+ * count as voters.
+ */
 function canVote(node: NodeId, { configuration }: NodeStatus): boolean {
   return configuration?.voters.includes(node) ?? true;
 }

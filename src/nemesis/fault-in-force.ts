@@ -17,6 +17,7 @@ import { isAimedAtLeader } from './targets/fault-aim.ts';
 import { listStreams, streamName } from './targets/links.ts';
 import type { StopSignal } from './wait.ts';
 
+/** What all faults of a run share. */
 export interface FaultContext extends ObservationContext {
   readonly changes: Changes;
   readonly electionTimeoutMs: number;
@@ -55,7 +56,7 @@ export class FaultInForce {
     this.#startNs = this.#nowNs();
   }
 
-  /** Null if no node matched its target. */
+  /** Injects a fault now. Null if no node matched its target. */
   static async begin(fault: Fault, context: FaultContext): Promise<FaultInForce | null> {
     const scene = await findTarget(fault, context);
     if (typeof scene === 'string') {
@@ -82,10 +83,12 @@ export class FaultInForce {
     return this.#record;
   }
 
+  /** Whether it has ended, or is being healed. */
   get isOver(): boolean {
     return this.#healing !== null;
   }
 
+  /** Observes the nodes until the fault is healed, then measures its effect. */
   async watch(): Promise<void> {
     const { cluster, stop } = this.#context;
     const isOver = () => this.isOver;
@@ -116,7 +119,11 @@ export class FaultInForce {
     this.#context.record(this.#record);
   }
 
-  /** @param isUrgent skips the last observation if earlier ones are enough to measure the effect */
+  /**
+   * Ends the fault now. Does nothing if it has already ended.
+   *
+   * @param isUrgent skips the last observation if earlier ones are enough to measure the effect
+   */
   heal(isUrgent = false): Promise<void> {
     this.#healing ??= this.#heal(isUrgent);
     return this.#healing;
@@ -129,7 +136,7 @@ export class FaultInForce {
     this.#context.record({ ...unmeasuredRecord(this.#fault, this.#plan), startNs: this.#startNs });
   }
 
-  /** The fault ends with its last link. */
+  /** Heals only these links. The fault ends with its last link. */
   async healLinks(links: readonly Link[]): Promise<void> {
     const { id } = this.#fault;
     const held = this.#context.changes.links.listStreams(id);
@@ -178,11 +185,13 @@ export class FaultInForce {
   }
 }
 
+/** Records a fault that is not injected. */
 export function skipFault(fault: Fault, why: string, context: FaultContext): void {
   context.note({ f: fault.kind, value: { id: fault.id, phase: 'skipped', what: why, nodes: [] } });
   context.record(skippedRecord(fault, why));
 }
 
+/** The event for the start or the end of a fault. */
 function toNote(phase: 'start' | 'end', fault: Fault, plan: Plan): NemesisNote {
   const { what, nodes } = plan;
   const links = plan.links?.map(({ from, to, carries }) => ({ from, to, carries }));
@@ -190,6 +199,7 @@ function toNote(phase: 'start' | 'end', fault: Fault, plan: Plan): NemesisNote {
   return { f: fault.kind, value };
 }
 
+/** What is known about an injected fault before its effect is measured. */
 function unmeasuredRecord(fault: Fault, plan: Plan): FaultRecord {
   return {
     id: fault.id,

@@ -39,6 +39,7 @@ export interface FaultRecord {
   readonly leaderChanged: boolean | null;
 }
 
+/** An event of the nemesis in the history. `f` is the kind of fault. */
 export type NemesisNote = {
   readonly f: FaultKind;
   readonly value: {

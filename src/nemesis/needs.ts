@@ -5,6 +5,7 @@ import { type Body, FAULT_TYPES, type FaultKind, getFaultType } from './faults/l
 import { faultKinds } from './kinds.ts';
 import { isAimedAtLeader, listTargets } from './targets/fault-aim.ts';
 
+/** The kinds of fault that a system supports. */
 export function possibleFaults({
   abilities,
   evidence,
@@ -18,6 +19,7 @@ export function possibleFaults({
   });
 }
 
+/** The kinds of fault that the seed can choose. */
 export function drawableFaults(system: SystemTraits): readonly FaultKind[] {
   const { uncertainAbilities = new Set(), abilitiesOnRequest = new Set() } = system;
   const possible = possibleWithout(system, new Set([...uncertainAbilities, ...abilitiesOnRequest]));
@@ -29,6 +31,7 @@ function possibleWithout(system: SystemTraits, others: ReadonlySet<Ability>): re
   return possibleFaults({ ...system, abilities: new Set(abilities) });
 }
 
+/** The kinds of fault that a system supports: `crash, pause, and perhaps skew (…)`. */
 export function possibleFaultsText(system: SystemTraits): string {
   const certain = possibleWithout(system, system.uncertainAbilities ?? new Set());
   const uncertain = possibleFaults(system).filter((kind) => !certain.includes(kind));
@@ -41,6 +44,7 @@ export function describeObstacle({ obstacles }: SystemTraits, kind: FaultKind): 
   return obstacles?.[kind] === undefined ? '' : `, because ${obstacles[kind]}`;
 }
 
+/** Why a system does not support a fault, in a sentence with the fix; null if it does. */
 export function whyUnsupported(fault: Body, system: SystemTraits): string | null {
   const { name, cluster, abilities, evidence } = system;
   const where = `${name} ${RUNTIME_PHRASES[cluster]}`;

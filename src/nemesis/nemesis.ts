@@ -14,6 +14,7 @@ export type { ClientOrders, NemesisNote, RoundRecord, StopSignal };
 
 export interface NemesisOptions extends WithRoles, Partial<Clients> {
   readonly cluster: Cluster;
+  /** For the descriptions in notes and records. */
   readonly nodeNames?: NodeNames;
   /** Must have passed `checkScenario` for this cluster. */
   readonly scenario: Scenario;
@@ -28,6 +29,7 @@ export interface NemesisOptions extends WithRoles, Partial<Clients> {
   readonly keptValues?: readonly string[];
   /** The start of the run, on the cluster's clock. Times in records are relative to it. */
   readonly runStartNs?: number;
+  /** Called when a fault starts, ends or is skipped. */
   readonly note: (note: NemesisNote) => void;
   /**
    * Called each time more is known about a fault: when it starts or is skipped, when it ends, and
@@ -35,6 +37,7 @@ export interface NemesisOptions extends WithRoles, Partial<Clients> {
    */
   readonly record: (fault: FaultRecord) => void;
   readonly onMajority?: (majority: MajorityRecord) => void;
+  /** Called after each round of the scenario. */
   readonly onRound?: (round: RoundRecord) => void;
   /**
    * Once `stopped` is set, the nemesis heals the faults in force, records when they really ended,
@@ -43,6 +46,7 @@ export interface NemesisOptions extends WithRoles, Partial<Clients> {
   readonly stop?: StopSignal;
 }
 
+/** The last record of each fault, in the order in which the faults began. */
 export function latestRecords(records: readonly FaultRecord[]): readonly FaultRecord[] {
   return [...new Map(records.map((record) => [record.id, record])).values()];
 }

@@ -9,6 +9,7 @@ import { isPossible } from './targets/fault-aim.ts';
 import type { Scene } from './targets/target.ts';
 import { type StopSignal, sleepUntil } from './wait.ts';
 
+/** What is needed to observe a cluster around a fault. */
 export interface ObservationContext extends WithRoles {
   readonly cluster: Cluster;
   readonly nodeNames: NodeNames;
@@ -21,6 +22,7 @@ export interface ObservationContext extends WithRoles {
   readonly round: number;
 }
 
+/** How long to wait until a node matches the target. */
 const TARGET_WAIT_MS = 5000;
 /** Messages that were in flight when a link was cut may still arrive for this long. */
 const SETTLE_MS = 150;
@@ -53,6 +55,7 @@ export async function findTarget(
   return 'the fault phase was over';
 }
 
+/** Observes the nodes repeatedly until the fault's duration is over. */
 export async function observeDuring(
   { forMs }: Fault,
   startNs: number,
@@ -72,6 +75,10 @@ export async function observeDuring(
   await sleepUntil(clock, untilNs, stop);
 }
 
+/**
+ * For effects that show only after healing: observes the nodes until the effect shows or time runs
+ * out.
+ */
 export async function observeAfter(
   plan: Plan,
   before: Snapshot,

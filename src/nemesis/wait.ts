@@ -1,6 +1,7 @@
 import { NS_PER_MS } from '../base/time.ts';
 import type { Clock } from '../contract/system.ts';
 
+/** Asks the nemesis to end early. */
 export interface StopSignal {
   readonly stopped: boolean;
 }
@@ -8,6 +9,7 @@ export interface StopSignal {
 /** How soon a stop is noticed. */
 const SLICE_MS = 100;
 
+/** Waits until `untilNs` on `clock`, or until `stop` is set. */
 export async function sleepUntil(clock: Clock, untilNs: number, stop: StopSignal): Promise<void> {
   while (!stop.stopped) {
     const leftMs = Math.ceil((untilNs - clock.nowNs()) / NS_PER_MS);

@@ -34,6 +34,7 @@ export class Budget {
     return this.#budgetMs - this.spent.spentMs;
   }
 
+  /** Whether another run fits into the rest of the night. */
   hasTimeFor(cluster: Job['cluster']): boolean {
     const { overheadMs, hasVirtualTime } = getTraits({ cluster });
     const usualMs = overheadMs + (hasVirtualTime ? 0 : this.#durationMs);
@@ -41,7 +42,11 @@ export class Budget {
     return this.leftMs >= neededMs;
   }
 
-  /** @param share the part of the machine's time for runs that belongs to it, from 0 to 1 */
+  /**
+   * Measures a run.
+   *
+   * @param share the part of the machine's time for runs that belongs to it, from 0 to 1
+   */
   async measure<T>(cluster: Job['cluster'], share: number, run: () => Promise<T>): Promise<T> {
     const startMs = performance.now();
     const result = await this.work(share, run);

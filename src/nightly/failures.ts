@@ -29,6 +29,7 @@ export type FailureStatus =
 export interface FailedSeed {
   /** The latest run that failed. */
   readonly line: FailureLine;
+  /** The folder of the night that has this run. */
   readonly folder: string;
   /** The version of the store for which runs are counted. */
   readonly version: string;
@@ -115,6 +116,7 @@ function groupBySeed(lines: readonly FailureLine[]): Map<string, FailureLine[]> 
   return groups;
 }
 
+/** Names a run of the night. */
 export function seedKey({ claim, cluster, seed }: Pick<Job, 'claim' | 'cluster' | 'seed'>): string {
   return `${cluster} ${seed} ${claim}`;
 }

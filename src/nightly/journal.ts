@@ -26,11 +26,13 @@ export class Journal {
     return { folder: this.folder, night: this.#night, failures: this.#failures };
   }
 
+  /** @throws HarnessError if it cannot be written */
   update(changes: Partial<NightRecord>): void {
     this.#night = { ...this.#night, ...changes };
     saveNight(this.folder, this.#night);
   }
 
+  /** Notes that a run begins, and gives it a seed if it has none. */
   begin(next: Omit<Job, 'seed'> & Partial<Pick<Job, 'seed'>>): Job {
     const { firstSeed, seeds, running, shard } = this.#night;
     const job = { ...next, seed: next.seed ?? seedAt(firstSeed, seeds, shard) };
@@ -39,6 +41,7 @@ export class Journal {
     return job;
   }
 
+  /** Whether no valid run of this claim was kept tonight. */
   needsExample(claim: Claim): boolean {
     return tallyIn(this.#night.tallies, claim)?.examples.valid === undefined;
   }
@@ -54,7 +57,9 @@ export class Journal {
     return [...new Set(reported.map(({ what }) => what))];
   }
 
-  /** A seed that fails, or has failed before, also gets a line of its own. */
+  /**
+   * Notes what a run showed. A seed that fails, or has failed before, also gets a line of its own.
+   */
   end(
     job: Job,
     claim: Claim,

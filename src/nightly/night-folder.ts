@@ -21,6 +21,7 @@ export const NIGHT_FILE = 'night.json';
 export const NIGHT_PAGE = 'index.html';
 const FAILURES_FILE = 'failures.jsonl';
 
+/** A night as it is on the disk. */
 export interface StoredNight {
   readonly folder: string;
   readonly night: NightRecord;
@@ -37,6 +38,7 @@ export function readNights(results: string, store: StoreIdentity): readonly Stor
   );
 }
 
+/** All nights and shards in a results folder, oldest first. */
 export function readNightFolders(results: string): readonly StoredNight[] {
   return foldersIn(results)
     .filter((name) => name.startsWith('night-'))
@@ -91,6 +93,11 @@ export function findUnfinished(
   return found.night.version === version ? found : null;
 }
 
+/**
+ * Makes the folder of a new night.
+ *
+ * @throws HarnessError if it cannot be written
+ */
 export function makeNightFolder(results: string, startedAt: string): string {
   const stamp = startedAt.slice(0, 19).replaceAll(/[-:]/g, '');
   try {
@@ -104,6 +111,7 @@ export function makeNightFolder(results: string, startedAt: string): string {
   }
 }
 
+/** @throws HarnessError if it cannot be written */
 export function saveNight(folder: string, night: NightRecord): void {
   writeWhole(join(folder, NIGHT_FILE), `${JSON.stringify(night)}\n`);
 }
@@ -114,6 +122,7 @@ export function saveFailures(folder: string, lines: readonly FailureLine[]): voi
   writeWhole(join(folder, FAILURES_FILE), text);
 }
 
+/** @throws HarnessError if it cannot be written */
 export function appendFailure(folder: string, line: FailureLine): void {
   const file = join(folder, FAILURES_FILE);
   try {
@@ -128,6 +137,7 @@ export function pathFrom(from: string, folder: string, file: string): string {
   return relative(from, join(folder, file)).split(sep).join('/');
 }
 
+/** How much space the valid runs of all nights may take. */
 const MAX_VALID_BYTES = 200_000_000;
 
 /**
@@ -149,6 +159,7 @@ export function pruneValidRuns(
   }
 }
 
+/** The bytes in a folder; 0 if it is gone. */
 function measureFolder(folder: string): number {
   try {
     return readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -159,7 +170,9 @@ function measureFolder(folder: string): number {
   }
 }
 
+/** A night in a results folder. */
 export interface ListedNight {
+  /** Name of its folder. */
   readonly name: string;
   /** The store, and which part of the night this is if several machines shared it. */
   readonly subject: string;
@@ -182,6 +195,8 @@ export interface ListedNight {
 /**
  * The nights in a results folder, oldest first. Folders without a readable `night.json` are left
  * out.
+ *
+ * @throws UsageError if the folder cannot be read
  */
 export function listNights(results: string): ListedNight[] {
   const names = foldersIn(results).filter((name) => name.startsWith('night-'));

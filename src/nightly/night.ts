@@ -26,6 +26,7 @@ import { recoverRuns } from './runs/run-in-folder.ts';
 import { Runner, type RunnerRequest } from './runs/runner.ts';
 import { isNightOf, recordStore, type StoreIdentity } from './store-identity.ts';
 
+/** Everything that a night needs to start. */
 export interface NightRequest
   extends RunnerRequest,
     Pick<NightRecord, 'version' | 'commit' | 'command' | 'budgetMs' | 'firstSeed' | 'shard'> {
@@ -143,6 +144,7 @@ class Night {
     }
   }
 
+  /** Makes one run after another in one lane. */
   async #work(cluster: Job['cluster']): Promise<void> {
     let errors = 0;
     while (errors < MAX_ERRORS && !this.#end.stopped) {
@@ -228,6 +230,7 @@ class Night {
     this.#end.set();
   }
 
+  /** Whether most runs of the night take place there. */
   #isMain(cluster: Job['cluster']): boolean {
     return this.#request.systems[0].cluster === cluster;
   }

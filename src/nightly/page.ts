@@ -36,7 +36,11 @@ export function writeIndex(
   return { index, page };
 }
 
-/** @param failure why this night had to end early; null if it did not */
+/**
+ * The page of the last of these nights.
+ *
+ * @param failure why this night had to end early; null if it did not
+ */
 export function pageOf(
   nights: readonly [...StoredNight[], StoredNight],
   claims: readonly Claim[],
@@ -121,6 +125,7 @@ function inconclusiveRows({ claim, runs, inconclusive = [] }: Tally): readonly I
   ];
 }
 
+/** New failures come first, violations before errors, and fixed ones last. */
 function urgencyOf({ isNew, verdict, status }: FailureRow): number {
   return (status === 'fixed' ? 4 : 0) + (isNew ? 0 : 2) + (verdict === 'violation' ? 0 : 1);
 }
@@ -159,6 +164,8 @@ function percent(part: number, whole: number): number {
 /**
  * Gives each failure a page. Most have the report of a run. But a run may have failed before it
  * recorded anything, and the reports of earlier nights may have been deleted.
+ *
+ * @param folder that of the night
  */
 function writeMissingReports(folder: string, page: NightPage): NightPage {
   const complete = (failure: FailureRow): FailureRow => {

@@ -14,12 +14,14 @@ const REPETITIONS = 3;
 /** After so many runs without the expected violation, the night is an error. */
 const MAX_EXPECTED_RUNS = { virtualTime: 30, realTime: 10 } as const;
 
+/** Everything that decides what runs next. */
 export interface Situation {
   readonly claims: readonly Claim[];
   /** The failures after the night before. */
   readonly known: readonly Failure[];
   readonly earlier: readonly StoredNight[];
   readonly current: StoredNight;
+  /** Where the run takes place. */
   readonly cluster: Job['cluster'];
   /** Whether most runs of the night take place there. */
   readonly isMain: boolean;
@@ -40,6 +42,7 @@ export function nextJob(situation: Situation): NextJob | null {
   return (situation.isMain ? nextEvidence(situation) : null) ?? nextNewSeed(situation);
 }
 
+/** What claims still need tonight: an expected violation, or evidence; null if nothing. */
 function nextEvidence({ claims, earlier, current, cluster }: Situation): NextJob | null {
   const isRunning = ({ name }: Claim) => current.night.running.some(({ claim }) => claim === name);
   const missing = claims.find((claim) => isMissing(claim, current, cluster) && !isRunning(claim));
@@ -53,6 +56,7 @@ function nextEvidence({ claims, earlier, current, cluster }: Situation): NextJob
   return weakest === null ? null : newSeed(weakest.claim, cluster, 'evidence');
 }
 
+/** A run of the claim that had the fewest runs tonight. */
 function nextNewSeed({ claims, current, cluster }: Situation): NextJob | null {
   const promises = claims.filter(({ expect }) => expect === 'linearizable');
   const fewest = leastBy(promises, (claim) => {
@@ -63,6 +67,7 @@ function nextNewSeed({ claims, current, cluster }: Situation): NextJob | null {
   return fewest === null ? null : newSeed(fewest, cluster, 'new seed');
 }
 
+/** Whether a violation is expected that was not found tonight, and is still looked for. */
 function isMissing(claim: Claim, { night }: StoredNight, cluster: Job['cluster']): boolean {
   if (claim.expect !== 'violation') return false;
   const tally = tallyIn(night.tallies, claim);
@@ -75,6 +80,7 @@ function newSeed({ name }: Claim, cluster: Job['cluster'], why: Job['why']): Nex
   return { claim: name, cluster, why };
 }
 
+/** The next run of a seed that failed, tonight or before; null if all were tried often enough. */
 function nextRepetition({ claims, known, current, cluster }: Situation): NextJob | null {
   const knownKeys = new Set(known.flatMap(({ seeds }) => seeds.map(({ line }) => seedKey(line))));
   const running = new Set(current.night.running.map(seedKey));

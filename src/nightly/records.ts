@@ -105,6 +105,7 @@ export interface InconclusiveRuns extends Pick<RunResult, 'what' | 'sentence' | 
   readonly command: string;
 }
 
+/** What a night needs to know of a run that has ended. */
 export interface RunResult {
   readonly verdict: Verdict;
   readonly sentence: string;

@@ -3,7 +3,7 @@ import { relative, resolve, sep } from 'node:path';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
 import type { NightRecord } from './records.ts';
 
-/** Several stores may have the same name. */
+/** Which store a night tests. Several stores may have the same name. */
 export interface StoreIdentity {
   readonly name: string;
   /** The `splitbrain.yaml` that describes it; null for the bundled store. */
@@ -16,6 +16,7 @@ export interface StoreIdentity {
  */
 const BUNDLED_VERSION = 'splitbrain-node:';
 
+/** What the night in this folder records about its store. */
 export function recordStore(
   { name, definition }: StoreIdentity,
   folder: string,

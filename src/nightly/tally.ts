@@ -4,6 +4,7 @@ import type { Claim } from './claims/claim.ts';
 import { conditionsOf } from './claims/claim.ts';
 import type { FailureLine, InconclusiveRuns, RunResult, Tally } from './records.ts';
 
+/** So many seeds are kept for each reason of inconclusive runs. */
 const MAX_SEEDS = 20;
 
 export function emptyTally(claim: Claim): Tally {
@@ -56,6 +57,7 @@ function recoveryProblemsIn({
   return problem === null ? {} : { [problem]: 1 };
 }
 
+/** Adds a run. Only a valid one is evidence. */
 export function withRun(
   tally: Tally,
   { cluster, seed, command }: Pick<FailureLine, 'cluster' | 'seed' | 'command'>,

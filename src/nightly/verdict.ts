@@ -6,6 +6,7 @@ import { wordVerdict } from '../run/findings/wording.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { refutesClaim } from './tally.ts';
 
+/** What the verdict of a night depends on. */
 export interface NightFacts {
   readonly claims: readonly ClaimRow[];
   readonly failures: readonly FailureRow[];
@@ -70,6 +71,7 @@ function describeRecovery(failures: readonly FailureRow[]): string {
   ].join(' and ');
 }
 
+/** The new failures, or how many known ones there are. */
 function textOf(failures: readonly FailureRow[]): string {
   const found = failures.filter(({ isNew }) => isNew);
   const [first] = found;

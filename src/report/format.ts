@@ -12,10 +12,12 @@ import { EVENT_NS, type ReportedOperation } from './data/operations.ts';
 const MAX_VALUE_LENGTH = 120;
 const groups = new Intl.NumberFormat('en-US');
 
+/** `12,345`. */
 export function count(value: number): string {
   return groups.format(value);
 }
 
+/** Like `plural`, with thousands separators: `12,345 faults`. */
 export function countNoun(value: number, one: string, many?: string): string {
   return `${count(value)} ${inflect(value, one, many)}`;
 }
@@ -46,12 +48,14 @@ function digits(value: number): string {
   return value >= 100 ? value.toFixed(0) : value >= 10 ? value.toFixed(1) : value.toFixed(2);
 }
 
+/** A duration in milliseconds, without trailing zeros: `60 s`. */
 export function durationOfMs(ms: number): string {
   return duration(ms * 1e6)
     .replace(/\.0+ /, ' ')
     .replace(/ 0 (s|min)$/, '');
 }
 
+/** A value as JSON, shortened if it is very long. */
 export function valueText(value: Json | undefined): string {
   if (value === undefined) return '';
   const text = JSON.stringify(value);
@@ -69,6 +73,7 @@ export function stepTexts({ input, output, outcome }: ReportedOperation): readon
   });
 }
 
+/** An operation with its result, as short as possible: `read → 5`, `cas 1→2`. */
 export function operationText(op: ReportedOperation): string {
   const { input, output, f, text } = op;
   if (text !== undefined) return text;
@@ -86,12 +91,14 @@ export function operationText(op: ReportedOperation): string {
   return answer === '' || answer === question ? call : `${call} → ${answer}`;
 }
 
+/** A date in UTC: `2026-11-23 14:28:01 UTC`. */
 export function date(iso: string): string {
   const time = new Date(iso);
   if (Number.isNaN(time.getTime())) return iso;
   return `${time.toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 }
 
+/** The name of a phase of the run, for readers. */
 export function phaseName(name: PhaseName): string {
   return name === 'final' ? 'final reads' : name;
 }

@@ -189,6 +189,7 @@ function listOrders({ results }: CheckResult): readonly (readonly number[])[] {
   );
 }
 
+/** When the violating operations were answered. */
 function answerTimes(
   operations: readonly ReportedOperation[],
   { wrongAnswers = [], results }: Result,
@@ -213,6 +214,7 @@ function listNotes(notes: readonly Note[], areEvents: boolean) {
 
 const READS = ['read', 'get'];
 
+/** What the violation of a history points at. */
 function adviseOnViolation(
   operations: readonly ReportedOperation[],
   violation: Violation | null,

@@ -4,7 +4,7 @@ import { renderToString } from 'preact-render-to-string';
 import { visibleLines } from '../../checker/history/visible.ts';
 import { type Html, h } from './html.ts';
 
-/** Scripts and styles are trusted, data is not. */
+/** The parts of a page. Scripts and styles are trusted, data is not. */
 export interface Page {
   readonly title: string;
   readonly styles: readonly string[];
@@ -38,6 +38,7 @@ function policy(scripts: readonly string[]): string {
   return `default-src 'none'; style-src 'unsafe-inline'; script-src ${scriptSource}; img-src data:; base-uri 'none'; form-action 'none'`;
 }
 
+/** Renders a single HTML file without external resources. */
 export function renderPage(page: Page): string {
   const scripts = page.scripts.map((script) => script.replaceAll(/<\/(?=script)/gi, '<\\/'));
   const head = h('head', null, [

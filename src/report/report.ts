@@ -23,6 +23,7 @@ import { timelineSection } from './sections/timeline.ts';
 import { verdictSection } from './sections/verdict.ts';
 import { violationSection } from './sections/violation.ts';
 
+/** The contents of `results/<run-id>/`. */
 export interface ReportInput {
   readonly run: RunFile;
   readonly verdict: VerdictFile;
@@ -40,8 +41,8 @@ export interface ReportInput {
 }
 
 /**
- * If the run ended early, the report names the parts that are missing, such as the history or the
- * check.
+ * Renders the report of a run as a single HTML file without external resources. If the run ended
+ * early, the report names the parts that are missing, such as the history or the check.
  */
 export function renderRun(input: ReportInput): string {
   const { run, events, scenario, nodeLogs = [], messages = [] } = input;

@@ -23,6 +23,10 @@ export function recheckCommand(run: RunFile): string {
   return `${forFile.command('check')} ${folder}/${shellWord(run.runId)}`;
 }
 
+/**
+ * The command that looks for mistakes in the client of the run; null if the run tested the bundled
+ * store.
+ */
 export function doctorCommand({ command }: RunFile): string | null {
   const options = command.match(OWN_STORE);
   return options === null ? null : `${forFile.command('doctor')}${options.join('')}`;

@@ -13,6 +13,7 @@ export interface MachineRecord {
 const MAX_DELAY_MS = 500;
 const MAX_LOAD = 1;
 
+/** Watches the machine from now on. */
 export function watchMachine(): () => MachineRecord {
   const delays = monitorEventLoopDelay({ resolution: 20 });
   delays.enable();

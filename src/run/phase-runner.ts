@@ -55,7 +55,7 @@ const USUAL_TIMEOUT_MS = 2000;
  */
 const KEPT_NUMBERS = Array.from({ length: 12 }, (_, i) => 98_765_000 + 10 * i);
 
-/** @internal */
+/** The current state of a run, for the progress display. @internal */
 export interface Progress {
   readonly phase: string;
   readonly elapsedMs: number;
@@ -72,6 +72,7 @@ export interface Progress {
   readonly faults: readonly string[];
 }
 
+/** Everything that happens on a running cluster: clients, faults, recovery and final reads. */
 export class PhaseRunner {
   readonly #config: RunConfig;
   readonly #scenario: Scenario;
@@ -132,6 +133,7 @@ export class PhaseRunner {
     return this.#isComplete;
   }
 
+  /** Waits until each client has connected, or has failed to. */
   async connect(stop: StopSignal): Promise<void> {
     const connecting = this.#clients.flatMap((client) => client.connect() ?? []);
     if (connecting.length === 0) return;
@@ -140,6 +142,7 @@ export class PhaseRunner {
     await sleepUntil(this.#cluster.clock, Infinity, done);
   }
 
+  /** Runs all phases. A stop ends them early. */
   async run(startNs: number, stop: StopSignal): Promise<void> {
     this.#startNs = startNs;
     const record = (seen: RunObservation) => this.#recorder.observe(seen);
@@ -227,6 +230,7 @@ export class PhaseRunner {
     }
   }
 
+  /** Waits for the planned time, and then until the verdict has enough operations. */
   async #warmUp(stop: StopSignal): Promise<void> {
     const { warmUpMs } = this.#plan;
     for (;;) {
@@ -236,6 +240,7 @@ export class PhaseRunner {
     }
   }
 
+  /** Lets the clients work after the planned end, until the verdict has enough operations. */
   async #workOn(stop: StopSignal): Promise<void> {
     const { clock } = this.#cluster;
     const done = new Stop(stop);
@@ -248,6 +253,7 @@ export class PhaseRunner {
     await working;
   }
 
+  /** Whether the current phase should wait for more operations, after it has waited this long. */
   #needsMore(delayMs: number, stop: StopSignal): boolean {
     const limitMs = Math.max(MAX_DELAY_MS, MAX_DELAY_TIMEOUTS * this.#config.operationTimeoutMs);
     if (stop.stopped || delayMs >= limitMs) return false;

@@ -21,6 +21,7 @@ import { RuleWatch } from './verdict/rule-watch.ts';
 import { StreamCheck } from './verdict/stream-check.ts';
 import { TransactionWatch } from './verdict/transaction-watch.ts';
 
+/** A run to record, with its callbacks. */
 export interface RunOrders {
   readonly system: System;
   readonly config: RunConfig;
@@ -32,6 +33,7 @@ export interface RunOrders {
   readonly onViolation?: (foundNs: number) => void;
 }
 
+/** The user's own operations, if they are the workload of this run. */
 export function findOwnOperations({
   system,
   config,
@@ -39,6 +41,7 @@ export function findOwnOperations({
   return config.workload === OWN_WORKLOAD ? system.ownOperations : undefined;
 }
 
+/** What a run recorded. */
 export interface Recording extends Pick<Recorder, 'events' | 'observations'> {
   /** Why the system cannot be tested as it is, if that kept it from starting. */
   readonly refusal: UsageError | null;

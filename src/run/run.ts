@@ -58,6 +58,7 @@ export async function executeRun(request: RunRequest): Promise<RunOutcome> {
   throw refusal;
 }
 
+/** Says where the logs of a run's nodes are. Null if they logged nothing. */
 export function describeLogs(folder: string): string | null {
   const nodes = join(folder, RUN_FILES.nodes);
   const isLog = (name: string) => name.endsWith('.log') && statSync(join(nodes, name)).size > 0;
@@ -113,6 +114,7 @@ export async function attemptRun(
   return { folder, run, verdict, refusal };
 }
 
+/** Adds what does not depend on the run's options. */
 export function runFileOf(
   chosen: Pick<RunFile, 'runId' | 'config' | 'command' | 'startedAt'>,
   own?: OwnOperations,

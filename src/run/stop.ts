@@ -1,5 +1,6 @@
 import type { StopSignal } from '../nemesis/wait.ts';
 
+/** A signal to end something early. */
 export class Stop implements StopSignal {
   #isSet = false;
   readonly #parent: StopSignal | null;

@@ -7,6 +7,9 @@ import type { LeaderRecord } from './records/results.ts';
 const INTERVAL_MS = 250;
 const CLOCK_INTERVAL_NS = 1_000_000_000;
 
+/**
+ * Observes the nodes at intervals, and records who leads, who restarts and what their clocks show.
+ */
 export class Watch {
   readonly #cluster: Cluster;
   readonly #startNs: number;
@@ -30,10 +33,12 @@ export class Watch {
     this.#observe = observe;
   }
 
+  /** The leader at the last observation. */
   get leader(): LeaderRecord | null {
     return this.#leader;
   }
 
+  /** Observes the nodes until `stop` is set. Calls `onLook` each time. */
   async run(stop: StopSignal, onLook: () => void): Promise<void> {
     const { clock } = this.#cluster;
     while (!stop.stopped) {
@@ -105,6 +110,7 @@ function claimOf({ status }: Observation): NonNullable<LeaderRecord['former']> {
   return role === 'leader' ? 'leads' : role === 'unknown' ? 'unknown' : 'follows';
 }
 
+/** How often another node or term took over. `isDuring` selects the times that count. */
 export function leaderChanges(
   leaders: readonly LeaderRecord[],
   isDuring: (atNs: number) => boolean,

@@ -8,6 +8,8 @@ import { UsageError } from '../base/errors.ts';
 import { parseWithSchema } from '../base/yaml/parse-with-schema.ts';
 import type { YamlFile } from '../base/yaml/yaml-file.ts';
 
+/** What all kinds of `splitbrain.yaml` have in common. */
+
 export const DEFINITION_FILE = 'splitbrain.yaml';
 
 /** The default of etcd and others. */

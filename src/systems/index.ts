@@ -3,6 +3,7 @@ import { raftKv } from './raft-kv/raft-kv.ts';
 
 export { loadSystem } from './load-system.ts';
 
+/** The store that comes with splitbrain. */
 export function bundledSystem(cluster: 'sim' | 'docker'): System {
   return raftKv(cluster);
 }

@@ -7,10 +7,12 @@ import { splitWords } from './maelstrom/program-definition.ts';
 import type { ClientFinding } from './own-store/check-client/check-client.ts';
 
 /**
- * The store that a `splitbrain.yaml` describes: a compose project, pods on Kubernetes, or a program
- * that runs as a node.
+ * The store that a `splitbrain.yaml` describes: a compose project, pods on Kubernetes, or a
+ * program that runs as a node.
+ *
  * @param path the folder of the file, or the file itself
  * @param workload the only one that the nodes of a program know. Default: a key-value store's
+ * @throws UsageError that names the file, the line and the fix
  */
 export async function loadSystem(path: string, workload?: string): Promise<System> {
   const file = definitionFile(path);
@@ -40,8 +42,11 @@ function withClientVersion(system: System, file: string): System {
 
 /**
  * Starts a store, and looks for mistakes that would make a correct one look broken.
+ *
  * @param onCluster called with the cluster before it starts. At the end, the cluster is always
  *   stopped
+ * @param onDelay called with a message that says what a slow start is waiting for
+ * @throws UsageError if the `splitbrain.yaml` is wrong
  */
 export async function checkSystem(
   path: string,

@@ -2,6 +2,7 @@ import type { NodeId } from '../base/network.ts';
 import type { TraceRecord } from '../invariants/events.ts';
 import type { Ambush, Moment } from '../runtimes/simulator/ambush.ts';
 
+/** Tells an ambush what an event of any Raft means for it. */
 export function noticeEvent(ambush: Ambush, node: NodeId, record: TraceRecord): void {
   if (record.ev === 'snapshotSent') ambush.noticed(record.to, 'part');
   else if (record.ev !== 'vote') ambush.noticed(node, findMoment(record));

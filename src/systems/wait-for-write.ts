@@ -5,6 +5,7 @@ import { NS_PER_MS } from '../base/time.ts';
 const TIMEOUT_MS = 20_000;
 const TIMEOUT_ELECTIONS = 4;
 
+/** Why a node did not accept a write. */
 export interface Refusal {
   readonly reason: string;
   /** Whether waiting cannot help. The reason is then a whole sentence. */

@@ -65,8 +65,8 @@ const SPECIAL = ['__proto__', 'constructor', 'toString'];
 const LONG = 'long'.repeat(200);
 
 /**
- * Most names are ordinary. Some differ only in what careless stores ignore: upper and lower case,
- * leading zeros, or the end of a long name.
+ * The name of the key with this number, from 1. Most names are ordinary. Some differ only in what
+ * careless stores ignore: upper and lower case, leading zeros, or the end of a long name.
  */
 export function nameKey(number: number): string {
   const pair = Math.floor(number / 2);
@@ -97,7 +97,7 @@ const LONG_TEXTS = [
   { per10k: 1000, length: 200 },
 ] as const;
 
-/** Most values contain `count`, which makes them unique. */
+/** Draws a value of any JSON type. Most contain `count`, which makes them unique. */
 function drawValue(count: number, random: Random): Json {
   if (random.chance(EMPTY_PERCENT)) return random.pick(EMPTY);
   const draw = random.int(10_000);
@@ -113,7 +113,10 @@ function drawValue(count: number, random: Random): Json {
   ]);
 }
 
-/** Some elements are lists, because some stores append their elements instead. */
+/**
+ * Draws an element to append to a list. Some are lists, because some stores append their elements
+ * instead.
+ */
 function drawElement(count: number, random: Random): Json {
   return random.chance(80) ? count : random.pick<Json>([[count], [[count, 0]], { id: count }]);
 }

@@ -4,14 +4,17 @@ import type { Completion, Generator, Invocation, Session, Workload } from '../wo
 /** The error if a process releases a lock that it has acquired, but another process holds it. */
 const LOCK_LOST = 'lock_lost';
 
-/** Percentage of releases among the operations of a process that holds a lock. */
+/**
+ * Percentage of releases among the operations of a process that holds a lock. The others acquire
+ * another lock.
+ */
 const RELEASE_PERCENT = 80;
 /**
  * If the holder of a lock is gone, the lock never becomes free. So it is replaced after this many
  * failed attempts to acquire it.
  */
 const MAX_REFUSALS = 20;
-/** Short histories are faster to check. */
+/** A lock is used for this many operations. Short histories are faster to check. */
 const OPERATIONS_PER_LOCK = 200;
 
 /**
@@ -49,6 +52,7 @@ interface Lock {
   refusals: number;
 }
 
+/** Makes processes acquire several locks, and release only those that they hold. */
 class LockGenerator implements Generator {
   readonly #random: Random;
   readonly #locks: Lock[];

@@ -14,6 +14,9 @@ import type { Generator, Invocation, Workload } from '../workload.ts';
  */
 const FEW_ELEMENTS = 1200;
 
+/**
+ * Clients add elements, and any node may return them later. At the end, all nodes must have them.
+ */
 export const gSet: Workload = workloadOf(
   models.gSet,
   'Clients add elements to one set, which nodes may exchange later.',
@@ -48,6 +51,7 @@ function workloadOf(
   };
 }
 
+/** Adds 0, 1, 2, and so on to one set, and reads it. */
 class ElementGenerator implements Generator {
   readonly #random: Random;
   readonly #add: string;

@@ -15,6 +15,7 @@ const MAX_ASSIGNED_KEYS = 3;
 /** At the end, a log is given up after so many rounds of polls that brought nothing new. */
 const MAX_IDLE_ROUNDS = 20;
 
+/** Clients append to logs, poll them, and commit how far they got. */
 export const kafka: Workload = {
   name: model.name,
   describe: 'Clients send messages to several logs, poll them, and commit their offsets.',

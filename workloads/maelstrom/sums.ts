@@ -8,12 +8,17 @@ const READ_PERCENT = 40;
 /** The same amounts as in Maelstrom. */
 const AMOUNTS = { least: -5, most: 4 };
 
+/**
+ * Clients add to one counter, and any node may count that later. At the end, all nodes must have
+ * the sum.
+ */
 export const gCounter: Workload = workloadOf(
   models.gCounter,
   'Clients add to one counter. Nodes may exchange the amounts later.',
   0,
 );
 
+/** A g-counter that can also fall. */
 export const pnCounter: Workload = workloadOf(
   models.pnCounter,
   'Clients add to one counter and subtract from it. Nodes may exchange the amounts later.',

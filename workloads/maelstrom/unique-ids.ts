@@ -4,6 +4,7 @@ import type { Invocation, Workload } from '../workload.ts';
 
 const GENERATE: Invocation = { f: 'generate', value: null };
 
+/** Nodes generate ids, which may be values of any type. */
 export const uniqueIds: Workload = {
   name: 'unique-ids',
   describe: 'Clients ask nodes for new ids.',

@@ -3,6 +3,7 @@ import type { Model } from '../../checker/models/model.ts';
 /** The copy of the user's module in the folder of a run. No built-in model has this name. */
 export const MODULE_COPY = 'operations.mjs';
 
+/** The name of the workload that a user's module defines. */
 export const OWN_WORKLOAD = 'own';
 
 /** What the module that `operations` names in a `splitbrain.yaml` provides. @internal */

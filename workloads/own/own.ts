@@ -10,7 +10,10 @@ import { MODULE_COPY, OWN_WORKLOAD, type OwnOperations } from './own-operations.
 /** What is known about a workload without running any of the user's code. */
 export type WorkloadTraits = Omit<Workload, 'generator' | 'client'>;
 
-/** @param read the operation that reads a key, if the workload is the user's own */
+/**
+ * @param read the operation that reads a key, if the workload is the user's own
+ * @throws UsageError if there is no such workload
+ */
 export function describeWorkload(name: string, read?: string): WorkloadTraits {
   if (name !== OWN_WORKLOAD) return workloadByName(name);
   return {
@@ -23,6 +26,7 @@ export function describeWorkload(name: string, read?: string): WorkloadTraits {
   };
 }
 
+/** @throws UsageError if there is no such workload, or it needs operations and there are none */
 export function findWorkload(name: string, own: OwnOperations | undefined): Workload {
   if (name !== OWN_WORKLOAD) return workloadByName(name);
   if (own === undefined) {
@@ -64,6 +68,7 @@ export function findWorkload(name: string, own: OwnOperations | undefined): Work
   };
 }
 
+/** Calls the user's generator, and checks what it returns. */
 class OwnChanges {
   readonly #own: OwnOperations;
   /** By key: the operations that succeeded, in the order of their answers. */
@@ -80,6 +85,7 @@ class OwnChanges {
     this.#answered.set(key, [...(this.#answered.get(key) ?? []), answer]);
   }
 
+  /** @throws UsageError that names the file and the fix */
   draw({ name: key }: KeyInUse, unique: number, random: Random, process: number): Invocation {
     const { file, generate } = this.#own;
     const answered = this.#answered.get(key) ?? [];

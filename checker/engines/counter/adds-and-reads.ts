@@ -1,6 +1,7 @@
 import type { Operation } from '../../history/operation.ts';
 import { findCommonDivisor } from '../../models/counter/possible-sums.ts';
 
+/** The operations on a counter whose adds all have the same amount. */
 export interface AddsAndReads {
   readonly adds: readonly Operation[];
   /** The reads, sorted by how many adds they saw. */
@@ -9,10 +10,12 @@ export interface AddsAndReads {
   readonly counts: readonly number[];
 }
 
+/** A read whose result no number of adds can produce, such as 3 if every add adds 2. */
 interface ImpossibleRead {
   readonly impossible: Operation;
 }
 
+/** Separates adds from reads; null unless all adds have the same nonzero amount. */
 export function separateReads(
   operations: readonly Operation[],
 ): AddsAndReads | ImpossibleRead | null {
@@ -29,6 +32,7 @@ export function separateReads(
   return { adds, reads, counts: reads.map(countAddsSeen) };
 }
 
+/** Finds the earliest read whose result is not a multiple of the GCD of all amounts, or null. */
 export function findIndivisible(operations: readonly Operation[]): Operation | null {
   const divisor = findCommonDivisor(operations);
   if (divisor <= 1) return null;

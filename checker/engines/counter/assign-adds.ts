@@ -82,6 +82,7 @@ function findLastFit(returnAt: number, { from }: Windows): number {
   return countLeading(from.length - 1, (n) => (from[n + 1] ?? 0) <= returnAt);
 }
 
+/** A binary min-heap of numbers, ordered by `key`. */
 class Heap {
   readonly #items: number[] = [];
   readonly #key: (item: number) => number;

@@ -47,6 +47,7 @@ function decideDifferentAmounts(operations: readonly Operation[]): Decision | nu
   return order === null ? refuteRead(operations) : { verdict: 'valid', order };
 }
 
+/** Returns a violation for the first read whose result is too high or too low, or else null. */
 function refuteRead(operations: readonly Operation[]): Decision | null {
   const ranges = computeSumRanges(operations);
   const wrong = operations.filter((one) => isImpossible(one, ranges.get(one.id)));
@@ -58,8 +59,9 @@ function refuteRead(operations: readonly Operation[]): Decision | null {
 }
 
 /**
- * With adds of 1: a read of 3 returns, and a later read returns 2. The 3rd increment would have to
- * come before the first read and after the second, so its time window is empty.
+ * Detects a counter that went backward, or returns null. With adds of 1: a read of 3 returns, and a
+ * later read returns 2. The 3rd increment would have to come before the first read and after the
+ * second, so its time window is empty.
  */
 function findEmptyWindow({ from, to }: Windows): WrongCount | null {
   const n = from.findIndex((moment, index) => moment > (to[index] ?? 0));
@@ -98,7 +100,10 @@ function violation(culprits: readonly Operation[]): Decision {
   return { verdict: 'violation', culprits: culprits.map(({ id }) => id), explanation: null };
 }
 
-/** Each add takes effect as early as its call and the reads allow. */
+/**
+ * Builds the linearization: the reads that saw no add, the first add, the reads that saw one add,
+ * the second add, and so on. Each add takes effect as early as its call and the reads allow.
+ */
 function buildOrder(
   { adds, reads, counts }: AddsAndReads,
   { from }: Windows,

@@ -1,13 +1,17 @@
 import type { Operation } from '../../history/operation.ts';
 import { getAmount } from './levels.ts';
 
+/** Maps an amount to the number of info adds of that amount that are already used. */
 export type UsedAddCounts = ReadonlyMap<number, number>;
 
+/** The maximum number of amounts to try when looking for two adds with a given sum. */
 const MAX_PAIR_ATTEMPTS = 8;
+/** The maximum number of steps to spend on finding info adds with a given sum. */
 const MAX_SUBSET_STEPS = 64;
 
 /**
- * Of two info add(5), the one called first is used first: it fits wherever the later one does.
+ * The adds with an unknown outcome. Each may take effect at any time after its call, or never. Of
+ * two info add(5), the one called first is used first: it fits wherever the later one does.
  */
 export class InfoAdds {
   readonly #byAmount = new Map<number, Operation[]>();
@@ -24,8 +28,9 @@ export class InfoAdds {
   }
 
   /**
-   * Considers only adds that are not counted in `used` and were called by the time `calledBy`. This
-   * is a heuristic: it may return null although a solution exists.
+   * Finds info adds whose amounts total `sum`. It considers only adds that are not counted in
+   * `used` and were called by the time `calledBy`. This is a heuristic: it may return null although
+   * a solution exists.
    */
   find(sum: number, used: UsedAddCounts, calledBy: number): readonly Operation[] | null {
     const single = this.#next(sum, used, calledBy);

@@ -1,8 +1,8 @@
 import type { Operation } from '../../history/operation.ts';
 
 /**
- * A counter value that at least one read returned. A monotonic counter passes through all levels in
- * order.
+ * A counter value that at least one read returned. If the reads returned 0, 7, 3 and 7, the levels
+ * are 0, 3 and 7. A monotonic counter passes through all levels in order.
  */
 export interface Level {
   readonly value: number;

@@ -2,11 +2,15 @@ import type { Operation } from '../../history/operation.ts';
 import { type InfoAdds, type UsedAddCounts, withUsed } from './info-adds.ts';
 import { getAmount, type Level, sumAmounts } from './levels.ts';
 
-/** `extendOrder` stops a pass when it has found this many ways to reach the next counter value. */
+/**
+ * `extendOrder` stops a pass when it has found this many ways to reach the next counter value. It
+ * makes two passes: one without info adds and one with them.
+ */
 const MAX_EXTENSIONS = 16;
+/** The maximum number of adds that `extendOrder` tries in one pass. */
 const MAX_SUBSET_ATTEMPTS = 800;
 
-/** A partial linearization. */
+/** A partial linearization. If reads returned 3, 7 and 9, it may explain only those of 3 and 7. */
 export interface PrefixOrder {
   /** Answered adds that were called but are not linearized yet, sorted by return time. */
   readonly open: readonly Operation[];
@@ -15,6 +19,7 @@ export interface PrefixOrder {
    * when the last linearized read was called.
    */
   readonly ahead: readonly Operation[];
+  /** The info adds that this partial linearization uses, counted by amount. */
   readonly used: UsedAddCounts;
   readonly usedSum: number;
   readonly usedCount: number;
@@ -23,12 +28,19 @@ export interface PrefixOrder {
   readonly path: Path | null;
 }
 
-/** The adds of a partial linearization, as a linked list from last to first. */
+/**
+ * The adds of a partial linearization, as a linked list from last to first. If reads returned 3 and
+ * then 7, one node has the adds from 0 to 3, and the next has the adds from 3 to 7.
+ */
 export interface Path {
   readonly adds: readonly Operation[];
   readonly before: Path | null;
 }
 
+/**
+ * Extends a partial linearization with adds that raise the counter to the next value that a read
+ * returned. Returns several alternative extensions, or none at a dead end.
+ */
 export function extendOrder(
   order: PrefixOrder,
   levels: readonly Level[],
@@ -97,8 +109,11 @@ export function extendOrder(
 }
 
 /**
+ * True if the adds linearized so far keep the counter at or below the value of each later read.
+ *
  * @param ahead the linearized adds that may still be pending during later reads
  * @param usedSum the total amount of the linearized info adds
+ * @param first the index of the first entry of `levels` to check
  */
 function hasRoom(
   ahead: readonly Operation[],

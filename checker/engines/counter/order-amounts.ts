@@ -5,13 +5,20 @@ import { InfoAdds } from './info-adds.ts';
 import { buildLevels, type Level } from './levels.ts';
 import { extendOrder, type Path, type PrefixOrder } from './next-orders.ts';
 
+/**
+ * The beam width: how many partial linearizations the beam search keeps at each counter value. It
+ * starts at `first`, and grows up to `max` at dead ends.
+ */
 const BEAM_WIDTH = { first: 2, max: 128 };
 /**
  * How far the beam search backtracks at a dead end. The unit is distinct values that were read: if
  * reads returned 3, 7 and 9, going back from 9 to 3 counts as 2.
  */
 const BACKTRACK_LEVELS = { min: 24, max: 64 };
-/** The budget of the beam search, in attempts to extend a partial linearization. */
+/**
+ * The budget of the beam search, in attempts to extend a partial linearization. It gets 20,000
+ * attempts, plus 20 for each distinct value that was read.
+ */
 const MAX_EXTENDED_ORDERS = { perLevel: 20, more: 20_000 };
 
 /**
@@ -79,6 +86,10 @@ function followLevels(levels: readonly Level[], infos: InfoAdds): PrefixOrder | 
   return orders[levels.length]?.[0] ?? null;
 }
 
+/**
+ * Returns the partial linearizations that the beam search keeps. If the best ones use n info
+ * adds, it keeps up to `width` that use n, and up to `width` that use n + 1.
+ */
 function selectBest(orders: readonly PrefixOrder[], width: number): PrefixOrder[] {
   const min = orders.reduce(
     (count, { usedCount }) => Math.min(count, usedCount),

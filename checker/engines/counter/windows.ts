@@ -19,6 +19,11 @@ export interface Windows {
   readonly toRead: Int32Array;
 }
 
+/**
+ * Computes, for each increment of the counter, the time window in which it can take effect.
+ *
+ * @param maxCount the largest number of adds that a read saw
+ */
 export function buildWindows({ reads, counts }: AddsAndReads, maxCount: number): Windows {
   const windows: Windows = {
     from: new Float64Array(maxCount + 2).fill(Number.NEGATIVE_INFINITY),

@@ -3,14 +3,17 @@ import { isList, type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { getReadList } from '../../models/list-append/list-append.ts';
 
+/** The operations on one list. */
 export interface AppendsAndReads {
+  /** The append of each value. */
   readonly appends: ReadonlyMap<JsonKey, Operation>;
   /** The answered reads, sorted by the length of their result. */
   readonly reads: readonly Operation[];
-  /** The longest list that a read returned. */
+  /** The longest list that a read returned. Every other read must return a prefix of it. */
   readonly longest: readonly Json[];
 }
 
+/** Separates appends from reads; null if a value is appended twice or another operation occurs. */
 export function separateReads(operations: readonly Operation[]): AppendsAndReads | null {
   const appends = new Map<JsonKey, Operation>();
   const reads: Operation[] = [];

@@ -48,6 +48,10 @@ function violation(operations: AppendsAndReads, conflict: ListConflict): Decisio
   return createValueViolation(collectCulprits(conflict, operations), values, explain, restrictList);
 }
 
+/**
+ * Returns the operation with only the list elements that are in `values`. For a `get` of the `kv`
+ * model, an output with no elements left becomes null.
+ */
 function restrictList(operation: Operation, values: ReadonlySet<JsonKey>): Operation | null {
   const isGet = operation.f === 'get';
   const left = restrictToValues(isGet ? { ...operation, f: 'read' } : operation, values);
@@ -55,6 +59,10 @@ function restrictList(operation: Operation, values: ReadonlySet<JsonKey>): Opera
   return { ...left, f: 'get', output: getReadList(left).length === 0 ? null : left.output };
 }
 
+/**
+ * Builds the only order that can explain the reads. If the longest read returned [1, 2], that is:
+ * reads of [], append(1), reads of [1], append(2), reads of [1, 2], appends that no read saw.
+ */
 function buildOnlyOrder(
   { appends, reads, longest }: AppendsAndReads,
   operations: readonly Operation[],
@@ -87,6 +95,7 @@ function byCall(a: Operation, b: Operation): number {
   return a.callAt - b.callAt;
 }
 
+/** Finds the shortest read that shows the order of two appends; null unless both are appends. */
 function findOrderingRead(
   { reads, longest }: AppendsAndReads,
   first: Operation,
@@ -121,6 +130,7 @@ function findConflictInReads({ appends, reads, longest }: AppendsAndReads): List
   return null;
 }
 
+/** Returns the shortest read whose list has an element at index `position`. */
 function findShortestReadWith(reads: readonly Operation[], position: number): Operation {
   const getLength = (number: number) => getReadList(reads[number] as Operation).length;
   const read = reads[countLeading(reads.length, (number) => getLength(number) <= position)];
@@ -128,6 +138,7 @@ function findShortestReadWith(reads: readonly Operation[], position: number): Op
   return read;
 }
 
+/** Returns the conflict's operations, plus the append of every element that its reads saw. */
 function collectCulprits(conflict: ListConflict, { appends }: AppendsAndReads): Operation[] {
   const culprits = new Set<Operation>();
   for (const operation of listOperations(conflict)) {
@@ -141,6 +152,7 @@ function collectCulprits(conflict: ListConflict, { appends }: AppendsAndReads): 
   return [...culprits];
 }
 
+/** Returns the elements that suffice to show the conflict. */
 function listConflictValues(conflict: ListConflict, { longest }: AppendsAndReads): JsonKey[] {
   if ('value' in conflict) return [jsonKey(conflict.value)];
   if (conflict.kind === 'diverging') {
@@ -156,6 +168,7 @@ function listConflictValues(conflict: ListConflict, { longest }: AppendsAndReads
   });
 }
 
+/** Finds the first two operations whose order contradicts real time, or null. */
 function findInversion(order: readonly Operation[]): Pick<Inversion, 'first' | 'second'> | null {
   let lastCallAt = Number.NEGATIVE_INFINITY;
   for (const [position, second] of order.entries()) {
@@ -166,7 +179,11 @@ function findInversion(order: readonly Operation[]): Pick<Inversion, 'first' | '
   return null;
 }
 
-/** Prefers a read, which can shorten the counterexample by one operation. */
+/**
+ * Returns an operation that contradicts real time: it is ordered before `second`, but was called
+ * after `second` returned. It prefers a read, which can shorten the counterexample by one
+ * operation.
+ */
 function findFirstLateOperation(
   order: readonly Operation[],
   position: number,

@@ -3,9 +3,9 @@ import { partIndex } from '../../history/sub-operations.ts';
 import type { Item } from './items.ts';
 
 /**
- * Maps the id of each drain to the items that it took, in the order of its output. An item is left
- * out if its value was enqueued more than once, because we cannot tell which dequeue took which
- * copy.
+ * A drain is one operation that dequeues all items. This maps the id of each drain to the items
+ * that it took, in the order of its output. An item is left out if its value was enqueued more than
+ * once, because we cannot tell which dequeue took which copy.
  */
 export function groupByDrain(items: readonly Item[]): ReadonlyMap<number, readonly Item[]> {
   const drains = new Map<number, Item[]>();
@@ -37,7 +37,10 @@ export function findReversed(items: readonly Item[]): { first: Item; second: Ite
   return null;
 }
 
-/** If a drain returned [1, 2], then 2 cannot have left the queue before 1 did. */
+/**
+ * Returns the items with a corrected earliest dequeue time (`dequeueFrom`). If a drain returned
+ * [1, 2], then 2 cannot have left the queue before 1 did.
+ */
 export function delayDrained(items: readonly Item[]): readonly Item[] {
   const delayed = new Map<Item, Item>();
   for (const taken of groupByDrain(items).values()) {

@@ -25,6 +25,8 @@ export interface TooManyLost {
  * Explains vanished items by info dequeues. For example, after enqueue(1), enqueue(2) and a
  * dequeue of 2, an info dequeue must have taken 1. The item that had to leave the queue first
  * gets the info dequeue that was called first, and so on.
+ *
+ * @returns all items, or a violation if a vanished item gets no dequeue
  */
 export function assignInfoDequeues({
   items,
@@ -51,6 +53,10 @@ export function assignInfoDequeues({
   });
 }
 
+/**
+ * Finds the items that no answered dequeue returned, but that must have left the queue. They are
+ * sorted by the time by which they must have left.
+ */
 function findLost(items: readonly Item[], emptyDequeues: readonly Operation[]): LostItem[] {
   const firstDequeuedBehind = indexFirstToEnd(
     items.filter(({ dequeue }) => dequeue !== null),

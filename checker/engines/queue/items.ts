@@ -5,6 +5,7 @@ import { foundEmpty } from '../../models/fifo-queue/facts.ts';
 
 import { countLeading } from '../count-leading.ts';
 
+/** An enqueue paired with its dequeue. */
 export interface Item extends QueueItem {
   /**
    * All enqueues and dequeues of this item's value, if that value was enqueued more than once. Null
@@ -15,7 +16,9 @@ export interface Item extends QueueItem {
 
 export interface Items {
   readonly items: readonly Item[];
+  /** The dequeues that found the queue empty. */
   readonly emptyDequeues: readonly Operation[];
+  /** The dequeues with an unknown outcome. Each may have removed an item. */
   readonly infoDequeues: readonly Operation[];
 }
 
@@ -28,9 +31,11 @@ interface Draft {
 /** The operations on a value that is enqueued more than once. Both lists are in call order. */
 interface RepeatedValue {
   readonly enqueues: Operation[];
+  /** The dequeues that returned the value. */
   readonly dequeues: Operation[];
 }
 
+/** Pairs each enqueue with the dequeue that returned its value. */
 export function findItems(operations: readonly Operation[]): Items | ImpossibleDequeue {
   const drafts = draftItems(operations);
   const emptyDequeues: Operation[] = [];
@@ -73,6 +78,10 @@ function draftItems(operations: readonly Operation[]): Map<JsonKey, Draft> {
   return drafts;
 }
 
+/**
+ * Records an answered dequeue under the value that it returned. Returns a conflict if the dequeue
+ * is impossible.
+ */
 function addDequeue(
   drafts: ReadonlyMap<JsonKey, Draft>,
   operation: Operation,
@@ -136,6 +145,7 @@ function createRepeatedItems(repeated: RepeatedValue): Item[] {
   return items;
 }
 
+/** Returns a violation if the dequeues of a value ever outnumber its enqueues; otherwise null. */
 function findSurplusDequeue({ enqueues, dequeues }: RepeatedValue): ImpossibleDequeue | null {
   const byReturn = dequeues.toSorted((a, b) => a.returnAt - b.returnAt);
   for (const [n, { returnAt, output: value = null }] of byReturn.entries()) {

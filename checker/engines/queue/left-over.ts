@@ -20,7 +20,9 @@ interface ValueCount {
 }
 
 /**
- * An info dequeue may have removed one item of any value.
+ * Finds the first dequeue that found the queue empty while it still held an item. It compares the
+ * number of enqueues and dequeues of each value. An info dequeue may have removed one item of any
+ * value.
  *
  * @param operations in call order
  */

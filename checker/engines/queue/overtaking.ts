@@ -86,6 +86,7 @@ export function sortItems(items: readonly Item[]): Item[] {
   return order;
 }
 
+/** Maps the index of a drained item to the index of the next item in the same drain. */
 function mapNextInDrain(items: readonly Item[]): ReadonlyMap<number, number> {
   const next = new Map<number, number>();
   const drains = groupByDrain(items);

@@ -71,8 +71,8 @@ export const queueEngine: Engine = {
 };
 
 /**
- * Null does not prove a violation, because the engine may have paired an enqueue with the wrong
- * dequeue.
+ * Returns `valid` with a linearization, or null if `items` allow none. Null does not prove a
+ * violation, because the engine may have paired an enqueue with the wrong dequeue.
  */
 function findOrder(items: readonly Item[], emptyDequeues: readonly Operation[]): Decision | null {
   const ordered = delayDrained(items);
@@ -111,6 +111,11 @@ function findProblem(
   return violation(culprits, cover.every(isUnique) ? moments : null);
 }
 
+/**
+ * Returns the operations that prove that `dequeue` wrongly found the queue empty, while some of
+ * `values` were still in it. These are `dequeue` itself, the enqueues of `values`, and every
+ * dequeue that may have taken one of `values`.
+ */
 function blameLeftOver(
   { dequeue, values }: LeftOver,
   operations: readonly Operation[],
@@ -132,6 +137,10 @@ function blameLost({ lost, infos }: TooManyLost): Operation[] {
   return [...infos, ...others];
 }
 
+/**
+ * Returns the item's enqueue and dequeue. If the item's value was enqueued more than once, it
+ * returns all operations on that value.
+ */
 function listOperations({ enqueue, dequeue, repeated }: Item): readonly Operation[] {
   if (repeated !== null) return [...repeated.enqueues, ...repeated.dequeues];
   return dequeue === null ? [enqueue] : [enqueue, dequeue];
@@ -141,6 +150,10 @@ function isUnique({ repeated }: Item): boolean {
   return repeated === null;
 }
 
+/**
+ * Converts a `TooManyLost` violation to the form that `explainQueue` puts into words. Returns null
+ * if the violation involves a value that was enqueued more than once.
+ */
 function toLostConflict({ lost, infos }: TooManyLost): QueueConflict | null {
   const reason = lost.at(-1)?.reason;
   if (reason === undefined || !lost.every(({ item }) => isUnique(item))) return null;
@@ -200,6 +213,7 @@ function findEmptyMoments(
   return moments;
 }
 
+/** Counts the items certainly enqueued before `moment`. They must be sorted by `enqueueTo`. */
 function countEnqueuedBefore(items: readonly Item[], moment: number): number {
   return countLeading(items.length, (index) => (items[index] as Item).enqueueTo < moment);
 }
@@ -243,6 +257,7 @@ interface Phase {
   readonly emptyDequeues: Operation[];
 }
 
+/** Appends each item's enqueue and dequeue to the order. At equal times, enqueues come first. */
 function addItems(order: number[], items: readonly Item[], start = Number.NEGATIVE_INFINITY): void {
   const sorted = sortItems(items);
   const enqueueAt = new Float64Array(sorted.length);
@@ -269,6 +284,7 @@ function addItems(order: number[], items: readonly Item[], start = Number.NEGATI
   dequeueUntil(Number.POSITIVE_INFINITY);
 }
 
+/** Returns the index of the first entry of the sorted `moments` that is at least `moment`. */
 function findFirstNotBefore(moments: readonly number[], moment: number): number {
   return countLeading(moments.length, (index) => (moments[index] as number) < moment);
 }

@@ -23,6 +23,14 @@ export interface Blocks {
   readonly lastCalled: Int32Array;
 }
 
+/**
+ * Groups each write with the cas operations that build on it and the reads of their values (see
+ * `Blocks`). It can find two kinds of violation:
+ *
+ * - `WrongOrder`: for example, a read of 1 returned before write(1) was called.
+ * - `'cas cycle'`: for example, cas(1, 2) and cas(2, 1) both succeeded, but nothing else wrote 1 or
+ *   2.
+ */
 export function findBlocks(
   register: Register,
   readers: Readers,
@@ -47,6 +55,11 @@ export function findBlocks(
   return walker.casCount === readers.casCount ? { firstReturned, lastCalled } : 'cas cycle';
 }
 
+/**
+ * Finds a cycle of cas operations by following each cas to the writer of the value that it read.
+ *
+ * @throws Error if there is no cycle, which is a bug in the caller
+ */
 export function findCasCycle({ columns, writers, required }: Register): CasCycle {
   const { valueRead, valueWritten } = columns;
   /** For each operation, `start + 1` of the walk that visited it, or 0 if no walk has. */
@@ -75,8 +88,10 @@ export function findCasCycle({ columns, writers, required }: Register): CasCycle
 }
 
 class BlockWalker {
+  /** Results of the last `walk`: the operation that returned first, and the one called last. */
   firstReturned = NONE;
   lastCalled = NONE;
+  /** The number of cas operations that all calls of `walk` have visited together. */
   casCount = 0;
   readonly #calledAtReturn: Int32Array;
   readonly #writers: Register['writers'];
@@ -116,6 +131,7 @@ class BlockWalker {
     return null;
   }
 
+  /** True if the operation returned before the call of an operation that must precede it. */
   #precedesPrevious(at: number): boolean {
     return (this.#calledAtReturn[at] as number) <= this.lastCalled;
   }

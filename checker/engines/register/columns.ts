@@ -5,16 +5,23 @@ import type { Rows } from '../../history/table/rows.ts';
 /** Stands for "no value" and "no operation". */
 export const NONE = -1;
 
+/** The entry in `Columns.answers` for an operation that returned `ok`. */
 export const OK = 1;
+/** The entry in `Columns.answers` for a cas whose comparison failed. */
 export const MISMATCH = 2;
 
+/** The id that stands for the register's initial value in all columns. */
 export const INITIAL_VALUE = 0;
 
+/**
+ * `ValueIds` keeps integers in an array instead of a map if they are below this factor times the
+ * expected number of values.
+ */
 const ARRAY_FACTOR = 3;
 
 /**
  * The operations on one register as numeric columns, with one entry per operation. An operation is
- * identified by its index in call order, and a value by an integer id.
+ * identified by its index in call order, and a value by an integer id. The initial value has id 0.
  */
 export interface Columns {
   readonly operations: Rows;
@@ -27,16 +34,17 @@ export interface Columns {
    */
   readonly valueWritten: Int32Array;
   /**
-   * For each operation, the number of operations that had been called when it returned. In general,
-   * a precedes b if and only if `calledAtReturn[a] <= b`.
+   * For each operation, the number of operations that had been called when it returned. These
+   * counts replace timestamps. If entry 2 is 5, operation 2 returned before operations 5, 6 and so
+   * on were called. In general, a precedes b if and only if `calledAtReturn[a] <= b`.
    */
   readonly calledAtReturn: Int32Array;
   readonly valueCount: number;
 }
 
 /**
- * Returns null if the operations are not in call order, or include anything other than reads,
- * writes and cas.
+ * Converts the operations to columns. Returns null if they are not in call order, or include
+ * anything other than reads, writes and cas.
  */
 export function buildColumns(operations: Rows, initialValue: Json): Columns | null {
   const count = operations.length;
@@ -97,7 +105,12 @@ export function countCalledAtReturn({ callsAt, returnsAt, length }: Rows): Int32
   return counts;
 }
 
+/**
+ * Assigns consecutive ids, from 0, to the distinct values of a history. Small integers, the most
+ * common values, have a fast path.
+ */
 export class ValueIds {
+  /** The number of ids assigned so far. */
   count = 0;
   #null = NONE;
   /**
@@ -108,6 +121,10 @@ export class ValueIds {
   /** For each small integer, its id. It is stored as `id + 1`, so that 0 means "no id yet". */
   readonly #small: Int32Array;
 
+  /**
+   * @param expected an estimate of the number of distinct integers
+   * @param first the value that gets id 0
+   */
   constructor(expected = 0, first: Json = null) {
     this.#small = new Int32Array(Math.ceil(ARRAY_FACTOR * expected));
     this.getId(first);

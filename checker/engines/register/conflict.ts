@@ -1,6 +1,7 @@
 /**
- * One of two blocks that must each come before the other. In the stale read "write(1), write(2),
- * read 1", the block of 1 has write(1) as `early` and the read as `late`.
+ * One of two blocks that must each come before the other. A block is a write, the cas operations
+ * that build on it, and the reads of their values. In the stale read "write(1), write(2), read 1",
+ * the block of 1 has write(1) as `early` and the read as `late`.
  */
 export interface BlockEnds {
   /** Identifies the block by its first write, as an index into `Writers.writerByVersion`. */
@@ -10,9 +11,17 @@ export interface BlockEnds {
    * that this block comes first. NONE for the block of the initial value, which is always first.
    */
   readonly early: number;
+  /**
+   * The operation that forces this block to come second: it was called after an operation of the
+   * other block had returned.
+   */
   readonly late: number;
 }
 
+/**
+ * Two writes, each grouped with the operations that build on it (see `Blocks`), that must each come
+ * before the other. For example: write(1), then write(2), then a read of 1.
+ */
 export interface ConflictingBlocks {
   readonly kind: 'conflicting blocks';
   readonly one: BlockEnds;
@@ -43,6 +52,7 @@ export interface CasCycle {
   readonly members: readonly number[];
 }
 
+/** An operation that read a value which nothing wrote. */
 export interface NeverWritten {
   readonly kind: 'never written';
   readonly reader: number;

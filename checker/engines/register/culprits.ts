@@ -43,8 +43,9 @@ function listOperations(conflict: Conflict): readonly number[] {
 }
 
 /**
- * Looks for a conflict with a smaller counterexample. The simplest conflict is a stale read:
- * `write(1)`, then `write(2)`, then a read of 1.
+ * Looks for a conflict with a smaller counterexample. The new conflict involves at least one of the
+ * two blocks in `conflict` (a block is a write and all that builds on it). The simplest conflict is
+ * a stale read: `write(1)`, then `write(2)`, then a read of 1.
  */
 export function simplifyConflict(
   register: Register,

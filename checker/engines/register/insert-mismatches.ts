@@ -23,6 +23,10 @@ export function insertMismatches(register: Register, order: Int32Array): Int32Ar
   return gaps && merge(order, mismatches, gaps);
 }
 
+/**
+ * Returns, for each failed cas, the index in `order` at which to insert it (its "gap"). Returns
+ * null if some cas fits nowhere.
+ */
 function findGaps(
   { columns, writers }: Register,
   order: Int32Array,
@@ -76,6 +80,10 @@ function listVersionsByGap(versionWritten: Int32Array, order: Int32Array): Int32
   return held;
 }
 
+/**
+ * Returns, for each index of `held`, the next index with a different entry, or else `held.length`.
+ * For example, `[5, 5, 7]` gives `[2, 2, 3]`.
+ */
 function findNextChanges(held: Int32Array): Int32Array {
   const next = new Int32Array(held.length).fill(held.length);
   for (let gap = held.length - 2; gap >= 0; gap--) {
@@ -84,6 +92,7 @@ function findNextChanges(held: Int32Array): Int32Array {
   return next;
 }
 
+/** Tells where an operation can be inserted into a linearization without violating real time. */
 class GapLimits {
   readonly #calledAtReturn: Int32Array;
   /**
@@ -111,6 +120,10 @@ class GapLimits {
     }
   }
 
+  /**
+   * Returns the earliest position in the linearization at which the operation can be inserted:
+   * after all operations that returned before it was called.
+   */
   first(at: number): number {
     return countLeading(
       this.#returnAfter.length,
@@ -118,6 +131,10 @@ class GapLimits {
     );
   }
 
+  /**
+   * Returns the latest position in the linearization at which the operation can be inserted: before
+   * all operations that were called after it returned.
+   */
   last(at: number): number {
     const returned = this.#calledAtReturn[at] as number;
     const isInTime = (gap: number) => (this.#callBefore[gap] as number) < returned;
@@ -125,6 +142,10 @@ class GapLimits {
   }
 }
 
+/**
+ * Inserts each failed cas into `order`: `mismatches[i]` goes right before `order[gaps[i]]`. If
+ * several go to the same place, they stay in call order.
+ */
 function merge(order: Int32Array, mismatches: readonly number[], gaps: Int32Array): Int32Array {
   const result = new Int32Array(order.length + mismatches.length);
   const byGap = Array.from(gaps.keys()).sort(

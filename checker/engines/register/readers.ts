@@ -4,10 +4,13 @@ import type { Register } from './register.ts';
 
 /** The operations that read each value. All arrays except `next` are indexed by the value's id. */
 export interface Readers {
+  /** For each value, its read that was called first; NONE if nothing read it. */
   readonly firstCalled: Int32Array;
   /** For each read, the next read of the same value in call order, or NONE. */
   readonly next: Int32Array;
+  /** For each value, its read that was called last. */
   readonly lastCalled: Int32Array;
+  /** For each value, its read that returned first. */
   readonly firstReturned: Int32Array;
   /** For each value, the cas that replaced it, or NONE. */
   readonly replacedBy: Int32Array;
@@ -15,6 +18,7 @@ export interface Readers {
   readonly casCount: number;
 }
 
+/** Finds the readers of each value, or two cas operations that replaced the same value. */
 export function findReaders({ columns, writers, required }: Register): Readers | ReplacedTwice {
   const { valueRead, valueWritten, calledAtReturn } = columns;
   const { isRequired } = required;

@@ -11,8 +11,9 @@ export interface Register {
 
 /**
  * Records which operation wrote which "version". A version is a number that identifies one write,
- * even if several writes have the same value. A write of the initial value always gets a fresh
- * number.
+ * even if several writes have the same value. For example, if the value "a" has id 3, the first
+ * write("a") has version 3, and a second write("a") gets a fresh number. A write of the initial
+ * value always gets a fresh number.
  */
 export interface Writers {
   /**
@@ -20,16 +21,19 @@ export interface Writers {
    * value, and for a value that was read but never written.
    */
   readonly writerByVersion: Int32Array;
+  /** For each operation, the version that it wrote, or NONE. A version identifies one write. */
   readonly versionWritten: Int32Array;
   /** For each value, 1 if it has several writes. The initial value counts as already written. */
   readonly isRepeated: Uint8Array;
 }
 
+/** The operations that certainly took effect. */
 interface RequiredOperations {
   /** For each operation, 1 if every linearization contains it. */
   readonly isRequired: Uint8Array;
   /** For each info write or cas that certainly took effect, an operation that read its value. */
   readonly provenBy: ReadonlyMap<number, number>;
+  /** A violation in which an operation read a value that nothing wrote; null if there is none. */
   readonly problem: NeverWritten | null;
 }
 
@@ -68,8 +72,9 @@ function countRepeats(valueWritten: Int32Array, valueCount: number): number {
 }
 
 /**
- * Every `ok` operation is required. An info write is required if a required operation read its
- * value. All other info writes can be omitted from a linearization.
+ * Finds the required operations, which are those that certainly took effect. Every `ok` operation
+ * is required. An info write is required if a required operation read its value. All other
+ * info writes can be omitted from a linearization.
  *
  * @returns null if a value that was read has several writers
  */

@@ -19,7 +19,7 @@ import { findRequired, findWriters, type Register } from './register.ts';
  */
 const MAX_INITIAL_VALUES = 64;
 
-/** Repeated values usually show up early. */
+/** How many operations `hasAmbiguousReads` examines. Repeated values usually show up early. */
 const MAX_EXAMINED_OPERATIONS = 64;
 
 /**
@@ -57,6 +57,7 @@ function decide(subject: Subject, initialValue: Json = null): Decision | null {
   return { verdict: 'valid', order };
 }
 
+/** Returns a linearization, the reason why there is none, or null if it finds neither. */
 function linearize(register: Register): Int32Array | Conflict | null {
   if (register.required.problem !== null) return register.required.problem;
   const readers = findReaders(register);
@@ -75,6 +76,10 @@ function violation(register: Register, conflict: Conflict): Decision {
   return { verdict: 'violation', culprits, explanation: null };
 }
 
+/**
+ * Decides a register whose initial value is unknown, by running the `zones` engine once for each
+ * candidate initial value.
+ */
 export function decideFromAnyValue(subject: Subject, model: Model): Decision | null {
   const values = possibleStarts(model, subject.operations) ?? [];
   const violations: Decision[] = [];
@@ -128,7 +133,8 @@ function toBit(value: Json | undefined): number {
 }
 
 /**
- * Orders the blocks by real time, with the method of Gibbons and Korach (1997).
+ * Orders the blocks by real time, with the method of Gibbons and Korach (1997). A block is a write,
+ * the cas operations that build on it, and the reads of their values.
  *
  * A block's "zone" is the time between its first return and its last call. There are two cases:
  *
@@ -197,6 +203,9 @@ function orderBlocks(
 }
 
 /**
+ * Lists each write followed by the operations that build on it. For example: write(1), the reads of
+ * 1, cas(1, 2), the reads of 2, and then the next plain write.
+ *
  * @param firstVersions the initial value and the plain writes, in linearization order, as indexes
  *   into `writerByVersion`
  */

@@ -23,6 +23,7 @@ type Draft = {
   missed: Operation[];
 };
 
+/** Groups a set's operations by value; null if a value is added or removed more than once. */
 export function groupByValue(operations: readonly Operation[]): SetOperations | null {
   const byValue = new Map<JsonKey, Draft>();
   let hasRemoves = false;
@@ -52,6 +53,7 @@ function getOrCreateDraft(byValue: Map<JsonKey, Draft>, value: JsonKey): Draft {
   return draft;
 }
 
+/** The operation for which `by` gives the smallest number; null if there are no operations. */
 export function minBy(
   operations: readonly Operation[],
   by: (operation: Operation) => number,

@@ -18,6 +18,7 @@ interface Window {
   readonly to: Operation;
 }
 
+/** The reason why a grow-only set is not linearizable. */
 export type GrowthConflict = NeverAdded | WrongOrder;
 
 /**

@@ -8,6 +8,7 @@ export interface LinearizationPoint {
   readonly rank: number;
 }
 
+/** A violation among the operations on one value of a set. */
 interface ValueConflict {
   readonly culprits: readonly Operation[];
 }

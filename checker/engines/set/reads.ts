@@ -9,21 +9,25 @@ export interface ReadRange {
   last: number;
 }
 
+/** The reads of the whole set, and the contradictions among them. */
 export interface SortedReads {
   /** The reads, sorted by size. In a grow-only set, each is a superset of the previous one. */
   readonly reads: readonly Operation[];
   readonly seen: ReadonlyMap<JsonKey, ReadRange>;
+  /** The first read that returned a value more than once, and that value. */
   readonly duplicate: Duplicate | null;
   /** Two reads that each lack a value that the other saw. A grow-only set does not allow this. */
   readonly incomparable: IncomparableReads | null;
 }
 
+/** The values that a read of the whole set returned. */
 export function getReadValues({ output }: Operation): readonly Json[] {
   return isList(output) ? output : [];
 }
 
 /**
- * Memory use is proportional to the number of distinct values, not to the total size of the reads.
+ * Sorts the reads of the whole set by size, and compares each with its predecessor. Memory use is
+ * proportional to the number of distinct values, not to the total size of the reads.
  */
 export function sortReads(unsorted: readonly Operation[]): SortedReads {
   const getSize = (read: Operation) => getReadValues(read).length;
@@ -52,6 +56,7 @@ export function sortReads(unsorted: readonly Operation[]): SortedReads {
   return { reads, seen, duplicate: null, incomparable };
 }
 
+/** Builds the conflict for two reads that each contain a value that the other lacks. */
 function compare(one: Operation, other: Operation): IncomparableReads {
   const onlyIn = (first: Operation, second: Operation) => {
     const known = new Set(getReadValues(second).map(jsonKey));

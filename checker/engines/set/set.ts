@@ -67,6 +67,7 @@ function listConflictValues(conflict: GrowthConflict): JsonKey[] {
   return [conflict.firstAdd, conflict.secondAdd].map(({ input }) => jsonKey(input ?? null));
 }
 
+/** Returns the operations plus the add of every value that they mention. */
 function withAdds(operations: readonly Operation[], { byValue }: SetOperations): Operation[] {
   const all = new Set(operations);
   const includeAdd = (value: JsonKey) => {
@@ -104,7 +105,7 @@ function valid(points: LinearizationPoint[]): Decision {
   return { verdict: 'valid', order: points.map(({ operation }) => operation.id) };
 }
 
-/** `a - b` would be NaN if both are Infinity. */
+/** Compares two ranks for sorting. `a - b` would be NaN if both are Infinity. */
 function compare(a: number, b: number): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -18,6 +18,7 @@ const MAGIC_BYTES = 6;
 /** Limits nested compression, to protect against an archive that contains itself. */
 const MAX_COMPRESSION_LAYERS = 2;
 
+/** A copy of the bytes read from a pipe, so that the input can be read a second time. */
 export interface PipeCopy {
   readonly chunks: Buffer[];
   isComplete: boolean;
@@ -31,14 +32,19 @@ const UNSUPPORTED_COMPRESSIONS = [
   ['compressed with lz4', '\x04"M\x18', 'lz4 -dc'],
   ['a 7z archive', "7z\xbc\xaf'\x1c", '7z x -so'],
 ] as const;
-/** PowerShell 5 writes UTF-16 files with `>`. */
+/** The UTF-16 and UTF-32 encodings. For example, PowerShell 5 writes UTF-16 files with `>`. */
 type WideEncoding = 'utf-16le' | 'utf-16be' | 'utf-32le' | 'utf-32be';
 
 const UTF_32_BYTES = 4;
-/** More could overflow the stack. */
+/** The most arguments to spread into one function call. More could overflow the stack. */
 const MAX_CALL_ARGUMENTS = 8_192;
 
-/** Compression, UTF-16 and UTF-32 are detected from the content, not from the file name. */
+/**
+ * Reads a file or standard input as chunks of UTF-8. Compression, UTF-16 and UTF-32 are detected
+ * from the content, not from the file name.
+ *
+ * @throws FileFormatError if the file cannot be read or decompressed
+ */
 export async function* readChunks(file: string, copy?: PipeCopy): AsyncGenerator<Buffer> {
   const source = copy === undefined ? open(file) : openWithCopy(file, copy);
   try {
@@ -115,6 +121,7 @@ async function* prependChunk(first: Buffer, rest: AsyncIterator<Buffer>): AsyncG
   for (let next = await rest.next(); next.done !== true; next = await rest.next()) yield next.value;
 }
 
+/** Throws if the file has a known binary format. The message says how to convert it. */
 function refuseBinaryFormats(beginning: Buffer, file: string): void {
   const text = beginning.toString('latin1', 0, 512);
   if (file.endsWith('.fressian') || text.startsWith('JEPSEN')) {
@@ -154,7 +161,10 @@ function detectWideEncoding(beginning: Buffer): WideEncoding | null {
   return a === 0 && b !== 0 && c === 0 && d !== 0 ? 'utf-16be' : null;
 }
 
-/** Drops the byte order mark, and any incomplete character at the end of the file. */
+/**
+ * Converts UTF-16 or UTF-32 to UTF-8. It drops the byte order mark, and any incomplete character at
+ * the end of the file.
+ */
 async function* convertToUtf8(
   encoding: WideEncoding,
   chunks: AsyncIterable<Buffer>,

@@ -27,6 +27,7 @@ const ZSTD_MAGIC = 0xfd2fb528;
  */
 const MAX_WINDOW_BYTES = 1 << 27;
 
+/** Picks gzip, zip or zstd by the first bytes of a file. Returns null for anything else. */
 export function findDecompressor(
   beginning: Buffer,
   file: string,
@@ -43,8 +44,8 @@ function createCorruptionError(compression: string, why = 'its checksum is wrong
 }
 
 /**
- * Collects the output in an array as it arrives, because Node's gunzip stream discards unread
- * output if the file is truncated.
+ * Decompresses gzip. It collects the output in an array as it arrives, because Node's gunzip stream
+ * discards unread output if the file is truncated.
  */
 async function* gunzip(chunks: Chunks): Chunks {
   const { createGunzip } = await import('node:zlib');
@@ -73,7 +74,7 @@ async function* gunzip(chunks: Chunks): Chunks {
   if (cause !== null) throw new CutOffError('gzip', { cause });
 }
 
-/** `fflate` is loaded lazily, because zip is rare. */
+/** Extracts the only file in a zip archive. `fflate` is loaded lazily, because zip is rare. */
 async function* unzip(chunks: Chunks, archive: string): Chunks {
   const [{ Unzip, UnzipInflate }, { crc32 }] = [await import('fflate'), await import('node:zlib')];
   const output: Buffer[] = [];
@@ -170,6 +171,7 @@ async function takeFrameHeader(bytes: ZstdBytes, file: string): Promise<Buffer> 
   throw createConversionError({ file, line: null }, { advice, converter });
 }
 
+/** Buffers a stream of chunks, so that the caller can take an exact number of bytes. */
 class ZstdBytes {
   readonly #chunks: AsyncIterator<Buffer>;
   #rest: Buffer = Buffer.alloc(0);

@@ -7,11 +7,12 @@ export const NEWLINE = 0x0a;
 /** The character before each value in a JSON text sequence (RFC 7464), as `jq --seq` writes it. */
 const RECORD_SEPARATOR = '\x1e';
 
+/** A line of a file, without its newline. */
 export interface Line {
   readonly text: string;
   /** Counts from 1. */
   readonly number: number;
-  /** Only the last line of a file can lack one. */
+  /** Whether the line ends with a newline. Only the last line of a file can lack one. */
   readonly ended: boolean;
 }
 
@@ -22,7 +23,12 @@ export interface Piece {
   readonly ended: boolean;
 }
 
-/** A line may begin in one file and end in the next. */
+/**
+ * Reads files in large blocks of complete lines. A line may begin in one file and end in the next.
+ *
+ * @param begin called before each file is read
+ * @throws FileFormatError if a file cannot be read
+ */
 export async function* readPieces(
   files: readonly string[],
   begin?: () => void,
@@ -81,7 +87,13 @@ function createLongLineError(file: string): FileFormatError {
   return createConversionError({ file, line: null }, { advice, converter });
 }
 
-/** @param before the number of lines before this block */
+/**
+ * Decodes a block of lines as UTF-8. Removes the byte order mark at the start of the file, and the
+ * `\x1e` that `jq --seq` writes at the start of a line.
+ *
+ * @param before the number of lines before this block
+ * @throws FileFormatError if a complete line is not valid UTF-8
+ */
 export function decodePiece(piece: Piece, file: string, before: number): string {
   refuseOtherEncodings(piece, file, before);
   const text = new TextDecoder('utf-8', { ignoreBOM: before > 0 }).decode(piece.bytes);
@@ -99,6 +111,7 @@ export function refuseOtherEncodings({ bytes, ended }: Piece, file: string, befo
   throw createConversionError({ file, line }, { advice, converter });
 }
 
+/** Splits text into numbered lines. The first line gets the number `before + 1`. */
 export function splitLines(text: string, ended: boolean, before: number): Line[] {
   if (!ended) return [{ text, number: before + 1, ended }];
   return text.split('\n').map((line, index) => ({ text: line, number: before + 1 + index, ended }));

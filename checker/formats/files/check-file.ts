@@ -12,7 +12,10 @@ const UNSORTED =
   'its events are not in the order of their times, as in joined files, so only the times count';
 const UNSORTED_LOCAL_TIMES = `${UNSORTED}; dates without a time zone also fall when daylight saving time ends and the clock goes back: write them in UTC`;
 
-/** Never throws: an error becomes the verdict `refused` or `error`. */
+/**
+ * Reads and checks one file, or the history file in a folder. Never throws: an error becomes the
+ * verdict `refused` or `error`.
+ */
 export async function checkFile(path: string, settings: CheckSettings): Promise<FileResult> {
   try {
     const [file] = findHistory(path);
@@ -40,6 +43,10 @@ async function readAndCheck(file: string, settings: CheckSettings): Promise<File
   return reading === null ? result : { ...result, reading };
 }
 
+/**
+ * Returns a message that tells the user how to check `ops.log` together with its older files, such
+ * as `ops.log.1`. Returns null if there are none.
+ */
 function suggestOlderLogs(file: string): string | null {
   const [oldest, ...others] = file === STANDARD_INPUT ? [] : findOlderLogs(file);
   if (oldest === undefined) return null;
@@ -47,6 +54,7 @@ function suggestOlderLogs(file: string): string | null {
   return `its beginning may be in ${oldest}: ${command}`;
 }
 
+/** Whether the file has a completion without a matching call, in the lines up to `lastLine`. */
 async function lacksCall(file: string, lastLine: number, settings: CheckSettings) {
   const stream = new EventStream(file, settings);
   const busyProcesses = new Set<number | string>();

@@ -47,6 +47,7 @@ const MAX_SAMPLED_OPERATIONS = 10_000;
 
 type Counted = Omit<Operation, 'id' | 'process'>;
 
+/** Collects the `Evidence` of a history, from its operations or from its events as they come. */
 export class EvidenceCounter {
   answers = 0;
   #writtenValues = 0;
@@ -104,6 +105,7 @@ export class EvidenceCounter {
     else if (call !== undefined) this.#complete(call, { ...event, type: event.type });
   }
 
+  /** @param needsOrder whether real-time order matters, as it does for linearizability */
   finish(needsOrder: boolean): Evidence {
     for (const call of this.#openCalls.values()) this.#complete(call, { ...call, type: 'info' });
     const evidence = {

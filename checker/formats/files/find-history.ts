@@ -6,11 +6,13 @@ import { STANDARD_INPUT } from '../bytes/standard-input.ts';
 const JEPSEN_HISTORIES = ['history.edn', 'history.txt', 'jepsen.log'];
 /** The names of a test's history file, in order of preference. */
 const HISTORIES = ['history.jsonl', ...JEPSEN_HISTORIES];
+/** A folder with this file holds a complete splitbrain run. */
 const RUN_MARKER = 'run.json';
 /** Jepsen's symbolic link to the most recent run of a test. */
 const LATEST = 'latest';
 /** The file that each client of etcd's robustness tests writes into its own folder. */
 export const ETCD_CLIENT_FILE = 'operations.json';
+/** File names that may hold the history of one client. */
 const POSSIBLE_HISTORY = /\.(?:jsonl|ndjson|json|edn|log|txt)(?:\.(?:gz|zst|zip))?$/;
 /** File names that almost certainly hold events. A `.json` or `.txt` file may be just a summary. */
 const LIKELY_HISTORY = /\.(?:jsonl|ndjson|edn|log)(?:\.(?:gz|zst|zip))?$/;
@@ -26,6 +28,8 @@ const MACOS_METADATA = '__MACOSX';
  * - The folder of a splitbrain or Jepsen run has one history file, which may have been rotated.
  * - Other folders have a file for each client, either directly or in a subfolder for each client.
  * - If a folder holds only another folder, as extracted archives do, the inner one is searched.
+ *
+ * @throws ArgumentError if the folder contains no history
  */
 export function findHistory(path: string): readonly [string, ...string[]] {
   if (!isFolder(path)) return [path];
@@ -43,6 +47,7 @@ export function findHistory(path: string): readonly [string, ...string[]] {
   throw new ArgumentError(`${path} contains no history (${HISTORIES.join(', ')})${hint}`);
 }
 
+/** Returns the history files in a folder if there are two or more, and `[path]` otherwise. */
 export function expandPath(path: string): readonly string[] {
   try {
     const files = findHistory(path);
@@ -63,6 +68,7 @@ export function mayBePart(path: string): boolean {
   return !isWhole && canReadAgain(path);
 }
 
+/** Whether a path can be read twice. Standard input, pipes and sockets cannot. */
 export function canReadAgain(path: string): boolean {
   const stats = statSync(path, { throwIfNoEntry: false });
   return path !== STANDARD_INPUT && stats?.isFIFO() !== true && stats?.isSocket() !== true;
@@ -84,6 +90,7 @@ function isRunFolder(folder: string): boolean {
   return [RUN_MARKER, ...JEPSEN_HISTORIES].some((name) => existsSync(join(folder, name)));
 }
 
+/** Finds the clients' files directly in the folder, or else in its subfolders. */
 function findClientFiles(folder: string, names: readonly string[]): string[] {
   const etcdFiles = ['', ...names]
     .map((name) => join(folder, name, ETCD_CLIENT_FILE))
@@ -99,6 +106,8 @@ function findClientFiles(folder: string, names: readonly string[]): string[] {
     files.some((file) => LIKELY_HISTORY.test(stripRotation(file))),
   );
   if (likely !== undefined) return likely;
+  // No file has a typical extension such as `.jsonl`. That leaves four candidate sets: text files
+  // or CSV/TSV tables, each in the folder itself or in its subfolders. Take the largest set.
   const sets = [...candidates, ...levels.map((folders) => listFiles(folders, TABLE))];
   return sets.reduce((largest, files) => (files.length > largest.length ? files : largest));
 }
@@ -113,14 +122,17 @@ function listFiles(folders: readonly string[], pattern: RegExp): string[] {
   );
 }
 
+/** Whether the name is that of a rotated log file, such as `ops.log.1`. */
 export function isRotated(file: string): boolean {
   return ROTATED.test(file);
 }
 
+/** Turns `ops.log.1` into `ops.log`. Other names stay as they are. */
 export function stripRotation(file: string): string {
   return ROTATED.exec(file)?.[1] ?? file;
 }
 
+/** Finds the rotated files of a log in its folder, oldest first. */
 export function findOlderLogs(file: string): string[] {
   const folder = dirname(file);
   const names = readdirSync(folder).filter(
@@ -129,6 +141,7 @@ export function findOlderLogs(file: string): string[] {
   return sortOldestFirst(names).map((name) => join(folder, name));
 }
 
+/** Sorts the files of a rotated log by age, judging by their names. */
 export function sortOldestFirst(files: readonly string[]): string[] {
   const sorted = files.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   const rotated = sorted.filter(isRotated);

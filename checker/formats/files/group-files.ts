@@ -9,13 +9,16 @@ import { canReadAgain, ETCD_CLIENT_FILE, findHistory, mayBePart } from './find-h
 import { addTime, findSplitLog, joinLogs, type Log, previewFile, toLog } from './join-logs.ts';
 import type { CheckSettings } from './options.ts';
 
+/** The files of one history. */
 export interface FileGroup {
   readonly files: readonly string[];
   /** A message that tells the user why the files were merged, or why a file was checked alone. */
   readonly reading: string;
+  /** The contents of the files, or the error of the first file that could not be read. */
   readonly parts: readonly FilePart[] | { readonly error: unknown };
 }
 
+/** When a log was recorded, and by which processes. */
 interface LogSummary {
   readonly log: Log;
   /** The time of the log's first event, in nanoseconds. */
@@ -25,7 +28,9 @@ interface LogSummary {
   readonly processes: ReadonlySet<number | string>;
 }
 
+/** A log that was read to its end. */
 interface LoadedLog extends LogSummary {
+  /** The log's operations. Null if it could not be read; `error` then says why. */
   readonly part: FilePart | null;
   readonly error?: unknown;
 }
@@ -57,6 +62,7 @@ const SEVERAL_CLIENTS =
  * Some files end up in no group. The caller must check those files separately.
  *
  * @param filesByPath one list per path that the user gave: a single file, or the files of a folder
+ * @throws ArgumentError if files need to be merged, but `stream` is set
  */
 export async function* groupFiles(
   filesByPath: readonly (readonly string[])[],
@@ -78,6 +84,7 @@ export async function* groupFiles(
   }
 }
 
+/** Reads all files as one history, because the user said that they are one. */
 async function groupAll(paths: readonly string[], options: EventStreamOptions): Promise<FileGroup> {
   const group = { files: paths, reading: MERGED_ON_REQUEST };
   try {
@@ -95,7 +102,11 @@ async function groupAll(paths: readonly string[], options: EventStreamOptions): 
   }
 }
 
-/** Refuses files that may belong to one history, because a streaming check cannot merge them. */
+/**
+ * Refuses files that may belong to one history, because a streaming check cannot merge them.
+ *
+ * @throws ArgumentError if there are such files
+ */
 async function refuseToStreamParts(files: readonly string[], options: EventStreamOptions) {
   const fix = 'or pass --no-merge to check each alone';
   const splitLog = await findSplitLog(files, options);
@@ -167,8 +178,8 @@ async function* groupByTime(
 }
 
 /**
- * A log with few events may not reveal its time unit, and then the other logs' start times decide
- * the unit.
+ * Returns a copy of `options` in which `clockStarts` lists the start time of each log. A log with
+ * few events may not reveal its time unit, and then the other logs' start times decide the unit.
  */
 async function addClockStarts(
   logs: readonly Log[],
@@ -179,6 +190,7 @@ async function addClockStarts(
   return { ...options, clockStarts: summaries.flatMap((summary) => summary?.clockStart ?? []) };
 }
 
+/** Summarizes the first events of a log. Returns null if it has no times or cannot be read. */
 async function summarizeStart(log: Log, options: EventStreamOptions) {
   const { events, startsAt, stream } = await previewFile(log.files[0], options);
   const lastTime = events.at(-1)?.time;
@@ -208,8 +220,8 @@ async function loadLog(summary: LogSummary, options: EventStreamOptions): Promis
 }
 
 /**
- * Assumes that each call is directly followed by its return, as in a file with one record per
- * operation.
+ * Returns the call and return time of each operation. Assumes that each call is directly followed
+ * by its return, as in a file with one record per operation.
  */
 function toIntervals(events: readonly HistoryEvent[]): Interval[] {
   return events.flatMap(({ type, time = 0 }, at) => {

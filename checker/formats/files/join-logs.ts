@@ -8,14 +8,17 @@ import { isRotated, sortOldestFirst, stripRotation } from './find-history.ts';
 
 /** A single file, or several files that continue each other because a log was rotated or split. */
 export interface Log {
+  /** The paths of the files, oldest first. */
   readonly files: readonly [string, ...string[]];
   /** The operations of the joined files. Null for a single file, which has not been read yet. */
   readonly part: FilePart | null;
 }
 
+/** The first batch of events in a file. */
 interface Preview {
   readonly file: string;
   readonly events: readonly HistoryEvent[];
+  /** The file's format, or null if no event could be read. */
   readonly format: FormatName | null;
   /** Whether the first line is malformed, which suggests that a log was split in mid-line. */
   readonly isCut: boolean;
@@ -29,6 +32,7 @@ export function toLog(file: string): Log {
   return { files: [file], part: null };
 }
 
+/** Returns one `Log` for each rotated or split log, and one for each remaining file. */
 export async function joinLogs(
   files: readonly string[],
   options: EventStreamOptions,
@@ -57,7 +61,7 @@ export async function findSplitLog(
   return [];
 }
 
-/** Errors are ignored here, and reported by the full read. */
+/** Reads the first events of a file. Errors are ignored here, and reported by the full read. */
 export async function previewFile(file: string, options: EventStreamOptions): Promise<Preview> {
   const stream = new EventStream(file, options);
   const empty = { file, events: [], format: null, isCut: false, startsAt: null, stream };
@@ -77,6 +81,7 @@ export async function previewFile(file: string, options: EventStreamOptions): Pr
   return empty;
 }
 
+/** Converts a time that counts from `origin` to an absolute time, in nanoseconds. */
 export function addTime(origin: bigint | null, time: number): bigint {
   return (origin ?? 0n) + BigInt(Math.floor(time));
 }
@@ -93,6 +98,7 @@ function groupByName(files: readonly string[]): string[][] {
   return [...families.filter(({ length }) => length > 1), ...(others.length > 0 ? [others] : [])];
 }
 
+/** Reads the files as one log, in the given order. Returns null if they do not fit together. */
 async function tryToJoin(
   [first, ...continuedBy]: readonly string[],
   options: EventStreamOptions,

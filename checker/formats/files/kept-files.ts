@@ -9,6 +9,7 @@ import { EvidenceCounter } from './evidence.ts';
 import { type CheckSettings, findCriterion, SAMPLED_OPERATIONS } from './options.ts';
 import type { Pass, Source } from './source.ts';
 
+/** Later than any real timestamp. */
 const MAX_TIME_NS = 2n ** 80n;
 /**
  * The limit on how far apart two files may start: about 52 days. With a much larger gap, times in
@@ -18,6 +19,7 @@ const MAX_EXACT_NS = 2n ** 52n;
 /** Half an hour, the smallest common offset between two time zones. */
 const MIN_ZONE_OFFSET_NS = 1_800_000_000_000n;
 
+/** The source of a history whose files are in memory. */
 export function keptFiles(parts: readonly FilePart[], settings: CheckSettings): Source {
   const [first, ...others] = parts;
   if (first === undefined) throw new Error('internal error: a history without files');
@@ -66,6 +68,7 @@ async function checkParts(
   };
 }
 
+/** A history that was recorded in several files. */
 interface MergedFiles {
   readonly history: Paired;
   /** Finds an event's file and line. Events are numbered from 0 across all files, in file order. */
@@ -73,8 +76,11 @@ interface MergedFiles {
 }
 
 /**
- * Files never share a client: if two files both have a process 0, the second file's process is
- * renamed to `0 of FILE`.
+ * Merges files into one history, in time order. Files never share a client: if two files both have
+ * a process 0, the second file's process is renamed to `0 of FILE`.
+ *
+ * @throws FileFormatError if a file has no times, if the files use different clocks or time zones,
+ *   or if only some files have keys
  */
 function mergeFiles(files: readonly FilePart[]): MergedFiles {
   const earliest = files.reduce(
@@ -114,6 +120,10 @@ function checkClock({ file, history, origin }: FilePart, earliest: bigint): void
   throw new FileFormatError(file, null, `${problem}; files of one history need the same clock`);
 }
 
+/**
+ * Refuses files that seem to use different time zones: one has dates without a zone, another has a
+ * known zone, and they start more than half an hour apart.
+ */
 function checkZones(files: readonly FilePart[]): void {
   const local = files.find(({ times }) => times.isLocal);
   if (local === undefined) return;

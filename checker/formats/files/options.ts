@@ -20,6 +20,7 @@ import { ETCD, etcdModel } from '../records/json/etcd-model.ts';
  * may begin with plain setup operations.
  */
 export const SAMPLED_OPERATIONS = 100;
+/** The values that the `model` option accepts. */
 export const MODEL_NAMES: readonly string[] = [
   ...namedModels.map(({ name }) => name),
   ETCD,
@@ -57,16 +58,24 @@ export interface CheckFilesOptions extends HistoryFileOptions {
   readonly memoryLimitBytes?: number;
 }
 
+/** The public options, plus the callbacks that `splitbrain check` passes. */
 export interface CheckSettings extends CheckFilesOptions, Pick<EventStreamOptions, 'beforeParse'> {
   /** Looks up the model of a file if the `model` option is not set. Transactions need none. */
   readonly findModel?: (file: string, hasTransactions: boolean) => string | undefined;
+  /** Looks up the consistency of a file if the `consistency` option is not set. */
   readonly findConsistency?: (file: string) => Consistency | undefined;
 }
 
+/** Whether the value of the option `model` names a module, such as `./my-model.mjs`. */
 export function isModelPath(model: string): boolean {
   return /[\\/]|\.[mc]?[jt]s$/.test(model);
 }
 
+/**
+ * Returns the model that a value of the option `model` stands for, unless it is a built-in one.
+ *
+ * @throws ArgumentError if the value is a path, but not that of a module with a model
+ */
 export async function findOwnModel(model: string): Promise<Model | undefined> {
   if (!isModelPath(model)) return model === ETCD ? etcdModel : undefined;
   if (!existsSync(model)) throw new ArgumentError(`--model: there is no file ${model}`);
@@ -77,6 +86,12 @@ export async function findOwnModel(model: string): Promise<Model | undefined> {
   }
 }
 
+/**
+ * Chooses the check for a file: by the options, or else by what its test recorded and by its first
+ * operations.
+ *
+ * @throws ArgumentError if an option cannot apply to that check
+ */
 export async function findCriterion(
   file: string,
   settings: CheckSettings,

@@ -93,6 +93,7 @@ export function findViolation(
   return 'violation' in result ? result.violation : result.counterexample;
 }
 
+/** Turns a thrown error into a result, so that the remaining files can still be checked. */
 export function toFailure(file: string, error: unknown): HistorySource & Failure {
   const isRefused = [FileFormatError, ArgumentError, ModelError].some(
     (kind) => error instanceof kind,

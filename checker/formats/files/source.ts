@@ -14,6 +14,7 @@ const MIN_OPERATION_NS = 1_000;
 
 type ReadFile = FileFacts & { readonly times: EventTimes };
 
+/** Where a history comes from: files that are in memory, or a stream that keeps nothing. */
 export interface Source {
   /** What is known about the files. For a stream, this grows during `check`. */
   listFiles(): readonly [ReadFile, ...ReadFile[]];
@@ -36,8 +37,11 @@ export interface Pass extends Omit<Checked, 'result'> {
 }
 
 /**
- * `valid` becomes `inconclusive` if no operation was answered or all events have the same time,
- * because the history then proves nothing.
+ * The way from every source to its verdict. `valid` becomes `inconclusive` if no operation was
+ * answered or all events have the same time, because the history then proves nothing.
+ *
+ * @throws FileFormatError if the files are malformed or do not fit together, an operation does not
+ *   fit the model, or the verdict depends on a guess, such as whether `id` is the key
  */
 export async function checkSource(
   source: Source,

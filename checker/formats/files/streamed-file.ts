@@ -16,7 +16,9 @@ import { keptFiles } from './kept-files.ts';
 import { type CheckSettings, findCriterion, SAMPLED_OPERATIONS } from './options.ts';
 import type { Pass, Source } from './source.ts';
 
+/** At most this many events are read from the file again to build a counterexample. */
 const MAX_REREAD_EVENTS = 400_000;
+/** How often to test whether the reader has caught up with a live input. */
 const LIVE_TEST_INTERVAL_MS = 1_000;
 /**
  * Distinguishes live input from a backlog. If one real second brings at least this many seconds of
@@ -26,7 +28,8 @@ const LIVE_TEST_INTERVAL_MS = 1_000;
 const MAX_LIVE_SPEED = 2;
 
 /**
- * Its check throws a FileFormatError if the events are out of time order, which could cause a false
+ * The source of a history that is checked while it is read, until the first violation. Its check
+ * throws a FileFormatError if the events are out of time order, which could cause a false
  * violation.
  */
 export function streamedFile(file: string, settings: CheckSettings): Source {
@@ -112,6 +115,7 @@ async function checkStream(
   return { result, criterion, history: null, lastNs, readMs, locate, countEvidence: () => counter };
 }
 
+/** Whether any event is older than the one before it. The first is compared to `previousNs`. */
 function goesBackInTime(events: readonly HistoryEvent[], previousNs: number): boolean {
   return events.some(({ time = 0 }, at) => time < (events[at - 1]?.time ?? previousNs));
 }
@@ -125,8 +129,11 @@ function createUnsortedError(file: string, cause?: unknown): FileFormatError {
   });
 }
 
+/** The input that follows a violation. */
 interface RemainingInput {
+  /** The events that follow in the current batch. */
   readonly next: readonly HistoryEvent[];
+  /** All later batches. */
   readonly rest: AsyncIterable<readonly HistoryEvent[]>;
   /** A function that stops reading standard input, which may never end. Null for a file. */
   readonly end: (() => void) | null;
@@ -167,13 +174,14 @@ export async function hasEarlierEvent(
   return false;
 }
 
+/** Returns the event's time, or its index if the history has no times. */
 function getTime({ time, index }: HistoryEvent): number {
   return time ?? index;
 }
 
 /**
- * The streaming checker discards old operations, so this function reads them from the file again. A
- * pipe cannot be read twice.
+ * Adds a counterexample to a violation that lacks one. The streaming checker discards old
+ * operations, so this function reads them from the file again. A pipe cannot be read twice.
  */
 async function addCounterexample(
   file: string,

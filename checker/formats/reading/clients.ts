@@ -16,11 +16,14 @@ export class ClientRenamer {
   readonly #held = new Map<Process, number | null>();
   readonly #hasOwners: boolean;
 
+  /** @param hasOwners whether only the holder of a lock may release it */
   constructor(hasOwners: boolean) {
     this.#hasOwners = hasOwners;
   }
 
   /**
+   * Renames the event's process if it timed out earlier: after two timeouts, `0` becomes `0.2`.
+   *
    * @throws SyntaxError if the client may have held a lock when it timed out. The model would not
    *   let `0.1` release a lock that `0` acquired.
    */

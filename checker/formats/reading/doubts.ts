@@ -5,7 +5,7 @@ import { addFields } from './reading.ts';
 
 /**
  * A way in which the reader may have misread a file. For example, it ignored the field `id`, but
- * `id` may be the key.
+ * `id` may be the key. `settleDoubts` tests whether this alternative would change the verdict.
  */
 export interface Doubt {
   /** The event field that would be read differently, such as `key` or `time`. */
@@ -31,6 +31,7 @@ interface DoubtfulVerdict {
   readonly file: string;
   readonly verdict: CheckVerdict;
   readonly operations: number;
+  /** The `--fields` value that the history was read with. */
   readonly fields: string | undefined;
   readonly doubts: readonly Doubt[];
   /** Reads and checks the history with another `--fields` value. Null if that is impossible. */
@@ -43,7 +44,14 @@ interface DoubtfulVerdict {
  */
 const [MAX_RECHECKED_OPERATIONS, MIN_COMBINATIONS, MAX_COMBINATIONS] = [100_000, 4, 200];
 
-/** @returns notes for the user, such as `if id is the key, the verdict may differ` */
+/**
+ * Tests whether the verdict depends on a guess. For example, if the unused field `id` may be the
+ * key, this checks the history again with `key=id`. An alternative is skipped if the file cannot be
+ * read that way.
+ *
+ * @returns notes for the user, such as `if id is the key, the verdict may differ`
+ * @throws FileFormatError if a plausible alternative changes the verdict
+ */
 export async function settleDoubts(doubted: DoubtfulVerdict): Promise<string[]> {
   const { file, verdict, fields, doubts, recheck } = doubted;
   // Several files of one history often propose the same alternative, so remove duplicates.
@@ -76,6 +84,7 @@ export async function settleDoubts(doubted: DoubtfulVerdict): Promise<string[]> 
   throw new FileFormatError(file, null, `${problem}; ${fix}`, { facts: { kind: 'ambiguous' } });
 }
 
+/** Builds combinations of two or more alternatives: "`id` is the key and `at` is the time". */
 function combine(doubts: readonly Doubt[], operations: number): Doubt[] {
   const limit = Math.max(
     MIN_COMBINATIONS,
@@ -100,7 +109,8 @@ function joinDistinct(fields: readonly (string | undefined)[]): string {
 }
 
 /**
- * If the error says that a value is missing, the user may find that value in one of these fields.
+ * Appends the file's unused fields to an error message: `(not used: arg)`. If the error says that a
+ * value is missing, the user may find that value in one of these fields.
  */
 export function mentionUnusedFields(
   error: FileFormatError,

@@ -105,6 +105,7 @@ function matches(text: string, pattern: string): boolean {
   return at >= 0 && text.slice(at).endsWith(last);
 }
 
+/** Returns how an operation ended if its record says `acquired=false`, `found=false` or similar. */
 function interpretFalse(name: string, f: string): Ending {
   if (LOCKS.includes(f)) return { outcome: 'fail', error: undefined };
   if (/found/i.test(getLastName(name))) {
@@ -116,6 +117,7 @@ function interpretFalse(name: string, f: string): Ending {
   return { outcome: undefined, error: `${name}=false` };
 }
 
+/** Returns the error text, or undefined if the value means "no error". */
 function readError(value: unknown): string | undefined {
   const text = value === null || value === undefined ? '' : toText(value);
   return isNoError(text) ? undefined : text;
@@ -169,7 +171,11 @@ function createContradictionError(outcome: Outcome, name: string, value: unknown
   return new SyntaxError(`expected one outcome, got ${got}; leave out what is wrong`);
 }
 
-/** Equal objects give equal strings. */
+/**
+ * Converts a key or an error to a string. Equal objects give equal strings.
+ *
+ * @throws SyntaxError if the value is nested too deeply
+ */
 export function toText(value: unknown): string {
   try {
     return typeof value === 'string' ? value : String(jsonKey((value ?? null) as Json));

@@ -17,6 +17,7 @@ const MAX_WAITING_CALLS = 1_000;
 const MAX_COUNTER_VALUE = 1_000_000;
 const NEVER = Number.NEGATIVE_INFINITY;
 
+/** Collects the events of a file, records their lines, and converts their times to nanoseconds. */
 export class EventList {
   /** The finished events, with times in nanoseconds. The caller may empty this array. */
   readonly events: HistoryEvent[] = [];
@@ -32,6 +33,7 @@ export class EventList {
   #lastReturn = NEVER;
   /** The time that the clock had reached when it first went backwards. Null if it never did. */
   #fellFrom: number | null = null;
+  /** Whether an operation was called at exactly the time when another one returned. */
   #hasTies = false;
 
   constructor(file: string, clockStarts?: readonly ClockStart[]) {
@@ -68,7 +70,7 @@ export class EventList {
     return !isWrong;
   }
 
-  /** The time unit is chosen from the times seen so far. */
+  /** Moves the buffered events to `events`. The time unit is chosen from the times seen so far. */
   end(): void {
     const waiting = this.#waiting ?? [];
     this.#waiting = null;

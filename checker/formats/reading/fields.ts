@@ -44,8 +44,10 @@ interface RecordLayout {
   readonly isEvent: boolean;
 }
 
+/** The values of a record's unused properties, by path. */
 export type UnusedValues = Map<string, unknown>;
 
+/** A status or error field of an operation, such as `status=503` or `error=timeout`. */
 export interface EndingField {
   readonly name: string;
   readonly kind: EndingKind;
@@ -77,10 +79,15 @@ const TIME_FIELDS = ['time', 'callAt', 'returnAt'];
 const ALL_NAMES = [...FIELD_NAMES, ...DETAIL_FIELDS];
 /** Matches a path such as `op.args`, which holds a list of arguments. */
 const ARGUMENTS = /(?:^|\.)(?:args|arguments|params|parameters)$/i;
+/** Nested objects are flattened into paths such as `a.b.c`, down to this depth. */
 const MAX_PATH_LENGTH = 5;
-/** Few files have more distinct sets of property names. */
+/** How many `RecordLayout`s are cached. Few files have more distinct sets of property names. */
 const MAX_LAYOUTS = 8;
 
+/**
+ * Finds the event fields (`process`, `f`, `value`, …) in a parsed object or row. It looks at the
+ * path that `--fields` gives for a field, or else under the field's standard name.
+ */
 export class FieldFinder {
   /** The event fields whose path from `--fields` has not been found in the file so far. */
   readonly missing: Set<string>;
@@ -93,11 +100,13 @@ export class FieldFinder {
   readonly #reading: Reading;
   readonly #usual: readonly string[];
   readonly #finders: (readonly [field: string, find: (record: Properties) => unknown])[];
+  /** The paths that `--fields` mentions. For example, `f=op,ignore=host` has `op` and `host`. */
   readonly #named: readonly string[];
   /** The prefix of the event fields in a nested record: `op.` if `--fields` has `f=op.kind`. */
   #parentPath = '';
   readonly #layouts: RecordLayout[] = [];
 
+  /** @param isJepsen whether to accept only Jepsen's field names */
   constructor(reading: Reading, isJepsen: boolean) {
     this.#reading = reading;
     this.#usual = isJepsen ? JEPSEN_FIELDS : ALL_NAMES;
@@ -111,6 +120,8 @@ export class FieldFinder {
   }
 
   /**
+   * Splits a record into event fields, status or error fields, and unused fields.
+   *
    * @param text the text before the record in its log line, such as a date
    * @param canChange whether `record` may be modified, which saves a copy
    */
@@ -265,8 +276,8 @@ export class FieldFinder {
   }
 
   /**
-   * If there are several candidates, the one nested closest to the operation's name wins. For
-   * example, with `f=op.kind`, `op.ts` is preferred to `ts`.
+   * Guesses the path of the time field. If there are several candidates, the one nested closest to
+   * the operation's name wins. For example, with `f=op.kind`, `op.ts` is preferred to `ts`.
    *
    * @returns the path; else `LINE_DATE` if `text` has a date; else null
    */
@@ -281,6 +292,7 @@ export class FieldFinder {
   }
 }
 
+/** Lists the accepted spellings of a field name, such as `process`, `Process` and `PROCESS`. */
 export function spellField(field: string): string[] {
   const capital = field.charAt(0).toUpperCase() + field.slice(1);
   return [field, capital, field.toUpperCase(), field.toLowerCase()];

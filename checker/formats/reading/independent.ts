@@ -18,16 +18,25 @@ const WITHOUT_ARGUMENT: ReadonlySet<string> = new Set([
  * uses tuples.
  */
 export class IndependentKeys {
+  /** Whether values are tuples; null while undecided. */
   isOn: boolean | null;
   readonly #heldBack: HistoryEvent[] = [];
+  /** The number of events split so far. Error messages use it as the event's position. */
   #count = 0;
   /** The key of each process's last invocation. */
   readonly #keys = new Map<number | string, string>();
 
+  /** @param isOn whether values are tuples; undefined to detect this from the events */
   constructor(isOn: boolean | undefined) {
     this.isOn = isOn ?? null;
   }
 
+  /**
+   * Adds a batch of events. Events are buffered until it is known whether values are tuples.
+   *
+   * @returns the events that are ready, with any tuples split into key and value
+   * @throws HistoryError if only some of the values are tuples
+   */
   take(events: HistoryEvent[]): HistoryEvent[] {
     if (this.isOn === true) for (const event of events) this.#split(event);
     if (this.isOn !== null) return events;
@@ -39,7 +48,7 @@ export class IndependentKeys {
   }
 
   /**
-   * Call this after the last event.
+   * Returns the events that are still buffered. Call this after the last event.
    *
    * @throws HistoryError if it is still unknown whether values are tuples, and the verdict may
    *   depend on it

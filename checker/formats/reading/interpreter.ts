@@ -27,6 +27,7 @@ import { UnusedFields } from './unused-fields.ts';
 import { ValueReader } from './values.ts';
 import { classifyWord, PLACEHOLDERS } from './vocabulary.ts';
 
+/** How deep in nested lists to look for events in a log record. */
 const MAX_LIST_DEPTH = 5;
 const TYPES: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'];
 /** Values that mean "never returned": empty, -1, Go's zero time, and the largest 64-bit integer. */
@@ -37,6 +38,11 @@ const BY_JEPSEN_TIME = {
   claim: 'time gives the order of events',
 };
 
+/**
+ * Turns records into standard events. A record is one parsed JSON object, EDN map, log entry or
+ * table row. It holds either one event, or a whole operation with `callAt` and `returnAt`. This
+ * class also remembers what it guessed or ignored.
+ */
 export class Interpreter {
   /** The number of log entries that were skipped because they are not events. */
   skipped = 0;
@@ -52,12 +58,14 @@ export class Interpreter {
   readonly #clients: ClientRenamer;
   readonly #values: ValueReader;
   readonly #unusedFields: UnusedFields = new UnusedFields();
+  /** The guesses made so far, as `--fields` entries. */
   readonly #guesses = new Set<string>();
   readonly #timeouts = new Map<string, number>();
   readonly #jepsenClock: JepsenClock | null;
   #isOneRecorder = false;
   #lastLine = 0;
 
+  /** @param model the name of the model that will check the history */
   constructor(list: EventList, reading: Reading, format: FormatName, model?: string) {
     this.#list = list;
     this.#reading = reading;
@@ -69,6 +77,8 @@ export class Interpreter {
   }
 
   /**
+   * Converts a record to events, and adds them to the event list.
+   *
    * @throws SyntaxError if the record is neither an event nor an operation. The `log` format skips
    *   such records instead.
    */
@@ -78,6 +88,7 @@ export class Interpreter {
       if (stray === undefined) return;
       throw new SyntaxError(`expected quotes around values with spaces or commas, got ${stray}`);
     }
+    // Count the record as skipped, unless its line also holds an event.
     if (line !== this.#lastLine) this.skipped += 1;
   }
 
@@ -102,7 +113,7 @@ export class Interpreter {
     return true;
   }
 
-  /** Call this after the last record. */
+  /** Lists what was guessed or ignored. Call this after the last record. */
   notes(remarks: Iterable<string>): ReadingNotes {
     const { guessedTime, assumedUnit } = this.finder;
     const [{ paths, unit }, { times }, { renamed }] = [this.#reading, this.#list, this.#clients];
@@ -127,7 +138,8 @@ export class Interpreter {
   }
 
   /**
-   * Call this after the last record.
+   * Lists how the file may have been misread, such as "the unused field `id` is the key". Call this
+   * after the last record.
    *
    * @param isPart whether the file may be one of several files of a history
    */
@@ -223,7 +235,11 @@ export class Interpreter {
       fields.unshift({ name: this.#reading.paths.get(kind) ?? kind, kind, value });
   }
 
-  /** @param word what the record's type means, such as `invoke` for `start`; null if unknown */
+  /**
+   * Turns a record that holds one call or one completion into an event with a standard `type`.
+   *
+   * @param word what the record's type means, such as `invoke` for `start`; null if unknown
+   */
   #readEvent(
     draft: Draft,
     word: string | null,
@@ -295,7 +311,7 @@ export class Interpreter {
     return events;
   }
 
-  /** An unknown error is a timeout. */
+  /** Returns the outcome, inferring it from the error if needed. An unknown error is a timeout. */
   #decide(f: string, { outcome, error }: Ending) {
     if (outcome !== undefined) return outcome;
     const decided = inferOutcome(f, error);
@@ -304,6 +320,7 @@ export class Interpreter {
     return decided;
   }
 
+  /** Normalizes and validates an event. For example, the key 7 becomes the string `'7'`. */
   #checkShape(event: Draft): void {
     event.index ??= this.#list.count;
     if (event.key !== undefined) event.key = event.key === null ? undefined : toText(event.key);
@@ -331,6 +348,7 @@ export class Interpreter {
   }
 }
 
+/** Removes the `EXTRA_FIELDS` from the unused fields, and returns them if there are any. */
 function takeExtras(others: UnusedValues): Draft | undefined {
   let extras: Draft | undefined;
   for (const name of EXTRA_FIELDS) {

@@ -17,6 +17,7 @@ export interface ReadingNotes {
 const MAX_DISTINCT_ERRORS = 20;
 const MAX_ERROR_LENGTH = 60;
 
+/** Counts an error text. Once the map is full, new texts are counted as `other errors`. */
 export function countError(counts: Map<string, number>, text: string, count = 1): void {
   const short = text.length > MAX_ERROR_LENGTH ? `${text.slice(0, MAX_ERROR_LENGTH)}…` : text;
   const word = counts.has(short) || counts.size < MAX_DISTINCT_ERRORS ? short : 'other errors';

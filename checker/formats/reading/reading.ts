@@ -1,6 +1,7 @@
 import { findFirstObject } from '../records/log/json-in-text.ts';
 import { ALL_OPERATIONS, ERRORS } from './vocabulary.ts';
 
+/** The parsed `--fields` option, which says how to turn a file's objects or rows into events. */
 export interface Reading {
   /**
    * Maps an event field to its path in a record, such as `value` to `args.new`. An empty path means
@@ -14,6 +15,7 @@ export interface Reading {
    * status value is a wildcard.
    */
   readonly outcomes: ReadonlyMap<string, string>;
+  /** The paths to ignore. */
   readonly ignored: readonly string[];
   /** The event fields that a record may omit. An omitted field is read as null. */
   readonly optional: readonly string[];
@@ -35,6 +37,11 @@ const OUTCOMES = ['invoke', 'ok', 'fail', 'info', ...Object.values(ERRORS)];
 
 export const DEFAULT_READING: Reading = parseFields(undefined);
 
+/**
+ * Parses the value of `--fields`, such as `f=op,value=args.new,write=SET`.
+ *
+ * @throws RangeError if an entry is malformed or has an unknown name
+ */
 export function parseFields(text: string | undefined): Reading {
   const [paths, operations, outcomes] = [new Map<string, string>(), new Map(), new Map()];
   const [ignored, optional] = [[] as string[], [] as string[]];
@@ -66,7 +73,7 @@ function parseChoice<T extends string>(choices: readonly T[], name: string, word
   throw new RangeError(`expected one of ${choices.join(', ')} after ${name}=, got '${word}'`);
 }
 
-/** A new path for a field replaces the old one. */
+/** Appends entries to a `--fields` value. A new path for a field replaces the old one. */
 export function addFields(text: string | undefined, more: string): string {
   const { paths } = parseFields(more);
   const kept = text?.split(',').filter((part) => !paths.has(part.split('=')[0]?.trim() ?? ''));
@@ -106,6 +113,7 @@ export function findByPath(
   return undefined;
 }
 
+/** Returns the last segment of a path: `ok` for `attributes.ok`. */
 export function getLastName(path: string): string {
   return path.slice(path.lastIndexOf('.') + 1);
 }

@@ -7,12 +7,14 @@ import { toText } from './ending.ts';
 import { toSortableTime } from './time-fields.ts';
 import { ERRORS, isNoError, LOCKS, parseBoolean, READS, WRITES } from './vocabulary.ts';
 
+/** Statistics about one unused field, over the whole file. */
 export class ColumnStats {
   first: unknown;
   varies = false;
   /** Whether every value is a number or a date. */
   areTimes = true;
   last = 0;
+  /** Whether the field's value ever decreases from one record to the next. */
   falls = false;
   /** The number of `ok` operations that have this field. */
   answers = 0;
@@ -34,6 +36,7 @@ interface Row {
   readonly isWhole: boolean;
 }
 
+/** Facts about the history that help to guess the role of an unused field. */
 export interface HistoryFacts {
   readonly answers: number;
   readonly hasInputs: boolean;
@@ -49,7 +52,10 @@ export const MAX_OUTCOME_WORDS = 8;
 /** A history with fewer operations than this may be valid by chance, even if it was misread. */
 const MIN_CONVINCING_OPERATIONS = 20;
 
-/** The guesses depend on the field's values, not on its name. */
+/**
+ * Lists the roles that an unused field may have, such as the key or the time. The caller checks the
+ * history again for each guess. The guesses depend on the field's values, not on its name.
+ */
 export function suspectField(
   name: string,
   column: ColumnStats,
@@ -83,6 +89,10 @@ export function suspectField(
   ];
 }
 
+/**
+ * Returns the guess that an unused field is the key. Returns [] if the field cannot be the key, for
+ * example because a call has `id=1` and its completion has `id=2`.
+ */
 function suspectKey(
   name: string,
   { varies }: ColumnStats,

@@ -30,11 +30,13 @@ export interface AssumedUnit {
   readonly doubted: Unit | undefined;
 }
 
+/** Returns the last date in `text` as an ISO string, or undefined if there is no date. */
 export function findDate(text: string): string | undefined {
   const [, year, month, day, time, zone = ''] = [...text.matchAll(DATE)].at(-1) ?? [];
   return year === undefined ? undefined : `${year}-${month}-${day}T${time}${zone}`;
 }
 
+/** Converts a number, date or time of day to a sortable number. Returns null for other values. */
 export function toSortableTime(value: unknown): number | null {
   return toTime(addDate(value));
 }
@@ -46,6 +48,7 @@ function addDate(value: unknown): unknown {
   return time === undefined ? value : (findDate(value) ?? `2000-01-01T${time}`);
 }
 
+/** Returns the unit at the end of a field name, such as `ms` for `start_ms`. */
 export function parseUnitSuffix(name: string): Unit | undefined {
   const word = UNIT_IN_NAME.exec(name.replaceAll(/(?<=[a-z])(?=[A-Z])/g, '_').toLowerCase())?.[1];
   return word === undefined ? undefined : toUnit(word);

@@ -7,6 +7,7 @@ import { ColumnStats, type HistoryFacts, MAX_OUTCOME_WORDS, suspectField } from 
 import { toSortableTime } from './time-fields.ts';
 import { findErrorWord, isNoError, READS, WRITES } from './vocabulary.ts';
 
+/** An operation, with the unused fields of its call and its completion. */
 interface SampledOperation {
   readonly call: () => HistoryEvent;
   readonly callValues: UnusedValues;
@@ -14,10 +15,12 @@ interface SampledOperation {
   endValues?: UnusedValues;
 }
 
+/** How many operations to sample when guessing the role of an unused field. */
 const MAX_SAMPLED_OPERATIONS = 2_000;
-/** A file with more probably uses ids as field names. */
+/** At most this many fields are tracked. A file with more probably uses ids as field names. */
 const MAX_COLUMNS = 200;
 
+/** Collects statistics about unused fields: those that the reader does not put into events. */
 export class UnusedFields {
   /** Whether any record so far had an unused field. */
   isActive = false;
@@ -38,7 +41,11 @@ export class UnusedFields {
     history.hasOutputs ||= value !== null && READS.includes(f);
   }
 
-  /** @param isOperation whether the event's record holds both a call and its completion */
+  /**
+   * Adds an event and its unused fields to the statistics.
+   *
+   * @param isOperation whether the event's record holds both a call and its completion
+   */
   add(event: HistoryEvent, values: UnusedValues, isOperation: boolean): void {
     const { process, type } = event;
     this.count(event);
@@ -95,6 +102,7 @@ export class UnusedFields {
     if (errorWord !== undefined && !isNoError(text)) errorWords.add(errorWord);
   }
 
+  /** Lists guesses about what the unused fields may be, such as "`id` is the key". */
   doubts({ paths }: Reading, isUnnamed: boolean, isPart: boolean): Doubt[] {
     const history: HistoryFacts = {
       ...this.#history,

@@ -17,6 +17,7 @@ import {
 
 const isInCapitals = memoize((word) => /^[A-Z_-]+$/.test(word));
 
+/** Extracts an operation's name, key, argument and result from the fields of a record. */
 export class ValueReader {
   /**
    * For each placeholder like `NA` that was read as null, the guess that it is a real value. A
@@ -71,6 +72,7 @@ export class ValueReader {
     if (isCas) this.#pairCas(draft, others, isOperation ? 'input' : 'value');
   }
 
+  /** Replaces a placeholder such as `NA` with null, and a Rust `Result` with its content. */
   #unwrap(draft: Draft, name: string, isOperation: boolean, isCall: boolean): void {
     const value = draft[name];
     const isWritten = WRITES.includes(draft.f) && name !== 'output' && (isOperation || isCall);
@@ -100,6 +102,10 @@ export class ValueReader {
     throw new SyntaxError(`${problem}; pass --fields null= if it is a value, else null=${text}`);
   }
 
+  /**
+   * Builds the `[from, to]` argument of a cas from two properties, such as `old` and `new`. Does
+   * nothing if it is unclear which properties to use.
+   */
   #pairCas(draft: Draft, others: UnusedValues, field: string): void {
     const value = draft[field] ?? null;
     if (Array.isArray(value)) return;

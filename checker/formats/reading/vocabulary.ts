@@ -30,6 +30,7 @@ const WORDS = createLookup<WordKind>({
     permissiondenied resourceexhausted failedprecondition outofrange unimplemented dataloss unauthenticated`,
 });
 
+/** Maps common operation names, such as `get` or `set`, to those of the register models. */
 export const toRegisterOperation: Lookup<string> = createLookup({
   read: 'read get load fetch select lookup query',
   write: 'write put set store insert update save upsert',
@@ -49,7 +50,9 @@ export const ERRORS: Readonly<Record<FailureMeaning, string>> = {
   'not held': 'not-held',
 };
 
+/** The operations that take no argument and return a value. */
 export const READS: readonly unknown[] = ['read', 'get', 'dequeue', 'drain'];
+/** The operations that store a value in the object. */
 export const WRITES: readonly unknown[] = ['write', 'put', 'cas', 'append', 'add', 'enqueue'];
 export const ACQUIRES: readonly unknown[] = ['acquire', 'lock'];
 export const LOCKS: readonly unknown[] = [...ACQUIRES, 'release', 'unlock'];
@@ -62,6 +65,7 @@ export const PLACEHOLDERS: ReadonlySet<unknown> = new Set(
   'NA N/A n/a #N/A <NA> NaN nan NaT -'.split(' '),
 );
 
+/** Common names of a log record's timestamp. */
 export const TIME_NAME: RegExp = /^(?:@?(?:time|timestamp|ts)|@t)$/i;
 /** Common field names for the arguments of a cas: first the expected value, then the new one. */
 export const CAS_NAMES: readonly RegExp[] = [
@@ -80,6 +84,10 @@ export const CAS_NAMES: readonly RegExp[] = [
  */
 export type EndingKind = 'outcome' | 'status' | 'flag' | 'answer' | 'error';
 
+/**
+ * Classifies a status or error field by its name: `statusCode` gives 'status', and `err` gives
+ * 'error'. Returns undefined for an unknown name.
+ */
 export const classifyField: Lookup<EndingKind> = createLookup({
   outcome: 'outcome',
   status: 'status result code statuscode httpstatus',
@@ -101,16 +109,22 @@ const NO_ERROR =
 const LIKE_ERROR =
   /err(?:or)?(?![a-z])|exception|fail|timed?.?out|exceeded|refused|reset|denied|unavailable|cancel|abort|closed|lost|exhausted|invalid|unreachable|interrupted|conflict|reject/i;
 
+/** Classifies the value of a type or status field. Returns null if the word is unknown. */
 export function classifyWord(word: unknown): WordKind | null {
   if (typeof word !== 'string') return null;
   return WORDS(word) ?? (findingIn(word) === null ? null : 'unclear');
 }
 
+/**
+ * Classifies a boolean field by its name: `acked` gives 'flag', `acquired` gives 'answer', and
+ * `timedOut` gives 'error'. Returns undefined for an unknown name.
+ */
 export function classifyFlag(name: string): EndingKind | undefined {
   const word = name.replace(/^(?:is|has|was)(?=[A-Z_])_?/, '');
   return WORDS(word) === 'unclear' || word === 'fail' ? 'error' : FLAG_NAMES(word);
 }
 
+/** Parses a boolean as databases and spreadsheets write it. Returns undefined for other values. */
 export function parseBoolean(value: unknown): boolean | undefined {
   const [word, yes] =
     /^(?:(1|t|true|y|yes)|0|f|false|n|no)$/i.exec(typeof value === 'object' ? '' : `${value}`) ??
@@ -118,14 +132,17 @@ export function parseBoolean(value: unknown): boolean | undefined {
   return word === undefined ? undefined : yes !== undefined;
 }
 
+/** Whether the value of an error field means "no error". */
 export function isNoError(text: string): boolean {
   return NO_ERROR.test(text) || PLACEHOLDERS.has(text) || WORDS(text) === 'ok';
 }
 
+/** Finds the part of a text that suggests an error, such as `Reset` in `ConnectionReset`. */
 export function findErrorWord(text: string): string | undefined {
   return LIKE_ERROR.exec(text)?.[0] ?? (WORDS(text) === 'unclear' ? text : undefined);
 }
 
+/** Creates a word lookup that ignores case, spaces, hyphens and underscores. */
 function createLookup<T extends string>(lists: Partial<Record<T, string>>): Lookup<T> {
   const map = new Map<string, T>();
   for (const [meaning, words] of Object.entries<string | undefined>(lists)) {

@@ -46,7 +46,7 @@ const WORD_ENDS = [...Buffer.from(' ,]}')];
 const MAX_FIELDS = 200;
 const MAX_LABEL_BYTES = 64;
 const MAX_LIST_DEPTH = 8;
-/** A power of two. */
+/** How many words are kept. A power of two. */
 const WORD_SLOTS = 1 << 13;
 /** Keeping every word would only make garbage if words are unique, as times are. */
 const MISSES_PER_EVICTION = 17;

@@ -42,7 +42,7 @@ export function isJepsenFormat(format: FormatName | undefined): boolean {
 }
 
 /**
- * A log or table may start with unrelated lines.
+ * Detects the format from the first lines of a file. A log or table may start with unrelated lines.
  *
  * @param lines the non-blank lines so far
  * @param isLast whether the format must be decided now, without waiting for more lines
@@ -72,6 +72,10 @@ export function detectFormat(
   return /^[;#]/.test(text) ? 'edn' : 'jsonl';
 }
 
+/**
+ * Whether a line indicates the `log` format. Such lines are table headers, logfmt events, JSON
+ * after a log prefix, and JavaScript or Python objects such as `{'f': 'read'}`.
+ */
 function isLog(text: string, countsJson: boolean): boolean {
   if (PRINTED.test(text) || hasEventFields(parseHeader(text)?.columns ?? [])) return true;
   if (!countsJson && JSON_LINE.test(text) && !hasTypedValues(text)) return false;

@@ -11,16 +11,23 @@ export interface FileRecord {
   readonly line: number;
   /** The text before the object on its line, such as a date and a log level. */
   readonly text?: string;
+  /**
+   * Text that belongs to no logfmt pair, like `b` in `value=a b f=read`. It suggests that a value
+   * with spaces was not quoted.
+   */
   readonly stray?: string;
 }
 
+/** An incomplete line or event at the end of a file. */
 export interface Truncation {
   /** Which part is incomplete: the last line or the last event. `--allow-truncated` drops it. */
   readonly what: 'line' | 'event';
+  /** The number of the line on which the incomplete part begins, from 1. */
   readonly line: number;
   readonly problem: string;
 }
 
+/** Parses the lines of one file format into objects, such as one object per CSV row. */
 export interface RecordReader {
   /** A description of this format's records, for error messages. */
   readonly expected: string;
@@ -32,6 +39,7 @@ export interface RecordReader {
    * @throws FileFormatError if an earlier line turns out to be malformed
    */
   add(line: Line): readonly FileRecord[];
+  /** The format's `FlatLines`, if it has one. */
   readonly flat?: { readonly at: number; begin(lines: Buffer): void };
   /** Reads a line of the bytes given to `flat`. If this returns null, pass the line to `add`. */
   readFlat?(from: number): object | null;
@@ -39,6 +47,7 @@ export interface RecordReader {
   end(): Truncation | null;
 }
 
+/** Describes a last line that has no newline, and so may be cut off. */
 export function reportCutLine(line: number): Truncation {
   const problem =
     'expected a newline at the end of the last line (add one if the line is complete)';

@@ -5,6 +5,7 @@ const STEP = /^\s*([rw])\(\s*(-?\d+)\s*,\s*(-?\d+)\s*,\s*(\d+)\s*,\s*(-1|\d+)\s*
 /** The transaction of a write that was rolled back. */
 const ABORTED = '-1';
 
+/** Whether a line begins like `r(6,1,0,2)`. */
 export function isStepLine(text: string): boolean {
   return /^\s*[rw]\(\s*-?\d+\s*,/.test(text);
 }
@@ -26,6 +27,8 @@ export class StepsText {
   /**
    * Returns both events of a transaction at its first line. Any later line may still add to their
    * steps, so they are complete only at the end of the file.
+   *
+   * @throws SyntaxError if the line is no step
    */
   add(line: { text: string; number: number }): { object: object; line: number }[] {
     return this.#parse(line.text).map((object) => ({ object, line: line.number }));

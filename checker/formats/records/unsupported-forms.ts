@@ -1,6 +1,10 @@
+/**
+ * An unsupported kind of file: its description, a pattern for its start, and advice for the user.
+ */
 type Form = readonly [what: string, beginning: RegExp, fix: string];
 
 const TYPE = `["']?:?invoke["']?`;
+/** How many characters of a file are examined to recognize an unsupported format. */
 const MAX_SEARCHED_LENGTH = 4_000;
 
 /**
@@ -70,6 +74,12 @@ const FORMS: readonly Form[] = [
   ],
 ];
 
+/**
+ * Returns an error message if the file is in an unsupported format, such as YAML or an SQL dump.
+ * Returns null if it does not recognize the format.
+ *
+ * @param all the start of the file
+ */
 export function describeUnsupportedForm(all: string): string | null {
   const text = all.slice(0, MAX_SEARCHED_LENGTH);
   const [what, , fix] = FORMS.find(([, beginning]) => beginning.test(text)) ?? [];

@@ -9,7 +9,9 @@ import {
 
 /** How many non-zero gaps between events to measure before guessing the time unit. */
 const MIN_STEPS = 8;
+/** The largest plausible average gap between events, in seconds. */
 const MAX_STEP_S = 100;
+/** The smallest plausible average gap between events. */
 const MIN_STEP_NS = 1_000;
 const MAX_TEST_NS = 1e18;
 const DAY_S = 86_400;
@@ -22,8 +24,10 @@ const NAMES = {
   elapsed: 'seconds since the start of the test',
 } as const;
 
+/** The time of a file's first event, in seconds. */
 export interface ClockStart {
   readonly seconds: number;
+  /** Whether `seconds` counts from 1970, as opposed to the start of the test. */
   readonly isSince1970: boolean;
 }
 
@@ -39,13 +43,14 @@ export interface ClockStart {
  * of other files of the same history.
  */
 export class EventTimes {
-  /** Null while it is undecided, or if the events have no times. */
+  /** The unit of the times. Null while it is undecided, or if the events have no times. */
   unit: TimeUnit | null = null;
   /**
    * The first event's time in nanoseconds, which `convert` subtracts from every time. It is null if
    * the times are already nanoseconds since the start of the test.
    */
   origin: bigint | null = null;
+  /** Whether the unit has been decided. */
   isKnown = false;
   #first: RawTime | undefined;
   #last: number | null = null;
@@ -56,11 +61,12 @@ export class EventTimes {
   #isCoarse = false;
   readonly #clockStarts: readonly ClockStart[];
 
+  /** @param clockStarts the start times of files that may belong to the same history */
   constructor(clockStarts: readonly ClockStart[] = []) {
     this.#clockStarts = clockStarts;
   }
 
-  /** Null if the file's times need no conversion. */
+  /** The time of the file's first event. Null if the file's times need no conversion. */
   get clockStart(): ClockStart | null {
     if (this.origin === null) return null;
     return { seconds: Number(this.origin) / 1e9, isSince1970: this.unit !== 'elapsed' };
@@ -80,7 +86,7 @@ export class EventTimes {
       : NAMES[this.unit];
   }
 
-  /** Call it for each event while `isKnown` is false. */
+  /** Uses one event's time to detect the unit. Call it for each event while `isKnown` is false. */
   observe(time: RawTime | undefined): void {
     if (time === undefined) return this.#settle(null);
     this.#first ??= time;
@@ -107,7 +113,10 @@ export class EventTimes {
     if (this.#steps === MIN_STEPS) this.end();
   }
 
-  /** Call this after the last event, because a short file may end before `observe` has decided. */
+  /**
+   * Decides the unit from the times seen so far. Call this after the last event, because a short
+   * file may end before `observe` has decided.
+   */
   end(): void {
     if (this.isKnown || this.#first === undefined) return;
     const unit = detectUnitSince1970(this.#first);
@@ -123,7 +132,11 @@ export class EventTimes {
     this.#settle(isSince1970 ? unit : isElapsed ? 'elapsed' : null);
   }
 
-  /** Converts a time from the file to nanoseconds, counted from `origin` if there is one. */
+  /**
+   * Converts a time from the file to nanoseconds, counted from `origin` if there is one.
+   *
+   * @throws SyntaxError if the time's unit differs from that of the first event
+   */
   convert(time: RawTime): number {
     const { unit, origin } = this;
     if (origin === null) {
@@ -144,7 +157,7 @@ export class EventTimes {
     });
   }
 
-  /** A null unit means that times are nanoseconds since the test began. */
+  /** Sets the final unit. A null unit means that times are nanoseconds since the test began. */
   #settle(unit: TimeUnit | null): void {
     this.isKnown = true;
     if (this.#first === undefined) return;

@@ -12,6 +12,7 @@ const MAYBE_LONG = /(?:^|[\s:,[])-?\d(?:[\d.]{15}|[\d.]*[eE]\+?\d)/;
 const MAYBE_REPRINTED = /\d[.eE]|\d{16}|(?<!\d)0\d|-0/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 const NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
+/** Matches a number in a table cell. It may have leading zeros, as in `007`. */
 const CELL_NUMBER = /^-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 /** `JSON.parse` never rounds a number that is shorter than this and has no exponent. */
 const MIN_INEXACT_LENGTH = 16;
@@ -24,6 +25,8 @@ const EXACT_DIGITS = 15;
  * Like `JSON.parse`, but keeps very long numbers as strings, because rounding could make two
  * different values equal. This applies to integers from 2^53 up, and to fractions with more than 17
  * digits. The strings are normalized: `1e16` becomes `"10000000000000000"`.
+ *
+ * @throws SyntaxError if the text is not JSON
  */
 export function parseExactJson(text: string): unknown {
   const timed = text.replace(LONG_TIME, quoteTime);
@@ -40,6 +43,7 @@ function isShort(number: string): boolean {
   return number.length < MIN_INEXACT_LENGTH && !/e/i.test(number);
 }
 
+/** Puts a timestamp in quotes if it has so many digits that `JSON.parse` may round it. */
 function quoteTime(property: string, name: string, time: string): string {
   const plain = time.includes('.') ? normalizeDecimal(time) : time;
   return plain.length > EXACT_DIGITS + 1 ? `${name}"${plain}"` : property;
@@ -68,6 +72,8 @@ export function parseVerbatimNumber(text: string): number | string {
 /**
  * Like `JSON.parse`, but a number becomes a string if JavaScript would print it differently. For
  * example, `[1.10,2]` becomes `["1.10",2]`.
+ *
+ * @throws SyntaxError if the text is not JSON
  */
 export function parseVerbatimJson(text: string): unknown {
   if (!MAYBE_REPRINTED.test(text)) return JSON.parse(text);

@@ -1,4 +1,4 @@
-/** A power of two. */
+/** How many results are kept. A power of two. */
 const SLOTS = 1024;
 /** V8 stores a longer slice as a view, so keeping it would keep the whole text that it is from. */
 const MAX_LENGTH = 12;

@@ -22,14 +22,20 @@ const DATE =
  */
 const AFTER_ZONE = /(?<=[+-]\d{4}) (?:[A-Z]{3,5}|[+-]\d\d(?:\d\d)?)(?: m=[+-][\d.]+)?$/;
 
+/** Whether the text is a number or a date. */
 export function isTimeText(text: string): boolean {
   return NUMBER.test(text) || parseDate(text) !== null;
 }
 
+/** Whether a date names its time zone. */
 export function hasZone(date: string): boolean {
   return matchDate(date)[4] !== undefined;
 }
 
+/**
+ * Guesses the unit of a Unix timestamp from its magnitude. Returns null if no unit gives a
+ * plausible date.
+ */
 export function detectUnitSince1970(time: RawTime): TimeUnit | null {
   const number = Number(time);
   if (Number.isNaN(number)) return 'iso';
@@ -43,7 +49,7 @@ export function toSeconds(time: number, unit: TimeUnit): number {
   return time / 10 ** DIGITS[unit];
 }
 
-/** Only fractions of a nanosecond are lost. */
+/** Converts a time to nanoseconds. Only fractions of a nanosecond are lost. */
 export function toNanoseconds(time: RawTime, unit: TimeUnit): bigint {
   if (unit === 'iso') return parseDate(String(time)) ?? 0n;
   const decimals = 9 - DIGITS[unit];
@@ -54,6 +60,7 @@ export function toNanoseconds(time: RawTime, unit: TimeUnit): bigint {
   return BigInt(whole + fraction.slice(0, decimals).padEnd(decimals, '0'));
 }
 
+/** The inverse of `toNanoseconds`. */
 export function formatTime(ns: bigint, unit: TimeUnit): string {
   if (unit === 'iso') {
     const seconds = new Date(Number(ns / 1_000_000n)).toISOString().slice(0, 19);

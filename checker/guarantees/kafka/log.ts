@@ -15,6 +15,7 @@ export interface Message {
   isPolled: boolean;
 }
 
+/** An answer that shows a message at an offset. */
 export interface Position {
   readonly offset: number;
   readonly message: Message;
@@ -23,6 +24,7 @@ export interface Position {
 
 /** The log of one key, as far as the answers show it. Offsets may have gaps. */
 export class Log {
+  /** The key, for sentences. */
   readonly name: string;
   readonly #context: Context;
   readonly #messages = new Map<JsonKey, Message>();
@@ -51,6 +53,7 @@ export class Log {
     this.#messages.set(jsonKey(value), { value, send, isPolled: false });
   }
 
+  /** Notes the offset that a send was given, or an entry that a poll returned. */
   addAnswer([offset, value]: Entry, operation: Operation, isPoll: boolean): void {
     const { who, report } = this.#context;
     const message = this.find(value);
@@ -93,6 +96,7 @@ export class Log {
     return next !== undefined && next.offset < before ? next : undefined;
   }
 
+  /** Says who knows of a message: `process 1 sent 7 at offset 2 at 1.204 s`. */
   describe(position: Position): string {
     return this.#cite(
       position,

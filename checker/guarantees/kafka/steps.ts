@@ -50,6 +50,7 @@ export function parseSteps(operation: Operation, { refuse, extras }: Context): K
   });
 }
 
+/** Parses `{key: offset}`. Undefined if the value is something else. */
 export function parseOffsets(value: Json | undefined): Offsets | undefined {
   if (!isMap(value) || !Object.values(value).every(Number.isSafeInteger)) return undefined;
   return new Map(Object.entries(value) as [string, number][]);

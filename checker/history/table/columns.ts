@@ -8,7 +8,10 @@ import { stripAnswers, type TransactionStep } from '../steps.ts';
  */
 export const IN_OUTPUT: unique symbol = Symbol('the output without its answers');
 
-/** The arrays may be longer than the number of operations. */
+/**
+ * Operations stored as columns, with one row per operation. This takes far less memory than an
+ * object per event. The arrays may be longer than the number of operations.
+ */
 export interface Columns {
   /** Each operation's id: normally the `index` field of its `invoke` event. */
   readonly ids: Float64Array;
@@ -28,16 +31,20 @@ export interface Columns {
   readonly keys: Int32Array;
   /** Each operation's outcome, stored as an index into `OUTCOMES`. */
   readonly outcomes: Uint8Array;
-  /** Use `readInput` to get it: a transaction's argument may have to be rebuilt from its output. */
+  /**
+   * Each operation's argument. Use `readInput` to get it: a transaction's argument may have to be
+   * rebuilt from its output.
+   */
   readonly inputs: (Json | undefined | typeof IN_OUTPUT)[];
   readonly outputs: (Json | undefined)[];
-  /** May be shorter than the other columns. */
+  /** Each operation's error, if it has one. May be shorter than the other columns. */
   readonly errors: (string | undefined)[];
-  /** May be shorter than other columns. */
+  /** Each operation's index in the replicated log, if known. May be shorter than other columns. */
   readonly logIndices: (number | undefined)[];
   readonly terms: (number | undefined)[];
 }
 
+/** The lookup tables for the columns that store names as numbers. */
 export interface Names {
   readonly processes: readonly string[];
   readonly fs: readonly string[];
@@ -49,8 +56,8 @@ const INTEGERS = 3;
 const BYTES_PER_ROW = 8 * DOUBLES + 4 * INTEGERS + 1;
 
 /**
- * The typed arrays share one buffer, because allocating buffers is slow and many histories are
- * small.
+ * Allocates columns for `rows` operations, and copies `old` into them. The typed arrays share one
+ * buffer, because allocating buffers is slow and many histories are small.
  */
 export function allocateColumns(rows: number, old?: Columns): Columns {
   const memory = new ArrayBuffer(rows * BYTES_PER_ROW);
@@ -103,6 +110,7 @@ export function setLogPosition(
   if (term !== undefined) setPadded(terms, row, term);
 }
 
+/** Sets `list[row]`, padding the list with `undefined` if it is too short. */
 export function setPadded<T>(list: (T | undefined)[], row: number, value: T): void {
   // V8 would turn an array with a large hole into a slow dictionary.
   while (list.length < row) list.push(undefined);

@@ -1,9 +1,12 @@
 const MAX_SCANNED_NAMES = 4;
 
+/** Gives each distinct name a number, from 0, so that a column can store names as integers. */
 export class NameNumbers<T> {
+  /** All names. A name's number is its index in this array. */
   readonly all: T[];
   readonly #numbers = new Map<T, number>();
 
+  /** @param some the initial names, which get the first numbers */
   constructor(some: readonly T[] = []) {
     this.all = [...some];
     for (const [number, name] of some.entries()) this.#numbers.set(name, number);

@@ -4,6 +4,7 @@ import type { Rows } from './rows.ts';
 /** The maximum number of array slots per operation. Ids that need more go into a `Map`. */
 const MAX_ENTRIES_PER_OPERATION = 4;
 
+/** Returns a function that finds the position of an operation by its id, or -1 if there is none. */
 export function indexById(ids: Float64Array): (id: number) => number {
   const [min, max] = findRange(ids);
   // Use a `Map` if the ids are too sparse for an array, or if `max - min` is NaN.
@@ -22,6 +23,7 @@ export function indexById(ids: Float64Array): (id: number) => number {
   return (id) => (table[id - min] ?? 0) - 1;
 }
 
+/** Returns the operations that have these ids, sorted by call time. */
 export function pickByIds(rows: Rows, ids: readonly number[]): readonly Operation[] {
   const findPosition = indexById(rows.ids.subarray(0, rows.length));
   return rows.pick(Int32Array.from(new Set(ids), findPosition).sort()).list;

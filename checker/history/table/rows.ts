@@ -2,9 +2,11 @@ import type { Operation } from '../operation.ts';
 import { outcomeNumber } from './outcomes.ts';
 
 /**
- * A table of operations, sorted by call time.
+ * A table of operations, sorted by call time. It is stored as columns, because creating a million
+ * objects would take longer than checking them.
  *
- * A column may have unused entries at its end, so read only the first `length` entries.
+ * A position is an index into the table, from 0. A column may have unused entries at its end, so
+ * read only the first `length` entries.
  */
 export interface Rows extends Iterable<Operation> {
   readonly length: number;
@@ -25,6 +27,7 @@ export interface Rows extends Iterable<Operation> {
   inOrder(positions: Int32Array): Iterable<Operation>;
 }
 
+/** Adapts an array of operations to the `Rows` interface. */
 export class ListRows implements Rows {
   readonly list: readonly Operation[];
   #columns: ListColumns | null = null;

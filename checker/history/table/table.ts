@@ -205,6 +205,7 @@ function pickBytes(from: Uint8Array, positions: Int32Array | null): Uint8Array {
   return some;
 }
 
+/** An operation that reads its fields from the columns. */
 export class TableRow implements Operation {
   readonly #columns: Columns;
   readonly #names: Names;
@@ -265,7 +266,9 @@ export class TableRow implements Operation {
   }
 }
 
-/** A class is faster than a generator. */
+/**
+ * Iterates over the given positions of a table, or over all. A class is faster than a generator.
+ */
 class RowIterator implements IterableIterator<Operation> {
   readonly #table: OperationTable;
   readonly #positions: Int32Array | null;
@@ -276,6 +279,7 @@ class RowIterator implements IterableIterator<Operation> {
     this.#positions = positions;
   }
 
+  /** Starts again from the first position. */
   [Symbol.iterator](): RowIterator {
     return new RowIterator(this.#table, this.#positions);
   }

@@ -110,6 +110,7 @@ function validateCounterOperation(operation: Operation): string | null {
   return isSum ? `${different}, such as the sum, and read the counter instead` : different;
 }
 
+/** Drops the info adds that were called after the last read returned. */
 function dropLateInfoAdds(operations: readonly Operation[]): readonly Operation[] {
   const lastRead = operations.reduce(
     (last, { f, returnAt }) => (f === 'read' ? Math.max(last, returnAt) : last),
@@ -118,7 +119,12 @@ function dropLateInfoAdds(operations: readonly Operation[]): readonly Operation[
   return operations.filter(({ outcome, callAt }) => outcome !== 'info' || callAt <= lastRead);
 }
 
-/** Replays the operations in the given order, with BigInt so that no sum is rounded. */
+/**
+ * Replays the operations in the given order, with BigInt so that no sum is rounded. Returns the
+ * first read whose answer is wrong, or null if all are right.
+ *
+ * @param initial the value before the first operation
+ */
 function verifyCounterOrder(order: Iterable<Operation>, initial: unknown = 0): Operation | null {
   let sum = BigInt(Number(initial));
   for (const operation of order) {

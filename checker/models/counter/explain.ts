@@ -7,6 +7,11 @@ import { computeSumRanges, findCommonDivisor } from './possible-sums.ts';
 
 const NOUN = 'the counter';
 
+/**
+ * Explains why a read of a counter is impossible, using only the operations' values and times.
+ *
+ * @returns null if the values and times do not prove the violation
+ */
 export function explainCounter(violation: Violation): string | null {
   const { operations, violatingOperation: read, initialValue = 0 } = violation;
   if (read.f !== 'read' || read.outcome !== 'ok') return null;
@@ -24,6 +29,10 @@ export function explainCounter(violation: Violation): string | null {
   );
 }
 
+/**
+ * Explains why the amounts of the adds cannot total `sum`: for example, adds of 2 and 4 cannot
+ * total 5. Returns null if it finds no such reason.
+ */
 function explainAmounts(sum: number, adds: readonly Operation[], everyAdd: string): string | null {
   const divisor = findCommonDivisor(adds);
   if (divisor === 0) return null;
@@ -72,7 +81,8 @@ function explainEarlierRead(
     return `${describeRead(read, say)}, but ${had}, and ${noAdd} is ${sign > 0 ? 'negative' : 'positive'}`;
   }
 
-  // `added` is the sum of the adds that began and finished between the two reads.
+  // Compare `read` with each earlier read, latest first. `added` is the sum of the adds that began
+  // and finished between the two reads.
   const finished = adds.filter(isBefore);
   let [count, added] = [0, 0];
   for (const one of earlier.sort((a, b) => b.returnAt - a.returnAt)) {

@@ -5,7 +5,10 @@ export type SumRange = readonly [min: number, max: number];
 /**
  * Computes the range of values that each read can return, for a counter that starts at 0. An add is
  * certainly included if it returned before the read was called. It is possibly included if it
- * overlaps the read.
+ * overlaps the read. So a read's range is:
+ *
+ * - minimum: all certain adds, plus the possible adds that are negative
+ * - maximum: all certain adds, plus the possible adds that are positive
  *
  * @param operations in call order, without failed operations
  * @returns the range of each read, by its id
@@ -43,6 +46,7 @@ class Sums {
   }
 }
 
+/** True if the read returned a value outside this range of sums. */
 export function isImpossible({ output }: Operation, range: SumRange | undefined): boolean {
   return range !== undefined && (Number(output) < range[0] || Number(output) > range[1]);
 }

@@ -3,10 +3,15 @@ import type { Violation } from '../model.ts';
 import { nameProcess, wordViolation } from '../wording.ts';
 import { readToken } from './token.ts';
 
+/**
+ * Explains a token that did not increase, or an impossible acquire or release. Returns null if it
+ * finds no explanation.
+ */
 export function explainFencedLock(violation: Violation): string | null {
   return explainToken(violation) ?? explainHolding(violation);
 }
 
+/** Explains an acquire whose token is not larger than the token of an acquire that precedes it. */
 function explainToken(violation: Violation): string | null {
   const { operations, violatingOperation: acquire } = violation;
   const token = readToken(acquire);

@@ -49,6 +49,11 @@ function validateFencedLockOperation(operation: Operation): string | null {
   return `expected the ok of acquire to carry its fencing token as a number, or as {"fence":7}, got ${JSON.stringify(output)}`;
 }
 
+/**
+ * A second implementation, to verify orders: checks that tokens increase, then checks the lock.
+ *
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
 function verifyFencedLockOrder(order: Iterable<Operation>): Operation | null {
   let last = Number.NEGATIVE_INFINITY;
   for (const operation of order) {

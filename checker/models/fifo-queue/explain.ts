@@ -13,6 +13,7 @@ import {
 import { foundEmpty } from './facts.ts';
 
 const NOUN = 'the queue';
+/** The maximum number of items to name in one sentence. */
 const MAX_NAMED_ITEMS = 5;
 
 /**
@@ -30,8 +31,10 @@ export interface QueueItem {
   readonly dequeueTo: number;
 }
 
+/** The reason why a queue history is not linearizable, as found by the queue engine. */
 export type QueueConflict = ImpossibleDequeue | WrongOrder | NeverEmpty | LeftOver | Lost;
 
+/** A value was dequeued more often than it was enqueued, or before it was enqueued. */
 export interface ImpossibleDequeue {
   readonly kind: 'never enqueued' | 'too often' | 'too early';
   readonly value: Json;
@@ -48,6 +51,7 @@ interface WrongOrder {
   readonly second: QueueItem;
 }
 
+/** A dequeue reported an empty queue, but the queue was never empty while the dequeue ran. */
 export interface NeverEmpty<Item = QueueItem> {
   readonly kind: 'never empty';
   readonly dequeue: Operation;
@@ -83,6 +87,7 @@ interface Lost {
   readonly infos: readonly Operation[];
 }
 
+/** Explains why a queue has no linearization. */
 export function explainQueue(history: ObjectHistory, conflict: QueueConflict): string {
   switch (conflict.kind) {
     case 'never enqueued':
@@ -131,6 +136,7 @@ function explainImpossibleDequeue(
 const EMPTY =
   /^(?:\W*|empty|(?:the )?queue (?:is |was )?empty|none|null|nil|nothing|undefined|n\/?a|nan|leer|nichts|vide|vac[ií]o|vuoto)$/i;
 
+/** True if the value is a word such as "empty", or a placeholder such as 0, -1 or false. */
 function mayMeanEmpty(value: Json): boolean {
   if (typeof value === 'string') return EMPTY.test(value.replaceAll('_', ' '));
   return value === 0 || value === -1 || value === false;
@@ -203,6 +209,7 @@ function listOperations({ enqueue, dequeue }: QueueItem): Operation[] {
   return dequeue === null ? [enqueue] : [enqueue, dequeue];
 }
 
+/** Lists values, for example `1, 2, 3, 4, 5 and 7 more`. */
 function describeValues(values: readonly Json[]): string {
   const named = values.slice(0, MAX_NAMED_ITEMS).map(valueText).join(', ');
   return values.length > MAX_NAMED_ITEMS
@@ -210,6 +217,7 @@ function describeValues(values: readonly Json[]): string {
     : named;
 }
 
+/** Describes why `first` entered the queue before `second`. */
 function describeOrder(first: QueueItem, second: QueueItem, say: Wording): string {
   const [one, other] = [first, second].map(({ enqueue }) => valueText(enqueue.input));
   const how =
@@ -219,6 +227,7 @@ function describeOrder(first: QueueItem, second: QueueItem, say: Wording): strin
   return `${one} was in ${say.where} before ${other}: ${describeCall(first.enqueue)} ${how} at ${say.at(first.enqueueTo)}, and ${describeCall(second.enqueue)} was called at ${say.at(second.enqueueFrom)}`;
 }
 
+/** Describes one or two dequeues in full, or gives only their number if there are more. */
 function describeDequeues(all: readonly Operation[], what: string, say: Wording): string {
   if (all.length <= 2) return all.map((one) => describeDequeue(one, say)).join(' and ');
   const last = all.reduce((latest, { returnAt }) => Math.max(latest, returnAt), 0);

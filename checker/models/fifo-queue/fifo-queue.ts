@@ -120,6 +120,12 @@ function dropUnseenEnqueues(operations: readonly Operation[]): readonly Operatio
   );
 }
 
+/**
+ * A second implementation of the queue, to verify orders. It keeps the JSON text of every enqueued
+ * value, and the number of values dequeued so far.
+ *
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
 function verifyQueueOrder(order: Iterable<Operation>): Operation | null {
   const texts: string[] = [];
   let dequeued = 0;

@@ -7,6 +7,7 @@ import { foundEmpty } from './facts.ts';
 /** The step limit for `findWrongEmpty`, which takes quadratic time. */
 const MAX_EMPTY_CHECK_STEPS = 5_000_000;
 
+/** Statistics on the enqueues and dequeues of one value. */
 interface QueueValue {
   /**
    * The deadlines (return times) of the dequeues that returned this value, earliest first, as
@@ -36,7 +37,7 @@ export function createQueueOutlook(operations: readonly Operation[]): Outlook {
 }
 
 /**
- * Refuses an enqueue whose item would block a dequeue.
+ * The search's look-ahead for a queue. It refuses an enqueue whose item would block a dequeue.
  *
  * Each answered dequeue sets a *deadline*: its return time. A dequeue of 5 needs an enqueue of 5 by
  * then, and a dequeue of null needs an empty queue. A deadline is *met* once the order built so far
@@ -114,6 +115,7 @@ class QueueOutlook implements Outlook {
     return this.#needInfo < this.#infos || this.#refuse(first);
   }
 
+  /** True if an info dequeue may take `value`: enough copies remain for the answered dequeues. */
   #mayLose(value: QueueValue | undefined): boolean {
     return value === undefined || value.lost < value.spare || this.#refuse(value.lastAt);
   }
@@ -140,6 +142,7 @@ class QueueOutlook implements Outlook {
     this.#countCalled();
   }
 
+  /** Recounts the dequeues that began no later than the earliest unmet deadline. */
   #countCalled(): void {
     const { first } = this.#deadlines;
     while (this.#called < this.#takers.length && this.#getCallTime(this.#called) <= first) {
@@ -174,7 +177,8 @@ class QueueOutlook implements Outlook {
 }
 
 /**
- * Finds dequeues that reported an empty queue although some items must still have been in it.
+ * Finds dequeues that reported an empty queue although some items must still have been in it. The
+ * queue engine has its own version of this test, `findLeftOver`.
  *
  * @returns the earliest return time of such a dequeue, or null if there is none
  */
@@ -202,8 +206,8 @@ function findWrongEmpty(operations: readonly Operation[]): number | null {
 }
 
 /**
- * Operations on the same value share one. A dequeue gets null if it is `info` or found the queue
- * empty.
+ * Returns each operation's `QueueValue`. Operations on the same value share one. A dequeue gets
+ * null if it is `info` or found the queue empty.
  */
 function collectValues(operations: readonly Operation[]): readonly (QueueValue | null)[] {
   const values = new Map<JsonKey, QueueValue>();
@@ -249,10 +253,12 @@ class Deadlines {
     this.#isMet = times.map(() => false);
   }
 
+  /** The time of the first deadline that is not met; Infinity if all are met. */
   get first(): number {
     return this.#times[this.#first] ?? Number.POSITIVE_INFINITY;
   }
 
+  /** Marks a deadline as met if `change` is 1, and undoes that if `change` is -1. */
   meet(deadline: number, change: 1 | -1): void {
     this.#isMet[deadline] = change === 1;
     if (change === -1) this.#first = Math.min(this.#first, deadline);

@@ -29,6 +29,8 @@ interface ObservedAppend {
  * that no value is appended twice. Then each list can be built in only one way, so its last element
  * identifies it: `[1, 2, 3]` is shortened to `[3]`. If a read returned `[1, 2, 3]`, then
  * `append(3)` becomes `cas([2], [3])`.
+ *
+ * @param initial the value before the first operation
  * @returns null if nothing was appended, or a list can have been built in several ways
  */
 export function rewriteAppendsAsCas(
@@ -111,8 +113,8 @@ function withSources(
 }
 
 /**
- * Returns null if nothing was appended, or if a list could be built in several ways, for example
- * because a value was appended twice.
+ * Returns the set of appended values. Returns null if nothing was appended, or if a list could be
+ * built in several ways, for example because a value was appended twice.
  */
 function collectUniqueAppends(
   operations: readonly Operation[],
@@ -172,6 +174,7 @@ function mayCompare(
   );
 }
 
+/** Returns the value that a read returned, or that a cas compared with. */
 function getObservedValue(operation: Operation): Json | undefined {
   return isRead(operation.f) ? operation.output : comparedValue(operation);
 }
@@ -202,14 +205,19 @@ function isNeeded(value: Json): boolean {
   return value === null || (isList(value) && value.length > 0);
 }
 
+/**
+ * Drops info writes whose value nobody observed. A history with appends is returned unchanged.
+ */
 export function dropUnobservedKvWrites(operations: readonly Operation[]): readonly Operation[] {
   if (operations.some(({ f }) => f === 'append')) return operations;
   const hasUnread = operations.some(({ f }) => f === UNREAD_APPEND);
   return dropUnobservedWrites(operations, hasUnread ? isNeeded : undefined);
 }
 
+/** Says which value a get, put, cas or delete reads, and which it writes. */
 export const listHolding: Holding = { ...registerHolding, isNeeded };
 
+/** True if any of the operations is an append that did not fail. */
 export function hasAppend(operations: readonly Operation[]): boolean {
   return operations.some(({ f, outcome }) => f === 'append' && outcome !== 'fail');
 }

@@ -7,6 +7,7 @@ import { explainRegister } from '../register/explain.ts';
 import { registerHolding } from '../register/facts.ts';
 import { hasAppend } from './appends.ts';
 
+/** Explains a violation by treating the key as a register or a list; null if neither works. */
 export function explainKv(violation: Violation): string | null {
   const { operations, violatingOperation } = violation;
   if (!hasAppend(operations)) return explainRegister(violation);
@@ -21,6 +22,7 @@ export function explainKv(violation: Violation): string | null {
   return isList(violation.initialValue) ? null : explainRepeated(violation);
 }
 
+/** Explains a list that contains an element more often than the element was appended. */
 function explainRepeated({
   operations,
   clock,
@@ -45,6 +47,7 @@ function explainRepeated({
   return null;
 }
 
+/** True if `value` is the element, or contains it at any depth. */
 function mentions(value: Json | undefined, element: Json): boolean {
   if (value === undefined) return false;
   return sameJson(value, element) || (isList(value) && value.some((one) => mentions(one, element)));

@@ -112,6 +112,12 @@ function validateKvOperation(operation: Operation): string | null {
   return rejectTransaction(operation) ?? rejectDifferentAnswer(operation);
 }
 
+/**
+ * A second implementation of `kv`, to verify orders.
+ *
+ * @param initial the value before the first operation
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
 function verifyKvOrder(order: Iterable<Operation>, initial: unknown = null): Operation | null {
   let held: string | string[] = toJsonText(initial);
   for (const operation of order) {
@@ -140,6 +146,10 @@ function holds(held: string | readonly string[], value: unknown): boolean {
   return held.every((text, index) => text === toJsonText(value[index]));
 }
 
+/**
+ * Returns the elements of a list as JSON texts, or null if `held` is not a list. For example, the
+ * text `[1,2]` gives the texts `1` and `2`. An array of texts is returned unchanged.
+ */
 function toElementTexts(held: string | string[]): string[] | null {
   if (typeof held !== 'string') return held;
   const value: unknown = JSON.parse(held);

@@ -12,8 +12,10 @@ import {
 } from '../wording.ts';
 import { getReadList } from './list-append.ts';
 
+/** The maximum number of list elements to show in an explanation. */
 const MAX_SHOWN_ELEMENTS = 4;
 
+/** The reason why a list history is not linearizable. */
 export type ListConflict =
   | { readonly kind: 'never appended'; readonly read: Operation; readonly value: Json }
   /** The read contains the value more often than it was appended. */
@@ -37,6 +39,7 @@ export interface Inversion {
   readonly read: Operation | null;
 }
 
+/** Explains why a list has no linearization. */
 export function explainList(history: ObjectHistory, conflict: ListConflict): string {
   const say = createWording(history, 'the list', listOperations(conflict));
   switch (conflict.kind) {
@@ -55,6 +58,7 @@ export function explainList(history: ObjectHistory, conflict: ListConflict): str
   }
 }
 
+/** Returns the operations that contradict each other. */
 export function listOperations(conflict: ListConflict): Operation[] {
   if (conflict.kind === 'diverging') return [conflict.one, conflict.other];
   if (conflict.kind !== 'inverted') return [conflict.read];

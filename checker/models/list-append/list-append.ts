@@ -63,6 +63,7 @@ export const listAppend: Model<Json> = {
   },
 };
 
+/** Returns the list that a read returned; null counts as the empty list. */
 export function getReadList({ output }: Operation): readonly Json[] {
   return isList(output) ? output : [];
 }
@@ -107,6 +108,11 @@ function dropUnseenInfos(operations: readonly Operation[]): readonly Operation[]
   );
 }
 
+/**
+ * A second implementation of the list, to verify orders: one array that only grows.
+ *
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
 function verifyListOrder(order: Iterable<Operation>): Operation | null {
   const held: unknown[] = [];
   for (const operation of order) {

@@ -2,10 +2,21 @@ import type { Operation } from '../../history/operation.ts';
 import type { Violation } from '../model.ts';
 import { nameProcess, wordViolation } from '../wording.ts';
 
+/**
+ * Explains a violation of a plain lock. If two processes held the lock at once, it shows both
+ * critical sections. Otherwise it falls back to `explainHolding`.
+ */
 export function explainLock(violation: Violation): string | null {
   return explainOverlap(violation) ?? explainHolding(violation);
 }
 
+/**
+ * Explains an impossible acquire or release of a lock or semaphore. It uses only the operations'
+ * intervals, from which it derives what each process certainly held or may have held.
+ *
+ * @param permits the number of permits; 1 for a lock
+ * @returns null if the intervals alone prove nothing
+ */
 export function explainHolding(
   violation: Violation,
   permits = 1,
@@ -102,6 +113,10 @@ function explainAcquire(
   return `${who} still held ${permits === 1 ? 'it' : `${held} of the ${permits} permits`}`;
 }
 
+/**
+ * Returns how many permits each process holds: its acquires minus its releases. Only operations
+ * that pass the filters `countsAcquire` and `countsRelease` are counted.
+ */
 function countHeld(
   operations: readonly Operation[],
   countsAcquire: (acquire: Operation) => boolean,

@@ -10,15 +10,16 @@ const ALIASES: ReadonlyMap<string, string> = new Map([
   ['unlock', 'release'],
 ]);
 
+/** `lock` and `unlock` are other names for `acquire` and `release`. */
 export function nameLockOperation(operation: Operation): Meaning {
   const f = ALIASES.get(operation.f);
   return f === undefined ? operation : { f, outcome: operation.outcome, output: operation.output };
 }
 
 /**
- * An acquire that failed with `locked`, or a release that failed with `not-held`, reveals the
- * lock's state. The operation gets the outcome `mismatch`, like a failed cas: it changed nothing,
- * but the checker must explain its answer.
+ * Interprets lock errors. An acquire that failed with `locked`, or a release that failed with
+ * `not-held`, reveals the lock's state. The operation gets the outcome `mismatch`, like a failed
+ * cas: it changed nothing, but the checker must explain its answer.
  */
 export function interpretLock(operation: Operation): Meaning {
   const meaning = nameLockOperation(operation);
@@ -28,8 +29,8 @@ export function interpretLock(operation: Operation): Meaning {
 }
 
 /**
- * An acquire or a release takes no value. If it has one, that is probably the lock's name, which
- * belongs in `key`.
+ * Returns an error message if a lock operation is malformed, or else null. An acquire or a release
+ * takes no value. If it has one, that is probably the lock's name, which belongs in `key`.
  */
 export function validateLockOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;

@@ -6,6 +6,7 @@ import { operation } from '../state-operations.ts';
 import { explainLock } from './explain.ts';
 import { interpretLock, LOCK_OPERATIONS, validateLockOperation } from './interpret.ts';
 
+/** What all locks and the semaphore have in common. */
 export const LOCK_PARTS: Omit<Model<Json>, 'name' | 'describe' | 'step'> = {
   perKey: true,
   init: () => null,
@@ -58,6 +59,7 @@ export function listPossibleHolders(operations: readonly Operation[]): Json[] {
   return [null, ...new Set(operations.map(({ process }) => process)), true];
 }
 
+/** Creates a successful operation `f` by the process `holder`. */
 export function createOperationBy(holder: Json, f: string): Operation {
   return { ...operation(f), process: holder as Operation['process'] };
 }
@@ -84,6 +86,13 @@ function dropUnreleasedInfoAcquires(operations: readonly Operation[]): readonly 
   });
 }
 
+/**
+ * A second implementation of the lock, to verify orders. Acquires and releases must alternate, and
+ * each release must come from the holder. A refused operation is valid only if it could not have
+ * succeeded.
+ *
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
 export function verifyLockOrder(order: Iterable<Operation>): Operation | null {
   let holder: Operation['process'] | null = null;
   for (const operation of order) {

@@ -2,6 +2,11 @@ import type { Violation } from '../model.ts';
 import { describeAnswer } from '../register/explain.ts';
 import { describeCall, wordViolation } from '../wording.ts';
 
+/**
+ * Explains a get whose result lacks a string that was appended before the get began.
+ *
+ * @returns null if nothing is missing, or if a put may have replaced the text
+ */
 export function explainLostText(violation: Violation): string | null {
   const { operations, violatingOperation } = violation;
   const { f, outcome, output, callAt } = violatingOperation;

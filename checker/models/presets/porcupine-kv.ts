@@ -36,6 +36,7 @@ const growth: Growth = {
   },
 };
 
+/** The model for Porcupine's kv histories: each key holds a string, initially empty. */
 export const porcupineKv: Model = {
   name: 'porcupine-kv',
   describe: 'a text per key with get, put and append, as in Porcupine’s kv files',

@@ -70,4 +70,5 @@ const knossosMutex: Model = {
   },
 };
 
+/** Models that interpret histories as other checkers do. */
 export const presets: readonly Model[] = [etcdLog, knossosCasRegister, knossosMutex, porcupineKv];

@@ -4,6 +4,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { Simplified } from '../hints.ts';
 import { rewriteAppendsAsCas } from '../kv/appends.ts';
 
+/** The maximum total length of all answers, in characters. Longer histories are not rewritten. */
 const MAX_TOTAL_TEXT_LENGTH = 50_000_000;
 /** A prefix that distinguishes the `Map` key of a list from the key of a string. */
 const LIST_KEY_PREFIX = '\0';
@@ -12,6 +13,8 @@ const LIST_KEY_PREFIX = '\0';
  * Rewrites the history of a string-valued key as a register history, which has far fewer states.
  * First, strings become lists: after `append("a")` and `append("b")`, a get of "ab" becomes a get
  * of `["a", "b"]`. Then `rewriteAppendsAsCas` rewrites the history of lists.
+ *
+ * @param initial the string before the first operation
  * @returns null if an answer can be split in several ways
  */
 export function rewriteTextsAsRegister(
@@ -56,6 +59,10 @@ function toPutPart(text: Json | undefined): Json {
   return text === '' || text === undefined ? null : [[text]];
 }
 
+/**
+ * Converts the list form of a put back to its string: `[["a"]]` becomes "a", and null becomes "".
+ * Any other value is returned unchanged.
+ */
 function restoreText(value: Json): Json {
   const [first, ...more] = isList(value) ? value : [''];
   return isList(first) && more.length === 0 ? (first[0] ?? '') : (value ?? '');
@@ -68,9 +75,10 @@ function restoreTexts(operation: Operation): Operation {
   return { ...operation, input: restoreText(input ?? null) };
 }
 
-/** Matching a get's result takes one lookup per length. */
+/** The written strings, grouped by length. Matching a get's result takes one lookup per length. */
 type TextsByLength = Map<number, Set<string>>;
 
+/** Splits the result of a get into the strings that were put and appended. */
 class TextSplitter {
   readonly #put: TextsByLength = new Map();
   readonly #appended: TextsByLength = new Map();
@@ -138,7 +146,7 @@ function add(texts: TextsByLength, text: Json | undefined): void {
   else some.add(text);
 }
 
-/** A state is a string, or a list in a rewritten history. */
+/** Returns the `Map` key for a state. A state is a string, or a list in a rewritten history. */
 export function toTextKey(state: Json): JsonKey {
   // Strings can be long, so avoid the copy that `jsonKey` would make.
   return typeof state === 'string' ? state : `${LIST_KEY_PREFIX}${jsonKey(state)}`;

@@ -51,6 +51,12 @@ function repeat(state: Json, f: string): Operation[] {
   return Array.from({ length: Number(count) }, () => createOperationBy(holder, f));
 }
 
+/**
+ * A second implementation of the reentrant lock, to verify orders. It keeps a stack of the acquires
+ * that have not been released.
+ *
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
 function verifyReentrantLockOrder(order: Iterable<Operation>): Operation | null {
   const held: Operation[] = [];
   for (const operation of order) {

@@ -14,6 +14,7 @@ import {
 import { comparedValue, isRead, neverChangesRegister } from './facts.ts';
 
 const NOUN = 'the register';
+/** The maximum number of cas operations to name in one sentence. */
 const MAX_NAMED_CAS = 3;
 
 /** A write or cas, with the value that it sets if it happens. */
@@ -22,6 +23,12 @@ interface Change {
   readonly to: Json;
 }
 
+/**
+ * Explains why a register cannot have given the violating operation's answer. It tries no orders:
+ * it argues only from the operations' values and their call and return times.
+ *
+ * @returns null if that is not enough to prove the violation
+ */
 export function explainRegister(violation: Violation): string | null {
   const { violatingOperation, initialValue = null } = violation;
   if (violatingOperation.outcome === 'mismatch') return explainMismatch(violation);
@@ -41,6 +48,7 @@ export function explainRegister(violation: Violation): string | null {
   );
 }
 
+/** Describes an answer: `process 4 read 7 from x (called at 1.201 s, answered at 1.204 s)`. */
 export function describeAnswer(operation: Operation, say: Wording): string {
   const { process, f, outcome } = operation;
   const when = say.when(operation);
@@ -157,6 +165,7 @@ function explainMismatch(violation: Violation): string | null {
   return `${describeAnswer(cas, say)}, but ${held} had finished at ${say.at(proof.returnAt)}, and nothing replaced ${what} before the answer`;
 }
 
+/** Returns the writes and cas operations that may have taken effect. */
 function listChanges(operations: readonly Operation[]): Change[] {
   return operations.flatMap((operation): Change[] => {
     const { f, input } = operation;
@@ -167,17 +176,20 @@ function listChanges(operations: readonly Operation[]): Change[] {
   });
 }
 
+/** The value that an `ok` read or cas found in the register; undefined for other operations. */
 function getObservedValue(operation: Operation): Json | undefined {
   if (operation.outcome !== 'ok') return undefined;
   return isRead(operation.f) ? (operation.output ?? null) : comparedValue(operation);
 }
 
+/** The register's value right after an `ok` operation; undefined for other outcomes. */
 function getValueAfter(operation: Operation): Json | undefined {
   if (operation.outcome !== 'ok') return undefined;
   const [change] = listChanges([operation]);
   return change === undefined ? getObservedValue(operation) : change.to;
 }
 
+/** Returns the operations that certainly left the register with a value other than `value`. */
 function findOtherValues(operations: readonly Operation[], value: Json): Operation[] {
   return operations.filter((operation) => {
     const held = getValueAfter(operation);
@@ -189,6 +201,7 @@ function findFirstReturned(operations: readonly Operation[]): Operation | undefi
   return operations.toSorted((a, b) => a.returnAt - b.returnAt)[0];
 }
 
+/** The time of the last return; -Infinity if there are no operations. */
 function findLastReturn(operations: readonly Operation[]): number {
   return operations.reduce(
     (last, { returnAt }) => Math.max(last, returnAt),

@@ -38,6 +38,7 @@ const common: Omit<Model<Json>, 'name' | 'describe' | 'objection'> = {
   interpretsOnlyErrors: true,
 };
 
+/** A register with read and write; initially null. */
 export const register: Model<Json> = {
   ...common,
   name: 'register',
@@ -47,6 +48,7 @@ export const register: Model<Json> = {
   objection: (operation) => validateRegisterOperation(operation, WITHOUT_CAS),
 };
 
+/** A register with read, write and compare-and-set; initially null. */
 export const casRegister: Model<Json> = {
   ...common,
   name: 'cas-register',
@@ -97,6 +99,9 @@ function validateRegisterOperation(operation: Operation, known: readonly string[
  * - The error `not-found` shows that the value was null. The operation becomes a read of null.
  * - The error `exists` shows that the value was not null. The operation becomes a `cas(null, …)`
  *   whose comparison failed.
+ *
+ * @param read the name of the model's read operation: `read` or `get`
+ * @param hasCas true if the model supports `cas`
  */
 export function createRegisterInterpreter(
   read: string,
@@ -119,6 +124,9 @@ function newValue({ f, input }: Operation): Json {
 /**
  * A second implementation of the register, with its own equality test. It verifies the orders that
  * were found with `step`, so that a bug in `step` cannot go unnoticed.
+ *
+ * @param initial the register's initial value
+ * @returns the first operation of the order whose answer is impossible, or null
  */
 export function verifyRegisterOrder(
   order: Iterable<Operation>,

@@ -26,6 +26,7 @@ export function dropUnobservedWrites(
   return dropped.size === 0 ? operations : operations.filter((o) => !dropped.has(o));
 }
 
+/** The info operations that set the same value. */
 interface InfoWrites {
   readonly operations: Operation[];
   /** The number of operations that read the value or compare with it. */
@@ -61,8 +62,8 @@ function groupInfosByValue(
 }
 
 /**
- * Only an info `cas(1, 2)` may have observed 1: if the cas is dropped, an info `write(1)` is,
- * too.
+ * Returns the info operations that can be dropped, because nobody observed their value. Only a
+ * info `cas(1, 2)` may have observed 1: if the cas is dropped, an info `write(1)` is, too.
  */
 function dropUnobserved(infos: ReadonlyMap<JsonKey, InfoWrites>): ReadonlySet<Operation> {
   const dropped = new Set<Operation>();
@@ -80,11 +81,13 @@ function dropUnobserved(infos: ReadonlyMap<JsonKey, InfoWrites>): ReadonlySet<Op
   return dropped;
 }
 
+/** The value that the operation reads or compares with; undefined for a write. */
 function getObservedValue({ f, input, output }: Operation): Json | undefined {
   if (isRead(f)) return output;
   return isList(input) && f === 'cas' ? input[0] : undefined;
 }
 
+/** The value that a write or cas sets. */
 function getWrittenValue({ f, input }: Operation): Json {
   return (isList(input) && f === 'cas' ? input[1] : input) ?? null;
 }

@@ -5,6 +5,13 @@ import { valueText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
 import { wordViolation } from '../wording.ts';
 
+/**
+ * Explains an impossible revision. Either a newer revision had already been seen, or the same
+ * revision was also seen with a different value. This function tries no orders: it argues only from
+ * the operations' values and their call and return times.
+ *
+ * @returns null if that is not enough to prove the violation
+ */
 export function explainRevision(violation: Violation): string | null {
   const { operations, violatingOperation } = violation;
   const known = readRevision(violatingOperation);
@@ -33,6 +40,7 @@ function describe({ process, f }: Operation, value: Json): string {
   return `process ${process} ${f === 'get' ? 'read' : 'put'} ${valueText(value)}`;
 }
 
+/** Returns the value and revision that the operation observed or wrote; null if unknown. */
 function readRevision({ f, input, output, outcome }: Operation): Revision | null {
   if (outcome !== 'ok') return null;
   const [value = null, revision] = isList(f === 'get' ? output : input)

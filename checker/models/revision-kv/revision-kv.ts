@@ -122,6 +122,8 @@ function validateRevisionOperation(operation: Operation): string | null {
  * - `held`: the key's value as JSON text
  * - `min` and `max`: the bounds of the key's current revision
  * - `last`: a revision that the next put must exceed, even after a delete
+ *
+ * @returns the first operation of the order whose answer is impossible, or null
  */
 function verifyRevisionOrder(order: Iterable<Operation>): Operation | null {
   let [held, min, max, last] = ['null', 0, 0, 0];

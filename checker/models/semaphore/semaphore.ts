@@ -54,6 +54,11 @@ function compare(a: Json, b: Json): number {
   return one < other ? -1 : one > other ? 1 : 0;
 }
 
+/**
+ * A second implementation of the semaphore, to verify orders. It counts each process's permits.
+ *
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
 function verifySemaphoreOrder(order: Iterable<Operation>, permits: unknown = 1): Operation | null {
   const held = new Map<Operation['process'], number>();
   let free = Number(permits);

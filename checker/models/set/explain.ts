@@ -12,16 +12,20 @@ import {
 } from '../wording.ts';
 
 const NOUN = 'the set';
+/** The maximum number of elements to show in an explanation. A longer result is summarized. */
 const MAX_SHOWN_ELEMENTS = 4;
 
+/** The reason why a set history is not linearizable, as found by the set engine. */
 export type SetConflict = NeverAdded | Duplicate | OneValue | IncomparableReads | WrongOrder;
 
+/** A read or a `contains` saw a value that nothing added. */
 export interface NeverAdded {
   readonly kind: 'never added';
   readonly seenBy: Operation;
   readonly value: Json;
 }
 
+/** A read returned a value more than once. */
 export interface Duplicate {
   readonly kind: 'duplicate';
   readonly read: Operation;
@@ -62,6 +66,7 @@ export interface WrongOrder {
   readonly between: Operation | null;
 }
 
+/** Explains why a set has no linearization. */
 export function explainSet(history: ObjectHistory, conflict: SetConflict): string {
   switch (conflict.kind) {
     case 'never added':
@@ -116,6 +121,10 @@ function explainWrongOrder(history: ObjectHistory, conflict: WrongOrder): string
   return `${before}, and after that ${after}, but ${why}`;
 }
 
+/**
+ * Describes an operation. For a read with a long result, it gives only the number of values, and
+ * says which of the `relevant` values are among them.
+ */
 function describe(operation: Operation, say: Wording, relevant: readonly Json[] = []): string {
   const { process, f, input, output } = operation;
   const [value, where] = [valueText(input), `${say.where} ${say.when(operation)}`];

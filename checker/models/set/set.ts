@@ -86,6 +86,7 @@ function encodeElement(value: Json): string {
   return typeof key === 'string' ? key : `=${key}`;
 }
 
+/** Returns the set's elements as JSON values. The state stores them as `encodeElement` strings. */
 function decodeElements(state: Json): Json[] {
   return (isList(state) ? state : []).map((element) => {
     const text = String(element);
@@ -135,6 +136,11 @@ function dropUnseenAdds(operations: readonly Operation[]): readonly Operation[] 
   );
 }
 
+/**
+ * A second implementation of the set, to verify orders.
+ *
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
 function verifySetOrder(order: Iterable<Operation>): Operation | null {
   // The keys are the elements of the set. Reads are numbered, and each read stamps its number on
   // the elements that it returned. A read that finds its own stamp has returned an element twice.
@@ -162,7 +168,7 @@ function verifySetOrder(order: Iterable<Operation>): Operation | null {
   return null;
 }
 
-/** Numbers are not converted to JSON text, for speed. */
+/** Returns a `Map` key for an element. Numbers are not converted to JSON text, for speed. */
 function toReferenceKey(value: unknown): string | number {
   return typeof value === 'number' ? value : toJsonText(value);
 }

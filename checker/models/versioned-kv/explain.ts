@@ -4,6 +4,12 @@ import { valueText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
 import { nameProcess, type Wording, wordViolation } from '../wording.ts';
 
+/**
+ * Explains an answer with an impossible version, or with the wrong value for its version. It tries
+ * no orders: it argues only from the operations' values and their call and return times.
+ *
+ * @returns null if that is not enough to prove the violation
+ */
 export function explainVersion(violation: Violation): string | null {
   const { operations, violatingOperation } = violation;
   const { f, process, callAt, returnAt, input, output, outcome } = violatingOperation;
@@ -41,6 +47,7 @@ export function explainVersion(violation: Violation): string | null {
   return `${describe(say)}, but ${nameProcess(newer)} ${how} version ${getVersionAfter(newer)} at ${say.at(newer.returnAt)}`;
 }
 
+/** The version that the key certainly had right after an operation with the outcome `ok`. */
 function getVersionAfter({ f, input, output }: Operation): number {
   const [, version] = splitVersion(f === 'get' ? output : input);
   return (version ?? 0) + (f === 'put' ? 1 : 0);

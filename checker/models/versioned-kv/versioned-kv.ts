@@ -104,6 +104,12 @@ function isVersioned(value: Json | undefined): boolean {
   return Number.isSafeInteger(version) && Number(version) >= 0;
 }
 
+/**
+ * A second implementation of the model, to verify orders. It tracks the key's version, and its
+ * value as JSON text.
+ *
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
 function verifyVersionOrder(order: Iterable<Operation>): Operation | null {
   let [held, version] = ['null', 0];
   for (const operation of order) {

@@ -5,11 +5,15 @@ import type { States } from '../states.ts';
 import { NONE, type Timeline } from '../timeline.ts';
 import { RequiredValues } from './required-values.ts';
 
+/** The estimated memory that pruning needs per operation. */
 export const PRUNING_BYTES_PER_OPERATION = 200;
 
 /**
  * Skips useless steps in a search that takes long. A step is skipped only if it leads to a dead
- * end, or if another step is at least as good.
+ * end, or if another step is at least as good. Pruning relies on two things:
+ *
+ * - Identical operations are interchangeable: of two pending write(3), only one needs to be tried.
+ * - The model may know what later operations require, such as a value that is still to be read.
  */
 export class Pruning {
   readonly #identical: IdenticalOperations;
@@ -26,6 +30,7 @@ export class Pruning {
     this.#states = states;
   }
 
+  /** The latest return time of any answer that has ruled out a step of the search. */
   get refusedForAt(): number {
     const never = Number.NEGATIVE_INFINITY;
     return Math.max(
@@ -39,12 +44,17 @@ export class Pruning {
     return this.#outlook?.isHopeless === true;
   }
 
-  /** @param linearized 1 if the search has linearized the operation, -1 if it has undone that */
+  /**
+   * Updates the counts of the operations that remain to be linearized.
+   *
+   * @param linearized 1 if the search has linearized the operation, -1 if it has undone that
+   */
   count(position: number, linearized: 1 | -1): void {
     this.#requiredValues?.count(position, linearized);
     this.#outlook?.count(position, linearized);
   }
 
+  /** True if the operation can wait, because an identical pending operation returns earlier. */
   canPostpone(position: number, current: SearchConfiguration): boolean {
     return this.#identical.canPostpone(position, current);
   }
@@ -59,6 +69,11 @@ export class Pruning {
     return this.#outlook?.allows(this.#states.at(next), position) ?? true;
   }
 
+  /**
+   * Call this right before linearizing the operation at `position`. If that operation is a write,
+   * this first linearizes all pending writes whose values nobody reads. They are overwritten at
+   * once, so they do no harm.
+   */
   insertUnreadWrites(
     state: number,
     position: number,
@@ -98,6 +113,7 @@ class IdenticalOperations {
     this.#eventOf = eventOf;
   }
 
+  /** True if an identical operation can be linearized instead, and returns before this one. */
   canPostpone(position: number, current: SearchConfiguration): boolean {
     const called = this.#timeline.calledBefore[current.event] as number;
     for (let other = this.#earlier[position] as number; other !== NONE; ) {

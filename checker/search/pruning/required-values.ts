@@ -16,15 +16,23 @@ import { NONE, type Timeline } from '../timeline.ts';
  *   that cas may have seen the 2.
  */
 export class RequiredValues {
+  /** The latest return time of any answer that has ruled out a step of the search. */
   refusedForAt: number = Number.NEGATIVE_INFINITY;
   readonly #timeline: Timeline;
   readonly #states: States;
   readonly #kindOf: readonly number[];
   readonly #numbers = new Map<JsonKey, number>();
-  /** For each kind of operation, the id of the value that it requires, or NONE. */
+  /**
+   * For each kind of operation, the id of the value that it requires, or NONE.
+   * For example, cas(1, 2) requires the value 1.
+   */
   readonly #required: readonly number[];
-  /** For each kind of operation, the id of the value that it writes, or NONE. */
+  /**
+   * For each kind of operation, the id of the value that it writes, or NONE.
+   * For example, cas(1, 2) writes the value 2.
+   */
   readonly #set: readonly number[];
+  /** For each kind of operation, true if it completed with `ok` and so must be linearized. */
   readonly #hasAnswer: readonly boolean[];
   readonly #mayInsert: boolean;
   /**
@@ -68,6 +76,11 @@ export class RequiredValues {
     }
   }
 
+  /**
+   * Updates how many remaining operations require and write each value.
+   *
+   * @param linearized 1 if the search has linearized the operation, -1 if it has undone that
+   */
   count(position: number, linearized: 1 | -1): void {
     const kind = this.#kindOf[position] as number;
     const [required, set] = [this.#required[kind] as number, this.#set[kind] as number];
@@ -95,6 +108,8 @@ export class RequiredValues {
    * Call this right before linearizing the operation at `position`. If that operation is a write,
    * this first linearizes all pending writes whose values nobody reads. They are overwritten at
    * once, so they do no harm.
+   *
+   * @param next the state after the operation at `position`
    */
   insertUnreadWrites(
     state: number,
@@ -116,11 +131,13 @@ export class RequiredValues {
     }
   }
 
+  /** True for a plain write, false for a read or a cas. */
   #isWrite(position: number): boolean {
     const kind = this.#kindOf[position] as number;
     return this.#required[kind] === NONE && this.#set[kind] !== NONE;
   }
 
+  /** True if the operation is an unread write: no remaining operation requires its value. */
   #canInsert(position: number): boolean {
     const kind = this.#kindOf[position] as number;
     if (!this.#isWrite(position) || this.#isNeeded[kind] === true) return false;

@@ -20,6 +20,7 @@ export class Allowance {
     this.#left = Math.min(this.#left + this.#perEvent, this.#perEvent * SAVED_EVENTS);
   }
 
+  /** Spends tokens. Returns false if the bucket is now empty. */
   spend(configurations: number): boolean {
     this.#left = Math.max(0, this.#left - configurations);
     return this.#left > 0;

@@ -11,6 +11,7 @@ import { flip, isSet, type PendingOperations } from './pending-operations.ts';
 
 /** The approximate size of a configuration, including its list of linearized operations. */
 const CONFIGURATION_BYTES = 200;
+/** The time and work limits are checked after every this many candidate orders. */
 const CHECK_EVERY = 256;
 
 const REGISTERS: ReadonlySet<string> = new Set([
@@ -24,6 +25,10 @@ const REGISTERS: ReadonlySet<string> = new Set([
 /**
  * Advances all candidate orders (`FrontierConfiguration`) past the return of one operation (Lowe, "Testing
  * for Linearizability", 2017).
+ *
+ * - The returning operation must be linearized. Any other pending operation may go before it.
+ * - A read-only operation is linearized as soon as its answer fits.
+ * - If two orders have the same result, the one that uses extran info operations is dropped.
  */
 export class Expansion {
   readonly #context: StreamContext;
@@ -56,6 +61,7 @@ export class Expansion {
     this.#kept = new ConfigurationSet(slotWords, infoWords, memory);
   }
 
+  /** The memory that the resulting configurations take, in bytes. */
   get bytes(): number {
     return this.#after.length * CONFIGURATION_BYTES;
   }
@@ -96,6 +102,7 @@ export class Expansion {
     return null;
   }
 
+  /** Linearizes every pending read-only operation whose answer fits the configuration's state. */
   #linearizePure(one: FrontierConfiguration): void {
     const { slots, isPure } = this.#pending;
     for (let slot = 0; slot < slots.length; slot++) {
@@ -110,6 +117,7 @@ export class Expansion {
     }
   }
 
+  /** Extends the order `one` by each possible state-changing operation, and queues the results. */
   #expand(one: FrontierConfiguration): void {
     const { slots, isPure } = this.#pending;
     for (const [slot, operation] of slots.entries()) {
@@ -143,7 +151,7 @@ export class Expansion {
     this.#todo[one.used]?.push(one);
   }
 
-  /** Clears the returning operation's bit, so that it can be reused. */
+  /** Adds `one` to the results. Clears the returning operation's bit, so that it can be reused. */
   #passReturn(one: FrontierConfiguration): void {
     const mask = one.mask.slice();
     flip(mask, this.#returningSlot);

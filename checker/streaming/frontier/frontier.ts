@@ -13,14 +13,17 @@ import { flip, isSet, PendingOperations } from './pending-operations.ts';
  * this, because each of them has to be replayed.
  */
 const MAX_CONFIGURATIONS_AT_CUT = 4;
+/** Verifying the orders so far is postponed for at most `POSTPONE_FACTOR * cutEvery` returns. */
 const POSTPONE_FACTOR = 16;
 
 /**
- * Memory use depends only on the number of pending and info operations, and on the size of a
- * state.
+ * The streaming engine that works for every model. It tracks all ways in which the history so far
+ * can be linearized, and updates them at each return. Each way is a `FrontierConfiguration`: a
+ * state, plus the pending operations that have taken effect. Memory use depends only on the number
+ * of pending and info operations, and on the size of a state.
  *
- * From time to time the engine makes a checkpoint, called a "cut". It verifies each configuration's
- * order since the previous cut, and then discards those orders.
+ * From time to time it makes a checkpoint, called a "cut". It verifies each configuration's order
+ * since the previous cut, and then discards those orders.
  */
 export class Frontier implements StreamEngine {
   readonly name = 'streaming frontier';
@@ -33,6 +36,7 @@ export class Frontier implements StreamEngine {
   #window: Operation[] = [];
   #returnsSinceCut = 0;
 
+  /** @param state the object's state before the first operation. Default: the initial state. */
   constructor(context: StreamContext, state: Json = context.model.init()) {
     this.#context = context;
     this.#pending = new PendingOperations(context.model.onlyValuesCount !== true);
@@ -103,6 +107,12 @@ export class Frontier implements StreamEngine {
     this.#window = [];
   }
 
+  /**
+   * Makes a checkpoint: verifies the unverified part of each candidate order, and discards that
+   * part.
+   *
+   * @throws Error if an order is wrong, which is a bug of this checker and never a verdict
+   */
   #cut(): void {
     const starts = this.#configurations.map((one) => this.#verify(one));
     for (const [number, one] of this.#configurations.entries()) {
@@ -116,6 +126,10 @@ export class Frontier implements StreamEngine {
     this.#returnsSinceCut = 0;
   }
 
+  /**
+   * Replays one candidate order from the last checkpoint. Returns where that order ends: the
+   * object's state, and the pending operations that have taken effect.
+   */
   #verify(one: FrontierConfiguration): SegmentStart {
     const start = this.#starts[one.from] as SegmentStart;
     const order = listStepIds(one.steps);

@@ -4,8 +4,10 @@ import type { Memory } from '../../memory.ts';
 import { type Model, REFUSED } from '../../models/model.ts';
 import { StateNumbers } from '../../search/states.ts';
 
+/** Unused states are discarded only when the total number of states exceeds this. */
 const MAX_STATES_BEFORE_CLEANUP = 256;
 
+/** Gives each state an id, and can discard the states that are no longer in use. */
 export class LiveStates {
   readonly #model: Model;
   readonly #numbers: StateNumbers;
@@ -17,6 +19,7 @@ export class LiveStates {
     this.#numbers.intern(first);
   }
 
+  /** True if a state could not be stored because the memory ran out. */
   get isFull(): boolean {
     return this.#numbers.isFull;
   }
@@ -29,7 +32,10 @@ export class LiveStates {
     return this.#numbers.at(state);
   }
 
-  /** Returns -1 if the model refuses the operation, or if memory has run out. */
+  /**
+   * Applies the operation to a state, and returns the id of the new state. Returns -1 if the model
+   * refuses the operation, or if memory has run out.
+   */
   after(state: number, operation: Operation): number {
     const before = this.at(state);
     const next = this.#model.step(before, operation);
@@ -38,7 +44,7 @@ export class LiveStates {
   }
 
   /**
-   * Does nothing if that would free little memory.
+   * Discards all states except those in `live`. Does nothing if that would free little memory.
    *
    * @returns a map from old to new state ids, or null if nothing was discarded
    */

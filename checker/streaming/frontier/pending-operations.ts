@@ -16,10 +16,17 @@ const WORD_BITS = 32;
  * interchangeable, so they are used in the order of their calls.
  */
 export class PendingOperations {
-  /** The pending operations that get an answer. A free slot is null. */
+  /**
+   * The pending operations that get an answer. An operation's index here is its "slot", and also
+   * its bit in the masks. A free slot is null.
+   */
   readonly slots: (Operation | null)[] = [];
+  /** Entry i is true if the operation `slots[i]` is read-only. */
   readonly isPure: boolean[] = [];
-  /** Entry i is the sub-operation that must take effect right before `slots[i]`, or null. */
+  /**
+   * Entry i is the sub-operation that must take effect right before `slots[i]`, or null. For
+   * example, the second dequeue of a drain must follow the first.
+   */
   readonly #previous: (Operation | null)[] = [];
   #lastAdded: Operation | null = null;
   /** True once an operation with several sub-operations, such as a drain, has been added. */
@@ -40,6 +47,7 @@ export class PendingOperations {
     this.#byProcess = byProcess;
   }
 
+  /** The info operations that are still tracked, in groups of identical ones. */
   get classes(): Iterable<readonly Operation[]> {
     return this.#classes.values();
   }
@@ -52,12 +60,14 @@ export class PendingOperations {
     return this.#slotOf.has(operation) || this.#infoIndex.has(operation);
   }
 
+  /** Returns the index of a pending operation's bit in the masks. */
   getBit(operation: Operation): number {
     const slot = this.#slotOf.get(operation);
     if (slot !== undefined) return slot;
     return this.slotWords * WORD_BITS + (this.#infoIndex.get(operation) ?? 0);
   }
 
+  /** Adds a pending operation that gets an answer. For info ones, use `addInfo`. */
   add(operation: Operation, isPure: boolean): void {
     const slot = this.#freeSlots.pop() ?? this.slots.length;
     this.slots[slot] = operation;
@@ -72,6 +82,10 @@ export class PendingOperations {
     this.slotWords = Math.max(1, Math.ceil(this.slots.length / WORD_BITS));
   }
 
+  /**
+   * True if the operation `slots[slot]` can be linearized next. It must not be linearized in `mask`
+   * yet. If it has to follow another sub-operation, that one must have taken effect.
+   */
   isOpen(slot: number, mask: Int32Array): boolean {
     if (isSet(mask, slot)) return false;
     const previous = this.#previous[slot] ?? null;
@@ -96,6 +110,7 @@ export class PendingOperations {
     else infoClass.push(operation);
   }
 
+  /** Keeps only the info operations that match `isKept`, and renumbers their bits. */
   keepInfo(isKept: (operation: Operation) => boolean): void {
     const kept = this.#infos.filter(isKept);
     this.#infos.length = 0;
@@ -105,6 +120,7 @@ export class PendingOperations {
     for (const operation of kept) this.addInfo(operation);
   }
 
+  /** Returns the first of these identical info operations whose bit is not set in `mask`. */
   findFirstUnused(infoClass: readonly Operation[], mask: Int32Array): Operation | null {
     for (const operation of infoClass) if (!isSet(mask, this.getBit(operation))) return operation;
     return null;

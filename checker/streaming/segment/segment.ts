@@ -19,6 +19,7 @@ export interface Segment {
   readonly operations: readonly Operation[];
   /** The ids of the operations that are linearized in this segment, in linearization order. */
   readonly order: readonly number[];
+  /** The object's state at the end of the segment. */
   readonly end: Json;
 }
 
@@ -31,6 +32,7 @@ export interface Segment {
  * `start` to `end`. Consecutive segments then form a linearization.
  *
  * @param hasReturned whether an operation returned before the segment's end
+ * @returns what is wrong, or null
  */
 export function findSegmentProblem(
   { start, operations, order, end }: Segment,
@@ -49,8 +51,9 @@ export function findSegmentProblem(
 }
 
 /**
- * Returns null for a custom model: it may have copied `states` from a built-in model that behaves
- * differently.
+ * Returns the functions that express a state as operations, such as write(3) for a register that
+ * holds 3. Returns null for a custom model: it may have copied `states` from a built-in model that
+ * behaves differently.
  */
 export function getStateOperations(model: Model): StateOperations | null {
   return isBuiltIn(model) ? (model.states ?? null) : null;

@@ -2,12 +2,16 @@ import type { JsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { SettledOperations } from './settled-queue.ts';
 
-/** Tracks the values that can still be read from a register. */
+/**
+ * Tracks the values that can still be read from a register. It groups the values and their
+ * operations into blocks: chains such as write(1), cas(1, 2), cas(2, 3).
+ */
 export class Blocks {
   /** All readable values, including those of pending and info writes. */
   readonly #values = new Map<JsonKey, Value>();
   readonly #active: ActiveBlocks = new ActiveBlocks();
 
+  /** @param initial the register's first value */
   constructor(initial: JsonKey) {
     const value = makeValue(initial, null, undefined);
     this.#values.set(initial, value);
@@ -18,7 +22,10 @@ export class Blocks {
     return { blocks: this.#active.count, values: this.#values.size };
   }
 
-  /** Returns false if the value is a duplicate of one that is still readable. */
+  /**
+   * Records the value of a write that was just called. Returns false if the value is a duplicate of
+   * one that is still readable.
+   */
   addValue(key: JsonKey, writer: Operation, replacedKey: JsonKey | undefined): boolean {
     if (this.#values.has(key)) return false;
     this.#values.set(key, makeValue(key, writer, replacedKey));
@@ -26,6 +33,8 @@ export class Blocks {
   }
 
   /**
+   * Records that a read, a write or a successful cas has returned.
+   *
    * @param key the value that the operation read or wrote
    * @returns false on a violation, such as a read of a value that nobody wrote
    */
@@ -74,6 +83,7 @@ export class Blocks {
     return [...settled, { operations, firstReturnAt, lastCallAt, isPart: true }];
   }
 
+  /** Removes and returns the operations of all remaining blocks, at the end of the history. */
   settleAll(): SettledOperations[] {
     return this.#settleBlocks(() => true);
   }
@@ -144,7 +154,8 @@ export class Blocks {
 }
 
 /**
- * The blocks that are not linearized yet. A block is added here when one of its operations returns.
+ * The blocks that are not linearized yet. A block is a write, the cas operations that build on it,
+ * and the reads of their values. It is added here when one of its operations returns.
  *
  * Block X must precede block Y if an operation of X returned before one of Y was called. If Y must
  * also precede X, the history is not linearizable (Gibbons and Korach 1997).
@@ -227,6 +238,7 @@ interface Block {
   first: Value;
   /** The earliest return among the block's operations; -Infinity for the initial value's block. */
   firstReturnAt: number;
+  /** The latest call among the block's operations. */
   lastCallAt: number;
   /**
    * The time by which a later write has certainly overwritten this block's last value; Infinity if
@@ -235,6 +247,7 @@ interface Block {
   closedAt: number;
 }
 
+/** Creates the `Value` for a write or cas that was just called. */
 function makeValue(
   key: JsonKey,
   writer: Operation | null,
@@ -263,6 +276,7 @@ function makeBlock(first: Value): Block {
   return block;
 }
 
+/** Returns the operations on this value that are not linearized yet: the write, then the reads. */
 function listUnsettledOperations({ writer, isWriterSettled, reads }: Value): readonly Operation[] {
   return writer === null || isWriterSettled ? reads : [writer, ...reads];
 }

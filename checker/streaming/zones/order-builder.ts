@@ -74,6 +74,8 @@ export class OrderBuilder {
   }
 
   /**
+   * Records that a failed cas has returned.
+   *
    * @param value the value that the cas expected
    * @param hasRoom true if the cas fits into any order of the other operations
    */
@@ -83,7 +85,12 @@ export class OrderBuilder {
     this.#failedCas.add(operation, value, uncertainFrom);
   }
 
-  /** @returns false if this engine must give up, because it cannot linearize a failed cas */
+  /**
+   * Appends settled operations to the linearization. Settled means that no future operation can
+   * precede them.
+   *
+   * @returns false if this engine must give up, because it cannot linearize a failed cas
+   */
   addSettled(settled: readonly SettledOperations[]): boolean {
     this.#queue.add(settled);
     this.#appendFailedCas();
@@ -103,7 +110,11 @@ export class OrderBuilder {
     return this.#queue.operations <= MAX_WAITING_OPERATIONS;
   }
 
-  /** @returns false if this engine must give up, because it cannot linearize a failed cas */
+  /**
+   * Completes and verifies the linearization at the end of the history.
+   *
+   * @returns false if this engine must give up, because it cannot linearize a failed cas
+   */
   finish(settled: readonly SettledOperations[]): boolean {
     if (!this.addSettled(settled) || this.#queue.operations + this.#failedCas.count > 0) {
       return false;
@@ -116,6 +127,7 @@ export class OrderBuilder {
    * Verifies and discards the part of the linearization that can no longer change.
    *
    * @param mustHold selects the operations that the linearization must contain
+   * @throws Error if the linearization is wrong, which is a bug in this checker
    */
   cut(mustHold: (operation: Operation) => boolean = () => false): void {
     const end = { at: this.#order.length, held: this.#held };
@@ -177,7 +189,10 @@ interface WaitingCas {
   readonly uncertainFrom: Position | null;
 }
 
-/** The failed cas operations that have returned but are not linearized yet. */
+/**
+ * The failed cas operations that have returned but are not linearized yet. For example, a failed
+ * cas(1, 2) waits here until the register holds a value other than 1.
+ */
 class FailedCas {
   /** The failed cas operations that are not linearized yet, sorted by return time. */
   readonly #waiting = new Map<Operation, WaitingCas>();
@@ -202,6 +217,9 @@ class FailedCas {
   }
 
   /**
+   * Appends the failed cas operations that can be linearized now. A failed cas(1, 2) is ready when
+   * all earlier operations are linearized and the register holds a value other than 1.
+   *
    * @param held the register's current value
    * @param oldestReturn returns the earliest return time of the operations not yet linearized
    */
@@ -228,6 +246,7 @@ class FailedCas {
     return false;
   }
 
+  /** Adjusts the stored positions after the linearization drops its first `removed` operations. */
   shiftPositions(removed: number): void {
     for (const [operation, { value, uncertainFrom }] of this.#waiting) {
       if (uncertainFrom === null) continue;

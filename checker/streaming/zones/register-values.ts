@@ -2,16 +2,19 @@ import type { Json } from '../../history/event.ts';
 import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 
+/** What one operation says about the register's value. */
 interface RegisterValues {
   /** The value that a read returned, or that a successful cas replaced. */
   readonly valueRead?: Json;
+  /** The value that a write or a successful cas stored. */
   readonly valueWritten?: Json;
   /** The value that a failed cas expected but did not find. */
   readonly valueNotHeld?: Json;
 }
 
 /**
- * Returns null for an operation that computes the new value from the old one, such as an append.
+ * Returns the values that an operation read and wrote. Returns null for an operation that computes
+ * the new value from the old one, such as an append.
  */
 export function readRegisterValues({
   f,

@@ -14,8 +14,13 @@ export interface SettledOperations {
   readonly isPart: boolean;
 }
 
+/**
+ * Holds settled operations until they are appended to the linearization. An operation is settled
+ * once no future operation can precede it.
+ */
 export class SettledQueue {
   #waiting: SettledOperations[] = [];
+  /** The number of operations in the queue. */
   operations = 0;
 
   add(settled: readonly SettledOperations[]): void {

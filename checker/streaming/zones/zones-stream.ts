@@ -12,6 +12,7 @@ import { Blocks } from './blocks.ts';
 import { OrderBuilder } from './order-builder.ts';
 import { readRegisterValues } from './register-values.ts';
 
+/** What another engine needs in order to continue the check when `ZonesStream` gives up. */
 interface Handover {
   /** The value that the register holds after all verified operations. */
   readonly state: Json;
@@ -61,6 +62,7 @@ export class ZonesStream implements StreamEngine {
     return [this.#order.start];
   }
 
+  /** True if a failed cas is waiting to be linearized and might not fit anywhere. */
   get hasUncertainCas(): boolean {
     return this.#order.hasUncertainCas;
   }
@@ -131,8 +133,8 @@ function getEventTime({ kind, operation }: HandoverEvent): number {
 }
 
 /**
- * The model must be built in, because `zones` recognizes models by name, and a custom model may
- * reuse a built-in name.
+ * True if `ZonesStream` supports the model. The model must be built in, because `zones` recognizes
+ * models by name, and a custom model may reuse a built-in name.
  */
 export function canUseZones(model: Model, engines: readonly Engine[]): boolean {
   return engines.includes(zones) && isBuiltIn(model) && zones.models.includes(model.name);

@@ -2,6 +2,7 @@ import type { OperationTable } from '../../history/table/table.ts';
 import type { Version, Writes } from '../versions/writes.ts';
 import { type Graph, ONWARD, PROCESS, REALTIME, RW, WR, WW } from './graph.ts';
 
+/** The dependency graph of a history, with the rows of its committed transactions. */
 export interface Dependencies {
   readonly graph: Graph;
   readonly byCall: Int32Array;
@@ -22,6 +23,8 @@ export interface Chain {
 }
 
 /**
+ * Adds the dependency edges of one key.
+ *
  * @param hasSnapshots true if each transaction reads from one snapshot
  * @returns the chains (runs of consecutive versions) that still have to be ordered. The chain of
  *   the initial version is left out, because it always comes first.
@@ -82,6 +85,8 @@ function addVersionEdges(
 }
 
 /**
+ * Adds edges between consecutive transactions of each process.
+ *
  * @param byCall the rows of the committed transactions, sorted by call time
  * @param hasRealTime whether the graph also gets real-time edges. If so, a process edge is needed
  *   only where a return and the process's next call have the same timestamp.
@@ -104,6 +109,7 @@ export function addProcessEdges(
   }
 }
 
+/** Splits rows into those of each process, and keeps their order. */
 export function groupByProcess(table: OperationTable, rows: Int32Array): number[][] {
   const groups = new Map<number | string, number[]>();
   for (const row of rows) {
@@ -114,8 +120,9 @@ export function groupByProcess(table: OperationTable, rows: Int32Array): number[
 }
 
 /**
- * An edge for each pair would be quadratic, so the edges go through a chain of helper nodes
- * (junctions) that stand for points in time.
+ * Adds real-time edges between transactions that do not overlap. An edge for each pair would be
+ * quadratic, so the edges go through a chain of helper nodes (junctions) that stand for points in
+ * time.
  *
  * @param toNode returns the node of a transaction that must follow the earlier commits
  */

@@ -1,6 +1,6 @@
 import type { Edge } from '../anomalies.ts';
 
-/** The constants below are indices into this list. */
+/** The names of the edge kinds. The constants below are indices into this list. */
 const KINDS: readonly Edge['kind'][] = ['ww', 'wr', 'rw', 'process', 'realtime'];
 export const WW = 0;
 export const WR = 1;
@@ -48,6 +48,10 @@ export class Graph {
     for (let row = 0; row < rows; row++) this.add(this.snapshotNode(row), row, ONWARD);
   }
 
+  /**
+   * Returns the graph node for a transaction's reads: its snapshot node under snapshot isolation,
+   * and otherwise its commit node.
+   */
   snapshotNode(row: number): number {
     return row + this.#snapshotOffset;
   }
@@ -75,6 +79,7 @@ export class Graph {
     this.#firstEdges[to] = this.nextEdge(--this.edgeCount);
   }
 
+  /** Removes all edges but the first `edgeCount`. */
   truncate(edgeCount: number): void {
     if (edgeCount >= this.edgeCount) return;
     for (let node = 0; node < this.nodeCount; node++) {

@@ -24,6 +24,7 @@ const DONE = 0x7fff_ffff;
  * backwards from the target.
  */
 export class Paths {
+  /** The total number of edges followed by all searches. */
   visitedEdges = 0;
   readonly #graph: Graph;
   /** For each node, the id of the latest search that visited it; 0 if none has. Ids start at 1. */
@@ -40,11 +41,15 @@ export class Paths {
     this.#targets = new Int32Array(graph.nodeCount);
   }
 
+  /** True if the latest search found a path from this node to the target. */
   hasReached(node: number): boolean {
     return this.#searches[node] === this.#search;
   }
 
-  /** Returns the edges of a shortest non-empty path between two nodes, or null if there is none. */
+  /**
+   * Returns the edges of a shortest non-empty path between two nodes, or null if there is none. The
+   * path may use only allowed nodes, and its length is at most `maxLength`.
+   */
   find(
     from: number,
     to: number,
@@ -89,8 +94,8 @@ export class Paths {
 }
 
 /**
- * Returns the cycle with the fewest transactions, or nothing if there is no cycle. Among equally
- * short cycles, the first one found wins.
+ * Returns the cycle with the fewest transactions, or nothing if there is no cycle. It searches from
+ * each node in `roots` in turn. Among equally short cycles, the first one found wins.
  *
  * @param components the result of `findComponents`. This function modifies it.
  * @param wantsExamples whether to also return the shortest cycle of each other component

@@ -1,6 +1,7 @@
 // These helpers replace `filter` and `sort` of typed arrays, which are slow and use much more
 // memory.
 
+/** Returns the row numbers from 0 to `count - 1` for which `matches` is true. */
 export function findRows(count: number, matches: (row: number) => boolean): Int32Array {
   const rows = new Int32Array(count);
   let length = 0;
@@ -17,7 +18,11 @@ export function select(rows: Int32Array, matches: (row: number) => boolean): Int
   return selected.subarray(0, count);
 }
 
-/** This stable merge sort is fast for nearly sorted input, such as return times. */
+/**
+ * Sorts rows by time. This stable merge sort is fast for nearly sorted input, such as return times.
+ *
+ * @param times the time of each row
+ */
 export function sortRows(rows: Int32Array, times: Float64Array): Int32Array {
   const sorted = rows.slice();
   const spare = new Int32Array(rows.length);

@@ -19,6 +19,8 @@ interface Execution {
  * Runs the transactions on a simple in-memory database and verifies their reads. This check is
  * independent of the dependency graph. Below snapshot isolation, a read may return any earlier
  * committed state; `VisibilityReplay` verifies the rest of those levels.
+ *
+ * @returns a description of the first problem, or null if the execution is valid
  */
 export function replay(
   history: Transactions,
@@ -39,6 +41,7 @@ export function replay(
   return null;
 }
 
+/** Like `replay`, for transactions that run one after another. */
 export function replayInOrder(
   history: Transactions,
   consistency: Consistency,
@@ -159,6 +162,9 @@ class Database {
   }
 
   /**
+   * True if the result of a read matches what its transaction can see.
+   *
+   * @param read the value that the read returned
    * @param hidden the index in `#values` of the first write after the transaction's snapshot
    * @param own the index in `#values` at which the transaction's own writes start
    */

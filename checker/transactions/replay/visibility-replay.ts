@@ -51,7 +51,10 @@ export class VisibilityReplay {
     }
   }
 
-  /** @param ordersLists whether every read of a list must have its elements in this order */
+  /**
+   * @param ordersLists whether every read of a list must have its elements in this order
+   * @returns a description of the first problem, or null if the order is valid
+   */
   verifyAtomic(order: Int32Array, ordersLists = true): string | null {
     for (const [at, row] of order.entries()) this.#positions[row] = at;
     for (const row of order) {

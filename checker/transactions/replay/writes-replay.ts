@@ -10,6 +10,8 @@ const ANY_TIME = -1;
 /**
  * Verifies an order for read uncommitted, independently of the dependency graph. It applies the
  * writes of the committed transactions in that order. Then it checks that no read contradicts it.
+ *
+ * @returns a description of the first problem, or null if the order is valid
  */
 export function replayWrites(history: Transactions, order: Int32Array): string | null {
   const { table, firstSteps, kinds, keyNumbers, values, keys } = history;

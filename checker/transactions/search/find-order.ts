@@ -34,6 +34,7 @@ type Outcome = NodeOrder | Cycle | 'refuted' | 'late';
  * with a growing number of steps, so that a wrong assumption cannot use up the time.
  *
  * @param nodes a topological order of the graph
+ * @param keys for each key, the chains of versions to put in order
  * @returns a cycle if there is no such order, or `'late'` if time runs out
  */
 export function findOrder(

@@ -3,6 +3,7 @@ import type { Chain } from '../graph/dependencies.ts';
 import { type Graph, RW, WW } from '../graph/graph.ts';
 import type { NodeOrder } from './node-order.ts';
 
+/** A decision that one chain (a run of consecutive writes to a key) comes before another. */
 interface Choice {
   readonly early: Chain;
   readonly late: Chain;
@@ -37,7 +38,7 @@ export class WriteOrders {
   readonly #order: NodeOrder;
   readonly #firstEdge: number;
   readonly #choices: Choice[] = [];
-  /** The edges that each `Choice` added to the graph. */
+  /** The edges that each `Choice` added to the graph. Backtracking removes them again. */
   readonly #added: { readonly to: number; readonly choice: number }[] = [];
 
   constructor(graph: Graph, order: NodeOrder) {
@@ -47,6 +48,9 @@ export class WriteOrders {
   }
 
   /**
+   * Searches for an order of the writes that causes no dependency cycle.
+   *
+   * @param keys for each key, the chains of versions to put in order
    * @param mayGoOn is asked now and then, with the number of steps so far
    * @param isSaturated whether the graph already orders the chains that have only one order
    * @returns a cycle if there is no such order, or `'late'` if it may not go on

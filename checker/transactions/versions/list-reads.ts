@@ -6,12 +6,14 @@ import { Version, type Writes } from './writes.ts';
 
 const MAX_SHOWN_ELEMENTS = 6;
 
+/** Formats a list for an explanation. A long list shows only a few elements, up to index `end`. */
 export function formatList(list: readonly Json[], end: number = list.length): string {
   const start = Math.max(0, end - MAX_SHOWN_ELEMENTS);
   const shown = list.slice(start, start + MAX_SHOWN_ELEMENTS).map(valueText);
   return `[${start > 0 ? '…, ' : ''}${shown.join(', ')}${start + shown.length < list.length ? ', …' : ''}]`;
 }
 
+/** @throws HistoryError if a read of a list returned something else */
 export function toList({ history, key }: Writes, row: number, value: Json): readonly Json[] {
   const list = value ?? [];
   if (isList(list)) return list;
@@ -20,8 +22,9 @@ export function toList({ history, key }: Writes, row: number, value: Json): read
 }
 
 /**
- * Finds out which version of a list each read saw. The longest read defines the order of the
- * versions, and every other read must be a prefix of the longest, unless the list may branch.
+ * Finds out which version of a list each read saw. A version is the list after one transaction's
+ * appends. The longest read defines the order of the versions, and every other read must be a
+ * prefix of the longest, unless the list may branch.
  */
 export class ListReads {
   readonly #writes: Writes;
@@ -41,7 +44,11 @@ export class ListReads {
     this.#owners = [writes.initial];
   }
 
-  /** @param own the elements that the reading transaction itself appended before the read */
+  /**
+   * Returns the version of the list that a read saw, or the reason why the read is wrong.
+   *
+   * @param own the elements that the reading transaction itself appended before the read
+   */
   findVersion(row: number, value: Json, own: readonly Json[]): Version | WrongRead {
     const list = toList(this.#writes, row, value);
     const length = list.length - own.length;

@@ -12,9 +12,9 @@ import { Version, Writes } from './writes.ts';
 const NOTHING: readonly Json[] = [];
 
 /**
- * Records which transactions read each version of a key. Also links versions whose order the reads
- * reveal: a read of `[1, 2]` puts the version that appended 2 right after the version that appended
- * 1.
+ * Records which transactions read each version of a key. A version is the key's state after one
+ * transaction's writes. Also links versions whose order the reads reveal: a read of `[1, 2]` puts
+ * the version that appended 2 right after the version that appended 1.
  *
  * @returns an anomaly that involves only this key, or null
  */
@@ -65,7 +65,9 @@ function formatRead(writes: Writes, value: Json): string {
   return writes.isList ? formatList(isList(value) ? value : NOTHING) : valueText(value);
 }
 
-/** Returns null if the transaction read its own write. */
+/**
+ * Finds the version that a register read saw. Returns null if the transaction read its own write.
+ */
 function findRegisterVersion(
   writes: Writes,
   row: number,

@@ -13,6 +13,7 @@ export class Version {
   readonly row: number;
   /** The values that the transaction wrote or appended, in order. */
   readonly values: Json[];
+  /** The rows of the transactions whose read returned this version. */
   readonly readers: number[] = [];
   /**
    * The row of a transaction that read this version's values; -1 if none did. For a list, reading
@@ -33,6 +34,7 @@ export class Version {
     next.previous = this;
   }
 
+  /** Returns this version and all versions that are linked after it, in order. */
   chain(): Version[] {
     const chain: Version[] = [this];
     for (let one = this.next; one !== null && one !== this; one = one.next) chain.push(one);
@@ -40,6 +42,7 @@ export class Version {
   }
 }
 
+/** The versions of one key, and who wrote each value. */
 export class Writes {
   readonly history: Transactions;
   readonly key: number;
@@ -80,6 +83,7 @@ export class Writes {
     return this.history.keyName(this.key);
   }
 
+  /** Returns the version that this transaction wrote, or undefined if it does not write the key. */
   versionBy(row: number): Version | undefined {
     const { versions } = this;
     const version =
@@ -87,12 +91,13 @@ export class Writes {
     return version?.row === row ? version : undefined;
   }
 
-  /** Ignores failed writes. */
+  /** Returns the version in which this value was written, or undefined. Ignores failed writes. */
   findWriter(value: Json): Version | undefined {
     const version = this.#writers.get(jsonKey(value));
     return version === undefined || this.#hasFailed(version) ? undefined : version;
   }
 
+  /** True if a read of a register returned the value that it had before any write. */
   isInitial(value: Json): boolean {
     // A key that nobody writes is treated as a register, but the client may use it as a list. So a
     // read of `[]` counts as a read of the initial version.
@@ -103,6 +108,7 @@ export class Writes {
     return isEmptyList || sameJson(value, this.history.initialValue);
   }
 
+  /** Says why the reads of a key with a `repeated` value cannot be used. */
   describeRepeated(): string {
     const initial = this.isList ? '' : ' (its initial value counts)';
     return `${this.keyName} gets the value ${valueText(this.repeated)} more than once${initial}, so reads do not tell who wrote it; write each value only once`;
@@ -118,6 +124,7 @@ export class Writes {
     return this.reportWrongRead('duplicate append', row, elements, why, writer);
   }
 
+  /** Reports a read of a value that was never written, or was written by a failed transaction. */
   reportUnwritten(row: number, value: Json): WrongRead {
     const failed = this.#writers.get(jsonKey(value));
     if (failed === undefined) {
@@ -128,6 +135,7 @@ export class Writes {
     return this.reportWrongRead('aborted read (G1a)', row, valueText(value), why, failed.row);
   }
 
+  /** Builds a finding with a sentence of the form `T5 read … from x, but …`. */
   reportWrongRead(
     name: WrongRead['name'],
     row: number,
@@ -147,7 +155,8 @@ export class Writes {
   }
 
   /**
-   * A second write of the same value only sets `repeated`. Failed writes never count as repeats.
+   * Records the version in which a value was written. A second write of the same value only sets
+   * `repeated`. Failed writes never count as repeats.
    */
   #add(value: Json, version: Version): void {
     const isTaken =

@@ -14,8 +14,8 @@ import { formatList, toList } from '../versions/list-reads.ts';
 import { Writes } from '../versions/writes.ts';
 
 /**
- * A read may return any value that somebody wrote, but the writes of committed transactions must
- * not interleave (Adya's G0). Reads show the order of writes:
+ * Decides read uncommitted. A read may return any value that somebody wrote, but the writes of
+ * committed transactions must not interleave (Adya's G0). Reads show the order of writes:
  *
  * - A list shows the order of its elements. An append that no read shows comes after the longest.
  * - A transaction that reads a register and then writes it comes after the writer of what it read.

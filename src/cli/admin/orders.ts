@@ -1,7 +1,9 @@
 import { UsageError } from '../../base/errors.ts';
 import type { AdminOrder, NodeId } from '../../store/server/protocol.ts';
 
+/** A subcommand of `admin` that changes a cluster. */
 interface OrderCommand {
+  /** The subcommand with its arguments. */
   readonly command: string;
   readonly describe: string;
   readonly example: string;
@@ -47,12 +49,14 @@ export const ORDERS: readonly OrderCommand[] = [
   },
 ];
 
+/** @throws UsageError if the text is not the number of a node */
 export function parseNode(text: string): NodeId {
   const node = Number(text);
   if (Number.isInteger(node) && node >= 1) return node;
   throw new UsageError(`'${text}' is not the number of a node. Write a number from 1, such as 3.`);
 }
 
+/** @throws UsageError if the text is not a host:port address */
 export function parseAddress(text: string): string {
   const port = Number(/^[^\s/:][^\s/]*:(\d{1,5})$/.exec(text)?.[1] ?? 0);
   if (port >= 1 && port <= 65_535) return text;

@@ -18,6 +18,7 @@ import type { Verdict, VerdictFile } from '../../run/records/results.ts';
 import { notOneOf } from '../usage/one-of.ts';
 import { findJepsenConsistency, findJepsenModel } from './jepsen-test.ts';
 
+/** The result for a history, or for the folder of a splitbrain run. */
 export type PathResult =
   | FileResult
   | (HistorySource & { readonly verdict: Verdict; readonly run: VerdictFile });
@@ -26,6 +27,8 @@ export type PathResult =
  * Passes files and folders to the checker, and adds support for splitbrain's own runs. A run folder
  * is judged by all of its records, and a history next to a `run.json` uses that run's model. So
  * does the history of a Jepsen test, if its folder names one.
+ *
+ * @throws UsageError if the files must be merged, but `stream` is set
  */
 export async function checkFiles(
   paths: readonly string[],
@@ -75,6 +78,7 @@ async function checkPath(path: string, settings: CheckSettings): Promise<PathRes
   }
 }
 
+/** @throws ArgumentError if there is a `run.json` next to the file, but it names no known model */
 function findModel(file: string, hasTransactions: boolean): string | undefined {
   const run = readAdjacentRun(file);
   if (run === null) return findJepsenModel(file);
@@ -96,6 +100,7 @@ function findConsistency(file: string): Consistency | undefined {
   return CONSISTENCIES.find((name) => name === recorded) ?? findJepsenConsistency(file);
 }
 
+/** Reads the `run.json` next to a history. Returns null if there is none. */
 function readAdjacentRun(file: string): {
   readonly path: string;
   readonly model?: unknown;

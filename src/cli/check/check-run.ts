@@ -9,6 +9,7 @@ import { findBundledStore } from '../../systems/index.ts';
 
 type Conclusion = Pick<VerdictFile, 'verdict' | 'sentence' | 'reasons'>;
 
+/** Judges the folder of a splitbrain run by all of its records, as the run itself did. */
 export async function checkRun(folder: string, limits: CheckLimits = {}): Promise<VerdictFile> {
   if (readRunFile(folder).operations !== undefined) return recallVerdict(folder);
   const run = conclude(await readRecords(folder, findBundledStore), limits);
@@ -18,6 +19,8 @@ export async function checkRun(folder: string, limits: CheckLimits = {}): Promis
 /**
  * A run of the user's own operations has its model only as code, which must not run unasked. What
  * that model found counts as long as the history is the same.
+ *
+ * @throws UsageError if the model has not judged this history
  */
 function recallVerdict(folder: string): VerdictFile {
   const stored = readStoredVerdict(folder);
@@ -35,7 +38,7 @@ function recallVerdict(folder: string): VerdictFile {
   );
 }
 
-/** The records are enough for a verdict. */
+/** Returns null if `verdict.json` is missing or corrupted. The records are enough for a verdict. */
 function readStoredVerdict(folder: string): VerdictFile | null {
   try {
     return readVerdictFile(folder);

@@ -19,6 +19,7 @@ const {
  * Flags that may make a refused file readable. They are only suggested, and never affect a verdict.
  */
 export interface Guess {
+  /** The value for `--fields`. */
   readonly fields: string;
   /** The model that the operations need, if it is not the default. */
   readonly model: string | null;
@@ -53,7 +54,10 @@ const DURATION = /^(?:dur$|duration|latency|elapsed|took|rtt|response_?time)/i;
 const KV_NAMES: Readonly<Record<string, string>> = { read: 'get', write: 'put' };
 
 /**
+ * Guesses the paths of the event fields in some files.
+ *
  * @param source the files, or the first lines of a pipe that cannot be read again
+ * @param model the model that the user chose, if any
  * @returns null if the records do not seem to describe operations
  */
 export async function guessFields(
@@ -136,6 +140,7 @@ function nameFields(
   hasDates: boolean,
   model: string | undefined,
 ): Guess {
+  /** Finds a path with a matching name, and prefers one next to the operation's name. */
   const find = (names: RegExp, fits: (sample: FieldSample) => boolean = () => true) => {
     const found = samples.filter((sample) => names.test(sample.name) && fits(sample));
     return found.find(({ parent }) => parent === f.parent) ?? found[0];
@@ -172,6 +177,7 @@ function nameFields(
   }
   const [process, input, answer] = [find(PROCESS), find(INPUT), find(OUTPUT)];
   if (type && !process) unclear.push('the place of process');
+  // If the answer is an object with only a value property, use that property.
   const [inner, ...more] = samples.filter(({ parent }) => parent === `${answer?.path}.`);
   const output = inner && more.length === 0 && INPUT.test(inner.name) ? inner : answer;
   const isOne = (!output || (input?.isRead && !output.isRead)) && input?.name !== 'input';
@@ -212,6 +218,7 @@ function areTimes({ values }: FieldSample): boolean {
   );
 }
 
+/** Whether the field has some error words, and all its other values mean "no error". */
 function areErrors({ values }: FieldSample): boolean {
   const errors = values.map(String).filter((word) => !isNoError(word));
   return errors.length > 0 && errors.every(findErrorWord);

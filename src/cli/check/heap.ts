@@ -27,7 +27,11 @@ const limit = getHeapStatistics().heap_size_limit - YOUNG_BYTES;
 const mebibytes = Math.round(limit / MIB);
 const FULL = `needs more memory than Node's heap of ${mebibytes} MiB has; raise it with NODE_OPTIONS=--max-old-space-size=${4 * mebibytes}`;
 
-/** The `beforeParse` hook. It refuses a file long before V8 would give up. */
+/**
+ * The `beforeParse` hook. It refuses a file long before V8 would give up.
+ *
+ * @throws FileFormatError if the heap is nearly full
+ */
 export function watchHeap(file: string, bytes: number): void {
   const old = getHeapSpaceStatistics().filter(({ space_name }) => !space_name.startsWith('new_'));
   // Reserve three times the piece's size: once for its text, and twice for the parsed objects.

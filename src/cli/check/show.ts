@@ -39,6 +39,7 @@ const SINGLE_NAMES =
   'each operation counts as a transaction; T4 is the one that was called at event 4, counted from 0';
 const STREAM_HINT = 'without --stream, later answers help, so more can be decided';
 
+/** Formats the result for a single history, line by line. */
 export function formatResult(entry: PathResult): string[] {
   if ('run' in entry) return verdictLines(entry.run);
   const reading = entry.reading === undefined ? [] : [entry.reading];
@@ -60,7 +61,11 @@ export function formatResult(entry: PathResult): string[] {
   ];
 }
 
-/** @param file the file that this object is for, if the history has several */
+/**
+ * Converts a result to the object that `--json` prints.
+ *
+ * @param file the file that this object is for, if the history has several
+ */
 export function toJson(entry: PathResult, file: string = entry.file): object {
   const named = entry.files === undefined ? entry : { ...entry, file };
   if ('run' in named) {
@@ -93,6 +98,7 @@ export function indent(lines: readonly string[]): string[] {
   return lines.map((line) => `  ${line}`);
 }
 
+/** Returns the lines that go below the verdict. */
 export function describeDetails(entry: PathResult): string[] {
   if ('run' in entry) return entry.verdict === 'valid' ? [] : verdictLines(entry.run);
   if (!('result' in entry)) return [entry.problem];
@@ -108,6 +114,7 @@ export function describeForPage(entry: CheckedFile): string[] {
   return [...describeEvidence(entry), ...details, ...reading];
 }
 
+/** Says where the violation is, and which flags might resolve it. */
 function describeViolation(entry: CheckedFile): string[] {
   const violation = findViolation(entry.result);
   // An anomaly names its transactions itself.
@@ -158,6 +165,7 @@ function explain({ files, details, result }: CheckedFile): string[] {
   ];
 }
 
+/** Says why a verdict is inconclusive or weak, and how the file was read. */
 function describeCaveats(entry: CheckedFile): string[] {
   const { result, evidence, file } = entry;
   const lines: string[] = [];
@@ -177,6 +185,7 @@ type Violation = Pick<Counterexample, 'key' | 'violatingOperation'>;
 /** A longer initial value is not suggested, because nobody would type it. */
 const MAX_VALUE_LENGTH = 80;
 
+/** Suggests flags for a violation that may be caused by the wrong model or initial value. */
 function suggestFlags(checked: CheckedHistory, violation: Violation): string[] {
   return [
     ...(checked.details.readsAppendedStrings
@@ -187,6 +196,7 @@ function suggestFlags(checked: CheckedHistory, violation: Violation): string[] {
   ];
 }
 
+/** Explains why a Jepsen history that passes in Knossos is a violation here. */
 function suggestKnossosModel(
   { format, history, result }: CheckedHistory,
   { violatingOperation }: Violation,
@@ -198,6 +208,7 @@ function suggestKnossosModel(
   return [`${why}; for its rules, pass --model knossos-cas-register`];
 }
 
+/** Suggests `--initial-value` if data from before the test would explain the wrong answer. */
 export function suggestInitialValue(
   { history, result }: Pick<CheckedHistory, 'history' | 'result'>,
   violation: Violation,
@@ -219,8 +230,10 @@ export function suggestInitialValue(
   return [any, `if keys start with ${text} in this test, pass --initial-value ${word}`];
 }
 
+/** The result of a whole history or of a stream. */
 type ShownResult = Omit<Result, 'results' | 'counterexample'>;
 
+/** Describes what the reader guessed or ignored. */
 function describeReading({
   format,
   notes,
@@ -244,6 +257,7 @@ function describeReading({
   ];
 }
 
+/** For a valid history, says how many answers actually tested the store. */
 function describeEvidence({ result, evidence }: CheckedHistory): string[] {
   const { answers, writtenValues, acquisitions } = evidence;
   if (result.verdict !== 'valid' || writtenValues + acquisitions === 0) return [];
@@ -251,6 +265,7 @@ function describeEvidence({ result, evidence }: CheckedHistory): string[] {
   return [`${acquisitions || writtenValues} of ${plural(answers, 'answer')} ${what}`];
 }
 
+/** Lists the reasons why a history without a violation may prove less than it seems to. */
 function describeWeakness({ result, evidence, notes, format }: CheckedHistory): string[] {
   const lines = describeUncheckedCas(result);
   if (result.verdict === 'violation') return lines;
@@ -288,6 +303,7 @@ function listSome(names: readonly string[]): string {
   return names.slice(0, MAX_LISTED_NAMES).join(', ') + (more > 0 ? ` and ${more} more` : '');
 }
 
+/** Formats counts as `word (count)`, most frequent first. */
 function listCounts(counts: Readonly<Record<string, number>>): string {
   const sorted = Object.entries(counts).sort(([, a], [, b]) => b - a);
   return listSome(sorted.map(([word, count]) => `${word} (${count})`));

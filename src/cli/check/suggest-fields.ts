@@ -20,15 +20,18 @@ import { messageOf } from '../../base/errors.ts';
 import { checkFiles } from './check-files.ts';
 import { type Guess, guessFields } from './guess-fields.ts';
 
+/** The arguments that a suggestion changes. */
 interface ChangedArguments {
   readonly fields?: string;
   readonly model?: string;
   readonly file?: readonly string[];
 }
 
+/** The command that the user ran. */
 export interface Invocation {
   readonly paths: readonly string[];
   readonly settings: CheckSettings;
+  /** Returns the user's command line with some arguments changed. */
   readonly formatCommand: (changes: ChangedArguments) => string;
 }
 
@@ -54,8 +57,11 @@ const JEPSEN_MODELS: readonly (readonly [operations: string[], model: string, ot
   ];
 
 /**
- * A complete command is suggested only after it has been tried.
+ * Suggests a `--fields` flag for refused files whose events have unusual field names or paths. A
+ * complete command is suggested only after it has been tried.
+ *
  * @param beginning the first lines of the input, for a pipe that cannot be read again
+ * @returns null if there is nothing to suggest
  */
 export async function suggestFields(
   failure: Failure,
@@ -91,6 +97,7 @@ export async function suggestFields(
   return isNews ? `with ${flag} the problem is: ${problem}` : null;
 }
 
+/** Suggests the model that Jepsen uses for the operations of a file, if the user named none. */
 async function suggestJepsenModel({ error }: Failure, { settings, formatCommand }: Invocation) {
   if (!(error instanceof FileFormatError && hasKind(error, 'invalid event'))) return null;
   if ((settings.model ?? settings.consistency) !== undefined || !isRegularFile(error.file))
@@ -109,6 +116,7 @@ async function suggestJepsenModel({ error }: Failure, { settings, formatCommand 
   return `for Jepsen's rules, run: ${formatCommand({ model })}${others ? ` (other tests need ${others})` : ''}`;
 }
 
+/** Returns the error of a single refused file, extended with a command that may read the file. */
 export async function addSuggestion(failure: Failure, invocation: Invocation): Promise<unknown> {
   const { error } = failure;
   if (!(error instanceof FileFormatError) || hasKind(error, 'out of memory')) return error;

@@ -4,10 +4,16 @@ import type { PathResult } from './check-files.ts';
 import { describeDetails, formatName, indent, TRUNCATED } from './show.ts';
 
 const COLUMNS = ['verdict', 'operations', 'objects', 'read ms', 'check ms', 'engine', 'file'];
+/** These columns are right-aligned. */
 const NUMERIC_COLUMNS: ReadonlySet<string> = new Set(COLUMNS.slice(1, 5));
 /** The columns to keep if the terminal is too narrow for all. */
 const NARROW_COLUMNS: ReadonlySet<string> = new Set(['verdict', 'operations', 'file']);
 
+/**
+ * Formats the results of several histories as a table, followed by the details of each.
+ *
+ * @param columns the width of the terminal
+ */
 export function formatTable(
   all: readonly PathResult[],
   columns: number = Number.POSITIVE_INFINITY,
@@ -45,6 +51,7 @@ function toRow(one: PathResult): string[] {
   return [one.verdict, ...numbers.map(String), engine, name];
 }
 
+/** Says why files were merged or checked alone, with one line for each distinct reason. */
 function describeReadings(all: readonly PathResult[]): string[] {
   const alike = new Map<string, PathResult[]>();
   for (const one of all) {

@@ -6,7 +6,7 @@ import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import type { PathResult } from './check-files.ts';
 import { describeForPage, formatName } from './show.ts';
 
-/** Checking a file again replaces its page. */
+/** The default folder for pages. Checking a file again replaces its page. */
 const FOLDER = join('results', 'checks');
 const MAX_NAME_LENGTH = 100;
 /**
@@ -17,10 +17,15 @@ const MAX_OPERATIONS = 1_000_000;
 const MAX_UNREQUESTED = 20_000;
 
 /**
- * Without `file`, only a violation or an unexplained answer gets a page, and write errors are
- * ignored.
+ * Writes the HTML page of a result. Without `file`, only a violation or an unexplained answer gets
+ * a page, and write errors are ignored.
+ *
+ * @param file the path that the user asked for
  * @param command the command that repeats the check
  * @param model a custom model, which may word its operations and states
+ * @returns the path of the page, or null if none was written
+ * @throws UsageError if a requested page is impossible for this history
+ * @throws HarnessError if a requested page cannot be written
  */
 export async function writePage(
   entry: PathResult,

@@ -4,6 +4,13 @@ import { forReader } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
 import { DEFINITION_FILE } from '../../systems/definition-file.ts';
 
+/**
+ * The folder of the project's store: the one that the user named, the project itself, or a folder
+ * directly below.
+ *
+ * @param flag the flag of `init` that needs a store
+ * @throws UsageError if there is none, or if there are several
+ */
 export function findStore(project: string, flag: string, given?: string): string {
   const isStore = (folder: string) => existsSync(join(project, folder, DEFINITION_FILE));
   if (given !== undefined) {

@@ -16,21 +16,28 @@ import { workflowText } from './workflow-text.ts';
 /** The largest number of jobs that GitHub allows in a matrix. */
 const MAX_MACHINES = 256;
 
-/** Paths are relative to the project. */
+/** What was written. Paths are relative to the project. */
 export interface NewWorkflow {
   readonly file: string;
+  /** The folder of the store that it tests. */
   readonly store: string;
   /** A file that must also be in the repository; null if there is none. */
   readonly packageFile: string | null;
+  /** The command that builds the store before each night; null if there is none. */
   readonly build: string | null;
   /** For a store on Kubernetes: the context that the workflow's kubeconfig must have. */
   readonly context: string | undefined;
 }
 
 /**
+ * Writes a GitHub workflow that tests a store every night.
+ *
+ * @param project the folder of the npm project
+ * @param machines how many machines share the work of a night
  * @param givenStore the folder with its `splitbrain.yaml`, relative to the project; by default the
- * only one there
+ *   only one there
  * @param givenBuild the command that builds the store; by default, it is derived from its files
+ * @throws UsageError if the file exists, or the workflow would not work
  */
 export function initGitHub(
   project: string,
@@ -62,13 +69,16 @@ export function initGitHub(
   return { file, store, packageFile, build, context };
 }
 
+/** Undefined unless the store runs on Kubernetes. */
 function readContext(file: string): string | undefined {
   return 'kubernetes' in Object(new YamlFile(file).text)
     ? readKubernetesDefinition(file).kubernetes.context
     : undefined;
 }
 
+/** An npm project, as a CI system finds it after a checkout. */
 interface Project {
+  /** The root of the Git repository. */
   readonly root: string;
   /** Path from there to the project; empty if they are the same. */
   readonly folder: string;
@@ -79,6 +89,8 @@ interface Project {
 const INSTALL = 'Install it with: npm install --save-dev ./splitbrain-….tgz';
 
 /**
+ * Reads the project in a folder.
+ *
  * @throws UsageError if `npm ci` in a fresh checkout would not install splitbrain. `npx splitbrain`
  * would then run any package that has this name in the registry.
  */
@@ -105,6 +117,10 @@ function findProject(folder: string): Project {
   );
 }
 
+/**
+ * The closest folder, from `folder` upwards, that is the root of a Git repository; null if there is
+ * none.
+ */
 function findRepositoryRoot(folder: string): string | null {
   if (existsSync(join(folder, '.git'))) return folder;
   const above = dirname(folder);
@@ -114,9 +130,11 @@ function findRepositoryRoot(folder: string): string | null {
 /**
  * The command that builds the program of a store after a checkout. Null if there is nothing to
  * build.
+ *
  * @param project the folder in which the command will run
  * @param store the folder with the `splitbrain.yaml`, relative to the project
  * @param root the root of the repository
+ * @throws UsageError if a checkout would lack the program, and we do not know how to build it
  */
 function findBuild(project: string, store: string, root: string): string | null {
   const folder = resolve(project, store);

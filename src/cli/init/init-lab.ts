@@ -13,9 +13,11 @@ const ORIGIN = join(COPY, 'copied-from');
 const PROGRAM = 'raft.wasm';
 
 /**
- * Copies the Raft of a lab of MIT's course 6.5840 into a folder, with all that makes it a node. The
- * lab is only read. A second call renews the copy, and keeps the `splitbrain.yaml`.
+ * Copies the Raft of a lab of MIT's course 6.5840 into a folder, with all that makes it a node.
+ * The lab is only read. A second call renews the copy, and keeps the `splitbrain.yaml`.
+ *
  * @returns the folder of the lab's Raft
+ * @throws UsageError if there is no Raft, or the folder has other files
  */
 export function prepareLab(folder: string, lab: string): string {
   const raft = findRaft(lab);
@@ -39,6 +41,7 @@ export function prepareLab(folder: string, lab: string): string {
   return raft;
 }
 
+/** Whether a folder is new, or was prepared before. */
 function canPrepare(folder: string): boolean {
   if (!existsSync(folder) || readdirSync(folder).length === 0) return true;
   if (existsSync(join(folder, COPY))) return readLabPath(folder) !== null;
@@ -53,7 +56,12 @@ export function readLabPath(folder: string): string | null {
   return existsSync(file) ? readFileSync(file, 'utf8').trim() : null;
 }
 
-/** @returns the path of the program */
+/**
+ * Compiles a prepared lab to WebAssembly.
+ *
+ * @returns the path of the program
+ * @throws UsageError if Go is missing, or with the errors of the compiler
+ */
 export async function buildLab(folder: string): Promise<string> {
   const [copy, program] = [join(folder, COPY), join(folder, PROGRAM)];
   // After a failed build, a run must not test the previous version.

@@ -38,6 +38,11 @@ type Files = Map<string, string>;
 /** Users name the repository, its folder `src`, or the package. It is `raft1` since 2025. */
 const RAFT_FOLDERS = ['.', 'raft1', 'raft', 'src/raft1', 'src/raft'];
 
+/**
+ * Finds the package with the Raft of a lab.
+ *
+ * @throws UsageError if there is none
+ */
 export function findRaft(lab: string): string {
   const hasMake = (folder: string) => {
     return [...readSources(folder).values()].some((text) => /^func Make\(/m.test(text));

@@ -1,5 +1,6 @@
 import { stringify } from 'yaml';
 
+/** What a workflow tests, and where. */
 export interface WorkflowParts {
   /** Path from the root of the repository to the npm project; empty if they are the same. */
   readonly folder: string;
@@ -7,12 +8,15 @@ export interface WorkflowParts {
   readonly target: readonly string[];
   /** How many machines share the work of a night. */
   readonly machines: number;
+  /** The command that builds the store, if it needs one. */
   readonly build?: string | null;
+  /** The context of a store on Kubernetes. */
   readonly context?: string | undefined;
 }
 
 export const BUDGET = '90m';
 
+/** A GitHub workflow that tests a store every night. */
 export function workflowText(parts: WorkflowParts): string {
   const { folder, machines, context } = parts;
   const workflow = {
@@ -34,6 +38,7 @@ export function workflowText(parts: WorkflowParts): string {
   return `# Tests every night what the store promises. Written by: splitbrain init --github\n${text}`;
 }
 
+/** A part of a workflow, as GitHub documents it. */
 type Part = Readonly<Record<string, unknown>>;
 
 const MACHINE = { 'runs-on': 'ubuntu-latest' };
@@ -49,11 +54,13 @@ echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
 `,
 };
 
+/** One machine does the whole night. */
 function makeSingleJob(parts: WorkflowParts): Part {
   const run = nightly(parts, '--budget "$BUDGET"');
   return { night: { ...MACHINE, steps: [...prepare(parts), run, ...keep(parts)] } };
 }
 
+/** Several machines share the night. Another job then makes one page of their results. */
 function makeShardedJobs(parts: WorkflowParts): Part {
   const { machines, folder } = parts;
   const shard = Array.from({ length: machines }, (_, i) => `${i + 1}/${machines}`);
@@ -137,6 +144,7 @@ function memory(folder: string): Part {
   };
 }
 
+/** An expression that GitHub replaces by its value. */
 function expression(name: string): string {
   return `\${{ ${name} }}`;
 }

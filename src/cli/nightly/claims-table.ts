@@ -4,6 +4,10 @@ import { describeOtherRuns } from '../../report/night/tally.ts';
 import { stringWidth } from '../terminal/string-width.ts';
 import { alignColumns } from '../terminal/table.ts';
 
+/**
+ * The claims of a store with their evidence. In a narrow terminal, the evidence of each claim
+ * stands below its name.
+ */
 export function claimLines(claims: readonly ClaimRow[], columns: number): readonly string[] {
   const rows = claims.map((claim) => [stateText(claim), claim.name, evidenceText(claim)]);
   const lines = alignColumns(rows, Number.POSITIVE_INFINITY);
@@ -20,6 +24,7 @@ export function stateText({ state, isViolationExpected }: ClaimRow): string {
   return state === 'refuted' && isViolationExpected ? 'refuted, as expected' : state;
 }
 
+/** The evidence for the state, or what is missing for it. */
 export function evidenceText(claim: ClaimRow): string {
   const others = describeOtherRuns(claim);
   return others === '' ? describeRuns(claim) : `${describeRuns(claim)} (${others})`;

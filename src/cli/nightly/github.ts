@@ -5,6 +5,7 @@ import { tellLine } from '../terminal/print.ts';
 import { claimsTable, plainText } from './markdown.ts';
 import { inconclusiveLines } from './night-view.ts';
 
+/** In GitHub Actions, shows the result of a night on the page of the workflow run. */
 export function tellGitHub(page: NightPage): void {
   if (process.env.GITHUB_ACTIONS !== 'true') return;
   for (const line of annotationsOf(page)) tellLine(line);
@@ -12,6 +13,10 @@ export function tellGitHub(page: NightPage): void {
   if (summary !== undefined) appendFileSync(summary, summarizeScenario(page));
 }
 
+/**
+ * Workflow commands that make annotations: an error for each failure, and a warning about
+ * inconclusive runs.
+ */
 export function annotationsOf(page: NightPage): readonly string[] {
   const doubts = inconclusiveLines(page).map((line) => line.trim());
   const warnings =
@@ -42,6 +47,7 @@ function annotation(level: 'error' | 'warning', title: string, text: string): st
   return `::${level} title=${property}::${escaped(text)}`;
 }
 
+/** Markdown for the page of the workflow run. */
 export function summarizeScenario(page: NightPage): string {
   const { system, sentence, claims, failures } = page;
   const doubts = inconclusiveLines(page).map(

@@ -17,6 +17,7 @@ const INTERVAL_MS = { terminal: 500, log: 60_000 } as const;
 /** The page lists all failures. */
 const MAX_FAILURES = 5;
 
+/** What a night prints while it goes on, and at its end. */
 export class NightView {
   readonly #isSilent: boolean;
   readonly #isLive = process.stdout.isTTY;
@@ -50,6 +51,7 @@ export class NightView {
     this.say(`Continuing ${folder} after ${plural(this.#runs, 'run')}${again}`);
   }
 
+  /** Shows a run in a line of its own if it is the first that failed in this way. */
   show(job: Job, claim: Claim, result: RunResult): void {
     const { verdict, sentence, what, operations } = result;
     this.#runs++;
@@ -68,6 +70,7 @@ export class NightView {
     this.#showProgress();
   }
 
+  /** Removes the line that is kept up to date. */
   clear(): void {
     if (this.#isLive && !this.#isSilent) clearLiveLine();
   }
@@ -95,6 +98,7 @@ export class NightView {
   }
 }
 
+/** The failures, each with the command that repeats it, and then those that no longer occur. */
 export function failureLines(failures: readonly FailureRow[]): readonly string[] {
   const open = failures.filter(({ status }) => status !== 'fixed');
   const fixed = failures.filter(({ status }) => status === 'fixed');
@@ -106,6 +110,7 @@ export function failureLines(failures: readonly FailureRow[]): readonly string[]
   ];
 }
 
+/** How many runs were inconclusive, and the most frequent reasons with their seeds. */
 export function inconclusiveLines(
   page: Pick<NightPage, 'inconclusive' | 'nights'>,
 ): readonly string[] {

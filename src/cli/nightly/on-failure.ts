@@ -7,6 +7,7 @@ import { tell } from '../terminal/print.ts';
 /** A command that hangs must not keep the night alive. */
 const TIME_LIMIT_MS = 60_000;
 
+/** What went wrong in a night. */
 interface Trouble {
   readonly verdict: 'violation' | 'error';
   readonly sentence: string;
@@ -15,6 +16,12 @@ interface Trouble {
   readonly index: string | null;
 }
 
+/**
+ * Waits for a night, and runs the user's command if somebody has to know about it: after a
+ * violation or an error, and if the night could not start.
+ *
+ * @param command undefined if the user named none
+ */
 export async function notifyAfter(
   command: string | undefined,
   night: () => Promise<NightOutcome>,

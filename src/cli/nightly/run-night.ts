@@ -17,7 +17,7 @@ import { NightView } from './night-view.ts';
 import { NIGHT_DURATION, type NightlyArguments } from './options.ts';
 import { type ClaimedStore, readStore, repeatCommand } from './store.ts';
 
-/** `isStopped` says whether a signal ended it. */
+/** Runs a night or a shard, and prints how it goes. `isStopped` says whether a signal ended it. */
 export async function runAndShow(
   args: NightlyArguments,
   shard: Shard | undefined,
@@ -76,6 +76,11 @@ function nightCommand({
   return forFile.command('nightly', ...words);
 }
 
+/**
+ * Where the runs of a night take place.
+ *
+ * @throws UsageError if the user requires Docker, and it does not work
+ */
 async function chooseSystems(
   store: ClaimedStore,
   docker: NightlyArguments['docker'],

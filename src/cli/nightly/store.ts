@@ -13,17 +13,22 @@ import { loadSystem } from '../../systems/load-system.ts';
 import { commandOf } from '../options.ts';
 import { SETTING_OPTIONS } from '../run/target.ts';
 
+/** A store and its claims. */
 export interface ClaimedStore extends StoreIdentity {
   /** The folder or file that the user named; missing for the bundled store. */
   readonly path?: string;
   readonly system: System;
   readonly claims: readonly Claim[];
+  /** The file that has the claims. */
   readonly file: string;
 }
 
 /**
+ * Reads the claims about a store.
+ *
  * @param path the folder with a `splitbrain.yaml`, which describes a store, or has nothing but the
  *   name of the bundled store and claims about it. Default: the claims that come with splitbrain
+ * @throws UsageError that names the file, the line and the fix
  */
 export async function readStore(path?: string): Promise<ClaimedStore> {
   const file = definitionFile(path ?? packageFolder());
@@ -41,6 +46,7 @@ export async function readStore(path?: string): Promise<ClaimedStore> {
   };
 }
 
+/** The command that repeats a run of a night. */
 export function repeatCommand(
   { path, definition }: Pick<ClaimedStore, 'path' | 'definition'>,
   { settings, faults, scenario, consistency, workload }: Claim,

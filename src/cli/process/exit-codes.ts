@@ -1,5 +1,6 @@
 import type { Verdict } from '../../run/records/results.ts';
 
+/** The exit codes of commands that end with a verdict. */
 export const EXIT_CODES: Readonly<Record<Verdict, number>> = {
   valid: 0,
   violation: 1,

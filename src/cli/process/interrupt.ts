@@ -26,6 +26,7 @@ export function stopOnSignal(cluster: Cluster): void {
 /** `timeout` and npm send the same signal twice. A person takes longer to press Ctrl-C again. */
 const SAME_SIGNAL_MS = 100;
 
+/** What the user is told after the first and the second signal. */
 interface StopTexts {
   readonly first: string;
   readonly second: string;
@@ -61,11 +62,13 @@ export class Interrupt {
     process.on('SIGHUP', this.#onHangup);
   }
 
+  /** Sets the cluster to remove if the process must end at once. */
   watch(cluster: Cluster): void {
     this.#cluster = cluster;
     setLastAction(() => cluster.stop());
   }
 
+  /** Gives signals their usual effect again. */
   release(): void {
     process.off('SIGINT', this.#onSignal);
     process.off('SIGTERM', this.#onSignal);

@@ -1,8 +1,12 @@
+/** Time limit for removing the cluster after an unexpected error. */
 const TIME_LIMIT_MS = 60_000;
 
 let lastAction: (() => Promise<void>) | null = null;
 let ending: Promise<boolean> | null = null;
 
+/**
+ * Sets what must be done before an uncaught error ends the process, such as removing containers.
+ */
 export function setLastAction(action: () => Promise<void>): void {
   lastAction = action;
 }

@@ -15,6 +15,11 @@ import { describeResult, type ListedRun, listSingleRuns } from '../../run/record
 
 const COLUMNS = [{ title: 'Verdict' }, { title: 'Started' }, { title: 'Result' }];
 
+/**
+ * The page that links to all nights and single runs in a results folder, the latest first.
+ *
+ * @throws UsageError if the folder cannot be read
+ */
 export function frontPage(results: string): string {
   const nights = listNights(results).reverse();
   const runs = listSingleRuns(results).reverse();
@@ -43,6 +48,7 @@ export function frontPage(results: string): string {
   });
 }
 
+/** Of these nights, the first of each store that has claims. */
 function latestOfEachStore(nights: readonly ListedNight[]): readonly ListedNight[] {
   const tested = nights.filter(({ claims }) => claims.length > 0);
   return [...new Map(tested.toReversed().map((night) => [night.store, night])).values()];
@@ -97,7 +103,7 @@ function runRow(listed: ListedRun): Row {
   };
 }
 
-/** The page may not have been written yet. */
+/** A link to a page in the folder of a run or night. The page may not have been written yet. */
 function link(folder: string, page: string, text: string): Html {
   if (!existsSync(join(folder, page))) return text;
   return h('a', { href: `${encodeURIComponent(basename(folder))}/${page}` }, text);

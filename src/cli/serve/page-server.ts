@@ -22,13 +22,16 @@ const HEADERS = {
     "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
 };
 
+/** A server of the pages in a results folder. */
 export interface PageServer {
   readonly url: string;
   close(): void;
 }
 
 /**
- * The folder may not exist yet.
+ * Shows the nights and reports in a results folder to browsers on this machine. The folder may not
+ * exist yet.
+ *
  * @param port 0 for any free port
  * @throws Error with the code EADDRINUSE if another process uses the port
  */
@@ -74,6 +77,7 @@ async function answer(
   }
 }
 
+/** A request that gets no page, with the HTTP status and the reason. */
 interface Refusal {
   readonly status: number;
   readonly reason: string;
@@ -128,6 +132,7 @@ function findFile(results: string, path: string): string | null {
   }
 }
 
+/** Whether it names an entry of a folder, and nothing else on any system. */
 function isPlainName(segment: string): boolean {
   return segment !== '' && !segment.startsWith('.') && !/[\\/:\0]/.test(segment);
 }

@@ -19,6 +19,7 @@ export function printLine(line: string): void {
   process.stdout.write(`${colorStatus(visible(line))}\n`);
 }
 
+/** Prints a page of HTML or Markdown with the lines that it has. */
 export function printPage(page: string): void {
   process.stdout.write(`${visibleLines(page)}\n`);
 }
@@ -44,6 +45,11 @@ export class ReaderGone extends Error {
   override readonly name = 'ReaderGone';
 }
 
+/**
+ * Writes a line of a listing that may be very long.
+ *
+ * @throws ReaderGone if an earlier line could not be delivered
+ */
 export function printWhileRead(line: string): void {
   if (process.stdout.errored) throw new ReaderGone('the reader of standard output has gone');
   printLine(line);
@@ -74,6 +80,7 @@ function colorStatus(text: string): string {
 
 const CLEAR = '\r\u001B[K';
 
+/** Shows a line on the terminal that the next call replaces. */
 export function showLiveLine(line: string): void {
   process.stdout.write(CLEAR + truncate(visible(line), columnsOf(process.stdout) - 1));
 }

@@ -12,12 +12,14 @@ const LINE_INTERVAL_MS = 5000;
 const BAR_INTERVAL_MS = 100;
 const BAR_WIDTH = 10;
 
+/** Shows how far a run has got. */
 export interface ProgressView {
   show(progress: Progress): void;
-  /** What is printed next starts on its own line. */
+  /** Ends the view. What is printed next starts on its own line. */
   end(): void;
 }
 
+/** A live bar on a terminal, otherwise plain lines; nothing if it should be silent. */
 export function progressView(isSilent: boolean, output: NodeJS.WriteStream): ProgressView {
   if (isSilent) return { show: () => {}, end: () => {} };
   return output.isTTY ? barView(output) : lineView(output);

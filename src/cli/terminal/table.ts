@@ -5,8 +5,10 @@ import { truncate } from './text.ts';
 const GAP = '  ';
 
 /**
- * All rows have the same number of cells.
+ * Aligns the cells of a table. All rows have the same number of cells.
+ *
  * @param columns the last cell of a row is truncated to fit into this width
+ * @param rightAligned the indices of the columns that hold numbers
  */
 export function alignColumns(
   rows: readonly (readonly string[])[],

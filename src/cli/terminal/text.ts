@@ -5,6 +5,7 @@ const DEFAULT_WIDTH = 80;
 /** Longer lines are tiring to read. */
 const MAX_TEXT_WIDTH = 100;
 
+/** Columns of the terminal that a stream goes to. A file or a pipe has no limit. */
 export function columnsOf(stream: NodeJS.WriteStream): number {
   if (!stream.isTTY) return Number.POSITIVE_INFINITY;
   // Some pseudo-terminals report a width of 0.
@@ -22,6 +23,7 @@ function fits(text: string, columns: number): boolean {
   return columns === Number.POSITIVE_INFINITY || stringWidth(text) <= columns;
 }
 
+/** Shortens a text to this many columns; the last one then has an ellipsis. */
 export function truncate(text: string, columns: number): string {
   if (fits(text, columns)) return text;
   let start = '';

@@ -43,6 +43,7 @@ interface WithOptions {
   };
 }
 
+/** Offers nothing where a file, a folder or a free value belongs, and leaves the rest to yargs. */
 export function completeWith(parser: Argv, args: readonly string[]): void {
   const complete = (
     current: string,

@@ -5,7 +5,12 @@ import { notOneOf } from './one-of.ts';
 /** Names that differ in more characters than this, or in more than half of them, are not typos. */
 const MAX_TYPO_DISTANCE = 4;
 
-/** @param help the help page of the command that it names */
+/**
+ * Rewrites an error message of yargs: what is wrong with the command line, and what to do.
+ *
+ * @param args the command line
+ * @param help the help page of the command that it names
+ */
 export function explainUsageError(message: string, args: readonly string[], help: string): string {
   const command = /^Did you mean (.+)\?$/.exec(message)?.[1];
   if (command !== undefined) {
@@ -61,6 +66,7 @@ function usageIn(help: string): string {
   return (help.split('\n')[0] ?? '').replace(/^Usage: /, '');
 }
 
+/** The words of the command that a help page is about: none, `run`, or `wal print`. */
 function commandIn(help: string): readonly string[] {
   const words = usageIn(help).split(' ').slice(1);
   const end = words.findIndex((word) => /^[-<[]/.test(word));

@@ -1,14 +1,17 @@
 import type { Argv, InferredOptionTypes, Options } from 'yargs';
 import { forReader } from '../../base/command-line.ts';
 
+/** The top of a command's help page. */
 export interface Introduction {
   /** The command with its arguments, as in `check <file..> [options]`. */
   readonly usage: string;
+  /** What the command does, in sentences. */
   readonly about: string;
   /** The words of an example, without the program's name. */
   readonly example: readonly string[];
 }
 
+/** Where runs keep their records. */
 export const RESULTS_OPTION = {
   type: 'string',
   default: 'results',
@@ -34,6 +37,7 @@ interface Configurable<T> {
   usageConfiguration(configuration: { readonly 'hide-types': boolean }): Argv<T>;
 }
 
+/** Starts a command's help page with what the command does and an example. */
 export function introduce<T>(yargs: Argv<T>, { usage, about, example }: Introduction): Argv<T> {
   const text = `Usage: $0 ${usage}\n\n${about}\n\nExample: ${forReader.command(...example)}`;
   // The column for types and defaults would take half of a narrow terminal. `describeOptions`
@@ -42,7 +46,10 @@ export function introduce<T>(yargs: Argv<T>, { usage, about, example }: Introduc
   return configurable.usageConfiguration({ 'hide-types': true });
 }
 
-/** A flag is off by default, which needs no mention. */
+/**
+ * Adds the defaults of options to their descriptions, and lists the options above the global ones.
+ * A flag is off by default, which needs no mention.
+ */
 export function describeOptions<T extends Readonly<Record<string, Options>>>(
   options: T,
   group = 'Options:',
@@ -57,6 +64,7 @@ export function describeOptions<T extends Readonly<Record<string, Options>>>(
   return Object.fromEntries(entries) as T;
 }
 
+/** Makes options apply to a command, but not to its subcommands, such as `nightly merge`. */
 export function onlyHere(options: Readonly<Record<string, Options>>): Record<string, Options> {
   const entries = Object.entries(options).map(([name, option]) => [
     name,

@@ -14,6 +14,7 @@ import { introduce } from './help.ts';
 const ABOUT =
   'Test whether a replicated store stays linearizable when the network splits, machines die and clocks lie. Linearizable means: every operation seems to happen at one moment between its call and its answer.';
 
+/** Parses any command line, and runs its command. */
 export async function parseAndRun(args: readonly string[]): Promise<void> {
   if (isCompletion(args)) return await complete(withoutEqualSigns(args));
   const parser = await parserFor(args);

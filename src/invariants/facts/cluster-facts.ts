@@ -131,6 +131,7 @@ export class ClusterFacts {
     }
   }
 
+  /** Does the checks that need the traces of all nodes. */
   finish({ hasTrueTime, isComplete }: TraceContext): void {
     // An observed log is known only by its end, so the last commit of a term stands for all of them.
     const commits = this.#leaderCommits.filter(

@@ -5,11 +5,13 @@ import type { Findings } from '../finding.ts';
 type Vote = TraceLine & { readonly ev: 'vote' };
 type Install = TraceLine & { readonly ev: 'install' };
 
+/** One half of a configuration in which only `count` voters agreed, so there was no majority. */
 interface HalfWithoutMajority {
   readonly voters: readonly NodeId[];
   readonly count: number;
 }
 
+/** The configuration of a cluster in which all nodes vote. */
 export function allVoting(nodes: readonly NodeId[]): VoterConfiguration {
   return { voters: nodes.toSorted((a, b) => a - b), outgoing: [], learners: [] };
 }
@@ -55,6 +57,10 @@ function differences(one: readonly NodeId[], other: readonly NodeId[]): number {
   return missing(one, other) + missing(other, one);
 }
 
+/**
+ * Checks that the right voters elected each leader, and that snapshots have the log's
+ * configuration.
+ */
 export class ConfigurationFacts {
   readonly #findings: Findings;
   /** By term, then by voter. */
@@ -78,18 +84,22 @@ export class ConfigurationFacts {
     if (!ofTerm.has(line.node)) ofTerm.set(line.node, line);
   }
 
+  /** @param configuration the one in the new leader's log */
   addElection(configuration: VoterConfiguration, line: TraceLine): void {
     this.#elections.push({ configuration, line });
   }
 
+  /** @param configuration undefined if the entry does not change it */
   addCommit(index: number, configuration: VoterConfiguration | undefined, line: TraceLine): void {
     if (configuration !== undefined) this.#committed.set(index, { configuration, line });
   }
 
+  /** A node received a snapshot from its leader. */
   addInstall(line: Install): void {
     this.#installs.push(line);
   }
 
+  /** Does the checks that need the traces of all nodes. */
   finish(hasTrueTime: boolean): void {
     this.#checkInstalls();
     this.#checkElections(hasTrueTime);

@@ -7,11 +7,14 @@ import type { TraceLine } from '../events.ts';
  */
 type SyncSteps = { readonly index: number; readonly line: TraceLine }[];
 
+/** Records when log entries reached the disk of each node. */
 export class DiskFacts {
   /** By node, then by term. */
   readonly #synced = new Map<NodeId, Map<number, SyncSteps>>();
+  /** The last event of each node about its disk. */
   readonly #lastReport = new Map<NodeId, TraceLine>();
 
+  /** A node reported how much of its log is on its disk. */
   addReport(line: TraceLine): void {
     this.#lastReport.set(line.node, line);
   }
@@ -25,10 +28,15 @@ export class DiskFacts {
     if (index > (steps.at(-1)?.index ?? 0)) steps.push({ index, line });
   }
 
+  /**
+   * The first event after which a node had the entry of `term` at `index` on its disk; null if
+   * there is none.
+   */
   findSync(node: NodeId, term: number, index: number): TraceLine | null {
     return firstReaching(this.#synced.get(node)?.get(term) ?? [], index)?.line ?? null;
   }
 
+  /** The last sync of an entry of `term` up to this time. */
   findLastSync(node: NodeId, term: number, time: number): SyncSteps[number] | undefined {
     return this.#synced
       .get(node)
@@ -47,6 +55,7 @@ export class DiskFacts {
   }
 }
 
+/** The first step that reaches `index`, by binary search. */
 function firstReaching(steps: SyncSteps, index: number): SyncSteps[number] | null {
   let low = 0;
   let high = steps.length;

@@ -11,6 +11,7 @@ const UPTIME_STEP_MS = 10;
  */
 export class LeaseFacts {
   readonly #findings: Findings;
+  /** The last use of the lease of each term. */
   readonly #lastUses = new Map<number, TraceLine>();
   /** The boot ids that nodes reported; undefined for a node that did not. */
   readonly #bootIds = new Set<string | undefined>();
@@ -23,6 +24,7 @@ export class LeaseFacts {
     this.#bootIds.add(bootId);
   }
 
+  /** A leader answered reads without asking a majority, because its lease was valid. */
   addUse(line: TraceLine): void {
     const known = this.#lastUses.get(line.term);
     // At most one node has the lease of a term, and its trace is read in order.
@@ -31,6 +33,7 @@ export class LeaseFacts {
     }
   }
 
+  /** @param elections the events in which nodes became leader */
   finish(elections: readonly TraceLine[], hasTrueTime: boolean): void {
     // In a sandbox such as gVisor, each container has its own kernel, and uptimes cannot be compared.
     const isOneKernel = this.#bootIds.size === 1 && !this.#bootIds.has(undefined);

@@ -14,6 +14,7 @@ interface SnapshotLabel {
   readonly line: TraceLine;
 }
 
+/** Checks that snapshots match the log and the state, and that no command is applied twice. */
 export class SnapshotFacts {
   readonly #findings: Findings;
   readonly #states: SnapshotState[] = [];
@@ -26,10 +27,12 @@ export class SnapshotFacts {
     this.#findings = findings;
   }
 
+  /** The snapshot of entry `index` has a state with this hash. */
   addState(index: number, stateHash: string, line: TraceLine): void {
     this.#states.push({ index, stateHash, line });
   }
 
+  /** The snapshot of entry `index` says that this entry is of term `lastTerm`. */
   addLastTerm(index: number, lastTerm: number, line: TraceLine): void {
     const known = this.#lastTerms.get(index);
     if (known === undefined) this.#lastTerms.set(index, { lastTerm, line });

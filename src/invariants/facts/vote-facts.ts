@@ -34,6 +34,7 @@ export class VoteFacts {
     if (line.votedFor !== line.node) this.#votes.push({ line, end, shown });
   }
 
+  /** Does the checks that need the traces of all nodes. */
   finish(): void {
     for (const { line, end, shown } of this.#votes) {
       const candidate = this.#candidates.get(`${line.voteTerm} ${line.votedFor}`);
@@ -84,6 +85,7 @@ export class LogEnds {
   }
 }
 
+/** Whether a log is less up to date than another one: the last terms decide, then length. */
 function isBehind(one: LogEnd, other: LogEnd): boolean {
   return one.term === other.term ? one.index < other.index : one.term < other.term;
 }

@@ -4,12 +4,15 @@ import type { Findings } from '../finding.ts';
 import type { LogPosition } from './log-position.ts';
 import type { TracedLog } from './traced-log.ts';
 
+/** Follows the configuration of one node, and checks each change that it makes as a leader. */
 export class NodeConfiguration {
   readonly #findings: Findings;
   readonly #log: TracedLog;
+  /** The one that applies if no log entry has one. */
   #first: VoterConfiguration;
   #current: VoterConfiguration;
 
+  /** @param first applies until the trace reports another one */
   constructor(findings: Findings, log: TracedLog, first: VoterConfiguration) {
     this.#findings = findings;
     this.#log = log;
@@ -17,6 +20,7 @@ export class NodeConfiguration {
     this.#current = first;
   }
 
+  /** The configuration in force. */
   get current(): VoterConfiguration {
     return this.#current;
   }
@@ -40,14 +44,17 @@ export class NodeConfiguration {
     this.#findings.add('configuration follows the log', message, logLine, line);
   }
 
+  /** The node appends an entry with this configuration, so it is in force. */
   append(next: VoterConfiguration): void {
     this.#current = next;
   }
 
+  /** Entries were removed from the log. */
   truncate(): void {
     this.#current = this.#log.configuration ?? this.#first;
   }
 
+  /** A snapshot replaced the log. */
   install(configuration: VoterConfiguration): void {
     this.#first = configuration;
     this.#current = configuration;

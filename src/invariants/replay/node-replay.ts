@@ -28,6 +28,7 @@ export class NodeReplay {
   #snapshotted = new LogPosition();
   readonly #durableSnapshot = new LogPosition();
 
+  /** @param configuration applies until the trace reports another one */
   constructor(findings: Findings, facts: ClusterFacts, configuration: VoterConfiguration) {
     this.#findings = findings;
     this.#facts = facts;
@@ -152,6 +153,7 @@ export class NodeReplay {
     }
   }
 
+  /** A node has no entry of a later term than its own. */
   #checkEntryTerm(lastTerm: number, verb: string, line: TraceLine): void {
     if (lastTerm <= line.term) return;
     const message = `${this.#findings.name(line.node)} ${verb} an entry of term ${lastTerm} but is in term ${line.term}`;

@@ -13,6 +13,7 @@ export class NodeTerms {
   /** The term that is certainly on the disk, and the event that reported it. */
   #durableTerm = 0;
   #durableTermLine: TraceLine | null = null;
+  /** The last time that the node became leader. */
   #lastElection: RoleChange | null = null;
   #isLeader = false;
   #lastStart: Start | null = null;
@@ -21,6 +22,7 @@ export class NodeTerms {
     this.#findings = findings;
   }
 
+  /** The event in which the node became leader; null if it does not lead now. */
   get leadingSince(): TraceLine | null {
     return this.#isLeader ? this.#lastElection : null;
   }

@@ -13,6 +13,7 @@ import { nameEntry } from '../facts/vote-facts.ts';
 import type { Findings, InvariantName } from '../finding.ts';
 import { NodeTerms } from './node-terms.ts';
 
+/** What the replays of all nodes share. */
 export interface Observations {
   readonly findings: Findings;
   readonly facts: ClusterFacts;
@@ -271,6 +272,7 @@ export class ObservedReplay {
     );
   }
 
+  /** Whether the node was elected in this term before an event. */
   #isLeading(node: NodeId | null | undefined, term: number, { time }: TraceLine): boolean {
     const election = this.#shared.lineage.findLeader(term)?.line;
     return election !== undefined && election.node === node && election.time < time;

@@ -1,5 +1,6 @@
 import type { LogEnd, VoterConfiguration } from '../events.ts';
 
+/** What a trace says about a log entry. */
 export interface TracedEntry {
   readonly term: number;
   /** Of its command. */
@@ -44,14 +45,17 @@ export class TracedLog {
     return this.#log.entries[index - 1] ?? undefined;
   }
 
+  /** The term and index of the last entry, as far as they are known. */
   get end(): LogEnd {
     return { term: this.termAt(this.lastIndex) ?? 0, index: this.lastIndex };
   }
 
+  /** The configuration of the last entry that has one; undefined if none has. */
   get configuration(): VoterConfiguration | undefined {
     return this.entryAt(this.configurationIndex)?.configuration;
   }
 
+  /** The last entry that has a configuration; 0 if none has. */
   get configurationIndex(): number {
     return 1 + this.#log.entries.findLastIndex((entry) => entry?.configuration !== undefined);
   }
@@ -68,6 +72,8 @@ export class TracedLog {
   }
 
   /**
+   * A snapshot from the leader arrived.
+   *
    * @param keepsSuffix whether the log matches the snapshot, so that its entries stay; otherwise
    *   the snapshot replaces the log
    */

@@ -155,6 +155,7 @@ export function learnDialect(sample: Sample): Dialect | null {
   };
 }
 
+/** The last request for a vote that a leader sent to each node before it led. */
 function findBallots(messages: readonly SentMessage[], reign: Reign): readonly SentMessage[] {
   const kinds = new Set(messages.filter(isAsking).map(({ kind }) => kind));
   const requests = reign.before.filter(
@@ -168,6 +169,7 @@ function findBallots(messages: readonly SentMessage[], reign: Reign): readonly S
   return [...new Map(requests.map((one) => [one.to, one])).values()];
 }
 
+/** Whether a message looks like a request for a vote or a pre-vote. */
 export function isAsking(message: SentMessage): boolean {
   return hasField(message, 'lastLogIndex') && !message.isYes;
 }
@@ -342,6 +344,7 @@ function label({ kind, values }: SentMessage): string {
   return `${kind} ${[...values].flatMap(([path, value]) => (value === true ? path : [])).sort()}`;
 }
 
+/** The largest set of messages with one key. */
 function findMostCommon(
   messages: readonly SentMessage[],
   getKey: (message: SentMessage) => string,

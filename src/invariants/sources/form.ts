@@ -1,6 +1,7 @@
 import type { NodeId } from '../../base/network.ts';
 import { type Field, isNested, type ReadMessage, type Value } from './message-fields.ts';
 
+/** A message, with who sent it to whom. */
 export interface SentMessage extends ReadMessage {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -56,6 +57,7 @@ export class Form {
     }
   }
 
+  /** Whether a property had different values. */
   isFree(path: string): boolean {
     return this.#expected.get(path) === 'any';
   }
@@ -64,6 +66,7 @@ export class Form {
     return message.kind === this.kind && this.findDifference(message) === null;
   }
 
+  /** The name of something that no example had like this; null if there is none. */
   findDifference(message: SentMessage): string | null {
     if (!this.#envelopes.has(message.envelope)) return 'envelope';
     for (const [path, value] of message.values) {

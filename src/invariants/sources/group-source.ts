@@ -32,6 +32,7 @@ interface Unanswered {
   readonly prev?: LogEnd;
 }
 
+/** What the messages have shown of one node. */
 interface SeenNode {
   readonly id: NodeId;
   incarnation: number;
@@ -440,6 +441,7 @@ export class GroupSource {
     possibleLog.allowAnyUpTo(parts.at(-1)?.index ?? 0);
   }
 
+  /** Whether only replies have this kind. */
   #hasReplyKind({ kind }: ReadMessage): boolean {
     const { vote, grant, append, ack } = this.#dialect;
     return (
@@ -447,6 +449,7 @@ export class GroupSource {
     );
   }
 
+  /** The kind of an unclear message, and what is new in it. */
   #describe(message: SentMessage): string {
     const { vote, grant, append, ack } = this.#dialect;
     const form = [append, ack?.form, vote, grant.form].find((one) => one?.kind === message.kind);

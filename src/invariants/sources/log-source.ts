@@ -8,6 +8,7 @@ import { readState, StateSource } from './state-source.ts';
 /** A user's function that finds an event of Raft in a line of a node's log. */
 export type LogLineReader = (line: string) => unknown;
 
+/** What the function found in one line. */
 interface LineEvent {
   readonly node: NodeId;
   readonly time: number;

@@ -31,6 +31,7 @@ export interface RaftNames extends FieldNames {
 /** A list is a value too: its length for `entries`, and otherwise its JSON. */
 export type Value = string | number | boolean;
 
+/** One message of a program, without its envelope. */
 export interface ReadMessage {
   readonly fields: Readonly<Partial<Record<Field, unknown>>>;
   readonly paths: Readonly<Partial<Record<Field, string>>>;
@@ -72,6 +73,7 @@ export function isRecord(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** A path in messages. */
 interface Property {
   readonly path: string;
   /** The path of the object that has it. */
@@ -90,6 +92,7 @@ type Leaf = readonly [Property, unknown];
 /** The fields that each simplified name may stand for. The lowest rank wins. */
 type Glossary = ReadonlyMap<string, readonly { field: Field; rank: number; isNot: boolean }[]>;
 
+/** Finds the fields of Figure 2 in the bodies of messages. */
 export class MessageReader {
   readonly #names: RaftNames;
   readonly #groupName: string | undefined;
@@ -130,6 +133,7 @@ export class MessageReader {
     return message.terms.length === 0 && leaves.some(isOfClient) ? [] : [message];
   }
 
+  /** The term of an entry; undefined if it has none. */
   readTerm(entry: unknown): number | undefined {
     if (!isRecord(entry)) return undefined;
     const isTerm = (key: string) =>
@@ -278,7 +282,7 @@ export function isNested(value: Value | undefined): boolean {
   return typeof value === 'string' && /^(\{|\[.*[[{])/.test(value);
 }
 
-/** Go can leave out a field whose value is 0. */
+/** A number in a message. Go can leave out a field whose value is 0. */
 export function getNumber({ fields }: ReadMessage, field: Field): number {
   return (fields[field] as number | undefined) ?? 0;
 }
@@ -291,6 +295,7 @@ export function getEntries({ fields: { entries } }: ReadMessage): readonly unkno
   return (entries as readonly unknown[] | undefined) ?? [];
 }
 
+/** The last entry that an AppendEntries request covers. */
 export function getLastIndex(request: ReadMessage): number {
   return getNumber(request, 'prevLogIndex') + getEntries(request).length;
 }

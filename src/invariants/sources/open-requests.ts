@@ -2,6 +2,7 @@ import type { NodeId } from '../../base/network.ts';
 import type { IndexPath, ReplyForm } from './dialect.ts';
 import { getLastIndex, getNumber, hasField, type ReadMessage } from './message-fields.ts';
 
+/** A request that reached a node. */
 export interface OpenRequest {
   readonly message: ReadMessage;
   /** The highest term in which the node had promised something when the request arrived. */
@@ -69,6 +70,7 @@ export class OpenRequests {
   }
 }
 
+/** The last entry that a reply says the follower has. */
 export function readIndex({ values }: ReadMessage, { path, offset }: IndexPath): number {
   return Number(values.get(path) ?? 0) - offset;
 }

@@ -26,6 +26,7 @@ export interface RawSample {
   readonly findNode: NodeFinder;
 }
 
+/** How the messages of a program are read. */
 export interface Reading {
   /** Null if they are not read at all. */
   readonly dialect: Dialect | null;
@@ -40,6 +41,7 @@ const RAFT_WORD = /vote|append.?entr|prev.?log|(^|[\s._])term$/i;
 const MAX_GUESSED_FIELDS = 2;
 const MAX_SPARE_NAMES = 12;
 
+/** Learns how to read a program. If that works only in part, it says why, and what would help. */
 export function learnReading(raw: RawSample, names: RaftNames): Reading {
   const sample = readSample(raw, names);
   const groups = findGroups(sample);
@@ -63,6 +65,7 @@ export function learnReading(raw: RawSample, names: RaftNames): Reading {
   return { dialect, obstacle, fix: formatNames(guessNames(raw, names, missing, dialect)) };
 }
 
+/** How many rules the messages of this dialect can decide. */
 export function countRules(dialect: Dialect | null): number {
   if (dialect === null) return 0;
   const { log, ack } = dialect;

@@ -3,6 +3,7 @@ import type { TraceSource } from '../../contract/trace-check.ts';
 import { findLogEnd, isUnclear, type LogEnd, type Role, type TraceLine } from '../events.ts';
 import { TracedLog } from '../replay/traced-log.ts';
 
+/** What one node has in memory and on disk, according to its trace so far. */
 export class NodeState {
   readonly log: TracedLog = new TracedLog();
   role: Role = 'follower';

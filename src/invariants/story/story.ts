@@ -62,6 +62,9 @@ export function storyOf(
   });
 }
 
+/**
+ * All events that the story could tell, and the candidates' requests for votes, by term and node.
+ */
 function collect(
   traces: Iterable<NodeTrace>,
   momentNs: number,
@@ -110,6 +113,7 @@ function rangeOf(line: TraceLine, before: NodeState): readonly [after: number, u
   return [(indexes[0] ?? 1) - 1, indexes.at(-1) ?? 0];
 }
 
+/** The state of all nodes at the moment of each event. */
 function statesAt(traces: Iterable<NodeTrace>, story: readonly Told[], names: NodeNames) {
   const states = story.map((): Record<number, readonly string[]> => ({}));
   for (const { node, lines } of traces) {
@@ -175,6 +179,7 @@ function join(one: TraceLine, next: TraceLine): TraceLine | null {
   return continues ? { ...one, entries: [...one.entries, ...next.entries] } : null;
 }
 
+/** The message that caused this event, and where the answer went. */
 function describeMessage(
   line: TraceLine,
   requests: ReadonlyMap<string, Cause>,
@@ -193,6 +198,7 @@ function describeMessage(
   };
 }
 
+/** A node that stops or starts does not lead. */
 function leadershipOf(line: TraceLine): Pick<StoryEvent, 'leads'> {
   if (line.ev === 'role') return { leads: line.role === 'leader' };
   return STOPPED.includes(line.ev) ? { leads: false } : {};
@@ -202,6 +208,7 @@ function inOrder(told: readonly Told[]): Told[] {
   return told.toSorted((a, b) => a.line.time - b.line.time || a.position - b.position);
 }
 
+/** The entries that an event is about. */
 function indexesOf(line: TraceLine): readonly number[] {
   if (line.ev === 'append') return line.entries.map(([index]) => index);
   if (line.ev === 'log') return [line.lastIndex];

@@ -12,9 +12,10 @@ const NO_DEADLINE: Deadline = { endNs: Number.POSITIVE_INFINITY, stop: { stopped
 const NO_RUN = { seed: 0, electionTimeoutMs: 0, values: [], measureService: () => NO_SERVICE };
 
 /**
- * If two faults do the same thing to a node, it lasts until both are over. Changes to the same
- * node, to the same clock and to the links run in the order of the calls, so the start of one fault
- * cannot race with the end of another. Changes to different nodes do not wait for each other.
+ * Applies and undoes what faults do to a cluster. If two faults do the same thing to a node, it
+ * lasts until both are over. Changes to the same node, to the same clock and to the links run in
+ * the order of the calls, so the start of one fault cannot race with the end of another. Changes to
+ * different nodes do not wait for each other.
  */
 export class Changes {
   readonly operator: Operator;
@@ -27,6 +28,7 @@ export class Changes {
   readonly #system: WithRoles;
   readonly #deadline: Deadline;
   readonly #down = new Overlaps<NodeId, 'crash' | 'powerCut' | 'shutDown'>(String);
+  /** For each node, the number of its restarts that have not returned yet. */
   readonly #restarts = new Map<NodeId, number>();
   readonly #paused = new Overlaps<NodeId, 'pause'>(String);
   /** The latest skew of a node counts. */
@@ -34,6 +36,7 @@ export class Changes {
   /** The last change requested, by what it changes: `life 3`, `clock 3`. */
   readonly #queues = new Map<string, Promise<void>>();
 
+  /** @param deadline how long an operator may give orders. Default: without end */
   constructor(
     cluster: Cluster,
     deadline: Deadline = NO_DEADLINE,
@@ -51,7 +54,9 @@ export class Changes {
     this.damages = new Damages(cluster, { ...run, stop: deadline.stop });
   }
 
-  /** Nodes that are already down stay down, and those without a disk just crash. */
+  /**
+   * Takes nodes down. Nodes that are already down stay down, and those without a disk just crash.
+   */
   async takeDown(
     fault: string,
     nodes: readonly NodeId[],
@@ -86,12 +91,14 @@ export class Changes {
     return end ?? null;
   }
 
+  /** Whether the node answers, and there is still time for faults. */
   async mayGoOnAfter(node: NodeId): Promise<boolean> {
     const { stop, endNs } = this.#deadline;
     if (stop.stopped || this.#cluster.clock.nowNs() >= endNs) return false;
     return (await Snapshot.of(this.#cluster)).status(node) !== null;
   }
 
+  /** Starts nodes that stopped by themselves, except those that a fault keeps down. */
   async startStopped(nodes: readonly NodeId[]): Promise<void> {
     await this.#each('life', nodes, async (node) => {
       if (!this.#down.isAffected(node)) await this.#cluster.restart(node);
@@ -124,7 +131,10 @@ export class Changes {
     await this.#each('clock', nodes, (node) => this.#cluster.skew(node, skew));
   }
 
-  /** Each clock returns to the skew of another fault in force, or to normal. */
+  /**
+   * Ends the skews of `fault`. Each clock returns to the skew of another fault in force, or to
+   * normal.
+   */
   async unskew(fault: string): Promise<void> {
     await Promise.all(
       this.#skews.end(fault).map(({ item: node, effect, left }) => {
@@ -153,10 +163,12 @@ export class Changes {
   }
 }
 
+/** The skew that undoes this one. */
 function undoSkew(skew: Skew): Skew {
   return skew.rate === undefined ? { offsetMs: 0 } : { rate: 1 };
 }
 
+/** What faults do to disks. Several faults can affect the same disk in different ways. */
 class DiskChanges {
   readonly #cluster: Cluster;
   readonly #problems = new Overlaps<NodeId, DiskProblem>(String);

@@ -5,9 +5,11 @@ import { chooseDamage, type DamageWay, type FileDamage } from '../faults/disks/d
 import type { Clients } from '../scenario/clients.ts';
 import type { StopSignal } from '../wait.ts';
 
+/** What damage needs to know about its run. */
 export interface DamageContext extends Pick<Clients, 'measureService'> {
   readonly seed: number;
   readonly electionTimeoutMs: number;
+  /** As in `DamageChoice`. */
   readonly values: readonly string[];
   readonly stop: StopSignal;
 }
@@ -23,6 +25,7 @@ const ENOUGH_WRITES = 3;
 const PATIENCE = { minMs: 10_000, elections: 10 };
 const POLL_MS = 50;
 
+/** Damages the files of one node, the victim of the run. */
 export class Damages {
   readonly #cluster: Cluster;
   readonly #context: DamageContext;

@@ -10,12 +10,14 @@ interface Stop {
   readonly returnJitterMs?: number | undefined;
 }
 
+/** What a fault does to links. */
 export type LinkEffect =
   | ({ readonly kind: 'block' } & Stop)
   | ({ readonly kind: 'hold'; readonly type?: string | undefined } & Stop)
   | { readonly kind: 'slow'; readonly latencyMs: number; readonly jitterMs: number }
   | ({ readonly kind: 'lossy' } & Loss);
 
+/** With these effects, messages arrive later. */
 const LATE: readonly LinkEffect['kind'][] = ['slow', 'lossy'];
 
 /** A stream can be affected in several ways at once, such as slow and lossy. */
@@ -27,8 +29,9 @@ interface StreamEffect {
 }
 
 /**
- * Several faults can affect the same link: it stays cut, for example, until the last partition that
- * cuts it is over. Changes happen in the order of the calls.
+ * What faults do to the links of a cluster. Several faults can affect the same link: it stays cut,
+ * for example, until the last partition that cuts it is over. Changes happen in the order of the
+ * calls.
  */
 export class LinkChanges {
   readonly #cluster: Cluster;
@@ -54,7 +57,11 @@ export class LinkChanges {
     return this.#inTurn(() => this.#do(streams, effect));
   }
 
-  /** @param lagMs how much later each link heals than the one before it */
+  /**
+   * Ends what a fault does to links.
+   *
+   * @param lagMs how much later each link heals than the one before it
+   */
   async end(fault: string, lagMs = 0): Promise<void> {
     const own = this.#overlaps.listItems(fault);
     if (lagMs === 0) return await this.#end(fault, own);
@@ -68,10 +75,12 @@ export class LinkChanges {
     }
   }
 
+  /** How many messages of this type were held on these links since the start. */
   async countHeld(links: readonly Link[], type: string): Promise<number> {
     return (await this.#cluster.countHeld?.(listStreams(links), type)) ?? 0;
   }
 
+  /** Everything that a fault affects at the moment. */
   listStreams(fault: string): readonly Stream[] {
     return this.#overlaps.listItems(fault).map(({ stream }) => stream);
   }
@@ -91,6 +100,7 @@ export class LinkChanges {
     );
   }
 
+  /** Ends what a fault does to these links. Its others stay as they are. */
   async endOn(fault: string, links: readonly Link[]): Promise<void> {
     const names = new Set(listStreams(links).map(streamName));
     await this.#end(
@@ -149,6 +159,7 @@ export class LinkChanges {
   }
 }
 
+/** How much later than usual a message may arrive. */
 function latestNs(effect: LinkEffect): number {
   if (effect.kind === 'lossy') return NS_PER_MS * effect.reorderMs;
   return effect.kind === 'slow' ? NS_PER_MS * (effect.latencyMs + effect.jitterMs) : 0;

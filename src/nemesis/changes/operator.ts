@@ -4,28 +4,33 @@ import type { Cluster, NodeId, Order, OrderReply } from '../../contract/system.t
 import { Snapshot } from '../cluster-snapshot.ts';
 import type { StopSignal } from '../wait.ts';
 
+/** An order for one node. */
 export interface NodeOrder {
   readonly node: NodeId;
   readonly order: Order;
 }
 
+/** A state of the cluster that an operator tries to reach. */
 export interface Goal {
   /**
    * The evidence in this snapshot that the goal is reached, such as `log entry 57`. Null if there
    * is none.
    */
   shownBy(snapshot: Snapshot): string | null;
-  /** Empty while nobody leads. */
+  /** The orders to give now. Empty while nobody leads. */
   orders(snapshot: Snapshot): readonly NodeOrder[];
+  /** Called when a node accepted its order. */
   onAccepted?(node: NodeId): void;
 }
 
+/** How long an operator may give orders. */
 export interface Deadline {
   /** When every fault must be healed, on the cluster's clock. */
   readonly endNs: number;
   readonly stop: StopSignal;
 }
 
+/** How long to wait before the cluster is checked again. */
 const POLL_MS = 100;
 
 /**
@@ -34,6 +39,7 @@ const POLL_MS = 100;
  */
 const PATIENCE_MS = { least: 2000, openEnded: 3000, most: 5000 };
 
+/** How long to keep giving orders for a fault. */
 export function patienceMsFor(forMs: number, isOpenEnded = false): number {
   if (isOpenEnded) return PATIENCE_MS.openEnded;
   return Math.min(Math.max(forMs, PATIENCE_MS.least), PATIENCE_MS.most);
@@ -42,6 +48,7 @@ export function patienceMsFor(forMs: number, isOpenEnded = false): number {
 /** A store may word each refusal differently, for example with the number of the request. */
 const SHOWN_REASONS = 5;
 
+/** The outcome of an operator's attempt to reach a goal. */
 export class Attempt {
   /** The evidence that the goal was reached; null if it was not. */
   shownBy: string | null = null;
@@ -52,6 +59,7 @@ export class Attempt {
     return this.shownBy !== null;
   }
 
+  /** Whether a node accepted any of the orders. */
   get wasAccepted(): boolean {
     return this.#accepted > 0;
   }
@@ -65,6 +73,7 @@ export class Attempt {
     }
   }
 
+  /** `2 requests accepted, 3 refused: not caught up`. */
   toString(): string {
     const failures = [...this.#failures].map(([why, times]) => `${times} ${why}`);
     const more = failures.length > SHOWN_REASONS ? ['and others'] : [];

@@ -1,3 +1,4 @@
+/** Something from which a fault has been lifted. */
 interface Ended<T, E> {
   readonly item: T;
   /** What the fault did to it. */
@@ -7,8 +8,8 @@ interface Ended<T, E> {
 }
 
 /**
- * Several faults can affect the same item. So healing one partition does not open a link that
- * another one still blocks.
+ * Knows which faults affect which items, such as nodes or links. Several faults can affect the same
+ * item. So healing one partition does not open a link that another one still blocks.
  */
 export class Overlaps<T, E> {
   readonly #affected = new Map<string, { readonly item: T; readonly effects: Map<string, E> }>();
@@ -31,6 +32,7 @@ export class Overlaps<T, E> {
     });
   }
 
+  /** Ends what `fault` does to these items. Default: to all. */
   end(fault: string, items: readonly T[] = this.listItems(fault)): readonly Ended<T, E>[] {
     return items.flatMap((item) => {
       const name = this.#getName(item);
@@ -43,11 +45,12 @@ export class Overlaps<T, E> {
     });
   }
 
-  /** Returns the items that no fault affects any more. */
+  /** Ends all that `fault` does. Returns the items that no fault affects any more. */
   free(fault: string): readonly T[] {
     return this.end(fault).flatMap(({ item, left }) => (left.length === 0 ? [item] : []));
   }
 
+  /** The items that a fault affects. */
   listItems(fault: string): readonly T[] {
     const all = [...this.#affected.values()];
     return all.flatMap(({ item, effects }) => (effects.has(fault) ? [item] : []));

@@ -35,7 +35,7 @@ export class Roster {
     this.#operator = operator;
   }
 
-  /** Removes nodes, as soon as enough others are members. */
+  /** Removes nodes, as soon as enough others are members. Gives up after `patienceMs`. */
   remove(fault: string, nodes: readonly NodeId[], patienceMs: number): Promise<Attempt> {
     let hasBegun = false;
     const goal = this.#goal(
@@ -63,6 +63,7 @@ export class Roster {
     return this.#operator.pursue(goal, RETURN_MS, GRACE_MS);
   }
 
+  /** Adds every node that no fault keeps out. */
   settle(patienceMs: number): Promise<Attempt> {
     const isSettled = (configuration: Members) => nextChange(configuration, this.#wanted) === null;
     return this.#operator.pursue(this.#goal(isSettled), patienceMs, patienceMs);
@@ -95,6 +96,7 @@ export class Roster {
   }
 }
 
+/** Makes all replicas members again when the faults are over. */
 export function restoreMembers(
   cluster: Cluster,
   patienceMs: number,
@@ -105,20 +107,24 @@ export function restoreMembers(
   return new Roster({ nodes: listReplicas(system, cluster.nodes) }, operator).settle(patienceMs);
 }
 
+/** Names the configuration that shows a change. */
 export function describeConfiguration({ index }: Members): string {
   return index === undefined ? 'the members that the leader reports' : `log entry ${index}`;
 }
 
+/** Whether a node is a member, as a voter or a learner. */
 export function isMember({ voters, outgoing, learners }: Members, node: NodeId): boolean {
   return [voters, outgoing, learners].some((list) => list.includes(node));
 }
 
-/** Null while nobody leads, or while a change is in progress. */
+/** The leader's configuration. Null while nobody leads, or while a change is in progress. */
 export function stableConfiguration({ leader }: Snapshot): Members | null {
   return leader === null ? null : readStableConfiguration(leader);
 }
 
-/** Null while a change is in progress, or if the node does not report it. */
+/**
+ * A node's configuration. Null while a change is in progress, or if the node does not report it.
+ */
 function readStableConfiguration({ configuration }: NodeStatus): Members | null {
   const isStable = configuration?.isCommitted === true && configuration.outgoing.length === 0;
   return isStable ? configuration : null;

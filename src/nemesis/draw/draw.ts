@@ -48,7 +48,7 @@ type Placed = Body & Pick<Fault, 'atMs' | 'forMs'>;
  * series of leader faults in a cluster of three or four nodes, the shapes, and a partition while
  * some nodes are removed.
  *
- * @param options with a fault phase of at least `shortestFaultPhaseMs`
+ * @param all the options, with a fault phase of at least `shortestFaultPhaseMs`
  * @throws UsageError if there are too few nodes for one of the kinds
  */
 export function drawScenario(random: Random, all: DrawOptions): Scenario {
@@ -87,6 +87,7 @@ export function drawScenario(random: Random, all: DrawOptions): Scenario {
   return { ...scenario, steps, ...(!restartsAtOnce(options) && { followsCluster: true }) };
 }
 
+/** The shortest fault phase, in ms, for which `drawScenario` can draw these faults. */
 export function shortestFaultPhaseMs({
   kinds,
   electionTimeoutMs,
@@ -104,6 +105,7 @@ export function shortestFaultPhaseMs({
   return othersMs + findLastMs({ kinds, electionTimeoutMs });
 }
 
+/** The time at the end of the fault phase for the kind that comes after all others. */
 function findLastMs({
   kinds,
   electionTimeoutMs,
@@ -150,6 +152,7 @@ function drawParallel(
   return placeGroups(random, random.shuffle(groups), phase);
 }
 
+/** The shortest spans for which `drawParallel` needs time. */
 function parallelSpans(timing: Timing, isAlone: boolean): readonly Span[] {
   return Array<Span>(isAlone ? 2 : 1).fill(parallelSpan(timing, isAlone));
 }
@@ -196,6 +199,7 @@ function moveToCut(
   return { kind: 'skew', target: 'leader', ...back, atMs, forMs: endMs - atMs };
 }
 
+/** Makes the connections of some links come back one by one. */
 function withJitter(random: Random, fault: Fault, { electionTimeoutMs }: DrawOptions): Fault {
   if (fault.kind !== 'partition' && fault.kind !== 'hold') return fault;
   if (!random.chance(JITTER_PERCENT)) return fault;
@@ -233,6 +237,7 @@ function checkNodeCount(options: DrawOptions): void {
   }
 }
 
+/** The faults of a group, with their times. */
 function spread({ item, atMs, forMs }: Slot<FaultGroup>): readonly Placed[] {
   return item.parts.map(({ body, from = 0, to = 1 }) => {
     const [startMs, endMs] = [Math.floor(from * forMs), Math.floor(to * forMs)];

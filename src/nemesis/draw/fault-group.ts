@@ -20,11 +20,13 @@ export interface Part {
   readonly to?: number;
 }
 
+/** Draws faults of one kind for one schedule. */
 export interface FaultSource {
   readonly kind: FaultKind;
   draw(random: Random, aim: Aim): FaultGroup;
 }
 
+/** The requested kinds that belong to a schedule. */
 export function kindsIn(
   schedule: Drawing<Fault>['schedule'],
   kinds: readonly FaultKind[],
@@ -34,6 +36,7 @@ export function kindsIn(
   );
 }
 
+/** The nodes for which faults of a kind are drawn. */
 export function listDrawnNodes(
   kind: FaultKind,
   { nodes, system }: Pick<DrawContext, 'nodes' | 'system'>,
@@ -60,6 +63,7 @@ export function faultSourceFor(
   };
 }
 
+/** The time for a schedule. */
 export interface Phase {
   readonly faultPhaseMs: number;
   readonly timing: Timing;
@@ -81,6 +85,7 @@ export function fill(
   }
 }
 
+/** Places the groups one after the other at random times. */
 export function placeGroups(
   random: Random,
   groups: readonly FaultGroup[],

@@ -13,6 +13,7 @@ const RELAY_PERCENT = 30;
 
 const NEXT_LEADER = 'another node leads';
 
+/** When a step begins to wait, and for what. */
 type Moment = Pick<Step, 'atMs' | 'waitUntil' | 'limitMs'>;
 
 /**

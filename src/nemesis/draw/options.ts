@@ -3,6 +3,7 @@ import type { FaultKind } from '../faults/list.ts';
 import type { Pace } from './timing.ts';
 
 export interface DrawOptions extends DrawContext {
+  /** The kinds of fault to draw. If there are none, the scenario has no steps. */
   readonly kinds: readonly FaultKind[];
   readonly faultPhaseMs: number;
   /** Default: calm. */

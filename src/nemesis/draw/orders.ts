@@ -105,10 +105,12 @@ function aimAtFarSide(order: FaultGroup, outage: FaultGroup, nodes: readonly Nod
   return { ...order, parts: [{ body: { ...body, target } }] };
 }
 
+/** Whether an outage isolates the leader, but leaves it running. */
 function isolatesLeader({ parts }: FaultGroup): boolean {
   return parts.some(({ body }) => body.kind === 'partition' && isAimedAtLeader(body));
 }
 
+/** The shortest spans for which `drawOrders` needs time. */
 export function orderSpans(
   kinds: readonly FaultKind[],
   timing: Timing,
@@ -144,6 +146,7 @@ function makeSwaps(
   });
 }
 
+/** Whether both remove nodes, and never the same ones. */
 function removeDifferentNodes(
   { parts: [one] }: FaultGroup,
   { parts: [other] }: FaultGroup,
@@ -156,6 +159,7 @@ function removeDifferentNodes(
   return first !== null && !first.some((node) => second.includes(node));
 }
 
+/** The nodes that a target names; null if it depends on who leads. */
 function fixedNodes(target: Target | null): readonly NodeId[] | null {
   if (target === null || typeof target === 'string') return null;
   return 'node' in target ? [target.node] : target.nodes;

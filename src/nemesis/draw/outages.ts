@@ -17,7 +17,9 @@ import type { DrawOptions } from './options.ts';
 import { drawShape, isDense, restartsAtOnce } from './shapes.ts';
 import type { Slot, Span, Timing } from './timing.ts';
 
+/** The percentage of further outages that are pairs, if pairs are possible. */
 const PAIR_PERCENT = 20;
+/** The percentage of further outages that are series of leader faults. */
 const SERIES_PERCENT = 30;
 /**
  * The percentage of crashes and power cuts after which the node is back before anybody misses it.

@@ -13,6 +13,7 @@ type Shape = (
 
 const ALL = { target: 'all' } as const;
 
+/** The percentage of further outages that have a shape, if any is possible. */
 const SHAPE_PERCENT = 30;
 /** Late messages are listed twice, because each type of message needs its turn. */
 const SHAPES: readonly Shape[] = [
@@ -234,6 +235,7 @@ function listRestartKinds({ kinds }: DrawOptions): readonly ('crash' | 'power-cu
   return kinds.filter((kind) => kind === 'crash' || kind === 'power-cut');
 }
 
+/** A group that lasts from `min` to `max` election timeouts. */
 function lasting(
   min: number,
   max: number,

@@ -1,3 +1,4 @@
+/** How long faults and the pauses between them last, derived from the election timeout. */
 export interface Timing {
   /** Before the first fault. */
   readonly leadInMs: number;
@@ -5,6 +6,7 @@ export interface Timing {
   readonly leaderFaultMs: number;
   /** The shortest of the other faults. */
   readonly faultMs: number;
+  /** The longest fault, if there is time. */
   readonly longestFaultMs: number;
   /** How long the whole cluster may be down. */
   readonly blackoutMs: number;
@@ -58,21 +60,25 @@ export function timingFor(
   };
 }
 
+/** Something that needs time in a schedule: at least `minMs`, and up to `maxMs` if that is more. */
 export interface Span {
   readonly minMs: number;
   readonly maxMs: number;
 }
 
+/** An item with its start time and length in a schedule. */
 export interface Slot<T> {
   readonly item: T;
   readonly atMs: number;
   readonly forMs: number;
 }
 
+/** The least time that these spans take one after the other, each followed by a gap. */
 export function leastMs(spans: readonly Span[], timing: Timing): number {
   return spans.reduce((sum, { minMs }) => sum + minMs + timing.gapMs, timing.leadInMs);
 }
 
+/** The time that these spans take on average. */
 export function averageMs(spans: readonly Span[], timing: Timing): number {
   const gapMs = (timing.gapMs + timing.longestGapMs) / 2;
   return spans.reduce(

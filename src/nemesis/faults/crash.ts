@@ -21,6 +21,7 @@ export const crash: FaultType<CrashFault> = {
     planOutage(fault, scene, changes, { how: 'crash', verb: 'crashed' }),
   drawing: {
     schedule: 'outages',
+    /** One node, the leader, or sometimes all nodes. */
     begin:
       (_, { nodes }) =>
       (random, aim) => {

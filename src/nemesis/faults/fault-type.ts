@@ -15,6 +15,7 @@ import type { Scene, Target } from '../targets/target.ts';
 export interface FaultType<F extends AnyFault> {
   /** A sentence for `--help` and the report. */
   readonly describe: string;
+  /** Its fields in a scenario file. */
   readonly fields: z.ZodType<FieldsOf<F>>;
   /** The field that a file can set with `crash: leader`. Default: `target`. */
   readonly mainField?: string;
@@ -29,6 +30,7 @@ export interface FaultType<F extends AnyFault> {
   readonly takes: 'node' | 'disk' | 'clock' | 'membership' | null;
   /** How often each fault of this kind restarts its nodes at most. Default: never. */
   readonly restartsNodes?: 'once' | 'often';
+  /** Whether nodes may stop because their disks fail. */
   readonly failsDisks?: boolean;
   /**
    * For a kind with two abilities: the ability that this fault needs, the field that requires it,
@@ -60,6 +62,7 @@ export interface FaultType<F extends AnyFault> {
   readonly drawing: Drawing<F>;
 }
 
+/** What every fault has, whatever its kind. */
 export interface Timed {
   /** Unique within the scenario: `f1`, `f2`, … */
   readonly id: string;
@@ -75,15 +78,20 @@ interface AnyFault extends Timed {
   readonly kind: string;
 }
 
+/** A fault without its name and time. */
 export type BodyOf<F> = F extends AnyFault ? Omit<F, keyof Timed> : never;
 
+/** The fields that are specific to one kind of fault. */
 export type FieldsOf<F> = Omit<F, keyof Timed | 'kind'>;
 
+/** A fault with its targets resolved, ready to be injected. */
 export interface Plan {
   /** What is done, as a phrase: `isolated n3 (leader)`. */
   readonly what: string;
   readonly nodes: readonly NodeId[];
+  /** The links that it cuts. */
   readonly links?: readonly Link[];
+  /** See `FaultRecord`. */
   readonly withoutMajority?: readonly NodeId[];
   readonly damage?: { readonly isDataLost: boolean } | undefined;
   /**
@@ -102,13 +110,16 @@ export interface Plan {
   hasShown?(before: Snapshot, now: Snapshot): 'yes' | 'no' | 'held';
 }
 
+/** Whether a fault had an effect, and the evidence. */
 export interface Effect {
   /** Null if it could not be measured. */
   readonly hadEffect: boolean | null;
   readonly evidence: string;
 }
 
+/** What was observed before, during and after one fault. */
 export interface FaultSnapshots {
+  /** Just before it was applied. */
   readonly before: Snapshot;
   /**
    * In order, from shortly after the fault was applied, when messages in flight had arrived, until
@@ -120,6 +131,7 @@ export interface FaultSnapshots {
   readonly after: Snapshot | null;
 }
 
+/** The properties of a system that decide which faults it supports. */
 export type SystemTraits = Pick<
   System,
   | 'name'
@@ -135,6 +147,7 @@ export type SystemTraits = Pick<
   | 'messageTypes'
 >;
 
+/** The cluster that faults are drawn for. */
 export interface DrawContext {
   readonly nodes: readonly NodeId[];
   readonly electionTimeoutMs: number;
@@ -148,6 +161,7 @@ export interface DrawContext {
  */
 export type Aim = 'leader' | 'any';
 
+/** How random faults of one kind are drawn. */
 export interface Drawing<F> {
   /**
    * `outages` happen one after the other, with time to recover in between. `orders` run in parallel
@@ -159,6 +173,7 @@ export interface Drawing<F> {
   readonly needsOthers?: boolean;
   /** Whether it is pointless on nodes that hold no data. Then it is drawn as if there were none. */
   readonly needsReplicas?: boolean;
+  /** The number of nodes that a cluster must have for this kind. Default: 1. */
   readonly nodesMin?: number;
   /** Called once for each schedule, so that its faults can have something in common. */
   begin(random: Random, context: DrawContext): (random: Random, aim: Aim) => BodyOf<F>;
@@ -171,6 +186,7 @@ export interface Drawing<F> {
   withoutLeader?(fault: F, replicas: readonly NodeId[]): F;
 }
 
+/** Draws the leader, or half of the time a random node if the aim allows it. */
 export function drawLeaderOrNode(random: Random, aim: Aim, nodes: readonly NodeId[]): Target {
   return aim === 'leader' || random.chance(50) ? 'leader' : { node: random.pick(nodes) };
 }

@@ -41,6 +41,7 @@ export const target: z.ZodType<Target> = z.union(
   expected(...TARGET_NAMES),
 );
 
+/** One side of some links. */
 export type LinkEnd = Target | 'clients';
 
 export const linkEnd: z.ZodType<LinkEnd> = z.union(

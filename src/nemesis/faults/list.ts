@@ -49,6 +49,7 @@ export type Fault = FaultOf<(typeof TYPES)[keyof typeof TYPES]>;
 /** `partition`, `crash`, `pause`, … */
 export type FaultKind = Fault['kind'];
 
+/** A fault without its name and time. */
 export type Body = BodyOf<Fault>;
 
 export const FAULT_TYPES: Readonly<Record<FaultKind, FaultType<Fault>>> = TYPES;

@@ -115,6 +115,7 @@ function areOut(nodes: readonly NodeId[], configuration: Members): boolean {
   return !nodes.some((node) => isMember(configuration, node));
 }
 
+/** Why these nodes cannot all be removed; null if they can. */
 function problem({ target }: BodyOf<MembershipFault>, nodes: readonly NodeId[]): string | null {
   const most = maxRemoved(nodes.length);
   const count = leaving(target, nodes);
@@ -127,6 +128,7 @@ function leaving(target: Target, nodes: readonly NodeId[]): number {
   return typeof target === 'string' || 'node' in target ? 1 : target.nodes.length;
 }
 
+/** The leader, one node, or several nodes without which a majority is left. */
 function drawTarget(random: Random, nodes: readonly NodeId[]): Target {
   const draw = random.int(10);
   const most = maxRemoved(nodes.length);

@@ -6,6 +6,7 @@ import { endpointNames } from '../targets/links.ts';
 import { nodesPhrase, resolve, type Scene, type Target } from '../targets/target.ts';
 import type { Effect, Plan, Timed } from './fault-type.ts';
 
+/** How a kind of outage is done and described. */
 export interface OutageMethod {
   readonly how: 'crash' | 'powerCut';
   /** `crashed`, `cut the power to`. */
@@ -39,6 +40,7 @@ export function planOutage(
   };
 }
 
+/** As `Plan.hasShown`. */
 export function areBack(
   nodes: readonly NodeId[],
   before: Snapshot,

@@ -101,6 +101,7 @@ function judge(
   };
 }
 
+/** `+4000 ms`. */
 function offsetText(offsetMs: number): string {
   return `${offsetMs > 0 ? '+' : ''}${Math.round(offsetMs)} ms`;
 }
@@ -146,6 +147,7 @@ function listProfiles({ system }: DrawContext): readonly ('wall' | 'rate')[] {
   return able.length === 0 ? ['wall', 'rate'] : able;
 }
 
+/** One node, the leader, or some but not all. */
 function drawTarget(random: Random, nodes: readonly NodeId[]): Target {
   const draw = random.int(3);
   if (draw === 0) return 'leader';

@@ -19,16 +19,22 @@ import {
   stepNumbers,
 } from './scenario.ts';
 
+/** What a scenario will run on. */
 export interface Environment {
   readonly system: SystemTraits;
   readonly nodes: readonly NodeId[];
   /** The hosts that clients run on. Default: any. */
   readonly clientHosts?: readonly string[];
   readonly faultPhaseMs?: number;
+  /** Creates an error that points to a path in the scenario's file. */
   readonly error?: (path: readonly PropertyKey[], message: string) => UsageError;
 }
 
-/** Refuses, before anything starts, a scenario that is ambiguous or that this system cannot do. */
+/**
+ * Refuses, before anything starts, a scenario that is ambiguous or that this system cannot do.
+ *
+ * @throws UsageError that names the location, what is wrong with it, and the fix
+ */
 export function checkScenario(scenario: Scenario, environment: Environment): void {
   const refuse = (path: readonly PropertyKey[], message: string | null): void => {
     if (message !== null) throw environment.error?.(path, message) ?? new UsageError(message);
@@ -109,6 +115,7 @@ function clientsProblem(action: ClientsAction, environment: Environment): string
   return `clients: ${system.name} cannot tell which node leads. Name a node, such as ${nodeName(1, system.nodeNames)}.`;
 }
 
+/** Refuses to send clients only to nodes that have none. */
 function onlyProblem({ only }: ClientsAction, { nodes, system }: Environment): string | null {
   if (only === undefined || only === 'all') return null;
   const meant = mayHit(only, listReplicas(system, nodes));
@@ -145,6 +152,7 @@ function listNodes({ nodes, system }: Environment): string {
   return nodes.map((node) => nodeName(node, system.nodeNames)).join(', ');
 }
 
+/** Every node and client host that a fault names. */
 function listEndpoints(fault: Body): readonly Endpoint[] {
   const named = listTargets(fault).flatMap((target) =>
     typeof target === 'string' ? [] : mayHit(target, []),
@@ -157,11 +165,13 @@ function timeProblem({ atMs }: Step, { faultPhaseMs }: Environment): string | nu
   return `it starts after ${atMs} ms, but the faults of this run end after ${faultPhaseMs} ms. Raise --duration.`;
 }
 
+/** @param ids the steps that have them */
 function idProblem(id: string, ids: ReadonlyMap<string, string>): string | null {
   const first = ids.get(id);
   return first === undefined ? null : `step ${first} also has the id '${id}'. Rename one.`;
 }
 
+/** A fault that lasts from one fixed time to another. */
 interface TimedFault {
   readonly id: string;
   readonly fault: Body;
@@ -169,6 +179,7 @@ interface TimedFault {
   readonly toMs: number;
 }
 
+/** Null if the step has no fault with fixed times. */
 function toTimedFault({ atMs, limitMs = 0, action }: Step): TimedFault | null {
   if (atMs === undefined || action?.type !== 'fault' || action.forMs === undefined) return null;
   return { id: action.id, fault: action.fault, fromMs: atMs, toMs: atMs + limitMs + action.forMs };

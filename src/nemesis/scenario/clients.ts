@@ -1,5 +1,6 @@
 import type { NodeId } from '../../contract/system.ts';
 
+/** How clients must behave from now on. */
 export interface ClientOrders {
   /** The nodes that they send requests to. Default: all that have clients. */
   readonly nodes?: readonly NodeId[];
@@ -24,6 +25,7 @@ export interface Service {
 
 export const NO_SERVICE: Service = { answered: 0, unanswered: 0, written: 0, share: 1 };
 
+/** What the nemesis can tell the clients, and learn from them. */
 export interface Clients {
   readonly steerClients: (orders: ClientOrders) => void;
   /** @param sinceNs on the cluster's clock */

@@ -13,7 +13,7 @@ interface Condition {
   holds(snapshot: Snapshot, oldLeader: NodeId | null): boolean;
 }
 
-/** @internal */
+/** What a scenario can wait for or expect. @internal */
 export type ConditionName = GeneralCondition | `n${number} leads`;
 
 type GeneralCondition =
@@ -75,6 +75,7 @@ const CONDITIONS: Readonly<Record<GeneralCondition, Condition>> = {
   },
 };
 
+/** All conditions except those that name a node. */
 export const generalConditions: readonly GeneralCondition[] = Object.keys(
   CONDITIONS,
 ) as GeneralCondition[];
@@ -85,11 +86,13 @@ export function getCondition(name: ConditionName): Condition {
   return { evidence: LEADER, holds: ({ leader }) => leader?.node === node };
 }
 
+/** The condition with the user's name for its node: `kv2 leads`. */
 export function describeCondition(name: ConditionName, names: NodeNames): string {
   const node = nodeIn(name);
   return node === null ? name : `${nodeName(node, names)} leads`;
 }
 
+/** The node that a condition such as `n2 leads` names. Null if it names none. */
 export function nodeIn(name: ConditionName): NodeId | null {
   const [, node] = /^n(\d+) /.exec(name) ?? [];
   return node === undefined ? null : Number(node);
@@ -108,7 +111,8 @@ function haveSameState([first, ...rest]: readonly NodeStatus[]): boolean {
 const POLL_MS = 2;
 
 /**
- * False if it did not hold before `untilNs` or a stop.
+ * Waits until a condition holds. False if it did not hold before `untilNs` or a stop.
+ *
  * @param oldLeader called for each observation, because a fault may hit another leader
  */
 export async function waitForCondition(

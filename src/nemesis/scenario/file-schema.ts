@@ -163,6 +163,7 @@ function toAction(step: FileStep, numbers: { count: number }): Action | undefine
   return { type: 'fault', id: step.id ?? `f${numbers.count}`, forMs: step.for, fault };
 }
 
+/** Converts a scenario to the format of scenario files. */
 export function toScenarioFile(scenario: Scenario): unknown {
   const { everyMs, followsCluster, steps, majorities, expect, run, ...rest } = scenario;
   const file: ScenarioFile = {

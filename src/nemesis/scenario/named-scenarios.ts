@@ -4,6 +4,7 @@ import { UsageError } from '../../base/errors.ts';
 import { packageFolder } from '../../base/package-folder.ts';
 import { suggest } from '../../base/suggest.ts';
 
+/** The scenarios that come with splitbrain, as files to run and to copy. */
 const folder = (): string => join(packageFolder(), 'scenarios');
 
 export function scenarioNames(): readonly string[] {
@@ -12,6 +13,7 @@ export function scenarioNames(): readonly string[] {
     .map((file) => file.slice(0, -'.yaml'.length));
 }
 
+/** Each name with a sentence about it, for `--help`. */
 export function describeScenarios(): readonly (readonly [string, string])[] {
   return scenarioNames().map((name) => {
     const text = readFileSync(join(folder(), `${name}.yaml`), 'utf8');
@@ -19,10 +21,16 @@ export function describeScenarios(): readonly (readonly [string, string])[] {
   });
 }
 
+/** Whether the value of `--scenario` is a file rather than a name. */
 export function isScenarioFile(value: string): boolean {
   return /\.(ya?ml|json)$|[/\\]/i.test(value);
 }
 
+/**
+ * The file that `--scenario` refers to.
+ *
+ * @throws UsageError if no scenario has this name, with a suggestion and the list of names
+ */
 export function scenarioPath(value: string): string {
   if (isScenarioFile(value)) return value;
   const names = scenarioNames();

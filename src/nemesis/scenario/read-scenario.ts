@@ -17,6 +17,7 @@ const NODE_KEYS: readonly string[] = [
   ...['target', 'from', 'to', 'order', 'avoid', 'only'],
 ];
 
+/** A scenario, with a function that creates errors about a path in its file. */
 export interface ScenarioSource {
   readonly scenario: Scenario;
   error(path: readonly PropertyKey[], message: string): UsageError;
@@ -46,6 +47,7 @@ export function readScenario(
   return { scenario: toScenario(parsed), error };
 }
 
+/** The seed in a scenario file, without a check of the rest. */
 export function readSeed(path: string): unknown {
   const { value } = new YamlFile(path);
   return isRecord(value) && isRecord(value.run) ? value.run.seed : undefined;
@@ -95,6 +97,7 @@ function refuseContradictions(
   }
 }
 
+/** Why the keys of a step contradict each other, and how to fix that. Null if they do not. */
 function stepProblem(step: object): string | null {
   const actions = Object.keys(step).filter((key) => ACTION_KEYS.includes(key));
   const [first, second] = actions;

@@ -13,9 +13,11 @@ const CERTAIN_NS = NS_PER_S;
 
 export interface RoundFaultsContext extends Omit<FaultContext, 'oldLeader'> {
   readonly startNs: number;
+  /** Called with each background task. */
   readonly onBackground: (work: Promise<void>) => void;
 }
 
+/** The faults that the steps of one round inject and heal. */
 export class RoundFaults {
   /** Before the first fault, who led when the round began. */
   oldLeader: NodeId | null = null;
@@ -81,6 +83,7 @@ export class RoundFaults {
     return forces.map(({ record }) => failureIn(record)).find((why) => why !== null) ?? null;
   }
 
+  /** The state of the cluster, from which the targets of steps are resolved. */
   async scene(): Promise<Scene> {
     const { cluster, nodeNames, roles, round } = this.#context;
     const snapshot = await Snapshot.of(cluster);

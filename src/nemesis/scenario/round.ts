@@ -34,6 +34,7 @@ export interface RoundRecord {
 /** How long to wait for a condition if the step has no limit. */
 const PATIENCE_MS = 10_000;
 
+/** One round of a scenario: all of its steps once. */
 export class Round {
   readonly #scenario: Scenario;
   readonly #stepNumbers: ReadonlyMap<Step, string>;
@@ -117,6 +118,7 @@ export class Round {
       : `expected, but never observed: ${describeCondition(name, nodeNames)}`;
   }
 
+  /** Resolves when the last of these steps is done. */
   async #doTimed(steps: readonly Step[]): Promise<void> {
     const begun: Promise<void>[] = [];
     const begin = (step: Step) => {
@@ -186,7 +188,7 @@ export class Round {
     return null;
   }
 
-  /** Returns a problem if its condition never held. */
+  /** Waits as long as the step says. Returns a problem if its condition never held. */
   async #wait({ waitUntil, limitMs, waitMs = 0 }: Step): Promise<string | null> {
     const { cluster, nodeNames, stop, endNs } = this.#context;
     const { clock } = cluster;
@@ -200,11 +202,13 @@ export class Round {
     return null;
   }
 
+  /** Waits until `untilNs`, but not longer than the fault phase. */
   async #sleepUntil(untilNs: number): Promise<void> {
     const { cluster, stop, endNs } = this.#context;
     await sleepUntil(cluster.clock, Math.min(untilNs, endNs), stop);
   }
 
+  /** Why no more steps can be done; null if they can. */
   #whyOver(): string | null {
     const { cluster, stop, endNs } = this.#context;
     if (stop.stopped) return 'the run ended first';

@@ -104,7 +104,9 @@ export interface HealAction {
 /** Changes what clients do until the next such step, or until the round ends. @internal */
 export interface ClientsAction {
   readonly type: 'clients';
+  /** Clients send no requests to these nodes. */
   readonly avoid?: Target | undefined;
+  /** Clients send requests only to these nodes. */
   readonly only?: Target | undefined;
   /** Operations per second, of all clients together. */
   readonly rate?: number | undefined;
@@ -122,6 +124,7 @@ export interface RepeatAction {
   readonly steps: readonly Step[];
 }
 
+/** Makes a scenario from faults with fixed times. */
 export function timedScenario(name: string, faults: readonly Fault[]): Scenario {
   const steps = faults.map(({ id, atMs, forMs, ...fault }) => ({
     atMs,
@@ -130,6 +133,7 @@ export function timedScenario(name: string, faults: readonly Fault[]): Scenario 
   return { name, steps, expect: [] };
 }
 
+/** These steps, each followed by those that it repeats. */
 export function withRepeated(steps: readonly Step[]): readonly Step[] {
   return steps.flatMap((step) => [
     step,
@@ -137,6 +141,7 @@ export function withRepeated(steps: readonly Step[]): readonly Step[] {
   ]);
 }
 
+/** The steps that inject faults. */
 export function faultActions({ steps }: Scenario): readonly FaultAction[] {
   return withRepeated(steps).flatMap(({ action }) => (action?.type === 'fault' ? [action] : []));
 }
@@ -153,6 +158,7 @@ export function stepNumbers(steps: readonly Step[], prefix = ''): ReadonlyMap<St
   );
 }
 
+/** When a step with a time, and its fault, are over. */
 export function findEndMs({ atMs = 0, limitMs = 0, waitMs = 0, action }: Step): number {
   return atMs + limitMs + waitMs + ((action?.type === 'fault' && action.forMs) || 0);
 }

@@ -34,6 +34,7 @@ export function clockProfiles(
   return Object.fromEntries(nodes.map((node) => [node, wanted.get(node)?.profile ?? 'none']));
 }
 
+/** All nodes that a target might resolve to. */
 export function mayHit(target: Target, nodes: readonly NodeId[]): readonly NodeId[] {
   if (typeof target === 'string') return nodes;
   return 'node' in target ? [target.node] : target.nodes;

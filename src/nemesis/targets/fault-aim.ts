@@ -2,14 +2,17 @@ import type { LinkEnd } from '../faults/fields.ts';
 import { type Body, type Fault, getFaultType } from '../faults/list.ts';
 import type { Scene, Target } from './target.ts';
 
+/** The fields of a fault that say which nodes it hits. */
 export const TARGET_FIELDS = ['target', 'from', 'to'] as const;
 
 type Aimed = { readonly [F in (typeof TARGET_FIELDS)[number]]?: LinkEnd | undefined };
 
+/** The target of a fault, if it has one. */
 export function getTarget(fault: Body): Target | null {
   return 'target' in fault ? (fault.target ?? null) : null;
 }
 
+/** All nodes that a fault is aimed at, including both ends of links. */
 export function listTargets(fault: Body): readonly Target[] {
   const { target, from, to } = fault as Aimed;
   return [target, from, to].flatMap((each) =>
@@ -21,6 +24,7 @@ export function isAimedAtLeader(fault: Body): boolean {
   return getFaultType(fault).isAimedAtLeader?.(fault) ?? listTargets(fault).includes('leader');
 }
 
+/** Whether each target of a fault matches a node now. */
 export function isPossible(fault: Fault, { snapshot, oldLeader }: Scene): boolean {
   const possible = getFaultType(fault).isPossible?.(fault, snapshot);
   if (possible !== undefined) return possible;

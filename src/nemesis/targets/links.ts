@@ -6,16 +6,19 @@ export interface Stream extends Link {
   readonly carries: 'requests' | 'replies';
 }
 
+/** Names a stream: `1>2 requests`. */
 export function streamName(stream: Stream): string {
   return `${endpointName(stream.from, [])}>${endpointName(stream.to, [])} ${stream.carries}`;
 }
 
+/** `n3` for a node, `c1` for a client host. */
 export function endpointName(endpoint: Endpoint, names: NodeNames): string {
   return isNode(endpoint) ? nodeName(endpoint, names) : endpoint;
 }
 
 const LIST = new Intl.ListFormat('en-GB');
 
+/** `n1, n2 and n3`. */
 export function endpointNames(endpoints: readonly Endpoint[], names: NodeNames): string {
   return LIST.format(endpoints.map((each) => endpointName(each, names)));
 }
@@ -42,16 +45,19 @@ function exists(from: Endpoint, to: Endpoint, carries: Stream['carries']): boole
   return isNode(to) && carries === 'requests';
 }
 
+/** Everything that any of `from` sends to any of `to`. */
 export function oneWay(from: readonly Endpoint[], to: readonly Endpoint[]): readonly Link[] {
   return from.flatMap((a) => to.map((b): Link => ({ from: a, to: b, carries: 'both' })));
 }
 
+/** Everything that passes between one group and another, both ways. */
 export function between(groups: readonly (readonly Endpoint[])[]): readonly Link[] {
   return groups.flatMap((group, i) =>
     groups.filter((_, j) => j !== i).flatMap((other) => oneWay(group, other)),
   );
 }
 
+/** Each of `nodes` against every other one of `all`, both ways. */
 export function aroundEach(nodes: readonly NodeId[], all: readonly NodeId[]): readonly Link[] {
   return nodes.flatMap((node) => {
     const others = all.filter((other) => other !== node);

@@ -17,6 +17,7 @@ export type Target =
   | { readonly nodes: readonly NodeId[] }
   | (typeof TARGET_NAMES)[number];
 
+/** The state of the cluster when a fault begins, from which its targets are resolved. */
 export interface Scene extends WithRoles {
   readonly nodes: readonly NodeId[];
   readonly nodeNames: NodeNames;
@@ -30,6 +31,7 @@ export interface Scene extends WithRoles {
   readonly round: number;
 }
 
+/** The nodes that a target matches now, in ascending order. Empty if there is none. */
 export function resolve(target: Target, scene: Scene): readonly NodeId[] {
   const { nodes, snapshot, oldLeader, round } = scene;
   if (target === 'all') return nodes;
@@ -42,6 +44,7 @@ export function resolve(target: Target, scene: Scene): readonly NodeId[] {
   return 'node' in target ? [target.node] : [...target.nodes].sort((a, b) => a - b);
 }
 
+/** `n3 (leader)`, `n1 and n2`, `all nodes`. */
 export function nodesPhrase(
   nodes: readonly NodeId[],
   target: Target | null,

@@ -3,6 +3,7 @@ import type { SituationCounts } from '../../contract/situations.ts';
 import type { Settings } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 
+/** One line of `claims:` in a `splitbrain.yaml`: the store is linearizable with these settings. */
 export interface Claim {
   readonly name: string;
   /** The system's own settings. */
@@ -42,6 +43,7 @@ export interface RequiredEvidence {
   readonly timeMs: number;
   /** How many faults of each kind had an effect. */
   readonly faults: Readonly<Partial<Record<FaultKind, number>>>;
+  /** How many runs reached each situation. */
   readonly situations?: SituationCounts;
 }
 
@@ -69,7 +71,10 @@ export const PLANTED_BUG: Claim = {
   hasPlantedBug: true,
 };
 
-/** In YAML, a name that is written on several lines may end with a line break. */
+/**
+ * A claim's name on one line. In YAML, a name that is written on several lines may end with a line
+ * break.
+ */
 export function nameOnOneLine(name: string): string {
   return name.trim().replaceAll(/\s+/g, ' ');
 }

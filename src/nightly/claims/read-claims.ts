@@ -53,7 +53,9 @@ const EXPECTED = {
 /**
  * The claims in a `splitbrain.yaml`. A store without any claims to be linearizable. If no claim
  * expects a violation, a planted bug is added.
+ *
  * @param system decides which settings and faults are possible
+ * @throws UsageError that names the file, the line and the fix
  */
 export function readClaims(file: string, system: System): readonly Claim[] {
   const operations = system.ownOperations?.digest;
@@ -99,6 +101,8 @@ function listClaims(file: string, system: System): readonly Claim[] {
 }
 
 /**
+ * Makes sure that each claim's faults fit into its runs.
+ *
  * @param isChosen whether the user chose this length. Otherwise runs are made longer where they
  *   must be
  * @throws UsageError if the user's length is too short
@@ -126,6 +130,7 @@ export function fitClaims(
   });
 }
 
+/** What a claim decides about each of its runs. */
 export function optionsOf({
   settings,
   faults,
@@ -150,6 +155,7 @@ export function optionsOf({
 }
 
 function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: number): Claim {
+  /** Adds file and line to an error about one key. */
   const at = <T>(path: readonly string[], read: () => T): T => {
     try {
       return read();

@@ -4,11 +4,13 @@ import type { Tally } from '../records.ts';
 import { countRefutations, emptyTally, sumOf } from '../tally.ts';
 import { type Claim, conditionsOf } from './claim.ts';
 
+/** Whether the runs so far have shown that a claim holds. */
 export type ClaimState = 'upheld' | 'refuted' | 'not shown';
 
 export interface ClaimStatus {
   readonly claim: Claim;
   readonly state: ClaimState;
+  /** All runs that count. */
   readonly total: Tally;
   /** How much of the evidence there is, from 0 to 1. */
   readonly progress: number;
@@ -60,6 +62,7 @@ export function tallyIn(tallies: readonly Tally[], claim: Claim): Tally | undefi
   return tallies.find((tally) => tally.claim === claim.name && tally.conditions === conditions);
 }
 
+/** Each part of the evidence, with how much of it there is. */
 function partsOf(
   { expect, evidence }: Claim,
   { operations, timeMs, faults, situations }: Tally,

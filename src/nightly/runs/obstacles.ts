@@ -12,6 +12,7 @@ export class Obstacles {
   /** By claim: whether its last run met an obstacle. */
   readonly #wasBlocked = new Map<string, boolean>();
 
+  /** @param night the folder of the night */
   constructor(night: string) {
     this.#night = night;
   }

@@ -17,6 +17,7 @@ import type { RunResult } from '../records.ts';
 export interface FolderRequest
   extends PlannedRun,
     Pick<RunRequest, 'command' | 'target' | 'stop' | 'onProgress' | 'onCluster'> {
+  /** The folder of the night. */
   readonly night: string;
   readonly wanted: WantedRuns;
 }
@@ -37,6 +38,7 @@ export function isWanted({ verdicts, known }: WantedRuns, file: VerdictFile): bo
   return file.verdict !== 'valid' && !known.includes(readFirstKey(file));
 }
 
+/** Runs one seed. Its records stay in the folder of the night if they are wanted. */
 export async function runInFolder(request: FolderRequest): Promise<RunResult> {
   const { night, wanted, ...run } = request;
   const { folder, verdict } = await attemptRun({ ...run, results: night, startedAt: new Date() });

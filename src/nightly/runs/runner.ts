@@ -28,6 +28,7 @@ export interface RunnerRequest extends Pick<RunRequest, 'stop' | 'onCluster'> {
   readonly systems: readonly [System, ...System[]];
   /** The `splitbrain.yaml` that describes it; null for the bundled store. */
   readonly definition: string | null;
+  /** The command that repeats a run. */
   readonly commandOf: (claim: Claim, job: Job) => string;
 }
 
@@ -40,6 +41,7 @@ export class Runner {
   readonly #abort = new AbortController();
   readonly #timer: NodeJS.Timeout;
 
+  /** @param folder the folder of the night */
   constructor(request: RunnerRequest, folder: string) {
     this.#request = request;
     this.#folder = folder;
@@ -130,6 +132,7 @@ export class Runner {
   }
 }
 
+/** The result of a run that did not get to a verdict. */
 function failedRun(error: unknown): RunResult {
   const nothing = { operations: 0, timeMs: 0, faults: {}, withoutServiceMs: 0, run: null };
   const cause = error instanceof UsageError && ({ obstacle: 'mistake' } as const);

@@ -10,6 +10,7 @@ import type { RunResult } from '../records.ts';
 import { withPlantedBug } from './planted-bug.ts';
 import { type FolderRequest, isWanted, runInFolder, summarizeRun } from './run-in-folder.ts';
 
+/** A run in the simulator, as it is sent to a thread. */
 export interface SimTask extends Pick<FolderRequest, 'command' | 'target' | 'night' | 'wanted'> {
   readonly options: RunOptions;
   readonly hasPlantedBug: boolean;
@@ -17,11 +18,14 @@ export interface SimTask extends Pick<FolderRequest, 'command' | 'target' | 'nig
   readonly definition: string | null;
 }
 
+/** The simplest run that fails like one of the night. */
 export interface ShrinkTask extends Pick<SimTask, 'options' | 'definition'> {
+  /** The folder of the run that failed. */
   readonly folder: string;
   readonly limitMs: number;
 }
 
+/** Does a run of the night in a worker thread. */
 export async function runTask(task: SimTask, store: System): Promise<RunResult> {
   const { options, hasPlantedBug, definition: _, ...rest } = task;
   lowerPriority();
@@ -38,6 +42,7 @@ export async function runTask(task: SimTask, store: System): Promise<RunResult> 
   return await runInFolder({ ...planned, ...rest, stop, onProgress: () => {} });
 }
 
+/** Looks for the simplest run in a worker thread, and keeps it beside the original one. */
 export async function shrinkTask(task: ShrinkTask, system: System): Promise<void> {
   lowerPriority();
   const { folder, options, definition, limitMs } = task;

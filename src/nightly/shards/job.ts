@@ -23,6 +23,7 @@ function isOverIn(shards: readonly StoredNight[], index: number): boolean {
   );
 }
 
+/** Whether no pod has to work on this shard any more. */
 export function isShardOver(job: JobOfShards, index: number): boolean {
   return isOverIn(readShards(job), index);
 }

@@ -26,6 +26,7 @@ export interface MergeRequest {
   readonly results: string;
   /** The folders of the shards, or folders that contain them. */
   readonly folders: readonly string[];
+  /** The store that has these claims. */
   readonly store: StoreIdentity;
   readonly claims: readonly Claim[];
   readonly command: string;
@@ -90,6 +91,7 @@ function latestOfEach(shards: readonly StoredNight[]): readonly StoredNight[] {
   return [...latest.values()];
 }
 
+/** @throws UsageError if the shards are not parts of the same night of this store */
 function checkMatch(
   store: StoreIdentity,
   first: StoredNight,
@@ -126,6 +128,7 @@ function checkMatch(
   }
 }
 
+/** Says which shards have not done their part, and how to repeat one; null if all have. */
 function problemOf(shards: readonly StoredNight[]): string | null {
   const { shard, command } = shards[0]?.night ?? {};
   const count = shard?.count ?? 0;

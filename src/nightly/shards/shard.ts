@@ -16,6 +16,7 @@ export const MAX_SHARDS = 9999;
 const ALONE: Shard = { index: 1, count: 1 };
 const SEEDS = 2 ** 32;
 
+/** @throws UsageError if it is not like `2/8` */
 export function parseShard(text: string): Shard {
   const [, index, count] = (/^(\d{1,4})\/(\d{1,4})$/.exec(text) ?? []).map(Number);
   if (index !== undefined && count !== undefined && index >= 1 && index <= count) {
@@ -25,13 +26,14 @@ export function parseShard(text: string): Shard {
 }
 
 /**
- * Each seed has exactly one, so no seed runs twice, although the machines know nothing of each
- * other.
+ * Whether a seed belongs to a shard. Each seed has exactly one, so no seed runs twice, although the
+ * machines know nothing of each other.
  */
 export function ownsSeed({ index, count }: Shard = ALONE, seed: number): boolean {
   return seed % count === index - 1;
 }
 
+/** The seed with this number, counted from 0. */
 export function seedAt(firstSeed: number, number: number, shard: Shard = ALONE): number {
   const { index, count } = shard;
   const round = Math.floor(firstSeed / count) + number;

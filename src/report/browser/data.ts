@@ -10,13 +10,14 @@ export async function readData(): Promise<PageData> {
   return await new Response(json).json();
 }
 
+/** An element that the page always has. */
 export function element<T extends HTMLElement>(id: string): T {
   const found = document.getElementById(id);
   if (!found) throw new Error(`the page lacks #${id}`);
   return found as T;
 }
 
-/** All columns have the same length. */
+/** Entry `i` of a column. All columns have the same length. */
 export function cell(column: readonly number[], i: number): number {
   return column[i] ?? 0;
 }
@@ -27,6 +28,7 @@ export function endNsOf(data: PageData, i: number): number {
   return length === null ? data.endNs : cell(data.operations.startNs, i) + length;
 }
 
+/** Creates an element with a text. */
 export function make(tag: string, text: string, className = ''): HTMLElement {
   const created = document.createElement(tag);
   created.textContent = text;

@@ -13,10 +13,12 @@ export function color(name: string): string {
   return value;
 }
 
+/** The colour of a node's line. Colours repeat after seven nodes. */
 export function nodeColor(i: number): string {
   return color(`node-${(i % 7) + 1}`);
 }
 
+/** Calls `redraw` when the system changes between light and dark mode. */
 export function onThemeChange(redraw: () => void): void {
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => {
     known.clear();

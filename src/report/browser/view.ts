@@ -21,6 +21,7 @@ export class View {
     this.#listeners.push(listener);
   }
 
+  /** Shows this part of the run, moved or shortened if it exceeds the run. */
   show(fromNs: number, toNs: number): void {
     const spanNs = Math.min(this.#endNs, Math.max(MIN_SPAN_NS, toNs - fromNs));
     const middleNs = (fromNs + toNs) / 2;

@@ -3,6 +3,7 @@ import type { ReportedOperation, ReportedOutcome } from './operations.ts';
 /** Enough to show a gap of a second in a run of a minute, and few enough for a smooth line. */
 const BUCKETS = 120;
 
+/** Numbers over time for the charts, one entry per bucket. */
 export interface Buckets {
   /** The middle of each bucket, in seconds. */
   readonly middleS: readonly number[];
@@ -18,6 +19,7 @@ export function percentile(sorted: readonly number[], share: number): number | n
   return sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)] ?? null;
 }
 
+/** The latencies of operations in ms, ascending. */
 export function latenciesMs(operations: readonly ReportedOperation[]): number[] {
   const latencies = operations.map((op) => ((op.endNs ?? Number.NaN) - op.startNs) / 1e6);
   return [...Float64Array.from(latencies.filter(Number.isFinite)).sort()];

@@ -1,5 +1,6 @@
 import type { VerdictFile } from '../../run/records/results.ts';
 
+/** Clock offsets and rates over time, one line per node. */
 export interface ClockSeries {
   readonly timeS: readonly number[];
   readonly nodes: readonly number[];

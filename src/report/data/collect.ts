@@ -27,6 +27,7 @@ class Names {
   }
 }
 
+/** The latest time that any record has. */
 function endOf(verdict: Judged, notes: PageData['moments'], ops: readonly ReportedOperation[]) {
   return Math.max(
     1,
@@ -48,6 +49,7 @@ function listRestartSpans({ restarts = [] }: Judged, names: NodeNames): readonly
   });
 }
 
+/** Puts each fault on the first row that is free at its start. */
 export function arrangeBands(faults: readonly Span[], endNs: number): Band[] {
   const rowsEndNs: number[] = [];
   const started = faults.flatMap((fault) => {
@@ -70,6 +72,7 @@ export function arrangeBands(faults: readonly Span[], endNs: number): Band[] {
   });
 }
 
+/** The starts of the phases, and the first finding for each invariant. */
 function momentsOf({ phases, invariants }: Judged): PageData['moments'] {
   const broken = (invariants?.findings ?? []).flatMap(({ invariant, atNs }) =>
     atNs === null ? [] : [{ name: `✗ ${invariant}`, atNs }],
@@ -81,11 +84,13 @@ function momentsOf({ phases, invariants }: Judged): PageData['moments'] {
   return [...starts, ...firstOfEach].sort((a, b) => a.atNs - b.atNs);
 }
 
+/** The time around the first broken invariant; null if there is none. */
 function windowOf({ invariants }: Judged): PageData['window'] {
   const atNs = invariants?.findings.find((finding) => finding.atNs !== null)?.atNs ?? null;
   return atNs === null ? null : { fromNs: Math.max(0, atNs - BEFORE_NS), toNs: atNs + AFTER_NS };
 }
 
+/** Who took part, and what a reader wants to see beside the operations. */
 export interface Scene extends Pick<PageData, 'nodes' | 'nodeNames' | 'areEvents'> {
   /** How many clients there were at a time; 0 if that is unknown. */
   readonly concurrency: number;
@@ -102,6 +107,7 @@ type Judged = Pick<
   'check' | 'faults' | 'restarts' | 'phases' | 'invariants' | 'leaders' | 'clocks'
 >;
 
+/** An empty column if nothing is known. */
 function unlessNull<T>(column: readonly (T | null)[]): readonly (T | null)[] {
   return column.every((value) => value === null) ? [] : column;
 }
@@ -110,6 +116,7 @@ function indexOf({ operation }: Violation['related'][number]): number {
   return operation.index;
 }
 
+/** Collects what the page's script draws; null if no operation was recorded. */
 export function pageDataOf(
   scene: Scene,
   verdict: Judged,

@@ -3,6 +3,7 @@ import type { ReportedOperation } from './operations.ts';
 /** With more processes than this, those that were active one after another share a row. */
 const MAX_ROWS = 30;
 
+/** The time in which a process was active. */
 interface Lifetime {
   readonly process: number | string;
   startNs: number;

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { stripVTControlCharacters } from 'node:util';
 
+/** A line that a node printed. */
 export interface LogLine {
   readonly node: number;
   /** On the run's clock. */
@@ -24,13 +25,18 @@ export interface MessageLine {
 /** What may have led to a violation is printed before it. */
 const BEFORE_NS = 3e9;
 const AFTER_NS = 0.5e9;
+/** Only the last lines of each node are kept. */
 const MAX_LINES = 20;
 /** Of lines that differ only in numbers, such as refused connections, only the first are kept. */
 const MAX_SIMILAR = 3;
 const NUMBERS = /\d+|\b[0-9a-f]{6,}\b/gi;
 const MAX_LENGTH = 400;
 
-/** What nodes in containers printed around a time of the run, in order of time. */
+/**
+ * What nodes in containers printed around a time of the run, in order of time.
+ *
+ * @param folder the folder of the run
+ */
 export async function readNodeLogs(
   folder: string,
   nodes: readonly number[],
@@ -66,7 +72,11 @@ const MESSAGES_BEFORE_NS = 0.5e9;
 const MESSAGES_AFTER_NS = 0.02e9;
 const MAX_MESSAGES = 60;
 
-/** What nodes sent each other around a time of the run, if the system recorded it. */
+/**
+ * What nodes sent each other around a time of the run, if the system recorded it.
+ *
+ * @param folder the folder of the run
+ */
 export async function readMessages(folder: string, atNs: number): Promise<readonly MessageLine[]> {
   const startNs = await startOf(join(folder, 'observations.jsonl'));
   if (startNs === null) return [];
@@ -94,7 +104,10 @@ async function startOf(observations: string): Promise<number | null> {
   return null;
 }
 
-/** Reads line by line, because a log may be too large for memory. */
+/**
+ * Yields nothing if the file does not exist. Reads line by line, because a log may be too large for
+ * memory.
+ */
 async function* linesOf(file: string): AsyncGenerator<string> {
   if (!existsSync(file)) return;
   const input = createReadStream(file);

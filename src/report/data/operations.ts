@@ -5,8 +5,10 @@ import { pairEvents } from '../../../workloads/pair-events.ts';
 /** How far apart the events of a history without times are drawn. */
 export const EVENT_NS = 1e7;
 
+/** How an operation ended, as its client saw it. */
 export type ReportedOutcome = 'ok' | 'fail' | 'info';
 
+/** An operation of a client: its call, and its completion if there was one. */
 export interface ReportedOperation {
   /** The history index of the invocation. Counterexamples refer to operations by it. */
   readonly index: number;
@@ -45,6 +47,7 @@ type Answer = Optional<'error' | 'node' | 'logIndex' | 'term'> & {
   readonly value?: Json | undefined;
 };
 
+/** A call without an answer is `info`. */
 function reportOperation(
   call: Call,
   answer: Answer | null,

@@ -33,6 +33,7 @@ export interface OperationColumns {
   readonly state: readonly (string | null)[];
 }
 
+/** A fault as a coloured band in the background. */
 export interface Band {
   readonly id: string;
   readonly kind: string;

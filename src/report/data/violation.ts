@@ -29,6 +29,7 @@ export type Relation =
   | 'before'
   | 'after';
 
+/** An operation of the same key, as a reader of the report needs it. */
 export interface RelatedOperation {
   readonly operation: ReportedOperation;
   readonly relation: Relation;
@@ -36,7 +37,9 @@ export interface RelatedOperation {
   readonly isConflicting: boolean;
 }
 
+/** The part of a history that shows a violation. */
 export interface Violation {
+  /** The violating operation: no linearization includes it. */
   readonly operation: ReportedOperation;
   /** Operations of the same key around it, in order of their calls. */
   readonly related: readonly RelatedOperation[];
@@ -45,12 +48,14 @@ export interface Violation {
   readonly toNs: number;
 }
 
+/** The value that an operation wrote, if it may have written one. */
 export function writtenValue(op: ReportedOperation): Json | undefined {
   if (op.hasCustomModel === true) return undefined;
   if (isRead(op.f) || isTransaction(op.f) || op.outcome === 'fail') return undefined;
   return op.f === 'cas' && Array.isArray(op.input) ? op.input[1] : op.input;
 }
 
+/** The value that an operation read; for a cas, the one that it expected. */
 export function readValue({ f, input, output }: ReportedOperation): Json | undefined {
   return f === 'cas' && Array.isArray(input) ? input[0] : output;
 }
@@ -96,6 +101,7 @@ function isRelevant(op: ReportedOperation): boolean {
   return op.outcome !== 'fail' || op.error === 'mismatch';
 }
 
+/** What `violationOf` needs to know about a counterexample. */
 type Culprits = Pick<CounterexampleSummary, 'violatingOperation'> &
   Partial<Pick<CounterexampleSummary, 'conflictingOperations' | 'failedOperations' | 'anomaly'>>;
 
@@ -158,6 +164,7 @@ function windowOf(
   return [Math.max(0, fromNs - spanNs * 0.06), endNs + spanNs * 0.25];
 }
 
+/** Finds a counterexample in the history; null if there is none, or if the history lacks it. */
 export function violationOf(
   operations: readonly ReportedOperation[],
   counterexample: Culprits | null,

@@ -16,6 +16,7 @@ const COLUMNS = [
   { title: 'Faults that had an effect' },
 ];
 
+/** The claims with their evidence. */
 export function claimsTable(claims: readonly ClaimRow[]): Html {
   const evidence = table(
     `Is the store ${promiseIn(claims)}? Evidence for this version, from all nights so far. In the simulator, time passes faster.`,

@@ -10,6 +10,7 @@ export function countInconclusive({ inconclusive }: Pick<NightPage, 'inconclusiv
   return inconclusive.reduce((sum, { runs }) => sum + runs, 0);
 }
 
+/** `3 of 120 runs were inconclusive`; null if none was. */
 export function describeInconclusive(
   page: Pick<NightPage, 'inconclusive' | 'nights'>,
 ): string | null {
@@ -18,6 +19,7 @@ export function describeInconclusive(
   return some === 0 ? null : `${count(some)} of ${countNoun(all, 'run')} ${verb} inconclusive`;
 }
 
+/** `3 runs, seeds 4, 9, 17`. */
 export function describeSeeds({ runs, seeds }: InconclusiveRow): string {
   if (seeds.length === 0) return countNoun(runs, 'run');
   const more = runs > seeds.length ? ` and ${count(runs - seeds.length)} more` : '';
@@ -25,6 +27,7 @@ export function describeSeeds({ runs, seeds }: InconclusiveRow): string {
   return `${countNoun(runs, 'run')}, ${noun} ${seeds.join(', ')}${more}`;
 }
 
+/** The runs that proved nothing, by claim and reason. */
 export function inconclusiveList(rows: readonly InconclusiveRow[]): Html {
   return [
     h(

@@ -137,6 +137,7 @@ export function renderFailure(system: string, failure: FailureRow): string {
   });
 }
 
+/** The claims of a store without the rest of the night. */
 export function renderClaims(store: {
   readonly system: string;
   readonly version: string | null;
@@ -162,6 +163,7 @@ function masthead(text: string): Html {
   );
 }
 
+/** Each failure with its age, how certain it is, and how to repeat it. */
 function failureList(failures: readonly FailureRow[]): Html {
   if (failures.length === 0) return h('p', null, 'No run has failed.');
   return failures.map((failure) =>
@@ -199,6 +201,7 @@ function ageOf({ since, isNew }: FailureRow): string {
   return isNew ? 'Found this night' : `Since the night of ${date(since).slice(0, 10)}`;
 }
 
+/** How certain the failure is. */
 function rateOf({ status, failed, runs, seeds }: FailureRow): string {
   const others = seeds === 1 ? '' : ` ${countNoun(seeds, 'seed')} failed like this.`;
   switch (status) {

@@ -3,6 +3,7 @@ import { FAILED_RESTART, OUTAGE, UNCAUGHT } from '../../run/findings/finding.ts'
 import { describePromise } from '../../run/findings/promise.ts';
 import type { ClaimRow } from './night-page-data.ts';
 
+/** How many claims came out as their store's splitbrain.yaml expects. */
 export function countExpected(claims: readonly ClaimRow[]): {
   readonly upheld: number;
   readonly broken: number;
@@ -12,6 +13,7 @@ export function countExpected(claims: readonly ClaimRow[]): {
   return { upheld: upheld.length, broken: broken.length };
 }
 
+/** `5 of 5 claims as expected: 3 upheld, 2 known to be broken`. */
 export function tallyText(claims: readonly ClaimRow[]): string {
   const { upheld, broken } = countExpected(claims);
   const parts = [
@@ -23,6 +25,7 @@ export function tallyText(claims: readonly ClaimRow[]): string {
   return `${upheld + broken} of ${claims.length} ${noun} as expected${detail}`;
 }
 
+/** What all claims say that the store is, in a word or two. */
 export function promiseIn(claims: readonly ClaimRow[]): string {
   const shown = claims.filter((claim) => !claim.isViolationExpected);
   const [first = describePromise(claims[0] ?? null), ...others] = shown.map(describePromise);

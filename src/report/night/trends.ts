@@ -6,6 +6,7 @@ import type { TrendPoint } from './night-page-data.ts';
 
 const [BAR_WIDTH, HEIGHT] = [8, 60];
 
+/** Charts with a bar for each night, and a table of all nights. */
 export function trends(nights: readonly TrendPoint[]): Html {
   const pick = (value: (night: TrendPoint) => number | null) => nights.map(value);
   return [

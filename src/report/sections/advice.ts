@@ -24,6 +24,7 @@ export function assumptions({ assumptions: all }: VerdictFile): Html {
   ]);
 }
 
+/** The guess about a violation, beside the few events that it rests on. */
 export function diagnosis(verdict: VerdictFile, nodeNames?: readonly string[]): Html {
   const { clues = [] } = verdict;
   if (clues.length === 0) return advice(verdict.advice);

@@ -7,6 +7,10 @@ import { operationText, stepTexts } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { details, section } from './parts.ts';
 
+/**
+ * What an anomaly means, and its cycle: a box for each transaction, and arrows that lead back to
+ * the first.
+ */
 export function anomalyFigure(
   anomaly: Anomaly | undefined,
   operations: readonly ReportedOperation[],

@@ -16,6 +16,9 @@ export function expectedIn(
     : undefined;
 }
 
+/**
+ * Tells the reader that the settings of the run explain what clients saw; nothing if they do not.
+ */
 export function expectedViolation(run: RunFile, verdict: VerdictFile): Html {
   const expected = expectedIn(run, verdict);
   if (expected === undefined) return null;

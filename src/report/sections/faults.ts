@@ -120,6 +120,7 @@ function describeAgreement(
   return [title, hasOnlyDriver ? `${NOT_MEASURED}: ${verdict.convergence.detail}` : phrase];
 }
 
+/** What the nodes showed, as far as the system can report it. */
 function nodeFacts({ config }: RunFile, verdict: VerdictFile): Fact[] {
   const { evidence } = config.system;
   return [
@@ -143,6 +144,7 @@ function nodeFacts({ config }: RunFile, verdict: VerdictFile): Fact[] {
   ];
 }
 
+/** The faults with their effects, and how the store coped with them. */
 export function faultsSection(run: RunFile, verdict: VerdictFile): Html {
   return section(
     'faults',

@@ -3,6 +3,7 @@ import type { RunFile } from '../../run/records/results.ts';
 import { date } from '../format.ts';
 import { type Html, h } from '../html.ts';
 
+/** Which optional sections a page has. */
 interface Sections {
   readonly violation: boolean;
   readonly invariants: boolean;
@@ -10,6 +11,7 @@ interface Sections {
   readonly charts: boolean;
 }
 
+/** The line at the top: which run this is, and links to the sections. */
 export function masthead(run: RunFile, has: Sections): Html {
   const links: [string, string][] = [
     ...(has.violation ? ([['violation', 'What went wrong']] as [string, string][]) : []),
@@ -34,6 +36,7 @@ export function masthead(run: RunFile, has: Sections): Html {
   ]);
 }
 
+/** Which store was tested, and where it ran. */
 export function systemPhrase({ config: { system, cluster } }: RunFile): string {
   return `${system.name} ${RUNTIME_PHRASES[cluster]}`;
 }

@@ -14,6 +14,7 @@ export function countFindings(findings: readonly { readonly more?: number }[]): 
   return findings.reduce((sum, { more = 0 }) => sum + 1 + more, 0);
 }
 
+/** Whether the store's invariants held, in a phrase. */
 export function invariantsPhrase({ invariants }: VerdictFile): Html {
   if (invariants === null) return 'not checked: there are no traces';
   const events = `${count(invariants.events)} trace events`;
@@ -23,6 +24,7 @@ export function invariantsPhrase({ invariants }: VerdictFile): Html {
     : [yesNo(false, '', countNoun(length, 'problem')), ` in ${events}`];
 }
 
+/** The broken invariants with the events that contradict each other; nothing if all hold. */
 export function invariantsSection({ invariants }: VerdictFile): Html | null {
   const findings = invariants?.findings ?? [];
   if (findings.length === 0) return null;

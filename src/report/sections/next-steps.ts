@@ -13,6 +13,7 @@ import { headline } from './headline.ts';
 import { command, longText } from './parts.ts';
 import { needText, type SimplestRun } from './simplest.ts';
 
+/** What the reader can do now, with commands to copy. */
 export function nextSteps(
   run: RunFile,
   verdict: VerdictFile,
@@ -71,6 +72,7 @@ function rerun(run: RunFile, { verdict }: VerdictFile): Html {
       );
 }
 
+/** Nothing if there is no history to check. */
 function recheck(run: RunFile, { check }: VerdictFile): Html | null {
   if (check === null) return null;
   const again = recheckCommand(run);
@@ -82,6 +84,7 @@ function recheck(run: RunFile, { check }: VerdictFile): Html | null {
       );
 }
 
+/** Names the traces of the nodes that were involved; nothing if there are no traces. */
 function suggestTraces({ invariants }: VerdictFile, violation: Violation | null): Html | null {
   const suspects = violation
     ? [violation.operation.node]

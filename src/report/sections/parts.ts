@@ -1,10 +1,12 @@
 import { type Html, h } from '../html.ts';
 
+/** A column of a table. Numbers are aligned to the right. */
 export interface Column {
   readonly title: string;
   readonly isNumber?: boolean;
 }
 
+/** A row of a table, with a CSS class if it is special. */
 export interface Row {
   readonly cells: readonly Html[];
   readonly class?: string | undefined;
@@ -49,6 +51,7 @@ export function table(caption: string, all: readonly Column[], allRows: readonly
   ]);
 }
 
+/** A part of the page with a heading, which links can point to. */
 export function section(id: string, title: string, ...children: Html[]): Html {
   return h('section', { id, 'aria-labelledby': `${id}-title` }, [
     h('h2', { id: `${id}-title` }, title),
@@ -56,6 +59,7 @@ export function section(id: string, title: string, ...children: Html[]): Html {
   ]);
 }
 
+/** A command with a button that copies it. */
 export function command(label: string, text: string): Html {
   return h('div', { class: 'command' }, [
     h('span', { class: 'command-label' }, label),
@@ -64,6 +68,7 @@ export function command(label: string, text: string): Html {
   ]);
 }
 
+/** A button that copies a long text, which the reader can open. */
 export function longText(label: string, summary: string, text: string): Html {
   return h('div', { class: 'long-text' }, [
     h('button', { type: 'button', class: 'copy' }, label),
@@ -71,10 +76,12 @@ export function longText(label: string, summary: string, text: string): Html {
   ]);
 }
 
+/** Something that the reader opens if needed. */
 export function details(summary: string, ...children: Html[]): Html {
   return h('details', null, [h('summary', null, summary), ...children]);
 }
 
+/** A name and its value. */
 export type Fact = readonly [name: string, value: Html];
 
 export function facts(pairs: readonly Fact[]): Html {
@@ -85,8 +92,10 @@ export function facts(pairs: readonly Fact[]): Html {
   );
 }
 
+/** For values that the run did not get to measure. */
 export const NOT_MEASURED = 'not measured';
 
+/** Shows yes or no by a mark, a word and a colour; null means that it was not measured. */
 export function yesNo(value: boolean | null, yes = 'yes', no = 'no'): Html {
   if (value === null) return NOT_MEASURED;
   return h('span', { class: value ? 'yes' : 'no' }, value ? `✓ ${yes}` : `✗ ${no}`);

@@ -5,6 +5,7 @@ import { table, yesNo } from './parts.ts';
 
 const COLUMNS = [{ title: 'Reached' }, { title: 'Situation' }, { title: 'Name' }];
 
+/** Which situations were reached. Those that never were come first. */
 export function situationsTable(caption: string, counts: SituationCounts, isOneRun = false): Html {
   const unseen = SITUATION_NAMES.filter((name) => counts[name] === undefined);
   const rows = SITUATION_NAMES.filter((name) => !unseen.includes(name))

@@ -9,6 +9,7 @@ import { doctorCommand } from '../shown-commands.ts';
 import { systemPhrase } from './frame.ts';
 import { details, type Fact, facts, section } from './parts.ts';
 
+/** What the checker did. */
 export function checkSection(
   run: RunFile,
   { check, stream, propagation }: VerdictFile,
@@ -74,6 +75,7 @@ function outcomeFacts(operations: readonly ReportedOperation[]): Fact[] {
   ];
 }
 
+/** How often each error occurred, the most frequent first; nothing if there was none. */
 function errorFact(title: string, operations: readonly ReportedOperation[]): Fact[] {
   const counts = new Map<string, number>();
   for (const { error } of operations) {
@@ -85,6 +87,7 @@ function errorFact(title: string, operations: readonly ReportedOperation[]): Fac
   return [[title, sorted.map(([reason, times]) => `${count(times)} ${reason}`).join(', ')]];
 }
 
+/** The settings that decide what happens in the run, and its versions. */
 export function runSection(run: RunFile, verdict: VerdictFile, scenario: unknown): Html {
   const { config, versions } = run;
   return section(

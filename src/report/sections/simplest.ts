@@ -5,6 +5,7 @@ import { countNoun, moment } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { details } from './parts.ts';
 
+/** The result of the search for the simplest run that fails like another one. */
 export interface SimplestRun extends ShrunkFile {
   /** Whether the page is that of the simplest run, and not that of the original one. */
   readonly isThisRun: boolean;
@@ -34,6 +35,7 @@ export function simplestRun(simplest: SimplestRun | null): Html {
   ]);
 }
 
+/** How many faults it takes, and how many are not needed. */
 export function needText({
   faults,
   isMinimal,

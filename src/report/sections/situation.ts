@@ -12,6 +12,7 @@ export const LEADER_FACTS: readonly string[] = [LEADER, LAST_LEADER];
 /** The effects of a fault, such as a restart, last longer than the fault. */
 const RECENT_NS = 1e9;
 
+/** A part of the run; both ends are the same for a single moment. */
 interface Span {
   readonly fromNs: number;
   readonly toNs: number;
@@ -19,6 +20,9 @@ interface Span {
 
 type NameOf = (node: number | null) => string;
 
+/**
+ * What the cluster was going through when the first violation happened; empty if that is unknown.
+ */
 export function situationFacts(
   verdict: VerdictFile,
   ofClients: Violation | null,

@@ -20,6 +20,7 @@ const MAX_EARLIER_FAULTS = 5;
 /** Nodes that do the same within this time share a row. */
 const TOGETHER_NS = 20e6;
 
+/** Nodes that did the same at about the same time, in one row. */
 type StoryGroup = readonly [StoryLine, ...StoryLine[]];
 
 /**
@@ -94,6 +95,7 @@ function chooseFaults(faults: readonly Fault[], story: readonly StoryLine[]): re
   );
 }
 
+/** In the order of time. Nodes that do the same at about the same time share a row. */
 function groupSimilarLines(rows: readonly Row[]): readonly Row[] {
   const joined: Row[] = [];
   for (const row of rows.toSorted((a, b) => a.atNs - b.atNs)) {
@@ -115,6 +117,7 @@ function isSame(group: StoryGroup, next: StoryLine): boolean {
   );
 }
 
+/** The beginning and the end of a fault. */
 function listFaultRows(fault: Fault, untilNs: number): Row[] {
   const { what, startNs, endNs, state, kind, nodes } = fault;
   if (state !== 'done') return [];

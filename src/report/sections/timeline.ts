@@ -32,6 +32,7 @@ function legend({ violation, violationName, keys, bands }: PageData): Html {
   ]);
 }
 
+/** The timeline of a run. */
 export function timelineSection({ config }: RunFile, data: PageData): Html {
   const losses = getTraits(config).hasVirtualTime
     ? ' Even without faults, some operations can time out, because the simulator loses a few packets.'
@@ -44,6 +45,7 @@ export function timelineSection({ config }: RunFile, data: PageData): Html {
   );
 }
 
+/** The timeline of a history that somebody recorded. */
 export function historyTimeline(data: PageData): Html {
   const isShared = new Set(data.operations.process).size > data.laneCount;
   const others = isShared ? ', or several that were active one after another' : '';

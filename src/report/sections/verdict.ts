@@ -39,6 +39,7 @@ const RECOVERY_MEANINGS = {
   [UNCAUGHT]: 'An uncaught exception or a panic ended a node.',
 };
 
+/** Explains the verdict to someone who sees a report for the first time. */
 function meaningOf(file: VerdictFile): string {
   const { verdict, check } = file;
   const [first] = readFindings(file);
@@ -101,6 +102,7 @@ function leaderChangesNumber({ leaderChanges }: VerdictFile): Html {
   return number(count(total), `${changes}, ${duringFaults} during faults`);
 }
 
+/** How long the run was, or how much of it was recorded. */
 function lengthNumber({ config }: RunFile, { ending }: VerdictFile): Html {
   const planned = durationOfMs(config.durationMs);
   const nodes = countNoun(config.nodes.length, 'node');
@@ -154,6 +156,7 @@ function reasonList(verdict: VerdictFile): Html {
   );
 }
 
+/** The top of the page: what happened, under which circumstances, and what to do next. */
 export function verdictSection(
   run: RunFile,
   verdict: VerdictFile,

@@ -51,11 +51,13 @@ function outcomeText(op: ReportedOperation): string {
   return op.error === null ? op.outcome : `${op.outcome}: ${op.error}`;
 }
 
+/** The colour of an operation in the timeline. */
 function styleOf({ outcome, f }: ReportedOperation): string {
   if (outcome !== 'ok') return outcome;
   return isRead(f) ? 'ok-read' : 'ok-write';
 }
 
+/** How the page names nodes and times. */
 export interface Names {
   readonly nodeNames?: readonly string[] | undefined;
   /** See `PageData.areEvents`. */
@@ -100,11 +102,13 @@ function classOf({ relation }: RelatedOperation): string | undefined {
   return relation === 'violating' || relation === 'writer' ? relation : undefined;
 }
 
+/** Names the key of some operations, if they all have the same. */
 function describeKey(related: readonly RelatedOperation[]): string {
   const [key = null, ...others] = new Set(related.map(({ operation }) => operation.key));
   return key === null || others.length > 0 ? '' : ` on key ${key}`;
 }
 
+/** The few operations that contradict each other; nothing if they are too many or unknown. */
 function conflictTable({ operation, related }: Violation, names: Wording): Html {
   const conflicting = related.filter(({ isConflicting }) => isConflicting);
   if (conflicting.length === 0) return null;
@@ -131,6 +135,7 @@ const STATE_COLUMN: Column = { title: 'State after it' };
 const STATE_NOTE =
   'The states are those of the order that explains most answers. That order can differ from the order of the calls.';
 
+/** All operations around the violation, with what a developer of the store may need. */
 function relatedTable({ operation, related }: Violation, names: Wording): Html {
   const hasLog = related.some((one) => one.operation.logIndex !== null);
   const hasStates = related.some((one) => one.operation.state !== undefined);
@@ -155,11 +160,13 @@ function relatedTable({ operation, related }: Violation, names: Wording): Html {
   ];
 }
 
+/** Shows the answer at which an inconclusive search was stuck. */
 export function unexplainedSection(stuck: Violation, names: Names): Html {
   const rows = relatedTable(stuck, { ...names, claim: 'stuck' });
   return section('violation', 'Where the search was stuck', rows);
 }
 
+/** Explains the earliest violation that clients saw; nothing if there is none. */
 export function violationSection(
   verdict: Pick<VerdictFile, 'check' | 'findings'>,
   violation: Violation | null,

@@ -16,6 +16,7 @@ import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import type { Recorder } from './recorder.ts';
 import type { Steering } from './steering.ts';
 
+/** What all clients of a run share. */
 export interface ClientContext extends WithRoles {
   readonly cluster: Cluster;
   readonly workload: Workload;
@@ -28,12 +29,14 @@ export interface ClientContext extends WithRoles {
   readonly hasSessions?: boolean | undefined;
 }
 
+/** How long to wait before a failed final read is tried again. */
 const RETRY_MS = 100;
 
 /**
- * An operation that ends in `info` may still take effect later, so the client continues as a new
- * process with a new session. The new process number is the old one plus the concurrency. Every
- * second client uses only one node. The others start at one node and follow hints to the leader.
+ * One client. An operation that ends in `info` may still take effect later, so the client continues
+ * as a new process with a new session. The new process number is the old one plus the concurrency.
+ * Every second client uses only one node. The others start at one node and follow hints to the
+ * leader.
  */
 export class Client {
   readonly #context: ClientContext;
@@ -69,6 +72,7 @@ export class Client {
     return this.#store?.connect?.();
   }
 
+  /** Continues as a new process that uses only this node. */
   pinTo(node: NodeId): void {
     this.#pinnedTo = node;
     this.#beginProcess();

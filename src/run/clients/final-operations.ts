@@ -24,6 +24,7 @@ export interface FinalOptions {
   /** They must be idle. */
   readonly clients: readonly Client[];
   readonly stop: StopSignal;
+  /** Called with the number of keys that no client could read. */
   readonly onRead: (unreadKeys: number) => void;
   /** The node whose files were damaged. It may be silent or behind, but not wrong. */
   readonly victim?: NodeId | undefined;
@@ -43,6 +44,10 @@ interface AskOptions {
   readonly stop: StopSignal;
 }
 
+/**
+ * Lets the clients find out what the nodes know after all faults have healed, and whether they
+ * agree.
+ */
 export async function doFinalOperations(options: FinalOptions): Promise<Convergence> {
   const { cluster, victim, stop } = options;
   const convergence = await readHealthyNodes(
@@ -121,6 +126,7 @@ async function readHealthyNodes(
   return errors === null ? convergence : { ...convergence, stuck: { lastedMs: finalMs, errors } };
 }
 
+/** Asks each node, and again as long as the generator has operations left. */
 async function askUntilDone(options: FinalOptions, nodes: readonly NodeId[]): Promise<Convergence> {
   const { cluster, system, clients, generator, stop } = options;
   let operations = generator.finalOperations();

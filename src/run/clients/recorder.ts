@@ -3,12 +3,14 @@ import type { Completion, Invocation } from '../../../workloads/index.ts';
 import { JsonLines } from '../records/json-lines.ts';
 import type { RunObservation } from '../records/records.ts';
 
+/** How many operations had each outcome. */
 export interface Counts {
   ok: number;
   fail: number;
   info: number;
 }
 
+/** Where the records of a run go. */
 export interface RecorderFiles {
   readonly history: string;
   readonly observations: string;

@@ -70,6 +70,7 @@ export class Scouts {
     this.#send([leader], (scout) => this.#read(scout, leader, write?.key));
   }
 
+  /** Writes at the new leader, and then reads the same key at the old one. */
   #chase(leader: NodeId, old: NodeId): void {
     this.#send([leader, old], async (scout) => this.#read(scout, old, await scout.visit(leader)));
   }

@@ -14,6 +14,7 @@ export interface SteeringOptions {
   readonly getOrdersEndNs: () => number;
 }
 
+/** What the scenario wants the clients to do. Each client checks this before its next operation. */
 export class Steering {
   readonly #options: SteeringOptions;
   #lastOrders: ClientOrders = {};

@@ -216,11 +216,13 @@ function untilReplaced(
   return end < 0 ? answers : answers.slice(0, end);
 }
 
+/** The value that an operation writes, appends or adds. */
 function writtenBy({ f, value = null }: HistoryEvent): Json {
   if (f === 'delete') return null;
   return f === 'cas' && isList(value) ? (value[1] ?? null) : value;
 }
 
+/** Whether a read has a value, or has it in its list. */
 function hasValue({ type, value = null }: HistoryEvent, written: Json): boolean {
   if (type !== 'ok') return false;
   return sameJson(value, written) || (isList(value) && value.some((one) => sameJson(one, written)));

@@ -136,6 +136,7 @@ export const UNCAUGHT = 'uncaught exception';
  */
 export type RecoveryProblem = typeof FAILED_RESTART | typeof OUTAGE | typeof UNCAUGHT;
 
+/** The recovery problem that the key of a finding stands for, or null. */
 export function findRecoveryProblem(key: string | undefined): RecoveryProblem | null {
   return key === FAILED_RESTART || key === OUTAGE || key === UNCAUGHT ? key : null;
 }

@@ -6,7 +6,7 @@ import { describePromise } from './promise.ts';
 
 const BUG = 'this is a bug in splitbrain';
 
-/** No code depends on this text. */
+/** Words a finding for readers. No code depends on this text. */
 export function describeFinding(finding: Finding): string {
   switch (finding.kind) {
     case 'counterexample':
@@ -104,6 +104,7 @@ export function describeFinding(finding: Finding): string {
   }
 }
 
+/** Says where the run ended, and the result for the part that was recorded. */
 function describeEarlyEnd(finding: Extract<Finding, { kind: 'ended early' }>): string {
   const { how, atNs, plannedNs, check } = finding;
   const cut = `the run was ${how} after ${formatSeconds(atNs, 1)} of ${plannedNs / NS_PER_S} s`;
@@ -120,10 +121,12 @@ export function describeRefusals(refusals: readonly string[]): string {
   return `refused ${refusals.join(', ')}, so the nodes ran without ${inflect(refusals.length, 'it', 'them')}; their logs show where`;
 }
 
+/** The `sentence` that runs and nights store: the verdict, a colon and the reason. */
 export function joinSentence(verdict: string, reason: string): string {
   return `${verdict}: ${reason}`;
 }
 
+/** A verdict with its reason, both as one `sentence` and on its own. */
 export function wordVerdict<V extends string>(
   verdict: V,
   summary: string,

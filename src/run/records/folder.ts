@@ -29,6 +29,8 @@ export const RUN_FILES = {
 
 /**
  * Creates the folder of a new run. Its name is the run's id: what was tested, when, and the seed.
+ *
+ * @throws HarnessError if the results folder cannot be written
  */
 export function makeRunFolder(
   results: string,
@@ -64,6 +66,7 @@ export function makeFolders(folder: string): void {
   if (!existsSync(folder)) tryMakeFolder(folder);
 }
 
+/** Returns false if the folder exists. */
 export function tryMakeFolder(folder: string): boolean {
   try {
     mkdirSync(folder);
@@ -90,17 +93,20 @@ export function writeWhole(file: string, text: string): void {
   }
 }
 
+/** An error for a results folder that cannot be written, with ways to continue. */
 export function unwritable(file: string, error: unknown): HarnessError {
   const fix = 'Free some space, or choose another folder with --results.';
   const next = `Then repeat the command: a night continues. For the verdict of a run that was interrupted, run: ${forReader.command('report')}`;
   return new HarnessError(`cannot write ${file}: ${messageOf(error)}. ${fix} ${next}`);
 }
 
+/** Removes copies of what the nodes had on their disks. */
 export function dropNodeData(nodesFolder: string): void {
   const copies = readdirSync(nodesFolder).filter((name) => /(\.tar(\.gz)?|-data)$/.test(name));
   for (const name of copies) rmSync(join(nodesFolder, name), { recursive: true });
 }
 
+/** @throws UsageError if the folder has no readable `run.json` */
 export function readRunFile(folder: string): RunFile {
   const file = join(folder, RUN_FILES.run);
   const run = readOwnFile(file, 'config') as RunFile;
@@ -112,11 +118,13 @@ export function readRunFile(folder: string): RunFile {
   );
 }
 
+/** Null if the run has no verdict. */
 export function readVerdictFile(folder: string): VerdictFile | null {
   const file = join(folder, RUN_FILES.verdict);
   return existsSync(file) ? (readOwnFile(file, 'sentence') as VerdictFile) : null;
 }
 
+/** Reads a JSON file that splitbrain wrote, and which must have this field. */
 function readOwnFile(file: string, field: string): unknown {
   let value: unknown;
   try {
@@ -134,6 +142,11 @@ function readOwnFile(file: string, field: string): unknown {
   );
 }
 
+/**
+ * The folders in a results folder. Empty if it does not exist.
+ *
+ * @throws UsageError if it is not a folder, or cannot be read
+ */
 export function foldersIn(results: string): string[] {
   if (!existsSync(results)) return [];
   try {
@@ -144,6 +157,7 @@ export function foldersIn(results: string): string[] {
   }
 }
 
+/** The command that runs the copy of the module in the folder of a run. */
 export function formatModelCommand(command: 'report' | 'check', folder: string): string {
   const paths = [folder, join(folder, MODULE_COPY)].map((path) => forReader.path(path));
   return forReader.command(command, paths[0] ?? '', '--model', paths[1] ?? '');

@@ -2,6 +2,7 @@ import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { UsageError } from '../../base/errors.ts';
 import { unwritable } from './folder.ts';
 
+/** A file of JSON lines that is written while a run goes on. */
 export class JsonLines {
   readonly #name: string;
   readonly #file: number;

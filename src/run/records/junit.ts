@@ -3,6 +3,7 @@ import { findRecoveryProblem } from '../findings/finding.ts';
 import { describePromise } from '../findings/promise.ts';
 import type { VerdictFile } from './results.ts';
 
+/** The outcome of a case that did not pass. */
 interface JunitProblem {
   /** `failure`: the store is broken. `error`: the test did not work. */
   readonly kind: 'failure' | 'error';
@@ -15,6 +16,7 @@ export interface JunitCase {
   readonly className: string;
   readonly name: string;
   readonly seconds?: number;
+  /** Missing if the case passed. */
   readonly outcome?: JunitProblem | 'skipped';
 }
 
@@ -52,7 +54,10 @@ function verdictCase({
   };
 }
 
-/** The format has no standard; this is the part of it that CI systems share. */
+/**
+ * Writes JUnit XML with one suite. The format has no standard; this is the part of it that CI
+ * systems share.
+ */
 export function junitXml(suite: string, cases: readonly JunitCase[]): string {
   const outcomes = cases.map(({ outcome }) =>
     typeof outcome === 'object' ? outcome.kind : outcome,

@@ -7,6 +7,7 @@ import { omitVerdict } from '../findings/wording.ts';
 import { foldersIn, RUN_FILES, readRunFile, readVerdictFile } from './folder.ts';
 import type { RunFile, VerdictFile } from './results.ts';
 
+/** One run in a results folder. */
 export interface ListedRun {
   readonly folder: string;
   /** Null if it cannot be read; `problem` says why. */
@@ -19,6 +20,8 @@ export interface ListedRun {
 /**
  * All runs in a results folder, including those of nights, oldest first. A damaged run is listed
  * with its problem.
+ *
+ * @throws UsageError if the folder cannot be read
  */
 export function listRuns(results: string): ListedRun[] {
   const nights = foldersIn(results).filter((name) => name.startsWith('night-'));
@@ -26,7 +29,11 @@ export function listRuns(results: string): ListedRun[] {
   return oldestFirst([...found, ...listSingleRuns(results)]);
 }
 
-/** The runs directly in a folder, oldest first. */
+/**
+ * The runs directly in a folder, oldest first.
+ *
+ * @throws UsageError if the folder cannot be read
+ */
 export function listSingleRuns(results: string): ListedRun[] {
   const folders = foldersIn(results).map((name) => join(results, name));
   const isRun = (folder: string) => existsSync(join(folder, RUN_FILES.run));
@@ -48,6 +55,7 @@ function read(folder: string): ListedRun {
   }
 }
 
+/** A word for the result of a run, and a phrase with the details. */
 export function describeResult({ run, verdict, problem }: ListedRun): readonly [string, string] {
   if (run === null || problem !== null) return ['unreadable', problem ?? ''];
   const { runId, harness, config } = run;
@@ -64,7 +72,11 @@ export function describeResult({ run, verdict, problem }: ListedRun): readonly [
   return [isAlive === false ? 'killed' : 'unknown', `for its verdict, run: ${report}`];
 }
 
-/** The folder of a run, by its folder, id or seed; without a name, that of the latest run. */
+/**
+ * The folder of a run, by its folder, id or seed; without a name, that of the latest run.
+ *
+ * @throws UsageError if there is no such run
+ */
 export function findRun(name: string | undefined, results: string): string {
   if (name !== undefined && existsSync(join(name, RUN_FILES.run))) return name;
   const isNamed = ({ runId, config }: { runId: string; config: { seed: number } }) =>

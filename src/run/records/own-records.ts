@@ -29,6 +29,7 @@ export function hashHistory(folder: string): string {
     .digest('hex');
 }
 
+/** @throws UsageError unless these are the operations that the run had, or it had none */
 export function requireSameOperations(
   folder: string,
   { operations }: RunFile,

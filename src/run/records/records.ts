@@ -23,7 +23,7 @@ export interface RunRecords {
   readonly observations: readonly RunObservation[];
   /** Required if the workload is the user's own. */
   readonly ownOperations?: OwnOperations | undefined;
-  /** Null if the system has no traces. */
+  /** Checks the nodes' traces. Null if the system has no traces. */
   readonly checkTraces: (context: TraceContext) => TraceCheck | null;
 }
 

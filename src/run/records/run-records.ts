@@ -86,6 +86,7 @@ export async function ensureVerdict(
   await concludeFolder(folder, findSystem, own);
 }
 
+/** Finds the verdict of a run that was killed before it had one. */
 export async function concludeFolder(
   folder: string,
   findSystem: SystemFinder,

@@ -134,6 +134,7 @@ export function lastMoments(
   );
 }
 
+/** Whether each step happens once, at a time of its own. */
 function isTimed({ steps, everyMs }: Scenario): boolean {
   return everyMs === undefined && steps.every(({ atMs }) => atMs !== undefined);
 }
@@ -212,6 +213,7 @@ export const lessLoad: Reduction = (scenario) => {
     .map((changes) => withRun(scenario, Object.fromEntries(changes)));
 };
 
+/** Without the bare majorities at the end, and without latency. */
 export const fewerExtras: Reduction = (scenario) => [
   ...(scenario.majorities ? [{ ...scenario, majorities: undefined }] : []),
   ...(scenario.run.latency ? [withRun(scenario, { latency: undefined })] : []),

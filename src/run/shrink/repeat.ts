@@ -7,6 +7,7 @@ import { executeRun, type RunOutcome, type RunRequest } from '../run.ts';
 import { simulate } from '../simulate/simulate.ts';
 import { canReplace } from './reductions.ts';
 
+/** Does a run again, to see whether it still fails. */
 export interface Repeater {
   /** Whether the same plan always gives the same run. */
   readonly isExact: boolean;
@@ -27,8 +28,10 @@ export interface RunWatcher {
   onResult(isSame: boolean, verdict: VerdictFile): void;
 }
 
+/** What all runs of a search share. */
 export type SharedRequest = Omit<RunRequest, keyof PlannedRun | 'stop'>;
 
+/** How often a plan was run, and the first of these runs that failed. */
 export interface PlanTally {
   readonly plan: PlannedRun;
   outcome: RunOutcome | null;

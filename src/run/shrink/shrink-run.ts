@@ -32,6 +32,7 @@ export interface ShrunkFile {
   readonly repeated?: { readonly failed: number; readonly runs: number };
 }
 
+/** The simplest run, and what is known about it. */
 export interface ShrunkOutcome extends RunOutcome {
   readonly shrunk: ShrunkFile;
 }
@@ -47,6 +48,7 @@ export interface ShrinkRunRequest extends Pick<RunRequest, 'startedAt'> {
   readonly watcher?: RunWatcher;
 }
 
+/** The result of a search, with the records of a run. */
 interface SearchResult extends Simplest, Pick<ShrunkFile, 'repeated'> {
   readonly outcome: RunOutcome;
 }

@@ -24,6 +24,7 @@ import {
 } from './reductions.ts';
 import type { Repeater } from './repeat.ts';
 
+/** A run that failed, as a scenario that repeats it. */
 export interface FailedRun {
   readonly scenario: WholeScenario;
   readonly verdict: VerdictFile;
@@ -51,6 +52,7 @@ const MARGIN_MS = 2000;
  */
 const TRIES = 3;
 
+/** The simplest failure that was found. */
 export interface Simplest extends FailedRun {
   /**
    * Whether each of its faults is needed: without it, nothing failed with any seed that was tried.
@@ -58,7 +60,11 @@ export interface Simplest extends FailedRun {
   readonly isMinimal: boolean;
 }
 
-/** @returns null if the run does not fail again */
+/**
+ * Looks for the simplest run that fails in the same way.
+ *
+ * @returns null if the run does not fail again
+ */
 export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
   const { plan, stop, repeater, onProgress = () => {} } = request;
   const { system } = plan;
@@ -137,6 +143,7 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
   }
 }
 
+/** Tries scenarios, each of them once. */
 class Attempts {
   readonly #plan: PlannedRun;
   readonly #original: VerdictFile;

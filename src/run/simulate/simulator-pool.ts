@@ -60,6 +60,7 @@ export interface Workers {
   destroy(): Promise<void>;
 }
 
+/** Starts threads for runs in the simulator. */
 export function startWorkers(threads: number): Workers {
   return new Tinypool({
     filename: join(packageFolder(), 'dist/bundle/simulate-worker.js'),

@@ -49,6 +49,7 @@ export function checkHistory(
   }
 }
 
+/** What the user's own model says about each operation, by its invoke index. */
 export function wordOperations(
   events: readonly HistoryEvent[],
   check: CheckSummary | null,

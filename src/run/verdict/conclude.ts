@@ -35,6 +35,10 @@ import { countRounds, rateShortfall, withoutServiceMs } from './statistics.ts';
 import { findTimeouts } from './timeouts.ts';
 import { wrongAnswers } from './wrong-answers.ts';
 
+/**
+ * Turns the records of a run into its verdict. Every verdict is made here: for a run that ended,
+ * for one that was killed, and for a later `report` of either.
+ */
 export function conclude(records: RunRecords, limits: CheckLimits = {}): VerdictFile {
   const { run, history, observations, ownOperations: own } = records;
   const { config } = run;
@@ -248,6 +252,7 @@ interface ReadTraces extends Explanation {
   readonly situations?: Situations | undefined;
 }
 
+/** Checks the store's invariants. They are null if the traces have no events. */
 function readTraces(
   { run, observations, checkTraces }: RunRecords,
   faults: readonly FaultRecord[],

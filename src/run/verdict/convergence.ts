@@ -17,6 +17,7 @@ export interface Convergence {
   readonly stuck?: { readonly lastedMs: number; readonly errors: string };
 }
 
+/** Waits until all replicas vote, have applied the same entries and have the same state. */
 export async function awaitConvergence(
   cluster: Cluster,
   untilNs: number,
@@ -71,6 +72,7 @@ function compare(statuses: readonly (NodeStatus | null)[], names: NodeNames): Co
   return { reached: false, diverged: false, detail: `applied entries differ: ${applied}` };
 }
 
+/** Null if all nodes vote and no membership change is in progress. */
 function membershipProblem(statuses: readonly NodeStatus[], names: NodeNames): string | null {
   for (const { configuration } of statuses) {
     if (configuration === undefined) continue;

@@ -11,6 +11,7 @@ export interface VictimRecord {
   readonly hasServed: boolean;
 }
 
+/** The node whose files these faults have damaged, and since when on the run's clock. */
 export function findDamage(faults: readonly FaultRecord[]): TraceContext['damage'] {
   const damages = faults.filter(({ damage }) => damage !== undefined);
   const [first] = damages;

@@ -12,6 +12,7 @@ const OWN_BUGS: readonly FindingLabel['kind'][] = [
   'live check unconfirmed',
 ];
 
+/** Whether two runs have a violation in common. */
 export function failsLike(verdict: Judged, other: Judged): boolean {
   const keys = findCauseKeys(other);
   return findCauseKeys(verdict).some((key) => keys.includes(key));

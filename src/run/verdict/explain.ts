@@ -21,6 +21,7 @@ import {
   wrongAnswersOf,
 } from './story.ts';
 
+/** What the checks of the history have found, and what they assumed about its operations. */
 export interface CheckedAnswers {
   readonly check: CheckSummary | null;
   readonly misordered: readonly LogOrderProblem[];
@@ -106,6 +107,7 @@ function adviseOnAnswers(
   return advice && { ...advice, ...(look !== null && { look }) };
 }
 
+/** Words an answer as the user's own model does. */
 function makeAnswerWording(
   { history, ownOperations }: RunRecords,
   check: CheckSummary | null,

@@ -29,6 +29,7 @@ import type {
 import type { Convergence } from './convergence.ts';
 import { takesDown } from './restarts.ts';
 
+/** Everything that the verdict depends on. */
 export interface RunFacts {
   /** What the system can report, so what a valid run must have. */
   readonly evidence: readonly Evidence[];
@@ -59,8 +60,11 @@ export interface RunFacts {
   readonly failure: string | null;
   readonly ending: Ending;
   readonly phases: readonly PhaseRecord[];
+  /** Whether the workload has reads. */
   readonly hasReads: boolean;
+  /** The most frequent error of the operations in the warm-up. */
   readonly warmUpError?: string | undefined;
+  /** The rounds of the scenario. */
   readonly rounds: VerdictFile['rounds'];
   readonly faults: readonly FaultRecord[];
   readonly kinds: readonly FaultKind[];
@@ -278,6 +282,7 @@ function findMissedScenario({ rounds }: RunFacts): Finding[] {
   return [{ kind: 'scenario missed', rounds: rounds.total, detail: rounds.problem ?? '' }];
 }
 
+/** If a system writes traces, all of them must be there. */
 function findMissingTraces({ evidence, invariants }: RunFacts): Finding[] {
   if (!evidence.includes('traces')) return [];
   if (invariants === null) return [{ kind: 'no traces' }];

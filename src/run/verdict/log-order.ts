@@ -4,6 +4,7 @@ import { pairEvents } from '../../../workloads/pair-events.ts';
 import { formatSeconds } from '../../base/time.ts';
 import type { WrongAnswer } from '../findings/finding.ts';
 
+/** An answer with its index in the replicated log. */
 type Indexed = HistoryEvent & { readonly logIndex: number };
 
 /** Answers that no order of the log allows. */

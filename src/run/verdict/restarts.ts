@@ -42,6 +42,7 @@ export function takesDown({ kind, state }: FaultRecord): boolean {
   return state === 'done' && getFaultType({ kind }).restartsNodes !== undefined;
 }
 
+/** The restarts during which no fault of the run took that node down. */
 export function findOtherRestarts(
   restarts: readonly RestartRecord[],
   faults: readonly FaultRecord[],

@@ -32,6 +32,7 @@ export class RuleWatch {
     this.#onViolation = onViolation;
   }
 
+  /** @param observations all of the run so far */
   advance(nowNs: number, observations: readonly RunObservation[]): void {
     const [start] = observations;
     if (nowNs < this.#nextNs || start?.type !== 'start') return;

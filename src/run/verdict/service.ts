@@ -121,6 +121,7 @@ export function endlessOutage(
   return [`no operation succeeded for ${lasted} after the last fault had healed${why}`];
 }
 
+/** How a bare majority failed to serve. */
 export function describeStuckMajority(
   { nodes, lastedNs }: MajorityRecord,
   names: NodeNames,

@@ -56,6 +56,7 @@ function countBusyClients(
   return busyNs / (endNs - startNs);
 }
 
+/** In how many rounds the scenario happened, and what went wrong in most of the others. */
 export function countRounds(rounds: readonly RoundRecord[]): VerdictFile['rounds'] {
   const times = new Map<string, number>();
   for (const { problem } of rounds) {

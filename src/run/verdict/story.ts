@@ -28,6 +28,7 @@ export function acknowledgedAlone(
   return null;
 }
 
+/** Whether one fault kept a node from reaching a majority for all of this time. */
 function isCutOff(
   faults: readonly FaultRecord[],
   node: number,
@@ -91,6 +92,7 @@ export function wrongAnswersOf(
   return findAnswers(history, [...others.slice(0, MAX_ANSWERS), violatingOperation]);
 }
 
+/** The errors of operations that would explain the first violation if they took effect. */
 export function findDoubtedErrors(
   history: readonly HistoryEvent[],
   check: CheckSummary | null,
@@ -146,6 +148,7 @@ export function withAnswers(
   return [...causes, ...told].sort((a, b) => a.atNs - b.atNs);
 }
 
+/** The wrong one of these answers, if it is that of a read that missed a write. */
 export function findStaleRead(
   history: readonly HistoryEvent[],
   answers: readonly HistoryEvent[],
@@ -166,6 +169,7 @@ export function findStaleRead(
   return { node, calledNs: call.time, answeredNs, ...(index !== undefined && { index }) };
 }
 
+/** Adds the answers around a stale read to what the traces show of it. */
 export function withRead(
   traced: readonly ClueLine[],
   answers: readonly HistoryEvent[],
@@ -194,6 +198,7 @@ function answerText(answer: HistoryEvent, words?: string): string {
   return `answers process ${process}: ${what}${on}${type === 'fail' ? ` failed${why}` : ''}${entry}`;
 }
 
+/** How many changes of the leader are told. */
 const MAX_LEADERS = 4;
 
 /** What became of a leader. Silence does not show that it has stepped down. */

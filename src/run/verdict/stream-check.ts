@@ -15,6 +15,7 @@ const CONFIGURATIONS_PER_EVENT = 32;
 const MEMORY_LIMIT_BYTES: number = 256 * 2 ** 20;
 
 export interface StreamCheckOptions {
+  /** The checker's model, or its name. */
   readonly model: string | Model;
   /** The planned duration of the run; only for messages. */
   readonly durationMs: number;
@@ -51,6 +52,7 @@ export class StreamCheck {
     });
   }
 
+  /** Takes the next event of the history. */
   push(event: HistoryEvent): void {
     this.#lastNs = event.time ?? this.#lastNs;
     if (this.#foundNs !== null || this.#failure !== null) return;

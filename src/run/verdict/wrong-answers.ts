@@ -23,6 +23,7 @@ export function wrongAnswers(
   }));
 }
 
+/** The first read that returned a value which was written only to other keys. */
 function misplacedValue(
   history: readonly HistoryEvent[],
   answers: readonly HistoryEvent[],

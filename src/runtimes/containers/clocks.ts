@@ -69,6 +69,7 @@ export function explainUnusedClocks(notes: string): string {
   }
 }
 
+/** The clocks of the nodes. */
 export class Clocks {
   readonly #holders: Holders;
 
@@ -76,7 +77,10 @@ export class Clocks {
     this.#holders = holders;
   }
 
-  /** Resolves when the node has used a new offset, or after a second. */
+  /**
+   * Changes the offset of a node's wall clock, the rate of all its clocks, or both. Resolves when
+   * the node has used a new offset, or after a second.
+   */
   async skew(node: NodeId, skew: Skew): Promise<void> {
     const variables = Object.entries(skewVariables(skew)).map(
       ([name, value]) => `${name}=${value}`,
@@ -93,6 +97,10 @@ export class Clocks {
     return file.hasAsked ? file : null;
   }
 
+  /**
+   * @param profiles how the nodes' clocks will be skewed
+   * @throws UsageError if the time or the timers of a node would not follow its clocks
+   */
   async check(
     services: ReadonlyMap<NodeId, string>,
     profiles: Readonly<Record<NodeId, ClockProfile>>,

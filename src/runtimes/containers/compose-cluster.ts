@@ -40,8 +40,9 @@ import {
 import { VolumeFiles } from './volume-files.ts';
 
 /**
- * Call `stop` even if `start` fails. If the harness was killed, `clean` removes what it left
- * behind.
+ * The services of any compose project, started again in a separate project, with Toxiproxy between
+ * the nodes. Call `stop` even if `start` fails. If the harness was killed, `clean` removes what it
+ * left behind.
  */
 export class ComposeCluster implements Cluster {
   readonly clock: Clock = new RealClock();
@@ -53,6 +54,7 @@ export class ComposeCluster implements Cluster {
   readonly #onDelay: (reason: string) => void;
   readonly #toxiproxyWatch: ToxiproxyWatch;
   readonly #abort = new AbortController();
+  /** Closes what this process has opened. */
   readonly #closers: (() => void)[] = [];
   /** The last start or power cut of each node. */
   readonly #turns = new Map<NodeId, Promise<unknown>>();
@@ -172,6 +174,7 @@ export class ComposeCluster implements Cluster {
     await this.#parts.processes.resume(node);
   }
 
+  /** @throws HarnessError unless the cluster was started with `ClusterConfig.powerCuts` */
   async powerCut(node: NodeId): Promise<void> {
     const { disks } = this.#requireRunning();
     if (disks === null) throw new HarnessError('this cluster was started without power cuts');
@@ -208,7 +211,11 @@ export class ComposeCluster implements Cluster {
     await clocks.skew(node, skew);
   }
 
-  /** All nodes must already serve clients. */
+  /**
+   * Checks that the nodes' clocks can be skewed as planned. All nodes must already serve clients.
+   *
+   * @throws UsageError that names the first node whose clock cannot be skewed
+   */
   async checkClocks(): Promise<void> {
     await this.#requireRunning().clocks?.check(this.#parts.layout.services, this.#clockProfiles);
   }
@@ -339,6 +346,7 @@ export class ComposeCluster implements Cluster {
     await this.#restarts?.onExit(exit);
   }
 
+  /** @throws HarnessError if the cluster has not started, is stopping, or has lost its Toxiproxy */
   #requireRunning(): RunningCluster {
     this.#toxiproxyWatch.assertRunning();
     if (this.#stopping !== null) throw new HarnessError('the cluster is stopping');

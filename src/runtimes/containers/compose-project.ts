@@ -1,6 +1,7 @@
 import type { Roles } from '../../base/roles.ts';
 import type { Timeouts } from '../../contract/client-factory.ts';
 
+/** A compose file, some services of which are the nodes of a store. */
 export interface ComposeProject {
   /** The name of the store. */
   readonly name: string;

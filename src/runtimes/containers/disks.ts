@@ -22,6 +22,7 @@ export interface DiskOptions {
   readonly labels: Readonly<Record<string, string>>;
 }
 
+/** A named volume of a node. */
 export interface NodeVolume {
   readonly node: NodeId;
   readonly volume: string;
@@ -49,7 +50,11 @@ export class Disks {
     this.#disks = disks;
   }
 
-  /** @throws HarnessError if the engine does not allow it; the container may exist nevertheless */
+  /**
+   * Creates an empty disk for each volume.
+   *
+   * @throws HarnessError if the engine does not allow it; the container may exist nevertheless
+   */
   static async create(
     layout: Pick<ClusterLayout, 'project'>,
     volumes: readonly NodeVolume[],
@@ -98,6 +103,7 @@ export class Disks {
     );
   }
 
+  /** Makes everything durable that was written so far. */
   async sync(): Promise<void> {
     for (const { device } of this.#disks) await this.#shell.run(`sync --file-system /mnt${device}`);
   }

@@ -25,15 +25,20 @@ export interface PeerRoute extends Route {
 export const FIRST_PROXY_PORT = 61_000;
 export const LAST_PROXY_PORT = 65_535;
 
+/** The names and ports of a cluster. They are known before anything exists. */
 export interface ClusterLayout extends Layout {
+  /** Service names by node. */
   readonly services: ReadonlyMap<NodeId, string>;
   /**
    * Routes from this machine: for each node one per client host, and one for control that no fault
    * touches.
    */
   readonly published: readonly Route[];
+  /** Whether the run may skew clocks. */
   readonly hasClocks: boolean;
+  /** Whether the run may cut the power. */
   readonly hasPowerCuts: boolean;
+  /** Null if nodes write none. */
   readonly trace: NodeTrace | null;
 }
 

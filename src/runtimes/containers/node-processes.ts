@@ -30,6 +30,7 @@ interface NodeProcess {
   lastExitCode?: number;
 }
 
+/** Starts, crashes and pauses the nodes' processes, and knows the state of each. */
 export class NodeProcesses {
   readonly #containers: Pick<Containers, 'control'>;
   readonly #onExit: (exit: Exit) => void;
@@ -37,6 +38,7 @@ export class NodeProcesses {
   readonly #byContainer: ReadonlyMap<string, NodeId>;
   readonly #processes: ReadonlyMap<NodeId, NodeProcess>;
 
+  /** @param onExit called for each node that exits unexpectedly */
   constructor(
     layout: ClusterLayout,
     containers: Pick<Containers, 'control'>,
@@ -86,10 +88,12 @@ export class NodeProcesses {
     return this.#process(node).state;
   }
 
+  /** Undefined until the process has exited once. */
   lastExitCode(node: NodeId): number | undefined {
     return this.#process(node).lastExitCode;
   }
 
+  /** How often the process was started. */
   starts(node: NodeId): number {
     return this.#process(node).starts;
   }

@@ -12,6 +12,7 @@ import type { NodeId } from '../../contract/system.ts';
 import { describeLogEnd } from '../remote/log-end.ts';
 import type { Exit, NodeProcesses } from './node-processes.ts';
 
+/** The default of `RestartsOptions.restartMs`. */
 const RESTART_TIMEOUT_MS = 10_000;
 /**
  * How long a node may need to open its port after all faults have healed: this, `restartMs`, or a
@@ -25,11 +26,13 @@ const RETRY_MS = 500;
 
 export interface RestartsOptions {
   readonly clock: Pick<Clock, 'nowNs' | 'sleep'>;
+  /** Service names by node. */
   readonly services: ReadonlyMap<NodeId, string>;
   /**
    * Services that Docker would restart when they exit. Some exit until their peers are reachable.
    */
   readonly restarting: ReadonlySet<string>;
+  /** How long the whole cluster needed to start. */
   readonly firstStartMs: number;
   /** How long a fault waits for the first answer of a restarted node, if the user can set it. */
   readonly restartMs?: number | undefined;
@@ -41,6 +44,7 @@ export interface RestartsOptions {
   fail(error: Error): void;
 }
 
+/** The latest restart of a node. */
 interface Restart {
   /** Whether all faults had healed, so that the node has no excuse. */
   readonly isHealed: boolean;
@@ -199,6 +203,7 @@ function isKilledByMachine({ exitCode, isOutOfMemory }: Exit): boolean {
   return isOutOfMemory || exitCode === SIGKILL_EXIT_CODE;
 }
 
+/** The error for a node that exited although nobody stopped it. */
 function blameExit(exit: Exit, name: string, lines: readonly string[]): Error {
   const { node, exitCode, isOutOfMemory } = exit;
   const log = describeLogEnd(lines);

@@ -20,6 +20,8 @@ const MAX_SIZE = 256 * 1024 * 1024;
  * `<folder>/1.log`, its trace in `<folder>/1.jsonl` if it writes one, and, for example,
  * `<folder>/1-var-lib-redis.tar.gz` for `/var/lib/redis`. The logs of other services have their
  * names. If a folder is too large, a text file says so instead.
+ *
+ * @throws HarnessError if the engine fails
  */
 export async function saveNodes(layout: ClusterLayout, folder: string): Promise<void> {
   const { trace } = layout;

@@ -45,6 +45,7 @@ export interface ClusterParts extends ProjectParts {
 }
 
 export interface StartHooks {
+  /** Aborts the start. */
   readonly signal: AbortSignal;
   /** Called before the first container may exist. */
   readonly onCreating: () => void;
@@ -61,12 +62,16 @@ export interface RunningCluster extends Network {
   readonly portWatch: PortWatch;
   /** Services that have a restart policy. */
   readonly restarting: ReadonlySet<string>;
+  /** Null if no clock will be skewed. */
   readonly clocks: Clocks | null;
+  /** Null if the power will not be cut. */
   readonly disks: Disks | null;
   inspect(node: NodeId): NodeFacts;
 }
 
 /**
+ * Starts the network, then the nodes, and waits until all nodes answer.
+ *
  * @throws UsageError if the system cannot be tested
  * @throws HarnessError if something fails; some containers may exist nevertheless
  */
@@ -139,6 +144,7 @@ function makeProbe(
   };
 }
 
+/** The address of a node on a route from this machine. */
 export function findAddress(
   { services }: ClusterLayout,
   { ports }: Network,
@@ -199,6 +205,7 @@ async function waitForNodes(
   }
 }
 
+/** What Docker and the kernel know about a node. */
 function inspectNode(
   { services, definition, processes, portWatch }: StartingNodes,
   node: NodeId,
@@ -210,6 +217,7 @@ function inspectNode(
   return { name, port, ports: { open: [...open], local: [...local] } };
 }
 
+/** Throws an error if the node will never answer. */
 async function checkNode(starting: StartingNodes, node: NodeId, waitedMs: number): Promise<void> {
   const { definition, restarting, processes, containers, clients } = starting;
   const facts = { ...inspectNode(starting, node), error: clients.leadsError };

@@ -38,6 +38,7 @@ const DELAY_MS = 5000;
 const POLL_MS = 100;
 const LOG_MS = 1000;
 
+/** Pods that already run. Every fault ends by itself if this process dies. */
 export class KubernetesCluster implements Cluster {
   readonly clock: Clock = new RealClock();
   readonly nodes: readonly NodeId[];
@@ -85,6 +86,7 @@ export class KubernetesCluster implements Cluster {
     this.#observer = this.#makeObserver();
   }
 
+  /** @throws UsageError if the namespace, the pods or the user's rights do not allow the run */
   async start(): Promise<void> {
     this.#starting = this.#start();
     await this.#starting;
@@ -240,6 +242,7 @@ export class KubernetesCluster implements Cluster {
     await this.#clients.close();
   }
 
+  /** @throws HarnessError with the end of the node's log, if one does not answer in time */
   async #waitForNodes(need: 'isServing' | 'isAnswering'): Promise<void> {
     const { signal } = this.#abort;
     const beganMs = performance.now();

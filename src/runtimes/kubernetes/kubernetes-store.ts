@@ -2,6 +2,7 @@ import type { WithRoles } from '../../base/roles.ts';
 import type { Timeouts } from '../../contract/client-factory.ts';
 import type { Namespace } from './api/kubectl.ts';
 
+/** Pods that already run, and are the nodes of a store. */
 export interface KubernetesStore extends WithRoles {
   readonly kubernetes: Namespace & {
     /** The image of the agent that is added to each pod. */
@@ -15,6 +16,7 @@ export interface KubernetesStore extends WithRoles {
   };
   /** The names of the pods; node 1 is the first. */
   readonly nodes: readonly string[];
+  /** The port on which a pod serves clients. */
   readonly port: number;
   readonly timeouts: Timeouts;
 }

@@ -6,6 +6,7 @@ import { Relay } from './clients/relay.ts';
 
 const PARTS: readonly Part[] = ['requests', 'replies'];
 
+/** What links need to know about a node. */
 export interface LinkedNode {
   readonly addresses: readonly string[];
   readonly isCrashed: boolean;
@@ -33,10 +34,12 @@ export class Links {
     await Promise.all(this.#listRelays().map((relay) => relay.listen()));
   }
 
+  /** The port on this machine that leads to a node. */
   getPort(from: Origin, to: NodeId): number {
     return this.#relays.get(to)?.get(from)?.port ?? 0;
   }
 
+  /** Requests that reached a node, by client host. */
   countRequests(node: NodeId): Readonly<Record<string, number>> {
     const relays = [...(this.#relays.get(node) ?? [])].filter(([from]) => from !== 'control');
     return Object.fromEntries(relays.map(([from, { requests }]) => [from, requests]));
@@ -57,6 +60,7 @@ export class Links {
     for (const relay of this.#listRelays()) for (const part of PARTS) relay.heal(part);
   }
 
+  /** Closes the connections of all clients to a node. */
   disconnect(node: NodeId): void {
     for (const relay of this.#relays.get(node)?.values() ?? []) relay.disconnect();
   }

@@ -4,6 +4,7 @@ import { SEARCHED_LINES } from '../../base/uncaught.ts';
 import { describeLogEnd } from '../remote/log-end.ts';
 import type { Kubectl, Stream } from './api/kubectl.ts';
 
+/** So many lines from before the run are saved. */
 const TAIL_LINES = 20;
 
 /** Saves what a node prints while it does, because the log of a deleted pod is gone. */
@@ -47,6 +48,7 @@ export class PodLog {
     });
   }
 
+  /** The last lines, with a sentence that introduces them. */
   describe(): string {
     return describeLogEnd(this.#tail);
   }

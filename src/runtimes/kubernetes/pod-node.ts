@@ -64,6 +64,7 @@ export class PodNode {
     this.log = new PodLog(kubectl, this.name, logFile);
   }
 
+  /** Null while the node has no pod. */
   get agent(): Agent | null {
     return this.#agent;
   }

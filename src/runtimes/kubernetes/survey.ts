@@ -17,6 +17,7 @@ export type PodFault = (typeof POD_FAULTS)[number];
 const DELETIONS = ['crash', 'restart'] as const;
 type Deletion = (typeof DELETIONS)[number];
 
+/** For each fault that cannot be injected, why, as a phrase. */
 export type Obstacles = Partial<Record<PodFault, string>>;
 
 /**
@@ -38,10 +39,12 @@ export async function requirePermission(
   if (kind !== undefined) throw new UsageError(`${kind} does not work: ${obstacles[kind]}.`);
 }
 
+/** The command with which users allow tests in a namespace. */
 export function makeLabelCommand({ context, namespace }: Kubectl): string {
   return `kubectl --context ${context} label namespace ${namespace} ${LABEL.name}=${LABEL.value}`;
 }
 
+/** @throws UsageError unless the namespace exists, and the user has allowed tests in it */
 export async function requireLabel(kubectl: Kubectl): Promise<void> {
   const { context, namespace } = kubectl;
   const found = await kubectl.find<Pick<Pod, 'metadata'>>(`/api/v1/namespaces/${namespace}`);
@@ -55,6 +58,7 @@ export async function requireLabel(kubectl: Kubectl): Promise<void> {
   );
 }
 
+/** @throws UsageError if one does not exist */
 export async function findPods(
   kubectl: Pick<Kubectl, 'context' | 'namespace' | 'path' | 'request'>,
   names: readonly string[],
@@ -114,6 +118,7 @@ export async function describeRisks(
     : Object.fromEntries(kinds.map((kind) => [kind, `'${kind}Despite' ${risks}`]));
 }
 
+/** The hooks of all pods, each once. */
 function collectHooks(
   pods: readonly Pod[],
   sets: ReadonlyMap<string | undefined, StatefulSet | null>,
@@ -136,6 +141,7 @@ function whyNotAllowed(
   return `it deletes a pod, and then ${describeHooks(others)}. To accept that, write '${line}' under 'kubernetes' in splitbrain.yaml`;
 }
 
+/** The names of the other pods that the StatefulSets of these pods have. */
 export async function listUnlistedPods(
   kubectl: Pick<Kubectl, 'find' | 'path'>,
   pods: readonly Pod[],
@@ -146,6 +152,7 @@ export async function listUnlistedPods(
     .filter((name) => !pods.some(({ metadata }) => metadata.name === name));
 }
 
+/** The name of the pod's StatefulSet. */
 function findOwner({ metadata }: Pod): string | undefined {
   return metadata.ownerReferences?.find(({ kind }) => kind === 'StatefulSet')?.name;
 }
@@ -218,6 +225,7 @@ const RIGHTS: readonly Right[] = [
   { verb: 'get', resource: 'statefulsets', group: 'apps', isNeeded: forDeletions },
 ];
 
+/** The rights that a run with these faults needs and the user lacks, such as `delete pods`. */
 export async function listMissingRights(
   kubectl: Kubectl,
   store: KubernetesStore,

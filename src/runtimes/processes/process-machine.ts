@@ -14,8 +14,11 @@ import type { ProcessGuard } from './process-guard.ts';
 import { DATA_VARIABLE, signalProgram } from './signal-program.ts';
 
 export interface ProcessMachineOptions {
+  /** A command for the shell. */
   readonly command: string;
+  /** The folder in which it runs. */
   readonly folder: string;
+  /** The node's disk: its data belongs here. */
   readonly dataFolder: string;
   readonly environment: Readonly<Record<string, string>>;
   readonly clock: Pick<Scheduler, 'nowNs'>;
@@ -32,6 +35,7 @@ const GRACE_MS = 10_000;
 
 type Child = ChildProcessByStdio<Writable, Readable, Readable>;
 
+/** A node as a process of this machine. */
 export class ProcessMachine implements Machine {
   readonly #options: ProcessMachineOptions;
   #child: Child | null = null;

@@ -51,6 +51,7 @@ export class RealTime implements Scheduler {
     return new Promise(begin);
   }
 
+  /** Drops all events. */
   stop(): void {
     while (this.#queue.pop() !== undefined);
     clearTimeout(this.#next?.timer);

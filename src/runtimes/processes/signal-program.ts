@@ -4,6 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 export const DATA_VARIABLE = 'SPLITBRAIN_DATA';
 
 /**
+ * Sends a signal to a program and to everything that it started.
+ *
  * @param group its process group
  * @param dataFolder which no other program has
  */

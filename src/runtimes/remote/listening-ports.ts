@@ -8,6 +8,7 @@ export const LIST_LISTENING = `for file in /proc/net/tcp /proc/net/tcp6; do
   done < $file
 done; true`;
 
+/** The ports on which a node listens. */
 export interface ListeningPorts {
   /** Others can reach these. */
   readonly open: ReadonlySet<number>;
@@ -18,6 +19,7 @@ export interface ListeningPorts {
 /** 127.x.x.x, its IPv6 form, or ::1. Linux prints each group of four bytes in reverse. */
 const LOOPBACK = /^(?:0{16}FFFF0000)?.{6}7F$|^0{24}01000000$/;
 
+/** Reads what `LIST_LISTENING` printed. */
 export function parseListening(output: string): ListeningPorts {
   const open = new Set<number>();
   const local = new Set<number>();

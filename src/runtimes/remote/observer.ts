@@ -19,8 +19,10 @@ export interface NodeClocks {
 
 type Counters = Pick<NodeStatus, 'links' | 'clients'>;
 
+/** What a runtime knows about its nodes without asking the store. */
 export interface NodeProbe {
   getState(node: NodeId): NodeState;
+  /** How often the node's process has started. */
   countStarts(node: NodeId): number;
   countTraffic(node: NodeId): Promise<Counters>;
   /** Null if its clocks are not skewed, or if it has never asked for the time. */
@@ -37,6 +39,7 @@ export interface ObserverOptions {
   readonly offered: OfferedRequests;
 }
 
+/** What a node answered. */
 interface Answer {
   /** Whether its process runs and accepts connections. */
   readonly isServing: boolean;
@@ -58,6 +61,7 @@ interface RawObservation extends Answer {
   readonly clocks: NodeClocks | null;
 }
 
+/** Finds out what nodes do, as far as this is visible from outside, and gives them orders. */
 export class Observer {
   readonly #options: ObserverOptions;
   readonly #terms = new LeaderTerms();

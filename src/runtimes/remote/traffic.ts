@@ -1,5 +1,6 @@
 import type { TrafficCounters } from '../../contract/system.ts';
 
+/** The nftables table that has all rules and counters of a node. */
 export const TABLE = 'inet splitbrain';
 
 /** The counters of a node's rules, since they were created. */
@@ -20,6 +21,7 @@ interface Listed {
   }[];
 }
 
+/** Reads what `LIST_TRAFFIC` printed. */
 export function parseTraffic(output: string): Traffic {
   const { nftables } = JSON.parse(output) as Listed;
   const packets = new Map(nftables.map(({ counter }) => [counter?.name, counter?.packets ?? 0]));

@@ -63,6 +63,7 @@ interface Machines {
   reconnect(from: NodeId, to: NodeId, afterMs: number): void;
 }
 
+/** Hits nodes while they do something rare, and restarts each soon after. */
 export class Ambush {
   readonly #random: Random;
   readonly #scheduler: Scheduler;
@@ -104,6 +105,7 @@ export class Ambush {
     if (moment !== null && this.#takeTurn(node, moment)) this.#aim(node);
   }
 
+  /** A node has just sent its vote. */
   noticedVote(node: NodeId, candidate: NodeId): void {
     if (!this.#takeTurn(node, 'vote')) return;
     this.#scheduler.after(1000 * this.#random.int(VOTER.delayUs), () => {

@@ -1,3 +1,4 @@
+/** A file on a simulated disk. */
 export class SimFile {
   #buffer = Buffer.alloc(4096);
   #length = 0;
@@ -45,11 +46,13 @@ export class SimFile {
   }
 }
 
+/** The files on a simulated disk, and what of them survives a power cut. */
 export class DiskContent {
   #files = new Map<string, SimFile>();
   /** The files by the names that survive a power cut. */
   #durableFiles = new Map<string, SimFile>();
 
+  /** All file names in ascending order. */
   get names(): string[] {
     return [...this.#files.keys()].sort();
   }
@@ -84,6 +87,7 @@ export class DiskContent {
     this.syncNames();
   }
 
+  /** Makes all created, renamed and removed names durable. */
   syncNames(): void {
     this.#durableFiles = new Map(this.#files);
   }

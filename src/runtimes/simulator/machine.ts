@@ -5,6 +5,7 @@ import type { NodeDisk } from '../../contract/system.ts';
 import type { DiskMoment } from './ambush.ts';
 import type { DiskState } from './probes.ts';
 
+/** What a machine reports about the program that runs on it. */
 export interface MachineEvents {
   /**
    * A whole line on standard output, without its end. `atNs` is when it was written, which may be a
@@ -19,6 +20,7 @@ export interface MachineEvents {
   ended(exit: ProgramExit): void;
 }
 
+/** How a program ended. */
 export interface ProgramExit {
   /** Continues a sentence about the node: `exited with code 3`, `crashed`. */
   readonly what: string;
@@ -50,6 +52,7 @@ export function formatRefusalLine(what: string): string {
   return `splitbrain: refused ${what}, which cannot be simulated`;
 }
 
+/** The inverse of `formatRefusalLine`; undefined for any other line. */
 export function readRefusalLine(line: string): string | undefined {
   return /splitbrain: refused (.+), which cannot be simulated$/.exec(line)?.[1];
 }
@@ -64,6 +67,7 @@ export interface Machine {
   readonly isUp: boolean;
   /** The names in its data folder. */
   readonly files: readonly string[];
+  /** Starts the program, unless it runs. */
   start(): void;
   /** Writes a line to the program's standard input. Nothing happens if it is down. */
   write(line: string): void;
@@ -74,7 +78,7 @@ export interface Machine {
   pause(): void;
   /** The program continues, and reads what has arrived meanwhile. */
   resume(): void;
-  /** Missing if the machine cannot do it. */
+  /** Kills the program, and loses what it had not synced. Missing if the machine cannot do it. */
   powerCut?(): Promise<void>;
   /** Missing if it cannot lose power. */
   readonly diskState?: DiskState;

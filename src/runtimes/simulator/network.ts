@@ -20,6 +20,7 @@ const TWICE_PER_10K = 20;
 
 type Carried = 'requests' | 'replies';
 
+/** What happens to messages because of faults. */
 interface Faults {
   isBlocked: boolean;
   latencyMs: number;
@@ -180,6 +181,7 @@ export class SimNetwork {
     }
   }
 
+  /** Holds back the messages of one type, and lets all others pass. */
   holdType(links: readonly Link[], type: string): void {
     for (const { waiting } of this.#findWays(links)) waiting.set(type, waiting.get(type) ?? []);
   }
@@ -189,6 +191,7 @@ export class SimNetwork {
     for (const way of this.#findWays(links)) this.#sendWaiting(way, type, jitterMs);
   }
 
+  /** How many messages of this type were held on these links since the start. */
   countHeld(links: readonly Link[], type: string): number {
     return this.#findWays(links).reduce((sum, { waited }) => sum + (waited.get(type) ?? 0), 0);
   }

@@ -4,6 +4,7 @@ import type { Loss } from '../../contract/system.ts';
 import type { SimNetwork } from './network.ts';
 import type { Probes } from './probes.ts';
 
+/** The faults of links, for every cluster whose messages pass through a `SimNetwork`. */
 export abstract class NetworkedCluster {
   protected abstract readonly network: SimNetwork;
   protected abstract readonly probes: Probes;

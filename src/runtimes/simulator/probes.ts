@@ -11,6 +11,7 @@ export interface DiskState {
 export class Probes {
   readonly situations: Situations = {};
 
+  /** @param hasDisks whether the disks are simulated */
   constructor(hasDisks: boolean) {
     if (hasDisks) this.notePowerCut({ hasUnsynced: false, hasFailedSync: false }, false);
   }

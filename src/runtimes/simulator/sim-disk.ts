@@ -25,6 +25,7 @@ export interface DiskFailureRates {
   readonly syncFailsPer10k: number;
 }
 
+/** The operations of `Disk`. */
 export type DiskOperation =
   | 'list'
   | 'read'
@@ -83,6 +84,7 @@ export class SimDisk implements Disk {
     this.#syncLatencyUs = 1000 * syncLatencyMs;
   }
 
+  /** How many calls were delayed or refused because of `problem`. */
   get affectedCalls(): number {
     return this.#affectedCalls;
   }
@@ -92,6 +94,7 @@ export class SimDisk implements Disk {
     return { hasUnsynced, hasFailedSync: this.#hasFailedSync };
   }
 
+  /** Replaces what is wrong with this disk. */
   setProblem(problem: DiskProblem): void {
     this.#problem = problem;
     if (problem.isStalled || !this.#isWaiting) return;

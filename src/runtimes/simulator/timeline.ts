@@ -55,6 +55,7 @@ export class Timeline implements Scheduler {
     return this.#nowNs;
   }
 
+  /** Schedules an event. */
   after(delayNs: number, action: () => void): Timer {
     const event: Event = {
       timeNs: this.#nowNs + Math.max(0, Math.round(delayNs)),

@@ -7,7 +7,7 @@ export type Value =
   | readonly Value[]
   | { readonly [k: string]: Value };
 
-/** A key without a value reads as `null`. */
+/** A request to the store. A key without a value reads as `null`. */
 export type Command =
   /** Opens a session. The result is the session's id: the log index of this command. */
   | { readonly op: 'open' }

@@ -35,6 +35,7 @@ export class Sessions {
     this.#sessions = new HashedMap(hash, (id, session) => hashText(serializeSession(id, session)));
   }
 
+  /** The replicated time, in ms since 1970. */
   get timeMs(): number {
     return this.#timeMs;
   }
@@ -56,6 +57,7 @@ export class Sessions {
     }
   }
 
+  /** Restores the replicated time from a snapshot. */
   restoreTime(timeMs: number): void {
     this.#timeMs = timeMs;
   }
@@ -65,6 +67,7 @@ export class Sessions {
     this.restore(id, { lastSeq: 0, lastResult: null, usedAt: this.#timeMs, timeoutMs });
   }
 
+  /** Restores a session from a snapshot. */
   restore(id: number, session: Session): void {
     this.#expiries.move(id, computeExpiryMs(this.#sessions.get(id)), computeExpiryMs(session));
     this.#sessions.set(id, session);
@@ -115,6 +118,7 @@ export class Sessions {
   }
 }
 
+/** When the session expires if it is not used again; null if it never does or does not exist. */
 function computeExpiryMs(session: Session | undefined): number | null {
   if (session === undefined || session.timeoutMs === null) return null;
   return session.usedAt + session.timeoutMs;
@@ -152,6 +156,7 @@ export class SessionExpiries {
     else ids.add(id);
   }
 
+  /** The sessions that expire in the minute of `timeMs` or earlier. */
   upTo(timeMs: number): number[] {
     const last = toMinute(timeMs);
     return [...this.#idsByMinute].flatMap(([minute, ids]) => (minute <= last ? [...ids] : []));
@@ -164,6 +169,7 @@ export class SessionExpiries {
   }
 }
 
+/** Whether a new minute starts after `beforeMs` and not after `afterMs`. */
 export function isNewMinute(beforeMs: number, afterMs: number): boolean {
   return toMinute(afterMs) > toMinute(beforeMs);
 }

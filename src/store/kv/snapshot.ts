@@ -15,6 +15,7 @@ export type SnapshotLine =
   | { readonly key: string; readonly value: Value }
   | ({ readonly session: number } & Session);
 
+/** A snapshot is invalid, incomplete or damaged. */
 export class SnapshotError extends Error {
   override readonly name = 'SnapshotError';
 }
@@ -53,7 +54,10 @@ export class Capture {
   }
 }
 
-/** @param number the line number, from 1, for errors */
+/**
+ * @param number the line number, from 1, for errors
+ * @throws SnapshotError if this is not a line of a snapshot
+ */
 export function parseSnapshotLine(text: string, number: number): SnapshotLine {
   let line: unknown;
   try {

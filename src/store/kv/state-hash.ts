@@ -14,6 +14,7 @@ export class HashedMap<K, V> {
     this.#hashEntry = hashEntry;
   }
 
+  /** A short hash of this map alone. */
   get checksum(): number {
     return this.#checksum;
   }
@@ -40,6 +41,11 @@ export class HashedMap<K, V> {
     this.#map.delete(key);
   }
 
+  /**
+   * All current entries. They do not change until `release()`.
+   *
+   * @throws Error if another capture is in progress
+   */
   capture(): IterableIterator<[K, V]> {
     const captured = this.#map.capture();
     return (function* () {
@@ -47,6 +53,7 @@ export class HashedMap<K, V> {
     })();
   }
 
+  /** Ends the capture. Its iterator must not be used after that. */
   release(): void {
     this.#map.release();
   }
@@ -57,6 +64,7 @@ interface Hashed<V> extends TextHash {
   readonly value: V;
 }
 
+/** A hash of 64 bits, in two halves. */
 export interface TextHash {
   readonly high: number;
   readonly low: number;

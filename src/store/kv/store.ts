@@ -20,8 +20,11 @@ export interface SessionCommand {
   readonly timeoutMs?: number;
 }
 
+/** Restores a store from the lines of a snapshot, one at a time. */
 export interface Restoration {
+  /** @throws SnapshotError if this is not a line of a snapshot */
   add(line: string): void;
+  /** @throws SnapshotError if the restored state does not match the header */
   finish(): KvStore;
 }
 
@@ -49,11 +52,13 @@ export class KvStore {
     return this.#hash.toString(hashText(`t ${this.#sessions.timeMs}`));
   }
 
+  /** What `stateHash` covers, part by part. */
   get stateParts(): Readonly<Record<string, number>> {
     const { checksum, timeMs } = this.#sessions;
     return { valuesHash: this.#values.checksum, sessionsHash: checksum, timeMs };
   }
 
+  /** The value of `key`; null if it has none. */
   get(key: string): Value {
     return this.#values.get(key) ?? null;
   }
@@ -95,6 +100,11 @@ export class KvStore {
     return new Capture(lines, release);
   }
 
+  /**
+   * Restores a store from a snapshot.
+   *
+   * @throws SnapshotError if a line is invalid or the state does not match the header
+   */
   static restore(lines: Iterable<string>): KvStore {
     const restoration = KvStore.restoration();
     for (const text of lines) restoration.add(text);

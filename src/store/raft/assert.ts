@@ -14,6 +14,8 @@ export class RaftAssertionError extends Error {
 
 /**
  * Checks an invariant, in production too. A failure stops the server and makes the run a violation.
+ *
+ * @throws RaftAssertionError if `condition` is false
  */
 export function assert(
   condition: boolean,

@@ -2,6 +2,7 @@ import { assert } from './assert.ts';
 import type { NodeId } from './messages.ts';
 import type { Rules } from './rules.ts';
 
+/** The settings of one Raft server. */
 export interface RaftConfig {
   readonly id: NodeId;
   /** The cluster's first voters. The same on every server, including servers that join later. */
@@ -23,6 +24,7 @@ export interface RaftConfig {
   readonly lease: { readonly maxClockDriftPpm: number } | null;
   /** How often this server has started on the same disk. Makes ids unique across restarts. */
   readonly incarnation: number;
+  /** The most entries in one AppendEntries request. */
   readonly maxEntriesPerAppend: number;
   /** The most characters in the commands of one request. A longer command is sent alone. */
   readonly maxCommandLengthPerAppend: number;
@@ -47,6 +49,7 @@ export interface RaftConfig {
   readonly randomInt: (limit: number) => number;
 }
 
+/** @throws RaftAssertionError if the settings cannot guarantee a lease */
 export function checkLeaseConfig({ lease, leaderStickiness }: RaftConfig): void {
   if (lease === null) return;
   const { maxClockDriftPpm } = lease;

@@ -92,6 +92,7 @@ export type RaftTraceEvent =
       /** The one that this server uses. */
       readonly configuration: Configuration;
     }
+  /** These entries were appended to this server's log. */
   | { readonly ev: 'append'; readonly entries: readonly TracedAppend[] }
   /** The entry at `from` and all after it were removed. */
   | { readonly ev: 'truncate'; readonly from: number }

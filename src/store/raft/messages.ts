@@ -136,6 +136,7 @@ export interface SnapshotRequest {
   readonly configuration: Configuration;
   /** The number of this part, from 0. */
   readonly part: number;
+  /** How many parts there are. */
   readonly parts: number;
   /** The number of characters in the parts before this one. */
   readonly offset: number;

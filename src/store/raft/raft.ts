@@ -87,6 +87,7 @@ export class Raft {
     return progress?.mode === 'probe' ? progress.matchIndex : 0;
   }
 
+  /** The leader of the current term, if known. */
   get leader(): NodeId | null {
     return this.#state.leader;
   }
@@ -108,6 +109,7 @@ export class Raft {
     return this.#state.snapshot?.index ?? 0;
   }
 
+  /** The server that this server voted for in the current term. */
   get votedFor(): NodeId | null {
     return this.#state.votedFor;
   }

@@ -66,6 +66,7 @@ export class RaftState {
   isTransferElection = false;
   /** The servers that would vote for this one; null unless a pre-vote is in progress. */
   preVotes: Set<NodeId> | null = null;
+  /** Leaders: the progress of each follower. */
   readonly progress: Map<NodeId, Progress> = new Map();
   /** Reads that wait for the next flush, or for the current round to end. */
   queuedReads: QueuedRead[] = [];
@@ -85,11 +86,13 @@ export class RaftState {
   forwardedReads: ForwardedReads | null = null;
   /** The newest snapshot on this server's disk. */
   snapshot: Snapshot | null;
+  /** Followers: the snapshot that is being received. */
   incomingSnapshot: IncomingSnapshot | null = null;
   /** The number of characters in commands that are not known to be committed. */
   uncommittedLength: number;
   /** Leaders: when the next quorum check is due. */
   quorumDeadlineMs = 0;
+  /** Leaders: the leadership transfer in progress. */
   transfer: Transfer | null = null;
 
   persistSeq = 0;
@@ -198,6 +201,7 @@ export interface ReadBatch {
 
 /** Reads for which a follower has requested a read index and has no reply yet. */
 export interface ForwardedReads {
+  /** The id of the request. */
   readonly requestId: number;
   readonly ids: readonly number[];
   sentMs: number;

@@ -6,6 +6,7 @@ import type { Entry } from '../raft/index.ts';
  */
 export type FirstApplication = readonly [index: number, session: number, seq: number];
 
+/** Applies committed entries to the store, in order. */
 export class Applier {
   #store: KvStore;
   #appliedIndex = 0;
@@ -24,6 +25,7 @@ export class Applier {
     return this.#appliedIndex;
   }
 
+  /** Term of the entry at the applied index. */
   get appliedTerm(): number {
     return this.#appliedTerm;
   }
@@ -55,6 +57,7 @@ export class Applier {
     this.#appliedTerm = term;
   }
 
+  /** Session commands applied for the first time since the last call. */
   takeFirstApplications(): readonly FirstApplication[] {
     const applications = this.#firstApplications;
     this.#firstApplications = [];

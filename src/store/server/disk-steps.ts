@@ -1,5 +1,6 @@
 import type { DiskCallback } from './host.ts';
 
+/** One asynchronous operation on a disk. */
 export type DiskStep = (done: DiskCallback) => void;
 
 /** Runs the steps one after the other and stops at the first that fails. */

@@ -18,6 +18,7 @@ type InstallEffect = Extract<Effect, { readonly type: 'install' }>;
  */
 const IN_ORDER: ReadonlySet<Effect['type']> = new Set(['persist', 'install', 'apply']);
 
+/** Runs the effects that the Raft core returns. */
 export class EffectRunner {
   readonly #server: ServerParts;
   readonly #host: Host;
@@ -83,10 +84,12 @@ export class EffectRunner {
     }
   }
 
+  /** All writes up to number `seq` are durable, so messages that waited for them are sent. */
   onDurable(seq: number): void {
     this.#outbox.onDurable(seq);
   }
 
+  /** Traces what this server recovered from its disk. */
   traceStart(repairedBytes: number): void {
     const { raft, applier } = this.#server;
     const { lastIndex, lastTerm, votedFor } = raft;

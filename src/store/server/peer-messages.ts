@@ -15,20 +15,24 @@ type Send = Extract<Effect, { readonly type: 'send' }>;
 /** The messages between nodes, for the code that only transports them. */
 export { isReply, type NodeId, type RaftMessage as PeerMessage } from '../raft/index.ts';
 
+/** Messages that wait for a write to become durable, in order. */
 export class Outbox {
   readonly #send: (message: Send) => void;
   #waiting: Send[] = [];
   #durableSeq = 0;
 
+  /** @param send sends a message whose writes are durable */
   constructor(send: (message: Send) => void) {
     this.#send = send;
   }
 
+  /** Sends the message now if its write is durable, otherwise as soon as it is. */
   send(message: Send): void {
     if (message.after <= this.#durableSeq) this.#send(message);
     else this.#waiting.push(message);
   }
 
+  /** All writes up to number `seq` are durable. */
   onDurable(seq: number): void {
     this.#durableSeq = seq;
     let sent = 0;
@@ -59,6 +63,7 @@ export class LinkTraffic {
     }
   }
 
+  /** The counters as they are now, by peer. */
   copy(): Record<string, LinkCounters> {
     const copy: Record<string, LinkCounters> = {};
     for (const [peer, counters] of this.#byPeer) copy[peer] = { ...counters };
@@ -72,7 +77,11 @@ export class LinkTraffic {
     else counters.requestsOffered++;
   }
 
-  /** @returns false if the sender is not a known peer, so that the message must be ignored */
+  /**
+   * Counts a received message.
+   *
+   * @returns false if the sender is not a known peer, so that the message must be ignored
+   */
   countReceived(from: NodeId, message: RaftMessage): boolean {
     const counters = this.#byPeer.get(from);
     if (counters === undefined) return false;
@@ -82,6 +91,7 @@ export class LinkTraffic {
   }
 }
 
+/** Finds the votes that this server has actually sent, for the trace. */
 export class SentVotes {
   readonly #id: NodeId;
   #last: HardState = { term: 0, votedFor: null };
@@ -125,6 +135,7 @@ export function checkAcknowledged(message: RaftMessage, { term, lastIndex }: Raf
   throw new CorruptionError(`${problem}, so its disk has lost data; ${REPLACE_ADVICE}`);
 }
 
+/** Adds a CRC to a message that carries a part of a snapshot. Other messages stay unchanged. */
 export function addCrc(message: RaftMessage): RaftMessage {
   if (message.type !== 'snapshotRequest') return message;
   return Object.assign({}, message, { crc: crc32(message.data) });

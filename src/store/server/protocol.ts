@@ -145,6 +145,7 @@ export interface Status {
   readonly clients: Readonly<Record<string, number>>;
 }
 
+/** The configuration of a server, in the simulator and in a container. */
 export interface ServerConfig {
   readonly id: NodeId;
   /**

@@ -45,6 +45,7 @@ export interface NodeRules {
   readonly leadershipLossIsDefinite: boolean;
 }
 
+/** All rules that a server follows. */
 export interface AllRules {
   readonly raft: Rules;
   readonly node: NodeRules;
@@ -72,6 +73,7 @@ export const NODE_RULES: NodeRules = {
   leadershipLossIsDefinite: false,
 };
 
+/** The source of each rule. */
 export const NODE_RULE_SOURCES: Readonly<Record<keyof NodeRules, string>> = {
   timeMs: 'thesis 6.4.1 leases assume a bound on clock drift, which a wall clock does not have',
   syncsBeforeReply:

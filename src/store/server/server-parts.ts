@@ -18,6 +18,7 @@ export interface ServerParts {
   readonly rules: AllRules;
 }
 
+/** Called when writes to the log are done. */
 export interface WalEvents {
   /** The incarnation is on disk, so the server may now send messages. */
   readonly onStarted: (parts: ServerParts) => void;
@@ -47,7 +48,11 @@ const MAX_UNCOMMITTED_LENGTH = 64 * 1024 * 1024;
 /** Maximum length of entries that stay in memory for lagging followers. */
 const MAX_LAGGING_LENGTH = 32 * 1024 * 1024;
 
-/** @throws RaftAssertionError if the recovered data contradicts itself */
+/**
+ * Creates the parts of a server from the recovered data.
+ *
+ * @throws RaftAssertionError if the recovered data contradicts itself
+ */
 export function assembleServer(
   recovered: RecoveredNode,
   host: Host,
@@ -115,6 +120,7 @@ function makeCorrections({ position, state, entries }: RecoveredNode, raft: Raft
   return corrections;
 }
 
+/** The status of a server. */
 export function collectStatus(
   { raft, applier, incarnation }: ServerParts,
   host: Host,
@@ -148,6 +154,10 @@ function getConfigurationStatus({ configuration: logged, commitIndex }: Raft): C
   return { voters, outgoing, learners, index, isCommitted: index <= commitIndex };
 }
 
+/**
+ * The configuration of the Raft core, with defaults for everything that the server's configuration
+ * leaves out.
+ */
 export function makeRaftConfig(
   config: ServerConfig,
   rules: Rules,

@@ -133,7 +133,11 @@ export class Server {
     if (!this.#isStopped) this.#alarm.set(parts.raft.wakeAtMs);
   }
 
-  /** Null until the disk was read. */
+  /**
+   * Null until the disk was read.
+   *
+   * @param hasTraffic whether to include the counters for links and clients
+   */
   status(hasTraffic = true): Status | null {
     if (this.#parts === null) return null;
     const links = hasTraffic ? this.#traffic.copy() : {};
@@ -141,6 +145,7 @@ export class Server {
     return collectStatus(this.#parts, this.#host, links, clients);
   }
 
+  /** The time for the Raft core. */
   #nowMs(): number {
     return this.#rules.node.timeMs(this.#host);
   }

@@ -61,9 +61,12 @@ export type TraceEvent =
    * `incarnation` and `term` are 0 in this event and in all others that say why.
    */
   | { readonly ev: 'corrupted'; readonly message: string }
+  /** A server stopped because an assertion failed. */
   | { readonly ev: 'assertion'; readonly message: string }
+  /** A server stopped because of an unexpected error. */
   | { readonly ev: 'fatal'; readonly message: string };
 
+/** The state after the entry at `index`. */
 interface StateAt {
   readonly index: number;
   readonly stateHash: string;

@@ -1,5 +1,6 @@
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 
+/** What a compose file says about one service. */
 export interface ComposeService {
   readonly name: string;
   /** Its image, or how the image is built. Nodes of one store have the same source. */
@@ -18,7 +19,9 @@ export interface ComposeService {
 
 /**
  * Reads the services of a compose file, in the same order.
+ *
  * @returns null if other files or documents add services to it
+ * @throws UsageError if the file is not YAML
  */
 export function readServices(composeFile: string): readonly ComposeService[] | null {
   const yaml = new YamlFile(composeFile, 'other');
@@ -47,6 +50,7 @@ export function readServices(composeFile: string): readonly ComposeService[] | n
   });
 }
 
+/** The names of the services in a compose file; null if other files add services to it. */
 export function serviceNames(composeFile: string): readonly string[] | null {
   return readServices(composeFile)?.map(({ name }) => name) ?? null;
 }

@@ -1,5 +1,6 @@
 import type { ComposeService } from './compose-services.ts';
 
+/** A role as `splitbrain.yaml` has it. */
 interface GuessedRole {
   readonly nodes: readonly string[];
   readonly port?: number;
@@ -7,6 +8,7 @@ interface GuessedRole {
   readonly disk?: false;
 }
 
+/** Which services are probably the nodes of the store, and where clients connect. */
 export interface Guess {
   readonly nodes: readonly string[];
   /** Null if the compose file names no port. */
@@ -55,6 +57,7 @@ export function guessNodes(services: Services): Guess {
   return { ...guess, roles: Object.fromEntries(roles) };
 }
 
+/** `bouncer, on port 6432, no disk`. */
 export function describeRole({ nodes, port, clients, disk }: GuessedRole): string {
   return [
     ...nodes,

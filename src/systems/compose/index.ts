@@ -20,7 +20,12 @@ import { readDefinition } from './read-definition.ts';
 export { describeRole } from './guess-nodes.ts';
 export { initSystem } from './init-system.ts';
 
-/** @param path the system's folder, or the file itself */
+/**
+ * A user's own store, which `splitbrain.yaml` describes.
+ *
+ * @param path the system's folder, or the file itself
+ * @throws UsageError that names the file, the line and the fix
+ */
 export async function loadComposeSystem(path: string): Promise<System> {
   const definition = readDefinition(path);
   const client = await loadClient(definition);
@@ -36,6 +41,13 @@ export async function loadComposeSystem(path: string): Promise<System> {
   };
 }
 
+/**
+ * Starts a user's store and checks its client.
+ *
+ * @param path the system's folder, or its `splitbrain.yaml`
+ * @throws UsageError if the definition of the system is wrong
+ * @throws HarnessError if it does not start
+ */
 export async function checkComposeSystem(
   path: string,
   check: StoreCheck,
@@ -70,6 +82,7 @@ class WritableCluster extends ComposeCluster {
     await this.checkClocks();
   }
 
+  /** Also saves the events of Raft that the client finds in the nodes' logs. */
   override async stop(): Promise<void> {
     await super.stop();
     if (this.#hasSavedEvents) return;

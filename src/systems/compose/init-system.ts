@@ -4,7 +4,11 @@ import { inline, type NewStore, writeNewStore } from '../own-store/new-store.ts'
 import { readServices } from './compose-services.ts';
 import { type Guess, guessNodes } from './guess-nodes.ts';
 
-/** Describes the store of a compose file in a new folder. */
+/**
+ * Describes the store of a compose file in a new folder.
+ *
+ * @throws UsageError if one of the files exists, or the compose file cannot be read
+ */
 export function initSystem(folder: string, composeFile: string): NewStore & Guess {
   const services = readServices(composeFile);
   if (services === null) {

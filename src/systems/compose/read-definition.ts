@@ -20,7 +20,12 @@ const KEYS = {
   ...sharedFields,
 };
 
-/** @param path the system's folder, or the file itself */
+/**
+ * Reads and checks the `splitbrain.yaml` of a system.
+ *
+ * @param path the system's folder, or the file itself
+ * @throws UsageError that names the file, the line and the fix
+ */
 export function readDefinition(path: string): SystemDefinition {
   const yaml = new YamlFile(definitionFile(path));
   const keys = parseDefinition(yaml, KEYS);

@@ -24,6 +24,8 @@ import { type KubernetesDefinition, readKubernetesDefinition } from './read-defi
 /**
  * Lists what runs would do to the pods and which rights they lack, and checks the client. It
  * injects no fault, and changes no pod.
+ *
+ * @throws UsageError if the file is wrong, or names a pod that does not exist
  */
 export async function checkKubernetesSystem(
   file: string,
@@ -133,6 +135,7 @@ async function checkFaults(
   });
 }
 
+/** The message of a UsageError; null if there was no error. */
 function findRefusal(attempt: Promise<unknown>): Promise<string | null> {
   return attempt.then(
     () => null,

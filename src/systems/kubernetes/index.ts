@@ -35,7 +35,12 @@ const ABILITIES: Readonly<Record<PodFault, Ability>> = {
   pause: 'pause',
 };
 
-/** A user's store that already runs on Kubernetes. Its pods decide which faults it supports. */
+/**
+ * A user's store that already runs on Kubernetes. Its pods decide which faults it supports.
+ *
+ * @throws UsageError if the file is wrong, or names a pod that does not exist
+ * @throws HarnessError if the cluster cannot be reached
+ */
 export async function loadKubernetesSystem(file: string): Promise<System> {
   const definition = readKubernetesDefinition(file);
   const client = await loadKubernetesClient(definition);
@@ -101,6 +106,7 @@ class WritableCluster extends KubernetesCluster {
     await requireFirstWrite(this, this.#definition, this.#config);
   }
 
+  /** Also saves the events of Raft that the client finds in the nodes' logs. */
   override async stop(): Promise<void> {
     await super.stop();
     if (this.#hasSavedEvents) return;
@@ -109,6 +115,7 @@ class WritableCluster extends KubernetesCluster {
   }
 }
 
+/** The images that the store's containers run, with the start of their digests. */
 function describeImages(definition: KubernetesDefinition, pods: readonly Pod[]): string {
   const images = pods.map((pod, i) => {
     const port = getPort(definition, i + 1);

@@ -13,6 +13,7 @@ import { isResourceName } from './read-definition.ts';
 /** A public image that has all that the agent needs. */
 const AGENT_IMAGE = 'nicolaka/netshoot:v0.13';
 
+/** The options of `init --kubernetes`. */
 export interface KubernetesChoice {
   /** Such as `statefulset/etcd`. */
   readonly kubernetes: string;
@@ -21,7 +22,11 @@ export interface KubernetesChoice {
   readonly image?: string | undefined;
 }
 
-/** Describes the pods of a StatefulSet in a new folder. It changes nothing in the cluster. */
+/**
+ * Describes the pods of a StatefulSet in a new folder. It changes nothing in the cluster.
+ *
+ * @throws UsageError if one of the files exists, or the StatefulSet does not
+ */
 export async function initKubernetesSystem(
   folder: string,
   choice: KubernetesChoice,

@@ -5,6 +5,7 @@ import { parseDefinition, SHARED_FIELDS, textField } from '../definition-file.ts
 import type { StoreDefinition } from '../own-store/definition.ts';
 import { defineStore, STORE_FIELDS } from '../own-store/read-definition.ts';
 
+/** A checked `splitbrain.yaml` of a store on Kubernetes. */
 export type KubernetesDefinition = StoreDefinition & KubernetesStore;
 
 /** Describes the value of each key, as the end of the sentence "expected …". */

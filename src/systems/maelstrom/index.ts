@@ -40,6 +40,12 @@ export async function loadProgram(
   );
 }
 
+/**
+ * A program that a `splitbrain.yaml` describes.
+ *
+ * @throws UsageError if the file has a mistake, or the nodes do not start or do not speak the
+ *   protocol
+ */
 export async function loadProgramFrom(file: string, chosen?: string): Promise<System> {
   const { workload = chosen, ...definition } = readProgramDefinition(file);
   return await programSystem(definition, workload);

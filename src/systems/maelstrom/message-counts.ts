@@ -6,6 +6,7 @@ type Stage = 'offered' | 'received';
 
 type Counters = Record<Carried, Record<Stage, number>>;
 
+/** How many messages each endpoint has sent to each other one, and how many have arrived. */
 export class MessageCounts {
   /** By receiver, then by sender. */
   readonly #counts = new Map<Endpoint, Map<Endpoint, Counters>>();
@@ -18,12 +19,14 @@ export class MessageCounts {
     this.#add(from, to, carries, 'received');
   }
 
+  /** Whether any node has sent something to another one. */
   get hasLinkTraffic(): boolean {
     return [...this.#counts].some(
       ([to, senders]) => isNode(to) && [...senders.keys()].some(isNode),
     );
   }
 
+  /** What a node has sent to each other one, and received from it. */
   links(node: NodeId, nodes: readonly NodeId[]): Readonly<Record<string, TrafficCounters>> {
     const peers = nodes.filter((peer) => peer !== node);
     return Object.fromEntries(
@@ -39,6 +42,7 @@ export class MessageCounts {
     );
   }
 
+  /** The requests of clients to a node, by client host. */
   fromClients(node: NodeId, stage: Stage): Readonly<Record<string, number>> {
     const counts: Record<string, number> = {};
     for (const [from, { requests }] of this.#counts.get(node) ?? []) {
@@ -72,6 +76,7 @@ export class RareMessages {
   readonly #counts = new Map<string, number>();
   #total = 0;
 
+  /** The types of all messages so far. */
   get types(): readonly string[] {
     return [...this.#counts.keys()].sort();
   }

@@ -1,6 +1,7 @@
 import type { Json } from '../../../checker/history/event.ts';
 import { NOT_SUPPORTED } from '../../../workloads/workload.ts';
 
+/** The body of a message of Maelstrom's protocol. */
 export interface Body {
   readonly type: string;
   readonly msg_id?: number;
@@ -20,6 +21,7 @@ export interface Message {
   readonly text: string;
 }
 
+/** An error as a reply. */
 export interface ErrorBody extends Body {
   readonly type: 'error';
   readonly code?: number;
@@ -39,6 +41,7 @@ export const ERROR_CODES = {
  */
 const DEFINITE_CODES: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30]);
 
+/** Returns the body of the message in a line; null if the line is not a message. */
 export function parseLine(line: string): Body | null {
   try {
     const { body } = JSON.parse(line);
@@ -48,6 +51,7 @@ export function parseLine(line: string): Body | null {
   }
 }
 
+/** Whether the reply is an error, and has this code if one is given. */
 export function isError(reply: Body, code?: number): reply is ErrorBody {
   return reply.type === 'error' && (code === undefined || reply.code === code);
 }
@@ -56,15 +60,18 @@ export function isDefinite({ code }: ErrorBody): boolean {
   return DEFINITE_CODES.has(code);
 }
 
+/** Whether the reply to a read says that the key has no value, which is no failure. */
 export function isMissingKey(reply: Body): boolean {
   return isError(reply, ERROR_CODES.keyDoesNotExist);
 }
 
+/** Whether the reply to a cas says that the key has another value than `from`. */
 export function isMismatch(reply: Body, from: Json): boolean {
   // If `from` is null, a missing key matches: the store just cannot create a key by cas.
   return isError(reply, ERROR_CODES.preconditionFailed) || (isMissingKey(reply) && from !== null);
 }
 
+/** The error as the history records it. */
 export function nameError({ code, text }: ErrorBody): string {
   return code === ERROR_CODES.notSupported ? NOT_SUPPORTED : (text ?? `error ${code}`);
 }
@@ -123,6 +130,7 @@ function extractBody(message: string): string {
   return text;
 }
 
+/** Splits a text after each object that is complete. */
 function splitObjects(text: string): string[] {
   const objects: string[] = [];
   let [from, depth, isInString] = [0, 0, false];

@@ -104,6 +104,7 @@ export class NodeLog {
     return { reason, stack: [...stack, ...uncaught.stack] };
   }
 
+  /** As `findLastWords`. */
   findLastWords({ code = 0, uncaught }: ProgramExit): string {
     this.#splitter.end();
     return uncaught ? `: ${uncaught.reason}` : findLastWords(this.#lines, code);

@@ -151,6 +151,7 @@ const KAFKA: Exchanges = {
   },
 };
 
+/** The operations that change nothing. */
 const READS = ['read', 'poll', 'list_committed_offsets'];
 
 /** By workload. All others build on the key-value store. */
@@ -174,10 +175,12 @@ const WORKLOADS: Readonly<Record<string, Exchanges>> = {
   echo: { echo: { fields: ({ value }) => ({ echo: value }), result: anythingIn('echo') } },
 };
 
+/** Whether clients of this workload read and write keys. */
 export function usesKeys(workload: string): boolean {
   return !(workload in WORKLOADS);
 }
 
+/** Whether clients of this workload append to lists in transactions. */
 export function usesLists(workload: string): boolean {
   return WORKLOADS[workload] === TRANSACTIONS;
 }
@@ -187,7 +190,11 @@ export function setupRequests(workload: string, nodes: readonly string[]): reado
   return workload === 'broadcast' ? [{ type: 'topology', topology: makeGrid(nodes) }] : [];
 }
 
-/** The request for an operation, without its `msg_id`. */
+/**
+ * The request for an operation, without its `msg_id`.
+ *
+ * @throws UsageError if the protocol has no such operation
+ */
 export function toRequest(workload: string, operation: Invocation): Body {
   return { type: operation.f, ...findExchange(workload, operation).fields(operation) };
 }
@@ -260,6 +267,7 @@ function toProgramKey(key = ''): Json {
   return digits === undefined ? key : Number(digits);
 }
 
+/** The neighbours of each node, by name. */
 type Topology = Readonly<Record<string, readonly string[]>>;
 
 /**

@@ -20,6 +20,7 @@ import { listNodeNames, sortNodeNames } from './program-definition.ts';
 import { ProgramNode } from './program-node.ts';
 import type { ProgramWatch } from './raft-watch.ts';
 
+/** Where the programs run. */
 export interface ProgramRuntime {
   readonly clock: Scheduler;
   /** The time in its logs, in ms since 1970. The simulator begins then. */
@@ -38,6 +39,7 @@ export interface NodesConfig {
   readonly watch?: ProgramWatch | null;
 }
 
+/** What the nodes need from their cluster. */
 interface NodesOwner {
   send(from: ProgramNode, message: Message): void;
   breakConnections(id: NodeId): void;
@@ -45,6 +47,7 @@ interface NodesOwner {
   changedDisk(id: NodeId, moment: DiskMoment): void;
 }
 
+/** The nodes of a `ProgramCluster`: creates and restarts them, and decides what an exit means. */
 export class ClusterNodes {
   /** Resolves when a program does something that ends the run. */
   readonly failure: Promise<Error>;
@@ -114,6 +117,7 @@ export class ClusterNodes {
     this.get(id).machine.setDiskProblem?.(problem);
   }
 
+  /** Repairs disks and clocks, and lets every node run again. */
   async heal(): Promise<void> {
     this.#disksFailing.clear();
     for (const program of this.#programs.values()) {
@@ -129,6 +133,7 @@ export class ClusterNodes {
     await Promise.all(this.#config.nodes.map(restart));
   }
 
+  /** Ends the run because a program broke the protocol. */
   reportMistake(id: NodeId, problem: string): void {
     this.#fail(new HarnessError(this.get(id).describe(problem)));
   }

@@ -48,6 +48,7 @@ const MAX_TEXT = 300;
 const MESSAGES_FILE = 'messages.jsonl';
 const MESSAGES_BYTES = 32 * 1024 * 1024;
 
+/** A cluster of programs that speak Maelstrom's protocol. */
 export class ProgramCluster extends NetworkedCluster implements Cluster {
   readonly clock: Scheduler;
   readonly nodes: readonly NodeId[];
@@ -150,12 +151,14 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     return this.#router.network;
   }
 
+  /** The files of the first node that has any. */
   get files(): readonly string[] {
     return (
       this.#programs.all.map(({ machine }) => machine.files).find((all) => all.length > 0) ?? []
     );
   }
 
+  /** The types of the messages that the nodes have sent each other. */
   get messageTypes(): readonly string[] {
     return this.#rareMessages.types;
   }
@@ -164,6 +167,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     return [...this.#programs.refusals];
   }
 
+  /** What the programs call a node. */
   nameOf(id: NodeId): string {
     return this.#programs.get(id).name;
   }
@@ -327,6 +331,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     await Promise.all([...programs, ...programs, ...programs].map(write));
   }
 
+  /** Whether it matters if messages between the programs are lost. */
   async usesLinks(): Promise<boolean> {
     return await usesLinks(this.#programs.all, this.#config.workload, this.#router);
   }

@@ -12,6 +12,7 @@ import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { FIELDS, type RaftNames } from '../../invariants/sources/message-fields.ts';
 import { DEFINITION_FILE, parseDefinition, SHARED_FIELDS, textField } from '../definition-file.ts';
 
+/** A program that runs as a node, as a user describes it. */
 export interface ProgramDefinition {
   readonly name: string;
   /**
@@ -19,6 +20,7 @@ export interface ProgramDefinition {
    * arguments.
    */
   readonly command: string;
+  /** The folder in which the command runs. */
   readonly folder: string;
   readonly nodeCount: number;
   /** Whether the user left the number of nodes open. */
@@ -86,6 +88,11 @@ const KEYS = {
   ...sharedFields,
 };
 
+/**
+ * Reads and checks a `splitbrain.yaml` that has `node`.
+ *
+ * @throws UsageError that names the file, the line and the fix
+ */
 export function readProgramDefinition(
   path: string,
 ): ProgramDefinition & { readonly workload?: string } {
@@ -114,7 +121,9 @@ export function readProgramWords(folder: string): readonly string[] {
 
 /**
  * Writes the `splitbrain.yaml` of a program that runs as a node.
+ *
  * @returns its path
+ * @throws UsageError if it exists
  */
 export function initProgram(folder: string, command: string): string {
   const file = join(folder, DEFINITION_FILE);

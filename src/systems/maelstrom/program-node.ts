@@ -44,6 +44,7 @@ export interface ProgramNodeOptions {
   makeMachine(events: MachineEvents): Machine;
 }
 
+/** One node: a machine, and what the protocol says about its program. */
 export class ProgramNode {
   readonly id: NodeId;
   readonly name: string;
@@ -82,10 +83,12 @@ export class ProgramNode {
       : clock.wallMs - this.#epochMs - this.#options.clock.nowNs() / NS_PER_MS;
   }
 
+  /** How often its program has started. */
   get starts(): number {
     return this.#starts;
   }
 
+  /** Whether the program has confirmed that it started. */
   get isServing(): boolean {
     return this.#servingNs !== null;
   }
@@ -144,7 +147,11 @@ export class ProgramNode {
     this.#waiting.get(reply.in_reply_to ?? 0)?.(reply);
   }
 
-  /** @param body as JSON */
+  /**
+   * Gives the program a message.
+   *
+   * @param body as JSON
+   */
   deliver(src: string, body: string): void {
     this.machine.write(`{"src":"${src}","dest":"${this.name}","body":${body}}`);
   }
@@ -200,6 +207,7 @@ export class ProgramNode {
     return uncaught && !this.#hasFullRealDisk ? blameUncaught(this.id, this.name, uncaught) : null;
   }
 
+  /** How the program ended, in one line. */
   describeEnd(exit: ProgramExit): string {
     return `it ${exit.what}${this.#options.log.findLastWords(exit)}`;
   }

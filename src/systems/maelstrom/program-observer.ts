@@ -9,6 +9,7 @@ const ANSWER_TIMEOUT_MS = 1000;
 /** How long the answer of a simulated node is reused. A leader can step down without a message. */
 const REUSE_MS = { leader: 200, follower: 1000 };
 
+/** Finds out what the nodes do: from their answers, and from the messages that pass. */
 export class ProgramObserver {
   readonly #programs: ReadonlyMap<NodeId, ProgramNode>;
   readonly #counts: MessageCounts;

@@ -39,10 +39,15 @@ const SIMULATOR: readonly Ability[] = [
 const IN_MEMORY =
   'The nodes write nothing to their disks, so no fault stops them. To kill them anyway, add --faults crash,partition';
 
+/** What the nodes of a program can do. */
 interface Capabilities {
+  /** Whether they say who leads. */
   readonly tellsLeader: boolean;
+  /** Whether they hand leadership to a node that is asked to lead. */
   readonly transfersLeadership: boolean;
+  /** Whether they send each other messages. */
   readonly usesLinks: boolean;
+  /** Whether they write to their disks. */
   readonly hasDisk: boolean;
   /** Null or missing if Raft's rules must not be checked. */
   readonly raft?: ProbedRaft | null;
@@ -55,7 +60,9 @@ interface Capabilities {
 /**
  * A program that speaks Maelstrom's protocol, as a system. Starts its nodes once, to find out what
  * they can do.
+ *
  * @param workload the only one that its nodes know, unless they are a key-value store
+ * @throws UsageError if they do not start, or do not speak the protocol
  */
 export async function programSystem(
   definition: ProgramDefinition,
@@ -177,7 +184,11 @@ function makeNodeFinder(nodeCount: number): NodeFinder {
   return (name) => ids.get(typeof name === 'number' ? `n${name}` : name);
 }
 
-/** Starts a cluster and watches its nodes until the first write, to learn what they can do. */
+/**
+ * Starts a cluster and watches its nodes until the first write, to learn what they can do.
+ *
+ * @throws UsageError if they do not start, or do not speak the protocol
+ */
 async function probeCapabilities(
   definition: ProgramDefinition,
   makeRuntime: MakeRuntime,
@@ -207,6 +218,7 @@ async function probeCapabilities(
   }
 }
 
+/** What can be done to such nodes, and what they report. */
 export function listProgramCapabilities(
   isSimulated: boolean,
   { tellsLeader, transfersLeadership, usesLinks, hasDisk, raft }: Capabilities,

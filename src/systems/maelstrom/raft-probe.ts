@@ -123,6 +123,7 @@ function isSteady(appends: readonly SentMessage[], followers: number): boolean {
   return last.length === 3 * followers && news.size === 1;
 }
 
+/** Whether there are events from which rules can be checked. */
 export function isRecognised(raft: ProbedRaft | null | undefined): raft is ProbedRaft {
   return Boolean(raft?.dialect ?? raft?.printsState);
 }

@@ -24,6 +24,7 @@ export interface ProgramWatch {
   listen?(listener: (node: NodeId, record: TraceRecord) => void, probe: Probe): void;
   /** The highest term that the node has shown, if that is known. */
   findTerm?(node: NodeId): number | undefined;
+  /** Writes the events so far. */
   flush(): void;
 }
 
@@ -35,6 +36,7 @@ export interface ProbedRaft extends Reading {
   readonly failoverMs: number | null;
 }
 
+/** Collects the events from which Raft's rules are checked after a run. */
 export class RaftWatch implements ProgramWatch {
   readonly #events: ObservedEvents;
   readonly #messages: MessageSource | null;

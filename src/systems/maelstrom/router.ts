@@ -23,6 +23,7 @@ export interface RouterOptions {
   readonly random: Random;
   /** How much longer than usual each message between nodes takes. Default: 0 */
   readonly latencyMs?: number | undefined;
+  /** The nodes by their names. */
   readonly nodes: ReadonlyMap<string, ProgramNode>;
   /**
    * Called with each message between nodes when it is sent, whether it will arrive or not. It may
@@ -39,6 +40,7 @@ export interface RouterOptions {
  */
 const CONNECTION_NS = 1_000_000;
 
+/** Carries all messages: between nodes, from clients, and to services. */
 export class Router {
   readonly network: SimNetwork;
   readonly counts: MessageCounts = new MessageCounts();
@@ -58,14 +60,17 @@ export class Router {
     this.#services = new Services(random.fork('services'));
   }
 
+  /** Whether any node has used a service. */
   get hasServed(): boolean {
     return this.#hasServed;
   }
 
+  /** A name that no client has had before. */
   nextClient(): string {
     return `c${++this.#lastClient}`;
   }
 
+  /** Sends a message of a node. */
   send(from: ProgramNode, message: Message): void {
     const { src, dest, body, text } = message;
     const { clock, nodes, onSent, latencyMs = 0 } = this.#options;
@@ -101,6 +106,7 @@ export class Router {
     }
   }
 
+  /** Sends a client's request. */
   request(
     client: string,
     host: ClientHost,
@@ -141,6 +147,7 @@ export class Router {
     });
   }
 
+  /** Breaks all connections of clients to a node that died. */
   breakConnections(node: NodeId): void {
     this.#open.breakAll(node);
   }

@@ -5,6 +5,7 @@ import { type Body, ERROR_CODES, stringifyMarked } from './messages.ts';
 
 export type ServiceName = 'lin-kv' | 'seq-kv' | 'lww-kv' | 'lin-tso';
 
+/** A service that nodes call like another node. */
 interface Service {
   /** @param src who asks. Some services remember what each node has seen */
   handle(src: string, body: Body, random: Random): Body;
@@ -49,6 +50,7 @@ function unknownType({ type }: Body, known: string): Body {
   return { type: 'error', code: 10, text: `this service has no request '${type}', only ${known}` };
 }
 
+/** What a request does to one key. */
 interface Effect {
   readonly reply: Body;
   /** The new value of the key. Missing if the request writes nothing. */
@@ -59,7 +61,11 @@ const MISSING: Effect = {
   reply: { type: 'error', code: ERROR_CODES.keyDoesNotExist, text: 'key does not exist' },
 };
 
-/** @param current the value of the request's key; undefined if it has none */
+/**
+ * Handles a request to a key-value store.
+ *
+ * @param current the value of the request's key; undefined if it has none
+ */
 function handleRequest(body: Body, current: Json | undefined): Effect {
   const { type, value = null, from = null, to = null } = body;
   switch (type) {
@@ -83,6 +89,7 @@ function mismatch(current: Json, from: Json): Body {
   return { type: 'error', code: ERROR_CODES.preconditionFailed, text };
 }
 
+/** A linearizable key-value store. */
 class LinKv implements Service {
   readonly #values = new Map<JsonKey, Json>();
 

@@ -46,6 +46,7 @@ export interface StoreDefinition {
   readonly settings: Readonly<Record<string, readonly string[]>>;
 }
 
+/** Whether the store's client has `transact`, and not `read` and `write`. */
 export function usesTransactions({ consistency }: StoreDefinition): boolean {
   return consistency !== undefined && !isForSingleOperations(consistency);
 }

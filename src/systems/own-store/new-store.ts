@@ -7,6 +7,7 @@ import { DEFINITION_FILE } from '../definition-file.ts';
 /** Ends in `.mjs`, because in many projects, such as those of `npm init`, Node treats `.js` files as CommonJS. */
 const CLIENT_FILE = 'client.mjs';
 
+/** The files that `init` wrote, and what it guessed. */
 export interface NewStore {
   readonly definitionFile: string;
   readonly clientFile: string;
@@ -17,7 +18,9 @@ export interface NewStore {
 
 /**
  * Writes the `splitbrain.yaml` of a new store, and a client module for the user to complete.
+ *
  * @param nodesText the keys that say where the nodes run, with their comments
+ * @throws UsageError if one of the files exists
  */
 export function writeNewStore(
   folder: string,
@@ -36,6 +39,7 @@ export function writeNewStore(
   return { definitionFile, clientFile };
 }
 
+/** A value as YAML on one line. */
 export function inline(value: unknown): string {
   const options = { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 } as const;
   return stringify(value, options).trim();
@@ -67,6 +71,7 @@ client: ${CLIENT_FILE}
 `;
 }
 
+/** A client module with comments, for the user to complete. */
 function formatClientTemplate(): string {
   return `/**
  * Connects to one node of your store. Each of splitbrain's clients has its own connections, and opens a new one after

@@ -31,7 +31,11 @@ export const STORE_FIELDS = {
 
 type StoreKeys = z.infer<z.ZodObject<typeof STORE_FIELDS & typeof SHARED_FIELDS>>;
 
-/** Checks what the schema cannot, and adds the defaults. */
+/**
+ * Checks what the schema cannot, and adds the defaults.
+ *
+ * @throws UsageError that names the file, the line and the fix
+ */
 export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
   const { name, nodes, consistency, settings = {} } = keys;
   const folder = resolve(dirname(yaml.path));

@@ -31,7 +31,11 @@ export const ROLES_FIELD = z.record(
   EXPECTED.roles,
 );
 
-/** Checks what the schema cannot, and numbers the nodes. */
+/**
+ * Checks what the schema cannot, and numbers the nodes.
+ *
+ * @throws UsageError that names the file, the line and the fix
+ */
 export function defineRoles(yaml: YamlFile, nodes: readonly string[], chosen: ChosenRoles): Roles {
   const roles: Record<string, Role> = {};
   for (const [name, keys] of Object.entries(chosen)) {

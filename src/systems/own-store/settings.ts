@@ -3,7 +3,11 @@ import { UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { StoreDefinition } from './definition.ts';
 
-/** The value of every setting: the chosen one, or the first in `splitbrain.yaml`. */
+/**
+ * The value of every setting: the chosen one, or the first in `splitbrain.yaml`.
+ *
+ * @throws UsageError if the system has no such setting or value
+ */
 export function chooseSettings(
   { name, settings }: Pick<StoreDefinition, 'name' | 'settings'>,
   chosen: Readonly<Record<string, Json>>,

@@ -53,6 +53,10 @@ export async function describeStore(
   };
 }
 
+/**
+ * What a user's own store offers. It depends on its runtime, and on the optional methods of its
+ * client.
+ */
 export function listClientCapabilities(
   client: Partial<Record<OptionalMessage | 'raftEvent', unknown>>,
   runtime: Capabilities,
@@ -91,6 +95,11 @@ export function saveRaftEvents(
   events.flush();
 }
 
+/**
+ * What the clients of a user's store can be asked to do.
+ *
+ * @throws UsageError if the module of its operations is wrong
+ */
 async function loadWorkloads(
   definition: StoreDefinition,
 ): Promise<Pick<System, 'workloads' | 'workloadsOnRequest' | 'ownOperations'>> {

@@ -26,6 +26,7 @@ export const TIMEOUTS_FIELD = z.strictObject(
   'durations for some of operation, connect, start, restart and setup, such as { operation: 5s }',
 );
 
+/** The timeouts that the user chose. The others follow from the store's election timeout. */
 export function deriveTimeouts(electionTimeoutMs: number, chosen: ChosenTimeouts = {}): Timeouts {
   const factor = Math.max(1, electionTimeoutMs / 1000);
   const derive = (key: keyof ChosenTimeouts) =>

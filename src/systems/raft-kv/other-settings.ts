@@ -66,6 +66,7 @@ export function otherSettingNames(cluster: 'sim' | 'docker'): readonly string[] 
   return Object.keys(LIMITS[cluster]);
 }
 
+/** @throws UsageError for a wrong value */
 export function chooseOtherSettings(chosen: Settings, cluster: 'sim' | 'docker'): OtherSettings {
   const known = Object.entries(LIMITS[cluster]).filter(([name]) => chosen[name] !== undefined);
   return Object.fromEntries(known.map(([name, limit]) => [name, check(name, chosen[name], limit)]));

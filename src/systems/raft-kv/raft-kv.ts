@@ -70,6 +70,7 @@ const EVIDENCE: ReadonlySet<Evidence> = new Set<Evidence>([
   'traces',
 ]);
 
+/** The bundled store: a Raft key-value store, in the simulator or in containers. */
 export function raftKv(cluster: 'sim' | 'docker'): System {
   if (cluster === 'sim') return flawedStore({});
   return { ...storeIn(cluster), makeCluster: (config) => storeCluster(withSettings(config)) };

@@ -2,10 +2,12 @@ import type { ClusterConfig } from '../../contract/system.ts';
 import type { NodeId, ServerConfig } from '../../store/server/protocol.ts';
 import type { StoreSettings } from './settings.ts';
 
+/** What a cluster of the bundled store is built from. */
 export interface StoreClusterConfig extends ClusterConfig {
   readonly settings: StoreSettings;
 }
 
+/** The configuration of one server. */
 export function serverConfigOf(
   { nodes, settings }: Pick<StoreClusterConfig, 'nodes' | 'settings'>,
   id: NodeId,

@@ -13,6 +13,7 @@ import {
 
 export { READ_MODES, type ReadMode };
 
+/** The settings of the bundled store, as `run.json` has them. */
 export type StoreSettings = InternalSettings &
   SimSettings & {
     readonly reads: ReadMode;
@@ -40,7 +41,12 @@ const OPTIONS = {
   mistake: '--mistake',
 } as const;
 
-/** @param timing depends on where the nodes run */
+/**
+ * Checks what a user chose, and adds the defaults.
+ *
+ * @param timing depends on where the nodes run
+ * @throws UsageError for an unknown setting or a wrong value
+ */
 export function chooseSettings(
   given: Settings,
   timing: Pick<StoreSettings, 'electionTimeoutMs' | 'heartbeatMs'>,
@@ -74,6 +80,7 @@ export function chooseSettings(
   };
 }
 
+/** @throws UsageError if there is no such mistake, or none can be made */
 function chooseMistake(
   { mistake: wanted }: Settings,
   cluster: 'sim' | 'docker',
@@ -130,6 +137,7 @@ const READS: Readonly<Record<ReadMode, string>> = {
   stale: 'any node answers from its own copy; not linearizable',
 };
 
+/** What the settings of the bundled store mean for the answers that clients get. */
 export function explainSettings(
   { reads, maxClockDriftPpm = 0, mistake }: StoreSettings,
   clockDriftPpm: number,

@@ -10,6 +10,7 @@ const HEXADECIMAL = /^0[xX][\da-fA-F]+N?$/;
 /** Matches the start of a malformed number, symbol or keyword, such as `010`, `'a` or `::a`. */
 const UNREADABLE = /^(?:[+-]?\d|['`~@]|:(?::|$)|##)/;
 const CONSTANTS = new Map<string, Json>(Object.entries({ nil: null, true: true, false: false }));
+/** Clojure's notation for infinity and NaN. */
 const SPECIAL: ReadonlySet<string> = new Set(['##Inf', '##-Inf', '##NaN']);
 
 const NAMED_CHARACTERS: ReadonlyMap<string, string> = new Map(
@@ -38,11 +39,17 @@ export type EdnKind =
 
 /**
  * Detects different EDN values that become equal in JSON, which could give a wrong verdict. For
- * example, the string `":x"` and the keyword `:x` both become the JSON string `":x"`.
+ * example, the string `":x"` and the keyword `:x` both become the JSON string `":x"`. This class
+ * remembers the EDN type behind each JSON string, and refuses a file that has both forms.
  */
 export class EdnKinds {
   readonly #kinds = new Map<string, EdnKind>();
 
+  /**
+   * Remembers that the JSON string `text` came from the EDN type `kind`. Returns `text`.
+   *
+   * @throws SyntaxError if the same string came from a different type before
+   */
   record(text: string, kind: EdnKind): string {
     const known = this.#kinds.get(text);
     if (known === undefined) this.#kinds.set(text, kind);
@@ -55,12 +62,15 @@ export class EdnKinds {
   }
 }
 
-/** A number, keyword, symbol or constant, as JSON. */
+/**
+ * A number, keyword, symbol or constant, as JSON. If `value` is a string, `kind` is its EDN type.
+ */
 interface Atom {
   readonly value: Json;
   readonly kind: EdnKind | null;
 }
 
+/** Parses a number, keyword, symbol or constant. Returns null for anything else. */
 export const readAtom: (atom: string) => Atom | null = memoize((atom) => {
   const constant = CONSTANTS.get(atom);
   if (constant !== undefined) return { value: constant, kind: null };
@@ -92,6 +102,11 @@ function parseNumber(atom: string): number | string | null {
   return RATIO.test(atom) || SPECIAL.has(atom) ? atom : null;
 }
 
+/**
+ * Replaces the escape sequences in a string.
+ *
+ * @throws SyntaxError if EDN has no such sequence
+ */
 export function unescapeEdn(text: string): string {
   if (!text.includes('\\')) return text;
   return text.replace(/\\(u[\da-fA-F]{4}|[\s\S])/g, (_, code: string) => {
@@ -101,6 +116,11 @@ export function unescapeEdn(text: string): string {
   });
 }
 
+/**
+ * Parses a character literal such as `\a`, `\newline` or `\u0041`.
+ *
+ * @throws SyntaxError if there is no such character
+ */
 export function parseCharacter(token: string): string {
   const name = token.slice(1);
   if (name.length === 1) return name;

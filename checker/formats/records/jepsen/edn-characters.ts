@@ -22,6 +22,7 @@ for (const [characters, kind] of [
   for (const character of characters) ASCII[character.charCodeAt(0)] = kind;
 }
 
+/** Returns the class of the character with this code. */
 export function classify(code: number): number {
   if (code < 128) return ASCII[code] as number;
   return /\s/.test(String.fromCharCode(code)) ? SPACE : ATOM;

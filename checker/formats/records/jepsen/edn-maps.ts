@@ -8,6 +8,7 @@ import {
   SEMICOLON,
 } from './edn-characters.ts';
 
+/** The text of one operation's map, and the line on which it begins. */
 interface EdnMap {
   readonly text: string;
   readonly line: number;
@@ -36,6 +37,7 @@ export class EdnMapSplitter {
     return this.#depth === 0 && this.#discards === 0 && !this.#inString;
   }
 
+  /** Describes the map or list that is still unclosed. Null if there is none. */
   get open(): { readonly line: number; readonly problem: string } | null {
     const unclosed = (bracket: string) =>
       `expected ${bracket} to close the bracket that opens here`;
@@ -44,6 +46,11 @@ export class EdnMapSplitter {
     return this.#list && { line: this.#list.line, problem: unclosed(this.#list.end) };
   }
 
+  /**
+   * Adds a line, and returns the maps that end on it.
+   *
+   * @throws SyntaxError if there is stray text between the maps
+   */
   add(added: string, line: number): EdnMap[] {
     const maps: EdnMap[] = [];
     const text = this.#inString ? `"${added}` : added;

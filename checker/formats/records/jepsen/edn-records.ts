@@ -16,6 +16,7 @@ const GOT_JSON = 'expected one JSON object per line, without an enclosing list';
 
 const stripColon = memoize((word) => (word.startsWith(':') ? word.slice(1) : word));
 
+/** Reads the EDN histories of Jepsen and Knossos, one record per map. */
 export class EdnRecords implements RecordReader {
   readonly expected = 'maps like {:process 0, :type :invoke, :f :read, :value nil}';
   readonly #file: string;

@@ -19,15 +19,20 @@ const OPERATION = /^(\d+|:[\w-]+)\s+:(\S+)\s+(\S+)\s*(.*)$/;
 /** Matches the start of an operation, even if the rest is cut off. */
 const BEGINNING = /^(?:\d+|:[\w-]+)(?:\s+:|$)/;
 
+/** Whether a line comes from a Jepsen log or a `history.txt`. */
 export function isJepsenLine(text: string): boolean {
   return LOGGED.test(text) || /^(?:\d+|:[\w-]+)\s+:\w+\s/.test(text);
 }
 
+/** Whether a line holds an operation, as opposed to some other log message. */
 export function isJepsenOperation(text: string): boolean {
   return LOGGED.test(text) ? LOGGER.test(text) : isJepsenLine(text);
 }
 
-/** Reads the operations in a Jepsen log or a `history.txt`. */
+/**
+ * Reads the operations in a Jepsen log or a `history.txt`. Both have the same lines, but the log
+ * puts a date and a thread name in front.
+ */
 export class JepsenLogRecords implements RecordReader {
   readonly expected =
     'lines like 0 :invoke :read nil, alone or logged by jepsen.util; or, also behind other text, {"process":0,"type":"invoke","f":"read"} or process=0 type=invoke f=read';

@@ -7,6 +7,7 @@ import { setProperty } from '../records.ts';
 import { type EdnKind, EdnKinds, parseCharacter, readAtom, unescapeEdn } from './edn-atom.ts';
 import { ATOM, classify, findClosingQuote, SEMICOLON, SPACE } from './edn-characters.ts';
 
+/** How many characters of the input an error message quotes. */
 const MAX_SHOWN_LENGTH = 20;
 const CHARACTER = /\\(?:[^\s,;()[\]{}"\\]+|\S)/y;
 const TAG = /^#[a-zA-Z]/;
@@ -24,6 +25,7 @@ const TAG = /^#[a-zA-Z]/;
  * `1` from `"1"`.
  *
  * @param kinds the EDN types of the strings seen earlier in the same file
+ * @throws SyntaxError if the text is not exactly one form
  */
 export function parseEdn(text: string, kinds: EdnKinds = new EdnKinds()): Json {
   const { value, rest } = parseFirstEdn(text, kinds);
@@ -32,6 +34,7 @@ export function parseEdn(text: string, kinds: EdnKinds = new EdnKinds()): Json {
   return value;
 }
 
+/** Like `parseEdn`, but returns the text after the first form as `rest`, without leading space. */
 export function parseFirstEdn(text: string, kinds: EdnKinds): { value: Json; rest: string } {
   const parser = new Parser(text, kinds);
   const value = parser.form();
@@ -148,7 +151,7 @@ class Parser {
         this.#at += 1;
         return true;
       }
-      // `#_` comments out the next form.
+      // `#_` comments out the next form. Skip that form, then look for the closing bracket again.
       if (next !== '#' || this.#text[this.#at + 1] !== '_') return false;
       this.#at += 2;
       this.#discard();
@@ -189,6 +192,7 @@ class Parser {
     return atom.kind === null ? atom.value : this.#record(atom.value as string, atom.kind);
   }
 
+  /** Advances past a number, keyword, symbol or tag. */
   #skipAtom(): void {
     const text = this.#text;
     let at = this.#at;
@@ -200,6 +204,7 @@ class Parser {
     this.#at = at;
   }
 
+  /** Parses a form that begins with `#`. */
   #dispatch(): Json {
     const second = this.#text[this.#at + 1];
     if (second === '#') return this.#atom();
@@ -213,6 +218,7 @@ class Parser {
     return this.form();
   }
 
+  /** Parses the form after a tag. */
   #tagged(): Json {
     const from = this.#at;
     this.#skipAtom();

@@ -48,6 +48,7 @@ type Result = { readonly KVs?: readonly Pair[] | null; Count?: number; Deleted?:
 type Value = { readonly Value?: string; readonly Hash?: number };
 type Steps = readonly Step[] | null;
 
+/** One step of a transaction. */
 interface Step {
   readonly Type: string;
   readonly Range?: Range;
@@ -153,6 +154,7 @@ export function describeUnchecked({ Input, Output }: EtcdRecord, isWhole: boolea
   return isOld ? ['not checked: the keys that ranges of older revisions returned'] : [];
 }
 
+/** @throws SyntaxError if the type of the step is unknown */
 function convertStep({ Type, Range, Put, Delete }: Step): EtcdStep {
   if (Type === 'put-operation' && Put) {
     return ['put', Put.Key, formatValue(Put.Value), String(Put.LeaseID || '')];

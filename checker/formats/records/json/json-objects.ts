@@ -1,3 +1,4 @@
+/** The text of a JSON object. */
 interface JsonObject {
   readonly text: string;
   /** The line on which the object begins, counted from 1. */
@@ -17,6 +18,7 @@ const MAX_SHOWN_LENGTH = 40;
  * class only tracks brackets and strings, and leaves parsing to `JSON.parse`.
  */
 export class JsonObjects {
+  /** How many brackets are open. */
   #depth = 0;
   /**
    * The number of brackets around each event: 0 in JSON Lines, 1 in `[…]`, 2 in `{"events":[…]}`.
@@ -24,6 +26,7 @@ export class JsonObjects {
    */
   #outside: number | null = 0;
   #listLine = 0;
+  /** The object being read, if it is not complete yet. */
   #object: JsonObject | null = null;
 
   /** The first line of the unfinished object or list; null if there is none. */
@@ -31,6 +34,12 @@ export class JsonObjects {
     return this.#depth === 0 ? null : (this.#object?.line ?? this.#listLine);
   }
 
+  /**
+   * Adds a line.
+   *
+   * @returns the objects that end on this line
+   * @throws SyntaxError if there is stray text between objects, or if an object is not closed
+   */
   add(text: string, line: number): JsonObject[] {
     const complete: JsonObject[] = [];
     let from = 0;

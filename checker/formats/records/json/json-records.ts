@@ -10,6 +10,7 @@ import { JsonObjects } from './json-objects.ts';
 /** Matches `NaN` or `Infinity` as a value. Python writes them, but they are not valid JSON. */
 const NOT_A_NUMBER = /[:,[] ?(?:NaN|-?Infinity)\b/;
 
+/** Reads JSON Lines, and JSON objects in any other layout. */
 export class JsonRecords implements RecordReader {
   readonly expected = 'one JSON object per line';
   readonly remarks: Set<string> = new Set();
@@ -27,6 +28,7 @@ export class JsonRecords implements RecordReader {
   #lastLine: Line | null = null;
   #cut: Truncation | null = null;
 
+  /** @param model the name of the model that will check the history */
   constructor(file: string, model?: string) {
     this.#file = file;
     this.#isForEtcd = model === ETCD;

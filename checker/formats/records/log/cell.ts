@@ -6,6 +6,7 @@ import { memoize } from '../../values/memoize.ts';
 
 type Parse = (text: string) => unknown;
 
+/** The kinds of value seen in a column. */
 interface Forms {
   /** Whether the column has an integer like `5`, possibly inside a list. */
   hasWhole: boolean;
@@ -14,16 +15,18 @@ interface Forms {
   hasText: boolean;
 }
 
+/** The ways in which databases and languages print null. */
 const NULL_WORDS = new Set(['', 'NULL', '\\N', '<nil>', 'nil', 'None']);
 const NUMBER_START = /^[-\d]/;
 const MAYBE_JSON = /^(?:-?\d|[[{"]|null$)/;
+/** Matches `true` or `false`, ignoring case, as in Python's `True` or a spreadsheet's `TRUE`. */
 const BOOLEAN = /^(?:true|false)$/i;
 const FLOAT = /^(-?\d+)\.0$/;
 /** Matches a number with a decimal comma, as European spreadsheets write it. */
 const DECIMAL_COMMA = /^(\d+),(\d+(?:E\+\d+)?)$/;
 /** Matches a large number that a spreadsheet has rounded: `1.77245E+12`. */
 const ROUNDED = /^\d\.\d{1,5}E\+(?:09|[1-9]\d)$/;
-/** A transaction's read of a list has 3 levels. */
+/** How deep in nested lists to look for numbers. A transaction's read of a list has 3 levels. */
 const MAX_LIST_DEPTH = 3;
 const VALUES = ['value', 'input', 'output'];
 /** The models whose values are all numbers, so that `5.0` and `5` are the same value. */
@@ -53,6 +56,7 @@ const parseScalar = memoize((text) => {
  * - Other fields, such as times, become numbers if possible.
  */
 export class CellParser {
+  /** Assumptions made while parsing, to be shown to the user. */
   readonly remarks: Set<string> = new Set();
   readonly #paths: Reading['paths'];
   readonly #areNumbers: boolean;
@@ -61,6 +65,7 @@ export class CellParser {
   readonly #forms: Forms[] = [];
 
   /**
+   * @param model the name of the model that will check the history
    * @param hasFloats whether to read `5.0` as 5. Set it if an earlier pass over the file found
    *   `5.0` in one column and `5` in another.
    */
@@ -92,7 +97,7 @@ export class CellParser {
     return parse(text);
   }
 
-  /** Call it once for each column. */
+  /** Returns the function that parses the cells of a column. Call it once for each column. */
   createParser(column: string, hasDecimalCommas = false): Parse {
     if (this.#isAt('key', column)) return parseKey;
     if (this.#isAt('process', column)) return parseVerbatim;

@@ -1,19 +1,25 @@
 import { parseExactJson } from '../../values/exact-json.ts';
 import { unwrapTypedValues } from './typed-values.ts';
 
+/** An object embedded in a line of text. */
 export interface ObjectInText {
   readonly object: object;
+  /** The object's start and end offsets in the text. */
   readonly from: number;
   readonly to: number;
 }
 
+/** Matches the start of a JSON object. */
 const BEGINNING = /\{\s*(?:"|\}\s*$)/g;
+/** Matches strings and brackets. */
 const TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]/g;
 
+/** Returns the first JSON object in a text, such as a log message, or null if there is none. */
 export function findFirstObject(text: string): object | null {
   return findJson(text, 0)?.object ?? null;
 }
 
+/** Finds the first complete JSON object at or after `start`. */
 export function findJson(text: string, start: number): ObjectInText | null {
   if (start === 0 && text.startsWith('{') && text.endsWith('}')) {
     // Fast path: usually the whole line is one object.

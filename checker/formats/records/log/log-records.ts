@@ -10,12 +10,15 @@ import { findPrinted, findPrintedStart, isPrintedWith } from './printed-object.t
 import { type Header, isBeforeTable, parseHeader, Table } from './table.ts';
 import { flattenEnum } from './typed-values.ts';
 
+/** How many unrelated lines, such as a title, may come before the first event. */
 export const MAX_PREAMBLE_LINES = 100;
+/** How many levels of nested objects are searched for a list of records. */
 const MAX_WRAPPER_DEPTH = 5;
 /** Matches a line that starts with a JSON object, or with a list of objects. */
 const JSON_BEGINNING = /^\s*(?:\{\s*(?:["}]|$)|\[\s*(?:[[{"\]]|$))/;
 /** Matches a line that ends in `{`, `[` or a comma, and so continues on the next line. */
 const OPEN_END = /[{[,]\s*$/;
+/** Matches ANSI color codes. */
 const COLORS = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
 
 /**
@@ -121,6 +124,7 @@ export class LogRecords implements RecordReader {
     return [stray === null ? record : { ...record, stray }];
   }
 
+  /** Adds one line of a multi-line object or list. */
   #addJson(text: string, line: number): FileRecord[] {
     return this.#objects.add(text, line).map((one) => {
       const object = find(one.text, 0)?.object ?? null;
@@ -128,6 +132,11 @@ export class LogRecords implements RecordReader {
     });
   }
 
+  /**
+   * Marks a line that could not be parsed as plain text, so that the caller skips it.
+   *
+   * @throws SyntaxError if the line looks like a damaged event: it has a field name such as `"f"`
+   */
   #asText(text: string, line: number): FileRecord {
     const [f = '', ...others] = this.#paths.map(getLastName);
     const isPrinted = others.some((name) => isPrintedWith(text, [f, name]));

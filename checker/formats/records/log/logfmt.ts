@@ -1,8 +1,10 @@
 import type { CellParser } from './cell.ts';
 
+/** Matches a logfmt pair: `name=value`. */
 const PAIR = /(?:^|\s)([\w@][\w@.-]*)=("(?:[^"\\]|\\.)*"|[^\s"]*)(?=\s|$)/g;
 const MIN_PAIRS = 2;
 
+/** The logfmt pairs in one line. */
 export interface Pairs {
   readonly properties: Readonly<Record<string, unknown>>;
   /** The offset of the first pair. */
@@ -14,6 +16,7 @@ export interface Pairs {
   readonly stray: string | null;
 }
 
+/** Parses a logfmt line. Returns null if it has fewer than two pairs. */
 export function parseLogfmt(text: string, cells: CellParser): Pairs | null {
   const properties: Record<string, unknown> = Object.create(null);
   let count = 0;

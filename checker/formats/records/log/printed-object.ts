@@ -31,12 +31,19 @@ const CONSTANTS: ReadonlyMap<string, unknown> = new Map<string, unknown>([
 ]);
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', 0: '\0' };
 
+/**
+ * Returns the offset at which the first object like `{ f: 'read' }` or `Event(f='read')` begins, or
+ * null if there is none. The object may be incomplete.
+ */
 export function findPrintedStart(text: string): number | null {
   BEGINNING.lastIndex = 0;
   return BEGINNING.exec(text)?.index ?? null;
 }
 
-/** The object may be incomplete. */
+/**
+ * Whether the text contains an object like `{ f: 'read' }` that has a property for each of `names`.
+ * The object may be incomplete.
+ */
 export function isPrintedWith(text: string, names: readonly string[]): boolean {
   const begin = findPrintedStart(text);
   if (begin === null) return false;
@@ -152,6 +159,7 @@ class Parser {
     return this.#items(end, () => (this.#take(UTC) === null ? [this.value(depth + 1)] : []));
   }
 
+  /** Parses comma-separated items, from the opening bracket to `end`. */
   #items<T>(end: string, read: () => T[]): T[] {
     const items: T[] = [];
     const peek = () => this.#take(SPACE) !== null && this.#text.charAt(this.at);
@@ -173,6 +181,7 @@ class Parser {
   }
 }
 
+/** Builds the JSON form of a Rust `Result`: `{"Ok":7}` or `{"Err":"timeout"}`. */
 function toResult(isOk: boolean, value: unknown): object {
   // `Ok(())` has no value, so use null. The parser has read the `()` as an empty list.
   const answer = Array.isArray(value) && value.length === 0 ? null : value;

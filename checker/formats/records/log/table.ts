@@ -20,16 +20,18 @@ const COLUMN = /^[@_#[\p{L}\d][\p{L}\d_@ .()[\]/%°#?-]*$/u;
  */
 const BEFORE_TABLE = /^\uFEFF?(?:#(?:TYPE\s.*|\s.*)?|"?sep=.?"?)\s*$/;
 
+/** The first line of a table. */
 export interface Header {
   readonly columns: readonly string[];
   readonly delimiter: string;
 }
 
+/** Whether a line is a comment or directive that may come before a table's header. */
 export function isBeforeTable(line: string): boolean {
   return BEFORE_TABLE.test(line);
 }
 
-/** Some columns may have an empty name. */
+/** Parses a line as a table header, or returns null. Some columns may have an empty name. */
 export function parseHeader(line: string): Header | null {
   for (const delimiter of DELIMITERS) {
     const columns =
@@ -51,6 +53,7 @@ export class Table {
   /** The number of columns, not counting unnamed columns at the end. */
   readonly #width: number;
   readonly #cells: CellParser;
+  /** The function that parses each column's cells. */
   readonly #parsers: readonly ((cell: string) => unknown)[];
   /** Kibana writes a dash for a missing value. */
   readonly #isKibana: boolean;
@@ -65,7 +68,12 @@ export class Table {
     this.#isKibana = header.columns.includes('@timestamp');
   }
 
-  /** @returns null if the row is empty, repeats the header, or continues on the next line */
+  /**
+   * Adds a line, and returns the row that ends on it.
+   *
+   * @returns null if the row is empty, repeats the header, or continues on the next line
+   * @throws SyntaxError if the row has more or fewer cells than the header
+   */
   add({ text: added, number, ended }: Line): FileRecord | null {
     const { columns, delimiter } = this.#header;
     const text = this.#open + added;
@@ -106,7 +114,10 @@ export class Table {
   }
 }
 
-/** Returns null if a quote is still open. */
+/**
+ * Splits a row into cells, and trims spaces outside of quotes. Returns null if a quote is still
+ * open.
+ */
 function splitRow(line: string, delimiter: string, reader?: CellParser): string[] | null {
   const cells: string[] = [];
   for (let at = 0; ; ) {

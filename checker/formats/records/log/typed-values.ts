@@ -12,6 +12,10 @@ const TYPED =
 const NAMES = /^(?:f|op|operation|action|command|cmd|kind)$/;
 /** Matches an operation serialized as a Rust enum: `"op":{"Write":{"key":"x","value":7}}`. */
 const TAGGED = /"(?:f|op|operation|action|command|cmd|kind)"\s*:\s*\{\s*"[A-Z]\w*"\s*:/;
+/**
+ * Maps the name of a MongoDB or OpenTelemetry wrapper to a function that converts its content. For
+ * example, `{"intValue":"5"}` becomes 5.
+ */
 const KINDS: ReadonlyMap<string, (value: unknown) => unknown> = new Map([
   ...['$date', '$oid', 'stringValue', 'boolValue', 'bytesValue'].map(
     (name) => [name, same] as const,
@@ -53,6 +57,7 @@ function unwrap(value: unknown, depth = 0): unknown {
   }
   const properties = Object.entries(value);
   const [first, second] = properties;
+  // Convert `{secs, nanos}` from Rust or Protocol Buffers to decimal seconds.
   if (
     properties.length === 2 &&
     /^sec(?:ond)?s/.test(first?.[0] ?? '') &&
@@ -87,7 +92,7 @@ function same(value: unknown): unknown {
   return value;
 }
 
-/** The number stays a string if JavaScript would round it. */
+/** Parses a number that was written as a string. It stays a string if JavaScript would round it. */
 function parseNumber(value: unknown): unknown {
   if (typeof value !== 'string') return value;
   try {

@@ -28,7 +28,13 @@ export interface CronJobRequest {
   readonly image: string | undefined;
 }
 
-/** @returns what to tell the user */
+/**
+ * Writes a CronJob that tests a store every night, and a Dockerfile that adds the project to our
+ * image.
+ *
+ * @returns what to tell the user
+ * @throws UsageError if a file exists, or the store cannot run in a pod
+ */
 export function initCronJob(project: string, request: CronJobRequest): readonly string[] {
   const { image = '' } = request;
   if (!/^\S+$/.test(image)) {
@@ -63,6 +69,7 @@ export function initCronJob(project: string, request: CronJobRequest): readonly 
   ];
 }
 
+/** @throws UsageError if the store cannot run in a pod, or the image would lack one of its files */
 function pathInImage(project: string, folder: string): string {
   const file = join(folder, DEFINITION_FILE);
   checkRunsInPod(relative('.', file));
@@ -79,6 +86,7 @@ function pathInImage(project: string, folder: string): string {
   return toSlashes(relative(project, folder)) || '.';
 }
 
+/** The name of the store, as far as Kubernetes allows it. */
 function nameOf(folder: string): string {
   const { name = '' } = Object(new YamlFile(join(folder, DEFINITION_FILE)).text);
   const words =
@@ -98,6 +106,7 @@ interface CronJobParts {
   readonly store: string | null;
 }
 
+/** A CronJob that tests a store every night, and the volume for its results. */
 function cronJobText({ name, image, machines, store }: CronJobParts): string {
   const { violation, inconclusive, error } = POD_CODES;
   // Kubernetes would replace $(NAME) in a path.
@@ -179,6 +188,7 @@ spec:
 `;
 }
 
+/** An image of splitbrain with the user's project in it. */
 function dockerfileText(store: string): string {
   return `# splitbrain with your store, for nightly.yaml. Written by: splitbrain init --cronjob
 ARG BASE=splitbrain

@@ -6,6 +6,7 @@ import { type Diagnosis, listFitting, type Records } from './records.ts';
 /** A wrong test for a majority breaks the rule at once, and many times in each term. */
 const MISCOUNT = { withinCommits: 2, timesPerLeader: 3 };
 
+/** For `leader commits own term`. */
 export function diagnoseOldCommit(
   { events, entry }: BrokenInvariant,
   records: Records,
@@ -23,6 +24,7 @@ export function diagnoseOldCommit(
   };
 }
 
+/** For `committed on a majority`: what a leader counted instead of copies. */
 export function diagnoseEarlyCommit(
   { events }: BrokenInvariant,
   records: Records,

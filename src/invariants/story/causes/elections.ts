@@ -6,6 +6,7 @@ import { type Diagnosis, listFitting, type Records, withReason } from './records
 /** More replies would hide those that matter. */
 const MAX_SHOWN = 4;
 
+/** For `election safety`: what a leader counted instead of a majority of its term. */
 export function diagnoseElection({ events }: BrokenInvariant, records: Records): Diagnosis | null {
   const listVotes = ({ node, term, time }: Line<'role'>) =>
     records
@@ -65,6 +66,7 @@ export function diagnoseWithoutCampaign(leader: Line<'role'>, records: Records):
   };
 }
 
+/** Which replies, counted as votes, would have made a majority. */
 function guessMiscount(
   { node, term }: Line<'role'>,
   heard: readonly HeardReply[],

@@ -3,6 +3,7 @@ import type { BrokenInvariant } from '../../finding.ts';
 import { guessLoss } from './losses.ts';
 import { type Diagnosis, listFitting, type Records } from './records.ts';
 
+/** For `acknowledged entries stay`. */
 export function diagnoseLostEntries(
   { events }: BrokenInvariant,
   records: Records,

@@ -12,12 +12,14 @@ export interface Diagnosis {
   readonly guesses: readonly string[];
 }
 
+/** A guess, and whether the values fit it. */
 export type Candidate = readonly [fits: boolean, guess: string];
 
 export function listFitting(...candidates: readonly Candidate[]): readonly string[] {
   return candidates.flatMap(([fits, guess]) => (fits ? [guess] : []));
 }
 
+/** Puts what several guesses have in common before the first one. */
 export function withReason(
   reason: string,
   [first, ...others]: readonly string[],
@@ -30,6 +32,7 @@ const WINDOW_NS = 60e9;
 /** In real time, the events of one message have different times. */
 const AT_ONCE_NS = 5e6;
 
+/** Answers questions about the events before a violation. */
 export class Records {
   readonly nodes: readonly NodeId[];
   readonly majority: number;
@@ -68,6 +71,7 @@ export class Records {
     );
   }
 
+  /** The last event before a moment in which a node took this role in this term. */
   findRole(
     role: 'candidate' | 'leader',
     node: NodeId,
@@ -88,12 +92,14 @@ export class Records {
     return deed?.term === line.term && deed.time - line.time <= AT_ONCE_NS ? deed : line;
   }
 
+  /** The starts of a node between two of its events. The later event may be one of them. */
   listRestarts(from: TraceLine, to: TraceLine): readonly Line<'start'>[] {
     return this.list('start', from.node, to.time).filter(
       ({ incarnation }) => from.incarnation < incarnation && incarnation <= to.incarnation,
     );
   }
 
+  /** How long the process of an event was still seen after it. */
   measureLifeAfterNs({ node, incarnation, time }: TraceLine): number {
     const last = this.#lines.findLast(
       (line) => line.node === node && line.incarnation === incarnation,
@@ -116,6 +122,7 @@ export class Records {
       });
   }
 
+  /** Words events, each of them once. */
   tell(...lines: readonly (TraceLine | undefined)[]): readonly Clue[] {
     const { nodeNames } = this.#context;
     const unique = new Map(lines.flatMap((line) => (line ? [[keyOf(line), line] as const] : [])));
@@ -129,6 +136,7 @@ export class Records {
     });
   }
 
+  /** Words the event that must not happen. */
   tellWrong(line: TraceLine, messages: readonly string[] = []): readonly Clue[] {
     return this.tell(line).map((clue) => ({
       ...clue,

@@ -6,6 +6,7 @@ import { type Diagnosis, listFitting, type Records } from './records.ts';
 const MAX_PARTS = 3;
 const MAX_LENGTH = 80;
 
+/** For `state machine safety`: which part differs, and what happened since the nodes agreed. */
 export function diagnoseDivergence(
   { events }: BrokenInvariant,
   records: Records,
@@ -58,6 +59,7 @@ export function diagnoseDivergence(
   };
 }
 
+/** For `snapshot label equals state`: which part of the snapshot differs. */
 export function diagnoseSnapshot({ events }: BrokenInvariant, records: Records): Diagnosis | null {
   const [known, snapshot] = events
     .filter((line) => 'stateHash' in line)

@@ -3,6 +3,7 @@ import type { BrokenInvariant } from '../../finding.ts';
 import { guessLoss } from './losses.ts';
 import { type Diagnosis, listFitting, type Records } from './records.ts';
 
+/** For `terms never decrease`. */
 export function diagnoseOldTerm({ events }: BrokenInvariant, records: Records): Diagnosis | null {
   const [before, after] = events;
   if (before === undefined || after === undefined || after.term >= before.term) return null;

@@ -9,6 +9,7 @@ import { type Diagnosis, listFitting, type Records, withReason } from './records
 /** If so many logs were whole after a restart, the disk is hardly to blame. */
 const MIN_SHOWN_LOGS = 4;
 
+/** For `one vote per term`. */
 export function diagnoseSecondVote(
   { events }: BrokenInvariant,
   records: Records,
@@ -66,6 +67,7 @@ function isOwnVote(line: TraceLine): boolean {
   return line.ev === 'vote' && line.votedFor === line.node;
 }
 
+/** For `election restriction`. */
 export function diagnoseBadVote(finding: BrokenInvariant, records: Records): Diagnosis | null {
   const bad = readBadVote(finding);
   if (bad === null) return null;

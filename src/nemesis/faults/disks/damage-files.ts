@@ -4,6 +4,7 @@ import type { Files } from '../../../contract/system.ts';
 export const DAMAGE_WAYS = ['flip', 'truncate', 'older', 'wipe'] as const;
 export type DamageWay = (typeof DAMAGE_WAYS)[number];
 
+/** A change of a node's files. */
 export interface FileDamage {
   /** Null to remove all files. */
   readonly file: { readonly path: string; readonly bytes: Uint8Array } | null;
@@ -109,6 +110,7 @@ function findValues(bytes: Buffer, values: readonly string[]): number[] {
 
 const ZEROS = Buffer.alloc(4096);
 
+/** The length without the zeros at the end. */
 function countUsed(bytes: Uint8Array): number {
   let end = bytes.length;
   while (end >= ZEROS.length && ZEROS.equals(bytes.subarray(end - ZEROS.length, end))) {

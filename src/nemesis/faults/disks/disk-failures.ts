@@ -66,8 +66,8 @@ function defineDiskFailure(failure: DiskFailure): FaultType<DiskFailureFault> {
 }
 
 /**
- * Most servers stop then, so nodes that stopped are restarted at the end. The fault had an effect
- * if at least one node restarted, or if disk calls failed.
+ * Makes the disks of nodes fail. Most servers stop then, so nodes that stopped are restarted at the
+ * end. The fault had an effect if at least one node restarted, or if disk calls failed.
  */
 function planDiskFailure(
   fault: Timed & { readonly target: Target },

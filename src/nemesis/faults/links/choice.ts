@@ -35,6 +35,7 @@ interface ChosenLinks {
   readonly phrase: string;
 }
 
+/** Resolves the targets to links. */
 export function chooseLinks({ target, from, to }: LinkChoice, scene: Scene): ChosenLinks {
   if (target !== undefined) {
     const nodes = resolve(target, scene);
@@ -64,6 +65,7 @@ function endPhrase(ends: readonly Endpoint[], end: LinkEnd, scene: Scene): strin
   return end === 'clients' ? 'clients' : nodesPhrase(ends.filter(isNode), end, scene);
 }
 
+/** Whether followers no longer hear from the leader while these links are cut. */
 export function silencesLeader({ target, from, to }: LinkChoice): boolean {
   return target === 'leader' || (from === 'leader' && to === undefined);
 }
@@ -74,6 +76,7 @@ export function stopProblem(choice: LinkChoice): string | null {
   return "nobody counts the answers that reach clients. Stop their requests instead: 'from: clients'.";
 }
 
+/** Why this choice is invalid, and how to fix it. Null if it is valid. */
 export function choiceProblem({ target, from, to }: LinkChoice): string | null {
   const isOneWay = from !== undefined || to !== undefined;
   if (target !== undefined) {

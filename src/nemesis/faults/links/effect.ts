@@ -113,7 +113,7 @@ function countFromClient(
   });
 }
 
-/** A link that was never used may be missing. */
+/** A link that was never used may be missing. Null if the node does not count its traffic. */
 function readCounter(
   links: NodeStatus['links'],
   peer: NodeId,

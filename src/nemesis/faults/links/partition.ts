@@ -108,6 +108,7 @@ function listSplitNodes(system: WithRoles, nodes: readonly NodeId[]): readonly N
   return replicas.length > 1 ? replicas : nodes;
 }
 
+/** Resolves a partition to the links that it cuts. */
 function resolveCut(shape: PartitionShape, scene: Scene): Cut {
   const { target, split, order = listSplitNodes(scene, scene.nodes), groups, links } = shape;
   if (split === 'halves') return splitAt(order, Math.floor(order.length / 2), scene);
@@ -132,6 +133,7 @@ function resolveCut(shape: PartitionShape, scene: Scene): Cut {
   return { what: `isolated ${nodesPhrase(chosen.nodes, target, scene)}`, ...chosen };
 }
 
+/** Separates the first `size` nodes of `order` from the rest. */
 function splitAt(order: readonly NodeId[], size: number, { snapshot, nodeNames }: Scene): Cut {
   const groups = [order.slice(0, size), order.slice(size)];
   const leader = snapshot.leader?.node;
@@ -172,6 +174,7 @@ export function withoutMajority(
   });
 }
 
+/** Why a partition is invalid, and how to fix it. Null if it is valid. */
 export function partitionProblem(
   shape: PartitionShape,
   nodes: readonly NodeId[],
@@ -207,6 +210,7 @@ function isPermutation(order: readonly NodeId[], nodes: readonly NodeId[]): bool
   return order.length === nodes.length && nodes.every((node) => order.includes(node));
 }
 
+/** A shape that leaves the leader without a majority. */
 function drawLeaderShape(random: Random, nodes: readonly NodeId[]): PartitionShape {
   return random.chance(50)
     ? { target: 'leader' }

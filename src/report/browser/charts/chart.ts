@@ -5,6 +5,7 @@ import { element } from '../data.ts';
 import { color } from '../theme.ts';
 import { countRows, paintMoments, paintStripes } from '../timeline/bands.ts';
 
+/** The properties in which the charts differ. */
 export interface ChartPlan {
   readonly id: string;
   readonly height: number;
@@ -17,10 +18,12 @@ export interface ChartPlan {
   readonly paint?: (chart: uPlot) => void;
 }
 
+/** The height of a row of faults above a chart. */
 const STRIPE_PX = 5;
 
 const CURSOR_EVENTS = ['mousemove', 'mouseenter', 'mouseleave'];
 
+/** Clips what `paint` does to the chart's plotting area. */
 export function clipped(chart: uPlot, paint: (ctx: CanvasRenderingContext2D) => void): void {
   const { left, top, width, height } = chart.bbox;
   chart.ctx.save();
@@ -113,6 +116,7 @@ function optionsOf(plan: ChartPlan, data: PageData, showAll: () => void): uPlot.
   };
 }
 
+/** Draws a chart into its element, and again when the width of the page changes. */
 export function startChart(plan: ChartPlan, data: PageData, showAll: () => void): uPlot {
   const frame = element(plan.id);
   const columns = plan.columns as unknown as uPlot.AlignedData;

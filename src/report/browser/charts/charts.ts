@@ -23,6 +23,7 @@ function listenToClicks(chart: uPlot, view: View): void {
   });
 }
 
+/** Marks on a chart which part of the run the timeline shows. */
 function markView(chart: uPlot, data: PageData, view: View): void {
   const mark = document.createElement('div');
   mark.className = 'view-mark';

@@ -102,6 +102,7 @@ function clockPlan(
   };
 }
 
+/** The charts of a page, from top to bottom. */
 export function plansOf(data: PageData): ChartPlan[] {
   const { clocks } = data;
   return [

@@ -34,8 +34,12 @@ const MARKS: Readonly<Record<BarStyle, [Mark, number, number]>> = {
   violation: [triangle, 7, 1],
 };
 
+/** The shortest latency that the scale shows. */
 export const SHORTEST_MS = 0.01;
 
+/**
+ * Paints a mark for every answered operation: when it was called, how long it took, how it ended.
+ */
 export function paintScatter(chart: uPlot, data: PageData): void {
   const scale = devicePixelRatio || 1;
   const { operations: ops } = data;

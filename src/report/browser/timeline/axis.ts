@@ -15,10 +15,12 @@ export interface Layout {
   readonly laneHeight: number;
 }
 
+/** The position of a time on the canvas. */
 export function xOf(view: View, layout: Layout, ns: number): number {
   return layout.gutter + ((ns - view.fromNs) / view.spanNs) * (layout.width - layout.gutter);
 }
 
+/** The time at a position on the canvas. */
 export function nsAt(view: View, layout: Layout, x: number): number {
   return view.fromNs + ((x - layout.gutter) / (layout.width - layout.gutter)) * view.spanNs;
 }

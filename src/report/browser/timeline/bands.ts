@@ -3,6 +3,7 @@ import { color } from '../theme.ts';
 import type { View } from '../view.ts';
 import { type Layout, ticksOf, xOf } from './axis.ts';
 
+/** The rectangle into which bands are painted, with the position of a time in it. */
 export interface BandBox {
   readonly left: number;
   readonly right: number;
@@ -11,6 +12,7 @@ export interface BandBox {
   readonly x: (ns: number) => number;
 }
 
+/** Marks the start and the end of each fault with a line behind the rows. */
 export function paintBandEdges(
   ctx: CanvasRenderingContext2D,
   bands: readonly Band[],
@@ -36,6 +38,7 @@ export function countRows(bands: readonly Band[]): number {
   return Math.min(MAX_ROWS, Math.max(0, ...bands.map(({ row }) => row + 1)));
 }
 
+/** Paints each fault as a stripe, row below row. */
 export function paintStripes(
   ctx: CanvasRenderingContext2D,
   bands: readonly Band[],
@@ -59,12 +62,14 @@ function freeUntilNs({ row, startNs }: Band, bands: readonly Band[]): number {
   return next?.startNs ?? Number.MAX_SAFE_INTEGER;
 }
 
+/** Shortens a text to a width; returns an empty text if only a few characters would fit. */
 function fitted(ctx: CanvasRenderingContext2D, text: string, width: number): string {
   const characters = Math.floor(width / ctx.measureText('0').width);
   if (text.length <= characters) return text;
   return characters < 3 ? '' : `${text.slice(0, characters - 1)}…`;
 }
 
+/** Paints the bars above the timeline's rows that name each fault. */
 export function paintBandNames(
   ctx: CanvasRenderingContext2D,
   bands: readonly Band[],
@@ -98,6 +103,7 @@ export function paintBandNames(
   ctx.fillText('no fault at this time', layout.gutter + 6, layout.bandsTop + layout.bandHeight / 2);
 }
 
+/** Paints times along the top with thin vertical lines, and marks the run's phases and findings. */
 export function paintAxis(
   ctx: CanvasRenderingContext2D,
   data: PageData,
@@ -147,7 +153,9 @@ export function paintMoments(
 /** The distance between a name and its line, and the minimum between two names. */
 const GAP_PX = 4;
 
+/** A vertical line and the width of its name. */
 interface NamedLine {
+  /** The position of the line. */
   readonly x: number;
   readonly width: number;
 }

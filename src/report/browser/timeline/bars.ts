@@ -6,6 +6,7 @@ import type { View } from '../view.ts';
 import { type Layout, xOf } from './axis.ts';
 import { firstFrom } from './rows.ts';
 
+/** The width of a character of the labels' font. */
 const CHARACTER_PX = 6.7;
 
 const LABEL_COLORS: Readonly<Record<BarStyle, string>> = {
@@ -16,6 +17,7 @@ const LABEL_COLORS: Readonly<Record<BarStyle, string>> = {
   'ok-write': 'on-ok-write',
 };
 
+/** A bar's rectangle on the canvas. */
 interface Bar {
   readonly x: number;
   readonly y: number;
@@ -23,6 +25,7 @@ interface Bar {
   readonly height: number;
 }
 
+/** How the operations of a row are painted. */
 export interface Brush {
   readonly view: View;
   readonly layout: Layout;
@@ -96,7 +99,11 @@ function paintBar(ctx: CanvasRenderingContext2D, style: BarStyle, box: Bar): voi
   }
 }
 
-/** @param freeUntil the left edge of the next bar */
+/**
+ * Writes the text into the bar if it fits, or else right of it if there is room.
+ *
+ * @param freeUntil the left edge of the next bar
+ */
 function paintLabel(
   ctx: CanvasRenderingContext2D,
   text: string,

@@ -1,6 +1,7 @@
 import type { PageData } from '../../data/page-data.ts';
 import { cell, endNsOf, make } from '../data.ts';
 
+/** The choice of all keys. */
 export const ALL_KEYS = -1;
 
 /** How much of the run is shown around the violation of another key. */
@@ -9,11 +10,13 @@ const AFTER_NS = 0.05e9;
 
 type Window = NonNullable<PageData['window']>;
 
+/** The violating operation of a key, or the first of all. Null if there is none. */
 export function violationOf({ violation, otherViolations }: PageData, key: number): number | null {
   if (key === ALL_KEYS || violation?.key === key) return violation?.operation ?? null;
   return otherViolations.find((other) => other.key === key)?.operation ?? null;
 }
 
+/** The part of the run that shows the violation of a key. Null if there is none. */
 export function violationWindow(data: PageData, key: number): Window | null {
   const operation = violationOf(data, key);
   if (key === ALL_KEYS || key === data.violation?.key) return data.window;
@@ -22,6 +25,7 @@ export function violationWindow(data: PageData, key: number): Window | null {
   return { fromNs: startNs - BEFORE_NS, toNs: endNsOf(data, operation) + AFTER_NS };
 }
 
+/** The part of the run in which a key was used. */
 export function windowOfKey(data: PageData, key: number): Window {
   const { key: keys, startNs } = data.operations;
   return {
@@ -30,6 +34,7 @@ export function windowOfKey(data: PageData, key: number): Window {
   };
 }
 
+/** Lists the keys, those with violations first. The one that the page explains is selected. */
 export function fillKeys(select: HTMLSelectElement, data: PageData): void {
   const counts = new Map<number, number>();
   for (const key of data.operations.key) counts.set(key, (counts.get(key) ?? 0) + 1);

@@ -99,6 +99,7 @@ export function listenToPointer(
 
 type Fact = readonly [string, string | number | null | undefined];
 
+/** A title, and everything known about an operation. */
 function factsOfOperation(data: PageData, i: number): [string, Fact[]] {
   const { operations: ops } = data;
   const startNs = cell(ops.startNs, i);
@@ -130,6 +131,7 @@ function factsOfOperation(data: PageData, i: number): [string, Fact[]] {
   ];
 }
 
+/** A title, and everything known about a fault. */
 function factsOfBand(band: Band): [string, Fact[]] {
   return [
     `${band.id} ${band.kind}`,
@@ -142,6 +144,7 @@ function factsOfBand(band: Band): [string, Fact[]] {
   ];
 }
 
+/** Shows facts next to a point, without leaving the timeline. */
 function showTip(tip: HTMLElement, [title, facts]: [string, Fact[]], x: number, y: number): void {
   const list = document.createElement('dl');
   for (const [name, value] of facts) {

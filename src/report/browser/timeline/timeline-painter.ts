@@ -15,6 +15,7 @@ const NAME_LENGTH = 7;
 /** A click this close to a bar selects it. */
 const NEAR_PX = 5;
 
+/** Draws the timeline and finds what is at a point of it. */
 export class TimelinePainter {
   readonly #canvas: HTMLCanvasElement;
   readonly #data: PageData;
@@ -31,6 +32,7 @@ export class TimelinePainter {
     this.#chosen = this.#all;
   }
 
+  /** Highlights the operations of one key; `ALL_KEYS` shows all alike. */
   chooseKey(key: number): void {
     this.#key = key;
     const { key: keys } = this.#data.operations;
@@ -105,6 +107,7 @@ export class TimelinePainter {
     });
   }
 
+  /** The operation at a point; -1 if there is none. */
   operationAt(x: number, y: number): number {
     const { layout } = this;
     const lane = this.#chosen[Math.floor((y - layout.lanesTop) / layout.laneHeight)];

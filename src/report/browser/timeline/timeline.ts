@@ -36,6 +36,7 @@ const KEYS: Readonly<Record<string, string>> = {
   '0': 'all',
 };
 
+/** Draws the timeline and makes it interactive. */
 export function startTimeline(data: PageData, view: View): void {
   const canvas = element<HTMLCanvasElement>('timeline-canvas');
   const select = element<HTMLSelectElement>('timeline-key');

@@ -6,8 +6,10 @@ import { type Layout, xOf } from './axis.ts';
 
 /** Over a shorter distance the arrow would be illegible. */
 const MIN_ARROW_PX = 40;
+/** The height of the label below the rows. */
 export const LABEL_PX = 22;
 
+/** Where an operation's bar is, in CSS pixels. */
 interface BarBox {
   readonly from: number;
   readonly to: number;

@@ -21,7 +21,11 @@ const CANDIDATES: readonly { readonly file: string; readonly args: readonly stri
   { file: 'docker-compose', args: [] },
 ];
 
-/** Prefers the plugin. */
+/**
+ * Finds the compose tool of this machine. Prefers the plugin.
+ *
+ * @throws HarnessError that says how to install one, if there is none
+ */
 export async function findCompose(): Promise<ComposeTool> {
   for (const { file, args } of CANDIDATES) {
     const found = await tryCommand(file, [...args, 'version', '--short']).catch((error) => {
@@ -39,6 +43,11 @@ export async function findCompose(): Promise<ComposeTool> {
   );
 }
 
+/**
+ * Runs the tool on a compose file.
+ *
+ * @throws HarnessError with the tool's last message, if it fails
+ */
 export async function compose(
   tool: ComposeTool,
   project: string,

@@ -27,6 +27,7 @@ const IS_DONE: Readonly<Record<Command, (state: ContainerState) => boolean>> = {
   unpause: (state) => state !== 'paused',
 };
 
+/** The containers of one run, by node. */
 export class Containers {
   readonly #layout: Layout;
 
@@ -34,7 +35,12 @@ export class Containers {
     this.#layout = layout;
   }
 
-  /** `kill` and `stop` resolve when the process is gone. */
+  /**
+   * Runs a Docker command on a node's container. `kill` and `stop` resolve when the process is
+   * gone.
+   *
+   * @throws HarnessError if the engine fails
+   */
   async control(node: NodeId, command: Command): Promise<void> {
     const name = nodeContainer(this.#layout, node);
     const options = command === 'stop' ? { timeoutMs: STOP_TIMEOUT_MS } : {};
@@ -48,6 +54,7 @@ export class Containers {
     throw new HarnessError(`'docker ${command} ${name}' failed: ${lastLine(result)}`);
   }
 
+  /** @throws HarnessError if the engine fails, or somebody removed a container */
   async states(): Promise<ReadonlyMap<NodeId, ContainerState>> {
     const { nodes } = this.#layout;
     const names = nodes.map((node) => nodeContainer(this.#layout, node));
@@ -57,6 +64,10 @@ export class Containers {
     return new Map(nodes.map((node, i) => [node, asState(lines[i])]));
   }
 
+  /**
+   * The last lines that a node printed, for an error message. Begins with a sentence that
+   * introduces them.
+   */
   async describeLog(node: NodeId): Promise<string> {
     return describeLogEnd(await this.readLog(node));
   }
@@ -80,7 +91,11 @@ export class Containers {
     return lines.map(({ time, line }) => line.slice(time.length + 1));
   }
 
-  /** Maps the ports in Toxiproxy's container to the published ports on this machine. */
+  /**
+   * Maps the ports in Toxiproxy's container to the published ports on this machine.
+   *
+   * @throws HarnessError if the engine fails
+   */
   async publishedPorts(): Promise<ReadonlyMap<number, number>> {
     const name = toxiproxyContainer(this.#layout);
     const json = await docker(['inspect', '--format', '{{json .NetworkSettings.Ports}}', name]);
@@ -92,6 +107,7 @@ export class Containers {
     return new Map(ports.filter(([, outside]) => outside > 0));
   }
 
+  /** The state of Toxiproxy's container, for an error message. */
   async toxiproxyState(): Promise<string> {
     const name = toxiproxyContainer(this.#layout);
     const format = '{{.State.Status}}, exit code {{.State.ExitCode}}';

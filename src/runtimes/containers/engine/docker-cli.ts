@@ -10,6 +10,7 @@ export interface CommandOptions {
   /** Ends the command early; it then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
   readonly cwd?: string;
+  /** Its standard input. Default: none. */
   readonly input?: Uint8Array | undefined;
   /** Added to the environment of this process. */
   readonly environment?: Readonly<Record<string, string>>;
@@ -21,6 +22,7 @@ export interface CommandResult {
   readonly stderr: string;
 }
 
+/** A prerequisite of runs in containers is missing. */
 export class PrerequisiteError extends HarnessError {
   readonly problem: string;
   /** The command that fixes it, for `splitbrain doctor`. Undefined if the usual fix applies. */
@@ -42,7 +44,8 @@ export class MissingProgramError extends PrerequisiteError {
 }
 
 /**
- * If the command fails, this returns `ok: false` and does not throw.
+ * Runs one command to its end. If the command fails, this returns `ok: false` and does not throw.
+ *
  * @throws MissingProgramError
  * @throws HarnessError if it took too long
  */
@@ -72,6 +75,7 @@ export async function tryCommand(
   return { ok: result.exitCode === 0, stdout: result.stdout, stderr: result.stderr };
 }
 
+/** Runs `docker` with these arguments; see `tryCommand`. */
 export function tryDocker(
   args: readonly string[],
   options: CommandOptions = {},
@@ -79,6 +83,11 @@ export function tryDocker(
   return tryCommand('docker', args, options);
 }
 
+/**
+ * Runs `docker` with these arguments and resolves with its output.
+ *
+ * @throws HarnessError with the engine's message, if the command fails
+ */
 export async function docker(
   args: readonly string[],
   options: CommandOptions = {},
@@ -89,6 +98,7 @@ export async function docker(
   throw new HarnessError(`'docker ${args.slice(0, 3).join(' ')} …' failed: ${lastLine(result)}`);
 }
 
+/** @throws HarnessError that says how to fix it, if there is no docker command or no engine */
 export async function engineVersion(): Promise<string> {
   const result = await tryDocker(['version', '--format', '{{.Server.Version}}'], {
     timeoutMs: 15_000,

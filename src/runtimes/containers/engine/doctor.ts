@@ -16,7 +16,7 @@ export interface Check {
   readonly fix: string | null;
 }
 
-/** Never rejects. */
+/** Checks whether this machine can run containers. Never rejects. */
 export async function checkDocker(): Promise<readonly Check[]> {
   const engine = await check('Docker engine', engineFix, async () => {
     return `version ${await engineVersion()}`;
@@ -39,6 +39,8 @@ export async function checkDocker(): Promise<readonly Check[]> {
 }
 
 /**
+ * Checks one prerequisite.
+ *
  * @param usualFix returns the command that fixes it, unless the error names another
  * @param find returns what was found, or throws if the prerequisite is missing
  */

@@ -7,10 +7,12 @@ import { lastLine, tryDocker } from './docker-cli.ts';
 const PULL_TIMEOUT_MS = 300_000;
 const BUILD_TIMEOUT_MS = 600_000;
 
+/** The base of the node image; SPLITBRAIN_BASE_IMAGE overrides it. */
 export function baseImage(): string {
   return process.env.SPLITBRAIN_BASE_IMAGE ?? 'node:24-bookworm-slim';
 }
 
+/** The Toxiproxy server; SPLITBRAIN_TOXIPROXY_IMAGE overrides it. */
 export function toxiproxyImage(): string {
   return process.env.SPLITBRAIN_TOXIPROXY_IMAGE ?? 'ghcr.io/shopify/toxiproxy:2.12.0';
 }
@@ -22,9 +24,15 @@ export async function hasImage(image: string): Promise<boolean> {
 export interface PullOptions {
   /** Such as `linux/arm64`. Default: that of the engine */
   readonly platform?: string | undefined;
+  /** Tells the user what to do if the image cannot be pulled. */
   readonly fix?: string | undefined;
 }
 
+/**
+ * Pulls an image if it is missing.
+ *
+ * @throws HarnessError if it cannot be pulled
+ */
 export async function ensurePulled(
   image: string,
   signal: AbortSignal,
@@ -47,7 +55,12 @@ function buildFix(): string {
   return `without a registry, build it with: ${build}`;
 }
 
-/** @param target the stage of the Dockerfile. Default: the last one */
+/**
+ * Builds one of splitbrain's own images on top of the base image.
+ *
+ * @param target the stage of the Dockerfile. Default: the last one
+ * @throws HarnessError if that fails
+ */
 export async function buildImage(
   image: string,
   dockerfile: string,

@@ -25,12 +25,14 @@ export interface Layout {
   readonly clientHosts: readonly ClientHost[];
 }
 
+/** @param clients number of client processes; they share the client hosts */
 export function planLayout(runId: string, nodes: readonly NodeId[], clients: number): Layout {
   const hosts = Math.min(MAX_CLIENT_HOSTS, Math.max(1, clients));
   const clientHosts = Array.from({ length: hosts }, (_, i): ClientHost => `c${i + 1}`);
   return { runId, project: projectName(runId), nodes, clientHosts };
 }
 
+/** The proxy for connections that `from` opens to `to`. */
 export function proxyName(from: NodeId | ClientHost, to: NodeId): string {
   return `${typeof from === 'number' ? nodeName(from) : from}-${nodeName(to)}`;
 }
@@ -44,6 +46,7 @@ export function nodeName(node: NodeId): string {
   return `n${node}`;
 }
 
+/** The container that runs a node's process. It stops when the process dies. */
 export function nodeContainer({ project }: Layout, node: NodeId): string {
   return `${project}-${nodeName(node)}`;
 }
@@ -72,9 +75,11 @@ function projectName(runId: string): string {
 interface RunOwner {
   readonly runId: string;
   readonly harness: ProcessIdentity;
+  /** The run's results folder on this machine. */
   readonly runFolder: string;
 }
 
+/** The labels of everything that a run creates. `clean` uses them to find killed runs. */
 export function makeLabels({ runId, harness, runFolder }: RunOwner): Record<string, string> {
   const [own = OWN_LABEL, value = ''] = OWN_LABEL.split('=');
   return {
@@ -85,6 +90,7 @@ export function makeLabels({ runId, harness, runFolder }: RunOwner): Record<stri
   };
 }
 
+/** The same labels, for a compose file. */
 export function makeComposeLabels(owner: RunOwner): Record<string, string> {
   return Object.fromEntries(
     Object.entries(makeLabels(owner)).map(([name, value]) => [name, escapeDollars(value)]),

@@ -5,6 +5,7 @@ import { docker, tryDocker } from '../engine/docker-cli.ts';
 import { collectTraces } from './collect.ts';
 import { type EngineRun, findRuns, whyInUse } from './engine-runs.ts';
 
+/** What was removed, by name. */
 export interface Removed {
   readonly containers: readonly string[];
   readonly networks: readonly string[];
@@ -35,7 +36,9 @@ const NOTHING: Removed = { containers: [], networks: [], volumes: [] };
 /**
  * Removes the containers, networks and volumes of dead runs. First it saves their nodes' traces and
  * logs in their results folders. It keeps volumes whose traces cannot be saved, and all images.
+ *
  * @param isForced removes everything, even if runs are still going on or traces cannot be saved
+ * @throws HarnessError if there is no engine, or something cannot be removed
  */
 export async function clean(isForced = false): Promise<Cleaned> {
   const inUse: Reason[] = [];
@@ -70,6 +73,7 @@ export async function cleanKilledRun(runId: string, nodesFolder: string): Promis
   await cleanRun(runId);
 }
 
+/** Removes all containers, networks and volumes of one run. */
 export function cleanRun(runId: string): Promise<Removed> {
   return removeRun(runId, true);
 }

@@ -15,7 +15,9 @@ const NO_SUCH_FILE = /no such container:path|could not find the file/i;
 /**
  * Saves the traces of a run whose harness was killed, so that they exist only in Docker. Does
  * nothing if there are none, no engine answers, or the run may still be going on.
+ *
  * @param nodesFolder gets `<node>.jsonl` and `<node>.log`
+ * @throws HarnessError if there are traces, but they cannot be saved
  */
 export async function saveTraces(runId: string, nodesFolder: string): Promise<void> {
   const [run] = await findRuns(runId).catch(() => []);
@@ -26,6 +28,8 @@ export async function saveTraces(runId: string, nodesFolder: string): Promise<vo
  * Saves each node's trace as `<folder>/<node>.jsonl` and its output as `<folder>/<node>.log`. Kills
  * the nodes first, so that the copies do not end in the middle of a line. It is not an error if a
  * node never started and so left no trace.
+ *
+ * @throws HarnessError if something cannot be saved
  */
 export async function collectTraces(run: EngineRun, folder: string): Promise<void> {
   const nodes = [...run.containers.keys()].filter((name) => /-n\d+$/.test(name));
@@ -42,6 +46,7 @@ export async function collectTraces(run: EngineRun, folder: string): Promise<voi
   }
 }
 
+/** The number at the end of the name of a node's container or volume. */
 function nodeIn(name: string): string {
   return /\d+$/.exec(name)?.[0] ?? '';
 }
@@ -89,7 +94,11 @@ async function saveTrace(run: EngineRun, trace: StoredTrace, folder: string): Pr
   }
 }
 
-/** Copies a trace out of a container that is not running. Does nothing if there is none. */
+/**
+ * Copies a trace out of a container that is not running. Does nothing if there is none.
+ *
+ * @throws HarnessError if that fails
+ */
 export async function copyTrace(container: string, trace: string, file: string): Promise<void> {
   const partial = `${file}.tmp`;
   const copied = await tryDocker(['cp', `${container}:${trace}`, partial]);

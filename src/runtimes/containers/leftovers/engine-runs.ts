@@ -2,8 +2,10 @@ import { isRunning, type ProcessIdentity } from '../../../base/process-identity.
 import { docker } from '../engine/docker-cli.ts';
 import { FOLDER_LABEL, HARNESS_LABEL, OWN_LABEL, RUN_LABEL } from '../engine/names.ts';
 
+/** The containers, networks and volumes of one run, found by their labels. */
 export interface EngineRun {
   readonly runId: string;
+  /** The process that started it; null if unknown. */
   readonly harness: ProcessIdentity | null;
   /** The run's results folder, as a path on the harness's machine; null if unknown. */
   readonly folder: string | null;
@@ -24,6 +26,11 @@ interface EngineObject {
   readonly folder: string;
 }
 
+/**
+ * Finds all runs that have something in Docker, or only the run with this id.
+ *
+ * @throws HarnessError if no engine answers
+ */
 export async function findRuns(runId?: string): Promise<readonly EngineRun[]> {
   const label = runId === undefined ? OWN_LABEL : `${RUN_LABEL}=${runId}`;
   const [containers, networks, volumes] = await Promise.all([

@@ -11,6 +11,7 @@ import { networkContainer } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
 import type { NetworkNode } from './rules.ts';
 
+/** The containers that hold the nodes' networks. They keep running when nodes die. */
 export class Holders {
   readonly nodes: readonly NetworkNode[];
   readonly #shells: ReadonlyMap<NodeId, RemoteShell>;
@@ -28,7 +29,11 @@ export class Holders {
     return found;
   }
 
-  /** Adds or changes rules of a node, in one atomic step. */
+  /**
+   * Adds or changes rules of a node, in one atomic step.
+   *
+   * @throws HarnessError if the kernel refuses them
+   */
   async setRules(node: NodeId, rules: string): Promise<void> {
     await this.run(node, `nft --file - <<'END'\n${rules}\nEND`);
   }
@@ -42,6 +47,12 @@ export class Holders {
     return parseListening(await this.run(node, LIST_LISTENING));
   }
 
+  /**
+   * Runs shell commands in the holder of a node.
+   *
+   * @returns what they printed
+   * @throws HarnessError if one fails
+   */
   async run(node: NodeId, commands: string): Promise<string> {
     const shell = this.#shells.get(node);
     if (shell === undefined) throw new HarnessError(`there is no node ${node}`);

@@ -21,6 +21,10 @@ export interface LinksOptions {
   readonly holders: Holders;
 }
 
+/**
+ * All links between nodes, and from clients to nodes. A link between two nodes has one route
+ * through Toxiproxy for each port on which the other node listens.
+ */
 export class Links {
   readonly #options: LinksOptions;
   readonly #routes: Route[] = [];
@@ -193,6 +197,7 @@ export class Links {
   }
 }
 
+/** Translates streams of links into the streams of all their routes. */
 function findRouteStreams(streams: readonly Stream[], routes: readonly Route[]): readonly Stream[] {
   return streams.flatMap(({ proxy, stream }) =>
     routes

@@ -13,6 +13,7 @@ const PERIOD_MS = 1000;
 
 const NONE: ListeningPorts = { open: new Set(), local: new Set() };
 
+/** Finds the ports on which nodes listen, and opens routes to them. */
 export class PortWatch {
   readonly #holders: Holders;
   readonly #links: Links;
@@ -25,10 +26,16 @@ export class PortWatch {
     this.#links = links;
   }
 
+  /** The ports at the last check. */
   getPorts(node: NodeId): ListeningPorts {
     return this.#ports.get(node) ?? NONE;
   }
 
+  /**
+   * Checks all nodes again and again until `stop` is called.
+   *
+   * @throws HarnessError if that fails
+   */
   async run(): Promise<void> {
     while (!this.#isStopped) {
       await Promise.all(this.#holders.nodes.map(({ node }) => this.update(node)));
@@ -36,6 +43,7 @@ export class PortWatch {
     }
   }
 
+  /** Checks less often from now on. */
   onStarted(): void {
     this.#periodMs = PERIOD_MS;
   }

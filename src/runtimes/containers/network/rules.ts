@@ -11,6 +11,7 @@ import type { Route } from '../layout.ts';
  * distinguished from replies.
  */
 
+/** A node, and its address in the run's network. */
 export interface NetworkNode {
   readonly node: NodeId;
   readonly address: string;
@@ -136,6 +137,7 @@ export function acceptRules({ port, proxyPort }: Route, from: NetworkNode): read
   ];
 }
 
+/** What is cut between a node and one of its peers. */
 export interface Cut {
   readonly peer: NetworkNode;
   /**

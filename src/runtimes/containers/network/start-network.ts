@@ -23,8 +23,10 @@ export interface Network {
 /**
  * Routes all connections through Toxiproxy. Its container and the holders must be running, but not
  * the nodes.
+ *
  * @param onHolders called as soon as the holders exist. The caller must close them even if this
  * function fails
+ * @throws HarnessError if that fails
  */
 export async function startNetwork(
   layout: ClusterLayout,

@@ -5,8 +5,10 @@ import type { Link } from '../../../base/network.ts';
 import { within } from '../../../base/within.ts';
 import { proxyName } from '../engine/names.ts';
 
+/** A call to Toxiproxy's API that takes longer counts as failed. */
 const CALL_TIMEOUT_MS = 5_000;
 
+/** A proxy that listens on a port of Toxiproxy's container. */
 export interface ProxyPlan {
   readonly name: string;
   readonly port: number;
@@ -16,6 +18,7 @@ export interface ProxyPlan {
 
 type ToxicBody = Parameters<ProxyHandle['addToxic']>[0];
 
+/** Drops everything on a stream, delays it, or holds it back until the fault is healed. */
 export type LinkFault =
   | { readonly kind: 'block' }
   | { readonly kind: 'slow'; readonly latencyMs: number; readonly jitterMs: number }
@@ -55,11 +58,16 @@ export class Toxics {
     this.#api = new Toxiproxy(url);
   }
 
+  /** @throws HarnessError if Toxiproxy does not answer */
   version(): Promise<string> {
     return inTime(this.#api.getVersion());
   }
 
-  /** Adds proxies to those that exist. */
+  /**
+   * Adds proxies to those that exist.
+   *
+   * @throws HarnessError if Toxiproxy refuses
+   */
   async populate({ proxies }: { readonly proxies: readonly ProxyPlan[] }): Promise<void> {
     const body = proxies.map(({ name, port, upstream }) => ({
       name,
@@ -73,6 +81,8 @@ export class Toxics {
   /**
    * Injects a fault on all these streams, and resolves when it is in force. If a stream is already
    * slow, the new latency replaces the old one.
+   *
+   * @throws HarnessError if Toxiproxy fails, or its list of toxics does not show the change
    */
   async inject(streams: readonly Stream[], fault: LinkFault): Promise<void> {
     const fresh = streams.filter((stream) => !this.#inForce.has(faultKey(stream, fault.kind)));
@@ -92,6 +102,8 @@ export class Toxics {
    * Removes one kind of fault from these streams. Deletes the toxic instead of setting its toxicity
    * to 0: then connections would continue with a gap where bytes were dropped. Deleting a `timeout`
    * toxic closes them.
+   *
+   * @throws HarnessError if Toxiproxy fails, or its list of toxics does not show the change
    */
   async heal(streams: readonly Stream[], kind: LinkFault['kind']): Promise<void> {
     const held = streams.filter((stream) => this.#inForce.has(faultKey(stream, kind)));
@@ -99,6 +111,7 @@ export class Toxics {
     await this.#verify(held, kind, false);
   }
 
+  /** Removes all faults. */
   async healAll(): Promise<void> {
     await inTime(Promise.all([...this.#inForce.keys()].map((name) => this.#removeToxic(name))));
     const listed = await this.#list();
@@ -176,6 +189,7 @@ export function faultKey(stream: Stream, kind: LinkFault['kind']): string {
   return `${streamKey(stream)}/${kind}`;
 }
 
+/** Limits the time of a call, and turns every failure into a HarnessError. */
 async function inTime<T>(call: Promise<T>): Promise<T> {
   try {
     return await within(call, CALL_TIMEOUT_MS);

@@ -12,6 +12,7 @@ const MAX_MISSES = 3;
  * record a partition that no fault explains.
  */
 export class ToxiproxyWatch {
+  /** Resolves with an error if Toxiproxy stops answering. */
   readonly failure: Promise<HarnessError>;
   readonly #ask: () => Promise<unknown>;
   readonly #why: () => Promise<string>;
@@ -35,6 +36,7 @@ export class ToxiproxyWatch {
 
   start(): void {
     this.#timer = setTimeout(() => void this.#check(), PERIOD_MS);
+    // The timer must not keep the process alive.
     this.#timer.unref();
   }
 
@@ -43,6 +45,7 @@ export class ToxiproxyWatch {
     if (this.#timer !== null) clearTimeout(this.#timer);
   }
 
+  /** @throws HarnessError if Toxiproxy has stopped answering */
   assertRunning(): void {
     if (this.#error !== null) throw this.#error;
   }

@@ -4,7 +4,11 @@ import { attachments, type Device, type Project, type Service } from './read-pro
 /** The user's compose file, for errors that name the line. */
 export type ComposeFile = Pick<YamlFile, 'error'>;
 
-/** Refuses projects whose nodes cannot be identified or cut off one by one. */
+/**
+ * Refuses projects whose nodes cannot be identified or cut off one by one.
+ *
+ * @throws UsageError with line and fix
+ */
 export function checkServices(project: Project, nodes: readonly string[], file: ComposeFile): void {
   for (const node of nodes) {
     const service = project.services[node];
@@ -36,6 +40,9 @@ function checkNode(name: string, service: Service, file: ComposeFile): void {
   throw file.error(['services', name], message);
 }
 
+/**
+ * The subnet of services with fixed addresses, in compose's format. Undefined if there are none.
+ */
 export function fixedSubnet(project: Project): unknown {
   const [network] = networksWithFixedAddresses(project);
   return network === undefined ? undefined : project.networks[network]?.ipam;
@@ -102,6 +109,8 @@ const ACCESS: Readonly<Record<string, Access>> = {
 /**
  * Refuses services that name something outside of the project, through which they could change real
  * data.
+ *
+ * @throws UsageError with line and fix
  */
 export function checkAccess(project: Project, file: ComposeFile): void {
   for (const [name, service] of Object.entries(project.services)) {

@@ -17,12 +17,14 @@ import { attachments, type Project, restartPolicy, type Service } from './read-p
 
 export const TOXIPROXY_SERVICE = 'splitbrain-toxiproxy';
 
+/** The only network of a derived project. */
 const NETWORK = 'splitbrain';
 
 interface DerivedInputs {
   /** The user's project, after it passed all checks. */
   readonly project: Project;
   readonly layout: ClusterLayout;
+  /** For everything that the run creates. */
   readonly labels: Readonly<Record<string, string>>;
   readonly holderImage: string;
   /** What the compose file says about volumes that can lose their power, by name. */
@@ -124,6 +126,7 @@ function deriveToxiproxy({ layout, labels, toxiproxyImage }: DerivedInputs): obj
   };
 }
 
+/** Derives a service that is not a node. */
 function deriveOther(inputs: DerivedInputs, named: NamedService): object {
   const { network_mode: mode = 'bridge', ...service } = named.service;
   const [node] = [...inputs.layout.services].find(([, name]) => mode === `service:${name}`) ?? [];
@@ -147,6 +150,9 @@ function deriveNode(inputs: DerivedInputs, named: NodeService): object {
   };
 }
 
+/**
+ * A container that only sleeps. It keeps a node's name, address and rules while the node is down.
+ */
 function deriveHolder(inputs: DerivedInputs, named: NodeService): object {
   const { service, name, node } = named;
   return {
@@ -164,14 +170,17 @@ function deriveHolder(inputs: DerivedInputs, named: NodeService): object {
   };
 }
 
+/** The volume that a node shares with its holder if clocks are skewed. */
 function clockVolume(node: NodeId): string {
   return `splitbrain-clock-${node}`;
 }
 
+/** The volume with a node's trace, if it writes one. */
 function traceVolume(node: NodeId): string {
   return `splitbrain-trace-${node}`;
 }
 
+/** The node's own mounts, and those that splitbrain adds. */
 function mounts({ layout }: DerivedInputs, { service, node }: NodeService): object {
   const { hasClocks, trace } = layout;
   const added = [
@@ -194,6 +203,7 @@ function clock({ layout, imageCommands }: DerivedInputs, { name, service }: Node
   };
 }
 
+/** The image of a service in the project of a run. */
 export function deriveImageName(systemName: string, name: string, service: Service): string {
   const built = `splitbrain-built/${systemName}-${name}`.toLowerCase();
   return service.build === undefined ? (service.image ?? built) : built;

@@ -15,7 +15,9 @@ import type { Project } from './read-project.ts';
 const HOLDER_REPOSITORY = 'splitbrain-network';
 
 export interface ImageNeeds {
+  /** Whether clocks will be skewed. */
   readonly hasClocks: boolean;
+  /** Whether the power will be cut. */
   readonly hasPowerCuts: boolean;
   readonly signal: AbortSignal;
   readonly onDelay: (reason: string) => void;
@@ -23,11 +25,16 @@ export interface ImageNeeds {
 
 export interface ClusterImages {
   readonly holderImage: string;
+  /** Null if the power will not be cut. */
   readonly diskImage: string | null;
   readonly toxiproxyImage: string;
 }
 
-/** Pulls or builds all missing images of a cluster, except those that compose builds. */
+/**
+ * Pulls or builds all missing images of a cluster, except those that compose builds.
+ *
+ * @throws HarnessError if one cannot be pulled or built, with the fix
+ */
 export async function ensureClusterImages(
   project: Project,
   needs: ImageNeeds,

@@ -3,11 +3,13 @@ import { docker } from '../engine/docker-cli.ts';
 import { escapeDollars } from '../engine/names.ts';
 import type { Command, Service } from './read-project.ts';
 
+/** What an image runs by default, as Docker reports it. */
 export interface ImageCommand {
   readonly Entrypoint?: readonly string[] | null;
   readonly Cmd?: readonly string[] | null;
 }
 
+/** @throws HarnessError if an image is missing */
 export async function readImageCommands(
   images: readonly (readonly [service: string, image: string])[],
 ): Promise<ReadonlyMap<string, ImageCommand>> {

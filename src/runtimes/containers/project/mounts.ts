@@ -21,7 +21,11 @@ const SOCKET_FOLDERS = ['/', '/run', '/var', '/var/run', '/run/containerd', '/ru
 /** Mounts that are empty at the start, or cannot be written to. */
 const EMPTY_TYPES = ['tmpfs', 'image'];
 
-/** Refuses mounts through which a service could change real data, and volumes that nodes share. */
+/**
+ * Refuses mounts through which a service could change real data, and volumes that nodes share.
+ *
+ * @throws UsageError with line and fix
+ */
 export function checkMounts(project: Project, nodes: readonly string[], file: ComposeFile): void {
   for (const [name, service] of Object.entries(project.services)) {
     for (const mount of (service.volumes ?? []).map(parseMount)) {
@@ -47,6 +51,8 @@ export function checkMounts(project: Project, nodes: readonly string[], file: Co
 }
 
 /**
+ * The volumes in which nodes keep their data.
+ *
  * @param nodes service names by node
  * @throws UsageError with line and fix, if a node has none, or does not have it for itself
  */

@@ -24,19 +24,23 @@ const BUILD_TIMEOUT_MS = 1_800_000;
 /** Long, because services may wait until others are healthy. */
 const START_TIMEOUT_MS = 300_000;
 
+/** A compose project that is ready to start. */
 export interface PreparedProject {
   readonly tool: ComposeTool;
   readonly name: string;
   readonly file: string;
+  /** Variables that the file can use. */
   readonly environment: Readonly<Record<string, string>>;
   /** Services that Docker restarts when they exit. */
   readonly restarting: ReadonlySet<string>;
+  /** Null if the power will not be cut. */
   readonly disks: Disks | null;
   readonly published: readonly PublishedPort[];
 }
 
 /**
- * Nothing is started or changed.
+ * Reads the compose file of a system. Nothing is started or changed.
+ *
  * @throws UsageError with line and fix, if the project cannot be tested
  */
 export async function checkProject(
@@ -60,6 +64,12 @@ export interface ProjectParts {
   readonly workFolder: string;
 }
 
+/**
+ * Derives the compose file of a run from the user's, writes it, and pulls or builds missing images.
+ *
+ * @throws UsageError if the user's project cannot be tested
+ * @throws HarnessError if an image cannot be pulled or built
+ */
 export async function prepareProject(
   { definition, settings, layout, workFolder }: ProjectParts,
   { signal, onDelay }: Pick<ImageNeeds, 'signal' | 'onDelay'>,
@@ -115,7 +125,11 @@ export async function prepareProject(
   return { tool, name, file, environment, restarting: new Set(names), disks, published };
 }
 
-/** Starts these services and their dependencies. An empty list means all services. */
+/**
+ * Starts these services and their dependencies. An empty list means all services.
+ *
+ * @throws HarnessError if that fails
+ */
 export async function startServices(
   { tool, name, file, environment }: PreparedProject,
   services: readonly string[],

@@ -4,6 +4,7 @@ import type { PortMapping, Project } from './read-project.ts';
 /** `[[address:]published:]target[/protocol]` */
 const SHORT_FORM = /^(?:(?:\[?(.*?)\]?:)?([\d-]*):)?([\d-]+)(?:\/(\w+))?$/;
 
+/** The fixed TCP ports that the user's own copy of the project has on this machine. */
 export function listPublishedPorts({ services }: Pick<Project, 'services'>): PublishedPort[] {
   return Object.entries(services).flatMap(([service, { ports = [] }]) =>
     ports.flatMap((mapping) => {

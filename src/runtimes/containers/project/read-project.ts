@@ -73,6 +73,7 @@ export type PortMapping =
       readonly protocol?: string | undefined;
     };
 
+/** How a service is attached to a network. */
 export interface Attachment {
   readonly aliases?: readonly string[] | undefined;
   readonly ipv4_address?: string | undefined;
@@ -163,7 +164,12 @@ const project: z.ZodType<Project> = z.looseObject({
   networks: z.record(z.string(), z.looseObject({}).nullable()).default({}),
 });
 
-/** Nothing is started or changed. */
+/**
+ * Reads the user's file with the compose tool. Nothing is started or changed.
+ *
+ * @param environment variables that the file can use
+ * @throws UsageError if the tool refuses the file
+ */
 export async function readProject(
   tool: ComposeTool,
   file: string,
@@ -201,6 +207,7 @@ export function restartPolicy({ restart = 'no', deploy }: Service): string {
   return policy?.max_attempts === undefined ? condition : `on-failure:${policy.max_attempts}`;
 }
 
+/** The networks that a service is in, by name. */
 export function attachments({
   networks = {},
 }: Service): readonly (readonly [string, Attachment])[] {

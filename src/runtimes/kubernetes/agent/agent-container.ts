@@ -21,6 +21,8 @@ const SECURITY_CONTEXT = {
 };
 
 /**
+ * Adds an agent to a pod, as an ephemeral container.
+ *
  * @returns its name
  * @throws UsageError if the cluster does not allow it
  * @throws KubectlError with the reason `Conflict` if the pod has changed meanwhile

@@ -13,6 +13,7 @@ const RENEWAL_MS = 1000;
 /** Longer than the lease of a run that was killed. */
 const PROBLEM_MS = (LEASE_S + 5) * 1000;
 
+/** What must be in force in a pod. */
 export interface PodFaults {
   readonly peers: readonly Peer[];
   /** The id of the container to freeze; empty if none. */

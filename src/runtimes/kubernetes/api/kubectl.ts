@@ -13,12 +13,14 @@ const UNTIL_INPUT_ENDS = `exec 3<&0
 { read -r _ <&3; kill -KILL 0; } >/dev/null 2>&1 &
 exec "$@" </dev/null 3<&-`;
 
+/** Where a store runs. */
 export interface Namespace {
   /** A context of the user's kubeconfig. */
   readonly context: string;
   readonly namespace: string;
 }
 
+/** A request that kubectl or the API server refused. */
 export class KubectlError extends HarnessError {
   /** Such as `NotFound`, `Forbidden` or `Conflict`. Undefined if the server did not answer. */
   readonly reason: string | undefined;
@@ -29,6 +31,7 @@ export class KubectlError extends HarnessError {
   }
 }
 
+/** A kubectl that keeps running. */
 export interface Stream {
   /** Resolves with the end of its error output. */
   readonly ended: Promise<string>;
@@ -45,14 +48,17 @@ export class Kubectl implements Namespace {
     this.namespace = namespace;
   }
 
+  /** The whole command line for these arguments. */
   command(...args: readonly string[]): [string, ...string[]] {
     return ['kubectl', `--context=${this.context}`, `--namespace=${this.namespace}`, ...args];
   }
 
+  /** The API's path of something in the namespace, such as `pods/etcd-0`. */
   path(resource: string, group = 'api/v1'): string {
     return `/${group}/namespaces/${this.namespace}/${resource}`;
   }
 
+  /** @throws KubectlError */
   async request<T>(
     verb: 'get' | 'create' | 'replace' | 'delete',
     path: string,
@@ -62,6 +68,7 @@ export class Kubectl implements Namespace {
     return JSON.parse(await this.run(args, JSON.stringify(body)));
   }
 
+  /** Null if it does not exist. */
   async find<T>(path: string): Promise<T | null> {
     try {
       return await this.request<T>('get', path);
@@ -71,6 +78,7 @@ export class Kubectl implements Namespace {
     }
   }
 
+  /** @throws KubectlError */
   async run(args: readonly string[], input = ''): Promise<string> {
     const { execa } = await import('execa');
     const [file, ...words] = this.command(...args);

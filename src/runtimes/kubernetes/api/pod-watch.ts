@@ -15,6 +15,7 @@ interface PodList {
   readonly items: readonly Pod[];
 }
 
+/** Knows the current pod of each name in the namespace. */
 export class PodWatch {
   readonly #kubectl: Kubectl;
   readonly #onChange: () => void;
@@ -27,6 +28,7 @@ export class PodWatch {
     this.#onChange = onChange;
   }
 
+  /** Null if no pod has this name now. */
   get(name: string): Pod | null {
     return this.#pods.get(name) ?? null;
   }

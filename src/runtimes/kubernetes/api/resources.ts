@@ -1,3 +1,5 @@
+/** The properties of pods, events and StatefulSets that splitbrain reads. */
+
 export interface Container {
   readonly name: string;
   readonly image: string;
@@ -74,6 +76,7 @@ export interface StatefulSet {
   readonly status?: { readonly updateRevision?: string };
 }
 
+/** The container that declares the port, or else the first one. */
 export function findStoreContainer({ containers }: PodSpec, port: number | null): Container {
   const declares = ({ ports = [] }: Container) => ports.some((each) => each.containerPort === port);
   const container = containers.find(declares) ?? containers[0];
@@ -93,6 +96,7 @@ export function listAddresses({ status }: Pod): readonly string[] {
   return hasEnded ? [] : (status.podIPs ?? []).map(({ ip }) => ip);
 }
 
+/** The pods that a StatefulSet keeps running. */
 export function listPodNames({ metadata, spec }: StatefulSet): readonly string[] {
   const first = spec.ordinals?.start ?? 0;
   return Array.from({ length: spec.replicas }, (_, i) => `${metadata.name}-${first + i}`);

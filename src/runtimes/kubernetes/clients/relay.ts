@@ -7,6 +7,7 @@ import type { Part } from '../agent/rules.ts';
  * Links between clients and nodes are cut here, so these faults end with the harness.
  */
 export class Relay {
+  /** How many requests have passed. */
   requests = 0;
   readonly #server: Server;
   readonly #lost = new Set<Part>();
@@ -47,6 +48,7 @@ export class Relay {
     for (const [client, hasLost] of this.#connections) if (hasLost) client.destroy();
   }
 
+  /** Closes all connections, as the death of the node would. */
   disconnect(): void {
     for (const client of this.#connections.keys()) client.destroy();
   }

@@ -17,6 +17,7 @@ interface Lost {
   readonly durable: Uint8Array;
 }
 
+/** The bytes of a file, and which of them survive a power cut. */
 export class FileContent {
   #buffer = new Uint8Array(0);
   #size = 0;

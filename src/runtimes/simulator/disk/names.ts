@@ -20,6 +20,7 @@ export interface Folder extends Node {
 
 export type Entry = File | Folder;
 
+/** A name in a folder, and its entry if it exists. */
 export interface ResolvedPath {
   readonly folder: Folder;
   readonly name: string;

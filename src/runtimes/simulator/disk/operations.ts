@@ -17,7 +17,11 @@ import {
 } from './names.ts';
 import type { Volume } from './volume.ts';
 
-/** @param nowMs the modification time of the files that it changes */
+/**
+ * Runs one disk call of a program.
+ *
+ * @param nowMs the modification time of the files that it changes
+ */
 export function answerCall(volume: Volume, call: DiskCall, nowMs: number): DiskAnswer {
   try {
     const { entry, length = 0, bytes = NO_BYTES } = OPERATIONS[call.operation](volume, call, nowMs);
@@ -39,6 +43,7 @@ function describe(entry: Entry | undefined): Omit<DiskAnswer, 'errno' | 'length'
   return { node, modifiedMs, isFolder: false, size: entry.content.size, links: entry.links };
 }
 
+/** The result of a call. Each call sets only the properties that apply to it. */
 interface Result {
   readonly entry?: Entry;
   readonly length?: number;
@@ -62,6 +67,7 @@ const sync: Operation = (volume, { node }) => {
   return { entry };
 };
 
+/** Opens a file or folder. The flags say whether to create it, and whether to empty it. */
 const open: Operation = (volume, call, nowMs) => {
   const resolved = volume.resolve(call);
   const wants = (flag: keyof typeof OPEN) => (call.length & OPEN[flag]) !== 0;
@@ -105,6 +111,7 @@ const rename: Operation = (volume, call, nowMs) => {
   return { entry };
 };
 
+/** Gives a file a second name. */
 const link: Operation = (volume, call, nowMs) => {
   const entry = found(volume.resolve(call));
   const to = volume.target(call);
@@ -136,7 +143,7 @@ function checkReplaceable(entry: File | Folder, target: Entry): void {
   if (target.entries.size > 0) throw new WasiError(ERRNO.notempty);
 }
 
-/** A call that fails throws a `WasiError`. */
+/** The implementation of each call. A call that fails throws a `WasiError`. */
 const OPERATIONS: Readonly<Record<DiskOperation, Operation>> = {
   open,
   close: (volume, { node }) => {

@@ -64,6 +64,7 @@ export class SimProgramDisk {
     this.#random = random;
   }
 
+  /** How many calls were delayed or refused because of a problem. */
   get affectedCalls(): number {
     return this.#affectedCalls;
   }

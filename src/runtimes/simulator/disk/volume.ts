@@ -7,6 +7,7 @@ import { type Entry, type File, type Folder, isFolder, Names, type ResolvedPath 
 
 const CAPACITY_BYTES = 1 << 30;
 
+/** The files and folders on a disk, and which of them a program has open. */
 export class Volume implements NodeDisk {
   readonly #names = new Names();
   /** Open files and folders by number, also those whose names were removed. */
@@ -18,6 +19,7 @@ export class Volume implements NodeDisk {
     this.closeAll();
   }
 
+  /** What the top folder contains. */
   get names(): readonly string[] {
     return [...this.#names.root.entries.keys()];
   }
@@ -55,10 +57,12 @@ export class Volume implements NodeDisk {
     return entry;
   }
 
+  /** Where the path of a call leads. */
   resolve({ node, path }: DiskCall): ResolvedPath {
     return this.#find(node, path);
   }
 
+  /** Where the new path of a call leads. */
   target({ toNode, bytes }: DiskCall): ResolvedPath {
     return this.#find(toNode, bytes);
   }

@@ -89,6 +89,7 @@ export class EventLoop {
     this.#refs += hasRef ? 1 : -1;
   }
 
+  /** Calls the disk in the background. */
   callDisk(call: DiskCall, done: (answer: DiskAnswer) => void): void {
     const ticket = ++this.#sequence;
     let result: DiskAnswer;
@@ -115,6 +116,7 @@ export class EventLoop {
     return this.#host.input.read(target);
   }
 
+  /** Whether anything can still happen that keeps the program from ending. */
   get isAlive(): boolean {
     if (this.#refs > 0 || this.#diskCalls.size > 0) return true;
     return this.reader?.isReading === true && this.reader.hasRef;

@@ -14,7 +14,13 @@ const MAX_SHOWN_ERRORS = 3;
 const MAIN = 'splitbrain:main';
 const BUILT_IN = 'built-in';
 
-/** @param name its path as the user wrote it, relative to `folder` */
+/**
+ * Reads a program in JavaScript or TypeScript for `SimMachine`, with all that it imports.
+ *
+ * @param name its path as the user wrote it, relative to `folder`
+ * @param cpuLimitS see `ThreadCode`
+ * @throws UsageError if a file is missing or has a syntax error
+ */
 export async function readScript(
   name: string,
   folder: string,

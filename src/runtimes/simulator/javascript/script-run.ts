@@ -13,6 +13,7 @@ export type Main = (require: (name: string) => unknown) => Promise<void>;
 /** Node's exit code if top-level await never ends. */
 const UNSETTLED_CODE = 13;
 
+/** One run of a program in its thread, from its start to its end. */
 export class ScriptRun {
   readonly process: SimProcess;
   readonly #sandbox: Sandbox;

@@ -2,6 +2,7 @@
 export interface Script {
   /** The absolute path of its main file. */
   readonly file: string;
+  /** Whether that file is an ES module. */
   readonly isModule: boolean;
   /** An async function that takes `require` and runs the program. Its body begins in line 2. */
   readonly code: string;

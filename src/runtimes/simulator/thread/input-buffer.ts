@@ -1,3 +1,4 @@
+/** Standard input that has arrived, in parts of any size. */
 export class InputBuffer {
   #parts: Uint8Array[] = [];
   #length = 0;

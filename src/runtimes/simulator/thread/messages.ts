@@ -13,6 +13,7 @@ export interface Clocks {
   readonly wallMinusMonotonicMs: number;
 }
 
+/** How a program starts. */
 export interface ProgramStart {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
@@ -28,6 +29,7 @@ export interface Completion extends DiskAnswer {
 /** The ticket of a disk call for which the program waits. */
 export const BLOCKING = 0;
 
+/** An order from the simulator to a node's thread. */
 export type Order =
   | { readonly kind: 'start'; readonly program: ProgramStart }
   | { readonly kind: 'continue'; readonly answer: Completion | null }
@@ -153,6 +155,7 @@ export function readNowNs({ numbers }: SharedMemory): number {
   return numbers[NOW] ?? 0;
 }
 
+/** How much input or output came with a message. */
 export function readStreamBytes({ numbers }: SharedMemory): number {
   return numbers[STREAM_BYTES] ?? 0;
 }

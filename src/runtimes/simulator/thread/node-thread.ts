@@ -21,6 +21,7 @@ import {
   TURN,
 } from './shared-memory.ts';
 
+/** What a thread runs. */
 export interface ThreadCode {
   /** The name of a file in `dist/bundle/`. */
   readonly worker: string;
@@ -31,6 +32,7 @@ export interface ThreadCode {
   readonly cpuLimitS?: number | undefined;
 }
 
+/** What a program did during its turn. */
 export interface Turn {
   readonly request: Request;
   /** The true time at which it ended, which may be a little later than now. */
@@ -38,6 +40,10 @@ export interface Turn {
   readonly output: readonly Output[];
 }
 
+/**
+ * The thread that runs the programs of one node. It works only while the simulator waits for it, so
+ * that the same seed gives the same run.
+ */
 export class NodeThread {
   readonly #shared: SharedMemory = newSharedMemory();
   readonly #worker: Worker;
@@ -61,6 +67,7 @@ export class NodeThread {
     this.#worker.on('error', () => {});
   }
 
+  /** How much input fits into one order. */
   get maxInputBytes(): number {
     return this.#shared.input.length;
   }

@@ -1,5 +1,6 @@
 import type { SharedMemory } from './shared-memory.ts';
 
+/** A part of what a program wrote to standard output (1) or standard error (2). */
 export interface Output {
   readonly stream: 1 | 2;
   /** The true time at which it was written. */
@@ -12,6 +13,7 @@ export interface Output {
  */
 const HEADER_BYTES = 16;
 
+/** Collects what a program writes during its turn. */
 export class OutputWriter {
   readonly #output: Uint8Array;
   readonly #view: DataView;
@@ -43,6 +45,7 @@ export class OutputWriter {
   }
 }
 
+/** Copies what a program wrote during its turn. */
 export function readOutput({ output }: SharedMemory, length: number): Output[] {
   if (length === 0) return [];
   const view = new DataView(output.buffer, output.byteOffset, output.length);

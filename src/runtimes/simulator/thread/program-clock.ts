@@ -14,6 +14,10 @@ const SLOWDOWN = 20;
 /** Clocks in the simulator are exact to about this. */
 const ROUNDING_NS = 1_000;
 
+/**
+ * The clocks that a program sees. Computing takes no time, but each call does. So the program's
+ * time runs a little ahead of the simulator's while it works.
+ */
 export class ProgramClock {
   #clocks: Clocks = { nowNs: 0, monotonicNs: 0, rate: 1, wallMinusMonotonicMs: 0 };
   #wallMinusMonotonicNs = 0n;
@@ -41,6 +45,7 @@ export class ProgramClock {
     return this.#aheadNs > MAX_AHEAD_NS;
   }
 
+  /** A call takes some time. */
   spend(ns: number): void {
     this.#calls += 1;
     const [slow = 0, slower = 0] = SLOW_AFTER_CALLS;
@@ -72,6 +77,7 @@ export class ProgramClock {
     return BigInt(this.monotonicNs()) + this.#wallMinusMonotonicNs;
   }
 
+  /** Whether a time on the monotonic clock has come. */
   hasReached(deadlineNs: number): boolean {
     const nowNs = this.monotonicNs();
     if (nowNs < deadlineNs && nowNs > deadlineNs - ROUNDING_NS) this.#monotonicNs = deadlineNs;

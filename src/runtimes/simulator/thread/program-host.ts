@@ -70,6 +70,7 @@ export class ProgramHost {
     if (answer !== null) this.completions.push({ ...answer, bytes: answer.bytes.slice() });
   }
 
+  /** Starts a disk call in the background. Its answer will be in `completions`. */
   startDiskCall(call: DiskCall, ticket: number): void {
     this.#ask({ kind: 'disk', call, ticket });
   }

@@ -16,6 +16,7 @@ import {
 } from './messages.ts';
 import type { Failure, NodeThread } from './node-thread.ts';
 
+/** The parts of a machine that a program runs on. */
 export interface Parts {
   readonly timeline: Timeline;
   readonly clock: SimClock;
@@ -25,6 +26,10 @@ export interface Parts {
 
 const CONTINUE: Order = { kind: 'continue', answer: null };
 
+/**
+ * One run of a program, from its start to its end. Between its turns, the program waits for
+ * something.
+ */
 export class ProgramRun {
   readonly #parts: Parts;
   readonly #events: MachineEvents;
@@ -102,6 +107,7 @@ export class ProgramRun {
     else this.#work({ kind: 'continue', answer: this.#completions.shift() ?? null });
   }
 
+  /** Lets the program work until it has to wait. */
   #work(order: Order): void {
     const { thread } = this.#parts;
     this.#state = 'started';
@@ -220,6 +226,7 @@ export class ProgramRun {
 const MAX_LINE_BYTES = 64 << 20;
 const LINE_END = 10;
 
+/** Splits a program's output into lines. */
 class OutputLines {
   readonly #take: (line: string, atNs: number) => void;
   /** The beginning of the next line. */
@@ -231,6 +238,7 @@ class OutputLines {
     this.#take = take;
   }
 
+  /** Whether the current line is longer than any sensible program writes. */
   get isTooLong(): boolean {
     return this.#bytes > MAX_LINE_BYTES;
   }

@@ -20,6 +20,7 @@ export interface ThreadData<Program = unknown> {
   readonly program: Program;
 }
 
+/** Whose turn it is. */
 export const TURN = 0;
 export const SIMULATOR = 0;
 export const NODE = 1;

@@ -15,6 +15,7 @@ import type { ThreadPool } from './thread-pool.ts';
 export interface SimMachineOptions {
   /** Machines can share it. */
   readonly program: ThreadPool;
+  /** What follows the name of the program on its command line. */
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   readonly timeline: Timeline;
@@ -24,6 +25,7 @@ export interface SimMachineOptions {
   readonly events: MachineEvents;
 }
 
+/** A simulated machine that runs a program in WebAssembly or JavaScript, in virtual time. */
 export class SimMachine implements Machine {
   readonly #options: SimMachineOptions;
   readonly #clock: SimClock;

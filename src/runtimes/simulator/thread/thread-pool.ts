@@ -16,6 +16,7 @@ export class ThreadPool {
     this.#code = code;
   }
 
+  /** A thread that is ready to start the program. */
   take(): NodeThread {
     for (let thread = this.#idle.pop(); thread !== undefined; thread = this.#idle.pop()) {
       if (thread.becomesIdle()) return thread;

@@ -9,6 +9,11 @@ const STACK_MB = 64;
 const HOW_TO_BUILD =
   'Build it as a program for WASI preview 1, for example with "GOOS=wasip1 GOARCH=wasm go build" or "cargo build --target wasm32-wasip1".';
 
+/**
+ * Reads and compiles a program for `SimMachine`.
+ *
+ * @throws UsageError if the file is not such a program
+ */
 export async function readProgram(file: string): Promise<ThreadPool> {
   const bytes = await readFile(file).catch((error: unknown) => {
     throw new UsageError(`Cannot read the program: ${messageOf(error)}`);

@@ -93,6 +93,7 @@ export function commitUpTo(state: RaftState, index: number): void {
   recordRemoval(state, before, last.index);
 }
 
+/** Describes an entry in a trace. */
 function toTracedAppend({ index, term, command, configuration }: Entry): TracedAppend {
   if (configuration === undefined) return [index, term, hashCommand(command)];
   return [index, term, hashCommand(JSON.stringify(configuration)), configuration];

@@ -1,6 +1,7 @@
 import { assert } from '../assert.ts';
 import type { Entry } from '../messages.ts';
 
+/** The index and term of an entry. */
 export interface LogPosition {
   readonly index: number;
   readonly term: number;
@@ -134,6 +135,7 @@ export class RaftLog {
   }
 }
 
+/** The total number of characters in the commands of these entries. */
 export function totalLength(entries: readonly Entry[]): number {
   return entries.reduce((sum, { command }) => sum + command.length, 0);
 }

@@ -1,5 +1,6 @@
 import type { Configuration, NodeId } from '../messages.ts';
 
+/** A configuration with these voters and no learners. */
 export function configurationOf(voters: readonly NodeId[]): Configuration {
   return { voters: ascending(voters), outgoing: [], learners: [] };
 }
@@ -9,10 +10,12 @@ export function isJoint({ outgoing }: Configuration): boolean {
   return outgoing.length > 0;
 }
 
+/** Whether a server is a voter, in C-old or C-new if the configuration is joint. */
 export function isVoter({ voters, outgoing }: Configuration, id: NodeId): boolean {
   return voters.includes(id) || outgoing.includes(id);
 }
 
+/** All members, each once. */
 export function membersOf({ voters, outgoing, learners }: Configuration): readonly NodeId[] {
   return [...new Set([...voters, ...outgoing, ...learners])];
 }
@@ -25,6 +28,7 @@ export function isSameConfiguration(one: Configuration, other: Configuration): b
   );
 }
 
+/** Sorted, without duplicates. */
 export function ascending(ids: Iterable<NodeId>): readonly NodeId[] {
   return [...new Set(ids)].sort((a, b) => a - b);
 }

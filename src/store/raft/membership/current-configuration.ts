@@ -16,6 +16,7 @@ export function knownCommitIndex({ commitIndex, removedAtIndex }: RaftState): nu
   return Math.max(commitIndex, removedAtIndex);
 }
 
+/** The last configuration known to be committed. */
 export function committedConfiguration(state: RaftState): Configuration {
   return state.configurations.at(knownCommitIndex(state));
 }

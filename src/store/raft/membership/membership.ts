@@ -24,6 +24,7 @@ export type ChangeRefusal =
   | 'last_voter'
   | 'unchanged';
 
+/** The members after a change. */
 export interface WantedMembers {
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
@@ -57,6 +58,7 @@ export function applyChange(
   }
 }
 
+/** The voters in `target` that were not voters before. */
 export function addedVoters(before: Configuration, { voters }: WantedMembers): readonly NodeId[] {
   return voters.filter((id) => !isVoter(before, id));
 }

@@ -36,6 +36,7 @@ export class Progress {
   ackedRoundStartMs: number = NEVER_MS;
   /** Whether the follower has replied since the last quorum check. */
   isActive = false;
+  /** The time of its last reply. */
   lastReplyMs: number = NEVER_MS;
   /** The snapshot that this follower is receiving; null except in `snapshot` mode. */
   outgoingSnapshot: OutgoingSnapshot | null = null;
@@ -110,6 +111,7 @@ export class Progress {
     this.lastReplyMs = nowMs;
   }
 
+  /** Whether the follower has replied within the last `durationMs`. */
   hasRepliedWithin(durationMs: number, nowMs: number): boolean {
     return nowMs - this.lastReplyMs < durationMs;
   }
@@ -173,6 +175,7 @@ export class OutgoingSnapshot {
     this.snapshot = snapshot;
   }
 
+  /** The number of characters in the parts before the current one. */
   get offset(): number {
     return this.snapshot.parts.slice(0, this.part).reduce((sum, { length }) => sum + length, 0);
   }

@@ -42,6 +42,7 @@ function start(
   return addedNodes(order).every(isKnown) ? raft.changeMembership(order) : 'unknown_node';
 }
 
+/** The nodes that a change adds to the cluster. */
 function addedNodes(change: MembershipChange): readonly NodeId[] {
   return change.type === 'addLearner' ? [change.node] : [];
 }

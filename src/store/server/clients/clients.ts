@@ -26,6 +26,10 @@ interface PendingRead {
   term: number;
 }
 
+/**
+ * Handles client requests from arrival to reply: proposes commands, serves reads, and refuses what
+ * it cannot do.
+ */
 export class Clients {
   readonly #config: ServerConfig;
   readonly #rules: NodeRules;
@@ -188,6 +192,7 @@ function isTooLarge(text: string): boolean {
   return 3 * text.length > MAX_REQUEST_BYTES && Buffer.byteLength(text) > MAX_REQUEST_BYTES;
 }
 
+/** Client commands that were proposed by this server and wait for their entry to be applied. */
 export class PendingCommands<Reply> {
   readonly #byIndex = new Map<number, { readonly term: number; readonly reply: Reply }>();
   readonly #rules: NodeRules;

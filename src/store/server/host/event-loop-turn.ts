@@ -24,11 +24,13 @@ export class Turn {
     this.#actions = actions;
   }
 
+  /** Something arrived, so there must be a flush at the end of this turn. */
   readonly flushLater = (): void => {
     this.#needsFlush = true;
     this.#scheduleEnd();
   };
 
+  /** Sends at the end of this turn, before replies to clients. */
   readonly sendToPeerLater = (send: () => void): void => {
     this.#toPeers.push(send);
     this.#scheduleEnd();

@@ -21,6 +21,7 @@ export class FolderDisk implements Disk {
   /**
    * @param folder created if it does not exist
    * @param beforeWrite called before anything is written. If it throws, nothing is
+   * @throws Error if the folder cannot be created
    */
   constructor(folder: string, beforeWrite: () => void = () => {}) {
     fs.mkdirSync(folder, { recursive: true });
@@ -57,6 +58,7 @@ export class FolderDisk implements Disk {
     });
   }
 
+  /** Number of file syncs so far. */
   get syncs(): number {
     return this.#syncs;
   }
@@ -104,7 +106,7 @@ export class FolderDisk implements Disk {
     while (this.#queues.size > 0 || this.#directorySyncs > 0) await nextTurn();
   }
 
-  /** No call may be in progress. */
+  /** Closes all files. No call may be in progress. */
   close(): void {
     for (const name of [...this.#descriptors.keys()]) this.#closeFile(name);
   }

@@ -24,8 +24,10 @@ export interface WalFile {
   readonly isStale: boolean;
 }
 
+/** Called with each record, its file and its offset. */
 export type OnFileRecord = (file: string, at: number, record: WalRecord) => void;
 
+/** The result of reading a path. */
 export interface WalContents {
   readonly files: readonly WalFile[];
   /** Why a server would refuse to start on this folder although each file may be valid; or null. */
@@ -128,20 +130,27 @@ function inspectSnapshot(file: string, isStale: boolean): SnapshotFile {
   return { file, bytes, snapshot: { index, term }, corruption: null, isStale };
 }
 
+/** The kind of a path that a user wants to inspect. */
 type PathKind = 'file' | 'folder';
 
+/** @throws UsageError if the path does not exist or cannot be read */
 function pathKind(path: string): PathKind {
   const stats = readOrThrow(path, () => statSync(path, { throwIfNoEntry: false }));
   if (stats === undefined) throw new UsageError(`${path}: no such file or folder`);
   return stats.isDirectory() ? 'folder' : 'file';
 }
 
-/** Like the server, ignores everything that is not a file. */
+/**
+ * The names of the files in a folder. Like the server, ignores everything that is not a file.
+ *
+ * @throws UsageError if the folder cannot be read
+ */
 function listFiles(folder: string): string[] {
   const entries = readOrThrow(folder, () => readdirSync(folder, { withFileTypes: true }));
   return entries.filter((entry) => entry.isFile()).map(({ name }) => name);
 }
 
+/** @throws UsageError if the file cannot be read */
 export function readContent(file: string): Buffer {
   return readOrThrow(file, () => readFileSync(file));
 }

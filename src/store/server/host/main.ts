@@ -13,6 +13,7 @@ const EXIT_SETTINGS = 64;
 const EXIT_FATAL = 70;
 const EXIT_START_FAILED = 71;
 
+/** Writes one line to the container's log. */
 function log(event: string, detail: object): void {
   process.stderr.write(`${JSON.stringify({ at: new Date().toISOString(), event, ...detail })}\n`);
 }

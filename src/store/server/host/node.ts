@@ -12,10 +12,12 @@ import type { NodeSettings } from './settings.ts';
 import { TraceFile } from './trace-file.ts';
 import { Uptime } from './uptime.ts';
 
+/** The part of `Server` that the host uses. */
 export interface NodeServer {
   start(done: (error: Error | null) => void): void;
   onPeerMessage(from: NodeId, message: RaftMessage): void;
   onClientRequest: RequestHandler;
+  /** Executes an operator's order, or refuses it with a reason. */
   order(order: AdminOrder): AdminReply;
   /** Runs the effects of everything that arrived since the last flush. */
   flush(): void;
@@ -26,18 +28,21 @@ export interface NodeServer {
 
 export type ServerFactory = (host: Host, config: ServerConfig) => NodeServer;
 
+/** A running node. */
 export interface RunningNode {
   /** The ports that it listens on. Differs from the settings if those say 0. */
   readonly ports: NodeSettings['ports'];
   status(): Status;
-  /** Resolves when all its files and connections are closed. */
+  /** Stops the node gracefully. Resolves when all its files and connections are closed. */
   stop(): Promise<void>;
 }
 
 /**
  * Starts a node. Its server recovers from disk before the ports open, so nobody talks to a node
  * that does not know its state yet.
+ *
  * @param fatal ends the process. Called at most once; the node sends nothing after it.
+ * @throws Error if recovery fails or a port is not available
  */
 export async function runNode(
   settings: NodeSettings,

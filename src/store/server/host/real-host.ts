@@ -4,6 +4,7 @@ import type { Disk, Host, Timer } from '../host.ts';
 import type { TraceRecord } from '../trace.ts';
 import type { Uptime } from './uptime.ts';
 
+/** The parts that a `RealHost` is made of. */
 export interface HostParts {
   readonly id: NodeId;
   readonly disk: Disk;
@@ -30,6 +31,7 @@ export class RealHost implements Host {
     this.#parts = parts;
   }
 
+  /** Never goes backwards, whatever the machine's clock does. */
   monotonicMs(): number {
     this.#parts.uptime?.update();
     this.#latestMs = Math.max(this.#latestMs, performance.now());

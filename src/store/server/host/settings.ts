@@ -1,13 +1,16 @@
 import { READ_MODES, type ReadMode, type ServerConfig } from '../protocol.ts';
 import type { Address } from './network/peer-link.ts';
 
+/** The environment variable with a node's settings, as JSON. */
 export const SETTINGS_VARIABLE = 'SPLITBRAIN_NODE';
 
+/** The settings of a node. */
 export interface NodeSettings {
   readonly server: ServerConfig;
   /** Addresses of the other nodes by id: members, and nodes that may become members. */
   readonly peers: ReadonlyMap<number, Address>;
   readonly ports: { readonly peer: number; readonly client: number; readonly http: number };
+  /** The address to listen on. */
   readonly host: string;
   /** The folder for the server's files, and nothing else. */
   readonly dataFolder: string;
@@ -15,10 +18,16 @@ export interface NodeSettings {
   readonly traceFile: string | null;
 }
 
+/** The settings are invalid. The message names the field and the expected value. */
 export class SettingsError extends Error {
   override readonly name = 'SettingsError';
 }
 
+/**
+ * Parses a node's settings from the text of the environment variable.
+ *
+ * @throws SettingsError if it is missing or invalid
+ */
 export function parseSettings(text: string | undefined): NodeSettings {
   if (text === undefined) fail('', 'is not set; it must contain the settings of the node as JSON');
   const json = object(parseJson(text), '');
@@ -99,6 +108,7 @@ const LIMITS = {
   segmentBytes: 1,
 } as const satisfies Partial<Record<keyof ServerConfig, number>>;
 
+/** Limits that are not given keep the server's default. */
 function limits(json: Record<string, unknown>): Partial<ServerConfig> {
   const set = Object.entries(LIMITS).filter(([name]) => json[name] !== undefined);
   return Object.fromEntries(
@@ -111,6 +121,7 @@ function sessionSettings({ sessionTimeoutMs }: Record<string, unknown>): Partial
   return { sessionTimeoutMs: integer(sessionTimeoutMs, 'server.sessionTimeoutMs', 1) };
 }
 
+/** Settings that are not given keep the server's default. */
 function switches(json: Record<string, unknown>): Partial<ServerConfig> {
   const names = ['preVote', 'checkQuorum', 'leaderStickiness'] as const;
   const set = names.filter((name) => json[name] !== undefined);

@@ -4,6 +4,7 @@ import type { NodeId } from '../../raft/messages.ts';
 import type { TraceRecord } from '../trace.ts';
 import type { Uptime } from './uptime.ts';
 
+/** Path for writing the trace to the standard output instead of a file. */
 const STANDARD_OUTPUT = '-';
 
 /**
@@ -21,7 +22,9 @@ export class TraceFile {
 
   /**
    * @param path the file to append to; `-` is the standard output
+   * @param wallMs the clock for the time of each line
    * @param uptime puts leases and elections of several nodes in order; null if that is not needed
+   * @throws Error if the file cannot be opened
    */
   constructor(path: string, node: NodeId, wallMs: () => number, uptime: Uptime | null = null) {
     this.#node = node;
@@ -37,7 +40,7 @@ export class TraceFile {
     }
   }
 
-  /** `time` is the node's wall clock in nanoseconds since 1970. */
+  /** Writes one record. `time` is the node's wall clock in nanoseconds since 1970. */
   write(record: TraceRecord): void {
     if (this.#lines === '') setImmediate(() => this.flush());
     // Append six zeros as text: as a number, nanoseconds would exceed 2^53.

@@ -4,6 +4,7 @@ import type { SegmentHeader, WalRecord, WalSummary } from '../wal/record-types.t
 import { segmentName, segmentNumber } from '../wal/segment-files.ts';
 import { EMPTY_SUMMARY, WalSummarizer } from '../wal/wal-summary.ts';
 
+/** Replays the records of a log in order and keeps the resulting entries and summary. */
 export class LogReplay {
   #summary = new WalSummarizer(EMPTY_SUMMARY);
   #entries: Entry[] = [];
@@ -57,6 +58,7 @@ export class LogReplay {
   }
 }
 
+/** Where the existing log starts. */
 interface LogBeginning {
   /** Name of the first segment; undefined if there is none. */
   readonly name: string | undefined;

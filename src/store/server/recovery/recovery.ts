@@ -17,6 +17,7 @@ import { WalReader } from '../wal/wal-reader.ts';
 import { findLogGap, LogReplay } from './log-replay.ts';
 import { olderSnapshots, type RecoveredSnapshot, recoverSnapshot } from './snapshot-recovery.ts';
 
+/** What a server reads from its disk when it starts. */
 export interface RecoveredNode extends Recovered {
   /** The incarnation that wrote last; 0 if the disk is empty. */
   readonly incarnation: number;
@@ -27,6 +28,7 @@ export interface RecoveredNode extends Recovered {
   readonly state: RecoveredSnapshot | null;
 }
 
+/** The files of a folder, by what recovery does with them. */
 interface FoundFiles {
   /** The segments of the log, in order. */
   readonly segments: readonly string[];
@@ -185,6 +187,7 @@ class Recovery {
   }
 }
 
+/** Temporary files of rewrites that a process did not finish. */
 function unfinishedRewrites(names: readonly string[]): string[] {
   return names.filter((name) => /^wal-\d+\.log\.tmp$/.test(name));
 }

@@ -10,6 +10,7 @@ import {
 import { SnapshotParser } from '../snapshots/snapshot-text.ts';
 import { type Corruption, CorruptionError, corruptionMessage } from '../wal/corruption.ts';
 
+/** A snapshot and the store that it contains. */
 export interface RecoveredSnapshot {
   readonly snapshot: Snapshot;
   readonly store: KvStore;
@@ -38,6 +39,7 @@ export function recoverSnapshot(
   });
 }
 
+/** Reads a snapshot file, or reports where it is corrupted. */
 export function readSnapshot(
   name: string,
   bytes: Uint8Array,
@@ -53,6 +55,7 @@ export function readSnapshot(
   }
 }
 
+/** All snapshots but the newest. */
 export function olderSnapshots(names: readonly string[]): readonly string[] {
   return snapshotsAmong(names).snapshots.slice(0, -1);
 }

@@ -18,10 +18,12 @@ export function snapshotName(index: number): string {
   return `snapshot-${String(index).padStart(15, '0')}.snap`;
 }
 
+/** File name while the snapshot is being written. */
 export function temporaryName(index: number): string {
   return `${snapshotName(index)}.tmp`;
 }
 
+/** The snapshots among the files of a folder, in order, and those that were never finished. */
 export function snapshotsAmong(names: readonly string[]): {
   readonly snapshots: readonly string[];
   readonly temporary: readonly string[];
@@ -30,6 +32,7 @@ export function snapshotsAmong(names: readonly string[]): {
   return { snapshots, temporary: names.filter((name) => /^snapshot-\d+\.snap\.tmp$/.test(name)) };
 }
 
+/** The index in a snapshot's file name. */
 export function parseSnapshotIndex(name: string): number {
   return Number(/\d+/.exec(name)?.[0]);
 }
@@ -43,6 +46,7 @@ export class SnapshotWriter {
   readonly #index: number;
   readonly #encoder = new SnapshotEncoder();
 
+  /** @param index last entry that the snapshot covers */
   constructor(disk: Disk, index: number) {
     this.#disk = disk;
     this.#index = index;
@@ -76,6 +80,7 @@ export class SnapshotWriter {
   }
 }
 
+/** Encodes the records of one snapshot file, in order. */
 export class SnapshotEncoder {
   #crc = 0;
   #offset = 0;

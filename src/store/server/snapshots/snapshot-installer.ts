@@ -5,6 +5,7 @@ import type { Disk, DiskCallback } from '../host.ts';
 import { SnapshotWriter } from './snapshot-file.ts';
 import { SnapshotParser } from './snapshot-text.ts';
 
+/** What `installSnapshot` needs from the server. */
 export interface InstallerDependencies {
   readonly disk: Disk;
   readonly rules: KvRules;

@@ -11,6 +11,7 @@ function linesAtATime(partLength: number): number {
   return Math.ceil(partLength / 4096);
 }
 
+/** When to take a snapshot, and in which parts to write it. */
 export interface SnapshotSchedule {
   /** After this many entries since the last one; 0: never take snapshots. */
   readonly everyEntries: number;
@@ -20,13 +21,16 @@ export interface SnapshotSchedule {
   readonly partLength: number;
 }
 
+/** What `SnapshotTaker` needs from the server. */
 export interface TakerDependencies {
   readonly disk: Disk;
   readonly wal: Wal;
   readonly applier: Applier;
   /** The last entry that a snapshot of the current state covers. */
   readonly indexToLabel: () => number;
+  /** The membership after the entry at `index`. */
   readonly configurationAt: (index: number) => Configuration;
+  /** Called when the state is captured. Writing starts now. */
   readonly onCaptured: (index: number, stateHash: string) => void;
   /** Called when the file is durable, even if its snapshot was cancelled at the last moment. */
   readonly onWritten: (index: number) => void;

@@ -20,6 +20,7 @@ export interface SnapshotLabel {
  */
 export const PART_LENGTH: number = 64 * 1024;
 
+/** The text of a snapshot is invalid or contradicts itself. */
 class SnapshotTextError extends Error {
   override readonly name = 'SnapshotTextError';
 }
@@ -28,6 +29,7 @@ export function formatLabel(label: SnapshotLabel): string {
   return JSON.stringify(label);
 }
 
+/** @throws SnapshotTextError if the line is not a label, or has another index or term */
 export function parseLabel(line: string, index: number, term?: number): SnapshotLabel {
   const label = parse(line);
   if (label === null) throw new SnapshotTextError('the snapshot does not start with a label');
@@ -75,6 +77,7 @@ export class PartSplitter {
     this.#length = length;
   }
 
+  /** Adds text. @returns the parts that are complete now */
   add(piece: string): string[] {
     this.#rest += piece;
     const parts: string[] = [];
@@ -87,6 +90,7 @@ export class PartSplitter {
     return parts;
   }
 
+  /** The last part. */
   end(): string {
     return this.#rest;
   }
@@ -96,9 +100,11 @@ function isHighSurrogate(code: number): boolean {
   return code >= 0xd800 && code <= 0xdbff;
 }
 
+/** Restores the lines of a text that arrives in parts. */
 export class LineReader {
   #rest = '';
 
+  /** Adds a part. @returns the lines that it completes */
   add(part: string): string[] {
     // Searching a long line again with each part would take quadratic time.
     if (!part.includes('\n')) {
@@ -116,17 +122,20 @@ export class LineReader {
   }
 }
 
+/** Parses the parts of a snapshot as they arrive, and rebuilds its store. */
 export class SnapshotParser {
   readonly #index: number;
   readonly #lines = new LineReader();
   readonly #store: Restoration;
   #label: SnapshotLabel | null = null;
 
+  /** @param index the expected index in the label */
   constructor(index: number, rules?: KvRules) {
     this.#index = index;
     this.#store = KvStore.restoration(rules);
   }
 
+  /** @throws SnapshotTextError or SnapshotError if the part is invalid */
   add(part: string): void {
     for (const line of this.#lines.add(part)) {
       if (this.#label === null) this.#label = parseLabel(line, this.#index);
@@ -134,6 +143,10 @@ export class SnapshotParser {
     }
   }
 
+  /**
+   * @throws SnapshotTextError or SnapshotError if the snapshot is incomplete or does not match its
+   *   label
+   */
   finish(): { readonly label: SnapshotLabel; readonly store: KvStore } {
     const label = this.#label;
     if (label === null || this.#lines.rest !== '') {

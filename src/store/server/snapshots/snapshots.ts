@@ -22,6 +22,7 @@ const KEPT_SHARE = 4;
 /** Pause between two slices of a snapshot, so that the node has time for other work. */
 const PAUSE_MS = 1;
 
+/** What `Snapshots` needs from the server. */
 export interface SnapshotOwner {
   trace(event: TraceEvent): void;
   /** Runs the action of a disk callback and then flushes, unless the server has stopped. */
@@ -29,6 +30,7 @@ export interface SnapshotOwner {
   diskFailed(error: Error): void;
 }
 
+/** A server's snapshots: takes them, and installs those that a leader sends. */
 export class Snapshots {
   readonly #server: ServerParts;
   readonly #host: Host;
@@ -76,6 +78,7 @@ export class Snapshots {
     this.#taker.onApplied();
   }
 
+  /** Writes a leader's snapshot to disk and replaces the state of this server with it. */
   install(snapshot: Snapshot, done: () => void): void {
     this.#taker.cancel(snapshot.index);
     const dependencies = {
@@ -112,6 +115,7 @@ export class Snapshots {
   }
 }
 
+/** Keeps only the newest snapshot on disk. */
 class NewestSnapshotFile {
   readonly #disk: Disk;
   readonly #onDone: DiskCallback;

@@ -7,6 +7,7 @@ export interface Corruption {
   readonly problem: string;
 }
 
+/** A server does not start, because its own files are corrupted or incomplete. */
 export class CorruptionError extends Error {
   override readonly name = 'CorruptionError';
 }
@@ -15,6 +16,7 @@ export class CorruptionError extends Error {
 export const REPLACE_ADVICE =
   "replace this node: start one with a new number and an empty disk, and run 'splitbrain admin add-learner' and 'splitbrain admin replace'";
 
+/** Why a server refuses to start on a corrupted file. */
 export function corruptionMessage(
   what: 'log' | 'snapshot',
   { file, offset, bytes, problem }: Corruption,

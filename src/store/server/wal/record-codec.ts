@@ -20,6 +20,7 @@ export function encodeHeader(header: SegmentHeader): Uint8Array {
   return bytes;
 }
 
+/** @returns null if the bytes do not start with a valid header */
 export function decodeHeader(bytes: Buffer): SegmentHeader | null {
   if (verifiedEnd(bytes, 0, 0) !== HEADER_BYTES || typeAt(bytes, 0) !== RECORD_TYPES.header) {
     return null;
@@ -88,6 +89,8 @@ function writeRecord(bytes: Buffer, at: number, record: WalRecord, crc: number):
 }
 
 /**
+ * Decodes a valid record.
+ *
  * @param commands decoder for the same bytes
  * @returns null if the type does not belong in a log, or only at the start of a segment
  */
@@ -141,6 +144,7 @@ export class RecordEncoder {
   #length = 0;
   #crc: number;
 
+  /** @param crc CRC of the record before the first one */
   constructor(crc: number) {
     this.#crc = crc;
   }
@@ -149,6 +153,7 @@ export class RecordEncoder {
     return this.#length === 0;
   }
 
+  /** CRC of the last record. */
   get crc(): number {
     return this.#crc;
   }
@@ -197,6 +202,7 @@ export class CommandDecoder {
     this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   }
 
+  /** Decodes the UTF-8 text from byte `from` up to, but not including, byte `to`. */
   decode(from: number, to: number): string {
     const isLong = to - from > WINDOW_BYTES;
     if (isLong || !isAscii(this.#view, from, to)) return this.#bytes.toString('utf8', from, to);
@@ -208,6 +214,7 @@ export class CommandDecoder {
   }
 }
 
+/** Whether all bytes are ASCII. Checks four bytes at a time. */
 function isAscii(view: DataView, from: number, to: number): boolean {
   let all = 0;
   let at = from;

@@ -5,10 +5,12 @@ export function segmentName(number: number): string {
   return `wal-${String(number).padStart(8, '0')}.log`;
 }
 
+/** The segments among the files of a folder, in order. */
 export function segmentsAmong(names: readonly string[]): string[] {
   return names.filter((name) => /^wal-\d+\.log$/.test(name)).sort();
 }
 
+/** The number in a segment's file name; 0 if there is no name. */
 export function segmentNumber(name: string | undefined): number {
   return Number(/\d+/.exec(name ?? '')?.[0] ?? 0);
 }
@@ -26,11 +28,13 @@ export function separateStaleSegments(names: readonly string[]): {
   return { segments: names.slice(from), stale: names.slice(0, from) };
 }
 
+/** One segment file, and the index of the last entry before it. */
 export interface Segment {
   readonly number: number;
   readonly lastIndexBefore: number;
 }
 
+/** Keeps track of a log's segment files and removes obsolete ones. */
 export class SegmentFiles {
   readonly #disk: Disk;
   readonly #onError: (error: Error) => void;

@@ -2,6 +2,7 @@ import { CommandDecoder, decodeHeader, HEADER_BYTES, readRecord } from './record
 import { computedCrc, crcAt, statedEnd, verifiedEnd } from './record-frame.ts';
 import type { SegmentHeader, WalRecord } from './record-types.ts';
 
+/** The result of reading a segment. */
 export interface SegmentEnd {
   /** Null if the header itself is incomplete. */
   readonly header: SegmentHeader | null;
@@ -19,10 +20,12 @@ export interface SegmentEnd {
 /** Called for each valid record in order, with its first byte and the byte after its last. */
 export type OnRecord = (record: WalRecord, from: number, to: number) => void;
 
+/** The header of a segment; null if it is incomplete. */
 export function readHeader(segment: Uint8Array): SegmentHeader | null {
   return decodeHeader(Buffer.from(segment.buffer, segment.byteOffset, segment.byteLength));
 }
 
+/** Reads a segment up to its end or the first invalid record. */
 export function readSegment(segment: Uint8Array, onRecord: OnRecord): SegmentEnd {
   const bytes = Buffer.from(segment.buffer, segment.byteOffset, segment.byteLength);
   const header = decodeHeader(bytes);

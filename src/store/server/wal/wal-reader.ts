@@ -63,6 +63,7 @@ export class WalReader {
     return ended;
   }
 
+  /** The index in a record that leaves a gap after the last entry, or null. */
   #findGap(record: WalRecord): number | null {
     const last = this.#lastIndex;
     switch (record.type) {
@@ -85,6 +86,7 @@ export class WalReader {
     return this.#chain?.position ?? 0;
   }
 
+  /** CRC of the last record. */
   get crc(): number {
     return this.#chain?.crc ?? 0;
   }

@@ -1,12 +1,14 @@
 import type { HardState } from '../../raft/index.ts';
 import type { WalRecord, WalSummary } from './record-types.ts';
 
+/** The summary of an empty log. */
 export const EMPTY_SUMMARY: WalSummary = {
   incarnation: 0,
   hardState: { term: 0, votedFor: null },
   lastIndex: 0,
 };
 
+/** Keeps a summary up to date while records are added. */
 export class WalSummarizer implements WalSummary {
   incarnation: number;
   hardState: HardState;
@@ -18,6 +20,7 @@ export class WalSummarizer implements WalSummary {
     this.lastIndex = lastIndex;
   }
 
+  /** A copy of the current values. */
   get summary(): WalSummary {
     const { incarnation, hardState, lastIndex } = this;
     return { incarnation, hardState, lastIndex };

@@ -21,6 +21,7 @@ export interface WalPosition {
   readonly segments: readonly Segment[];
 }
 
+/** The position in the log of a new node. */
 export const WAL_START: WalPosition = {
   segment: 1,
   bytes: 0,
@@ -52,6 +53,7 @@ export class Wal {
   #segmentBytes: number;
   #position: number;
   #queuedSeq = 0;
+  /** Number of calls to `append`. */
   #appendCount = 0;
   /** Compactions that wait until earlier appends are durable, in order. */
   readonly #pendingCompactions: { readonly index: number; readonly appendCount: number }[] = [];
@@ -61,6 +63,7 @@ export class Wal {
   /**
    * @param onDurable called with the number of the last append that is now on disk
    * @param onError called once if the disk fails; the log writes nothing after that
+   * @param segmentBytesMax size at which a segment is full
    */
   constructor(
     disk: Disk,

@@ -3,6 +3,7 @@ import type { Check } from './trial.ts';
 
 const show = (value: Json) => JSON.stringify(value);
 
+/** Checks on an undisturbed connection. */
 export const ANSWER_CHECKS: readonly Check[] = [
   {
     name: 'a read returns what was written',

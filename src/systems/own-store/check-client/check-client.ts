@@ -124,6 +124,7 @@ async function findWritable(
   return { problem: `no node accepted a write. ${refusals.join('; ')}` };
 }
 
+/** Returns the message if the client violated its contract. Rethrows all other errors. */
 function contractProblem(error: unknown): string {
   if (error instanceof UsageError) return messageOf(error);
   throw error;

@@ -9,6 +9,7 @@ const LOST: readonly (readonly [state: WireState, what: string])[] = [
   ['drop-replies', 'no answer arrived'],
 ];
 
+/** Checks on a disturbed connection. */
 export const ERROR_CHECKS: readonly Check[] = [
   ...LOST.map(
     ([state, what]): Check => ({

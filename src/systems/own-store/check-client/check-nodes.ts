@@ -9,7 +9,7 @@ import type { ClientFinding } from './check-client.ts';
 
 const POLL_MS = 100;
 
-/** Waits until exactly one node says that it leads. */
+/** Waits until exactly one node says that it leads. Returns null if the client has no `leads`. */
 export async function checkLeads(
   clients: Pick<ClientFactory, 'leads'>,
   nodes: readonly NodeAddress[],
@@ -29,7 +29,7 @@ export async function checkLeads(
   }
 }
 
-/** Waits until all nodes report the same state. */
+/** Waits until all nodes report the same state. Returns null if the client has no `state`. */
 export async function checkState(
   clients: Pick<ClientFactory, 'state'>,
   nodes: readonly NodeAddress[],

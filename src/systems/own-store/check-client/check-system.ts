@@ -45,19 +45,28 @@ export type { ClientFinding };
 /** The checks wait so many times as long as a run, because one timeout makes a check fail. */
 const PATIENCE = 2;
 
+/** What the user asked `doctor` for. */
 export interface StoreCheck {
+  /** Values for some of the store's settings. */
   readonly settings: Settings;
   /** Called with the cluster before it starts. At the end, the cluster is always stopped. */
   onCluster(cluster: Cluster): void;
+  /** Called with a message that says what a slow start is waiting for. */
   onDelay(reason: string): void;
 }
 
+/** Where the store's nodes run. */
 export interface CheckedRuntime {
   makeCluster(config: ClusterConfig, clients: ClientFactory): Cluster;
   /** False for a cluster that others use too. Checks that need a fault are then left out. */
   readonly mayInjectFaults: boolean;
 }
 
+/**
+ * Starts a cluster of a user's store and checks its client.
+ *
+ * @throws HarnessError if it does not start
+ */
 export async function checkStore(
   definition: StoreDefinition,
   client: UserClient,
@@ -164,6 +173,7 @@ async function checkRunningStore(
   }
 }
 
+/** Checks each way in which the client connects. */
 async function checkConnections(
   { definition, client, settings }: RunningStore,
   nodes: readonly ConnectOptions[],
@@ -236,6 +246,7 @@ async function isolate(cluster: Cluster, node: NodeId): Promise<void> {
   await cluster.block(links);
 }
 
+/** The last lines of each log that a stopped cluster has saved, each on a new line. */
 function describeLogs(nodesFolder: string, nodes: readonly string[]): string {
   const logs = nodes.flatMap((name, i) => {
     const file = join(nodesFolder, `${i + 1}.log`);

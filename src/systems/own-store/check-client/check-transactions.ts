@@ -7,6 +7,7 @@ import type { Check, Trial } from './trial.ts';
 /** A transaction with one append needs fewer answers than this. */
 const MAX_REPLIES = 12;
 
+/** Checks of `transact`. */
 export const TRANSACTION_CHECKS: readonly Check[] = [
   {
     name: 'a transaction reads what earlier ones appended, in order',

@@ -15,9 +15,11 @@ const POLL_MS = 20;
 /** Drivers wait a while before they connect again. */
 const RECOVERY_TIMEOUTS = 6;
 
+/** One check of a user's client. */
 export interface Check {
   /** What is true of a correct client. */
   readonly name: string;
+  /** Whether to skip this check if the client has no `cas`. */
   readonly needsCas?: boolean;
   /**
    * @param key a key that nothing else uses
@@ -29,8 +31,10 @@ export interface Check {
 /** What a trial uses: one node through `connect`, or all nodes through `connectCluster`. */
 export type TrialConnection = ConnectOptions | ClusterOptions;
 
+/** How long a trial waits. */
 export type Patience = Pick<Timeouts, 'operationMs' | 'connectMs'>;
 
+/** Uses a client over connections that can be disturbed. */
 export class Trial {
   readonly #client: UserClient;
   readonly #target: TrialConnection;

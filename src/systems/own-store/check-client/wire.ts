@@ -12,6 +12,7 @@ export type WireState = 'open' | 'cut-requests' | 'cut-replies' | 'cut-one-reply
 export class Wire {
   /** So many replies still arrive, whatever the state is. */
   sparedReplies = 0;
+  /** How many requests and replies it has dropped. */
   losses = 0;
   #state: WireState = 'open';
   readonly #servers: Server[] = [];

@@ -42,6 +42,7 @@ const EXPECTED = {
   state: "an object such as { applied: 68, hash: '9f86d0' }",
 } as const;
 
+/** Connects a cluster with the user's client. */
 export class UserClientFactory implements ClientFactory {
   leadsError: string | null = null;
   readonly guard: AddressGuard;
@@ -138,6 +139,7 @@ export class UserClientFactory implements ClientFactory {
     await (this.#client.connectCluster === undefined ? setUp() : withNames(nodes, setUp));
   }
 
+  /** @throws UsageError if the client answers neither true nor false */
   async leads(control: NodeAddress): Promise<boolean | null | undefined> {
     const { name, leads } = this.#client;
     if (this.status !== undefined) {
@@ -233,6 +235,7 @@ export class UserClientFactory implements ClientFactory {
     };
   }
 
+  /** @throws UsageError if the client answers something else than expected */
   async #ask<T>(
     member: keyof typeof EXPECTED,
     ask: (options: ConnectOptions) => Promise<T>,

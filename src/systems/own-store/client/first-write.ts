@@ -18,7 +18,9 @@ const POLL_MS = 100;
 
 /**
  * Waits until a started cluster is ready for the workload of a run.
+ *
  * @param refusals why connections of the client were refused. A driver may hide these errors
+ * @throws UsageError if no node accepts a write
  */
 export async function requireFirstWrite(
   cluster: Cluster,

@@ -11,6 +11,11 @@ import type { UserClient } from './user-client.ts';
 export { withKeyPrefix } from './key-prefix.ts';
 export type { UserClient } from './user-client.ts';
 
+/**
+ * Loads the client that a system's definition names.
+ *
+ * @throws UsageError if its module cannot be loaded, or this system cannot stop its command
+ */
 export async function loadClient({
   client,
   folder,
@@ -27,6 +32,7 @@ export async function loadClient({
   return new CommandClient({ ...client, folder, timeouts });
 }
 
+/** Connects one cluster with the user's client. */
 export function makeClientFactory(
   definition: StoreDefinition,
   client: UserClient,

@@ -18,7 +18,12 @@ export function hasLoadedClient(): boolean {
 
 type Exports = Readonly<Record<string, unknown>>;
 
-/** @param path absolute */
+/**
+ * Loads a client module.
+ *
+ * @param path absolute
+ * @throws UsageError if it cannot be loaded, or exports neither `connect` nor `connectCluster`
+ */
 export async function loadModuleClient(path: string): Promise<UserClient> {
   const name = basename(path);
   const exports = await load(path);

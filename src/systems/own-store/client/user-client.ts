@@ -2,6 +2,7 @@ import type { Json } from '../../../../checker/history/event.ts';
 import type { Invocation } from '../../../../workloads/workload.ts';
 import type { NodeAddress } from '../../../contract/client-factory.ts';
 
+/** The address of one node, and the values of the system's settings. */
 export interface ConnectOptions extends NodeAddress {
   readonly settings: Readonly<Record<string, string>>;
 }
@@ -12,6 +13,7 @@ export interface ClusterNode extends NodeAddress {
   readonly advertised: string;
 }
 
+/** The addresses of all nodes that serve clients, and the values of the system's settings. */
 export interface ClusterOptions extends Pick<ConnectOptions, 'settings'> {
   readonly nodes: readonly ClusterNode[];
 }
@@ -70,6 +72,7 @@ export interface UserClient {
    * if it fails. It also gets all `nodes`.
    */
   readonly setup?: (options: ConnectOptions & ClusterOptions) => Promise<unknown>;
+  /** Whether this node leads. */
   readonly leads?: (options: ConnectOptions) => Promise<boolean>;
   /** Makes this node the successor of `leader`. */
   readonly lead?: (options: ConnectOptions & { readonly leader: NodeAddress }) => Promise<unknown>;
@@ -82,9 +85,11 @@ export interface UserClient {
   readonly removeMember?: (options: ConnectOptions, node: string) => Promise<unknown>;
   /** Finds a term, a vote or a role of Raft in a line of a node's log. Only in modules. */
   readonly raftEvent?: (line: string) => unknown;
+  /** Stops everything that the client itself has started. */
   close(): void;
 }
 
+/** An error after which the operation certainly was not done. */
 export class DefiniteError extends Error {
   readonly definite = true;
 }

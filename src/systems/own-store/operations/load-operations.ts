@@ -25,7 +25,9 @@ const TRIAL_OPERATIONS = 50;
 
 /**
  * Imports a module with a generator and a model, and tries the generator.
+ *
  * @param path absolute
+ * @throws UsageError that names the file and the fix
  */
 export async function loadOperations(path: string): Promise<OwnOperations> {
   const [url, file] = [pathToFileURL(path), forReader.path(path)];

@@ -2,13 +2,17 @@ import type { Json } from '../../../../checker/history/event.ts';
 import type { Refusal } from './route.ts';
 import type { StoreReply } from './store-client.ts';
 
+/** Which node answered, and the log entry that the answer comes from, as far as known. */
 export interface AnswerSource {
   readonly node?: number;
   readonly logIndex?: number;
   readonly term?: number;
 }
 
-/** How one operation ended, after all its attempts. */
+/**
+ * How one operation ended, after all its attempts. `ok`: it happened. `fail`: it certainly did not.
+ * `info`: it may have happened, or may still happen later.
+ */
 export type Answer =
   | ({ readonly type: 'ok'; readonly value: Json } & AnswerSource)
   | ({ readonly type: 'fail' | 'info'; readonly error: string } & AnswerSource);

@@ -9,6 +9,7 @@ import type { Answer } from './answer.ts';
 import { type Command, StoreSession } from './session.ts';
 import type { StoreClient } from './store-client.ts';
 
+/** Opens a session that executes the operations of workloads. */
 export function openSession(client: StoreClient, options: SessionOptions): Session {
   const session = new StoreSession(client, options);
   return {

@@ -150,6 +150,10 @@ interface RetryOptions {
   readonly timeoutMs: number;
 }
 
+/**
+ * The attempts of one operation: how long each may take, which node it goes to, and the pauses
+ * between.
+ */
 class Retry {
   readonly #options: RetryOptions;
   readonly #deadlineNs: number;

@@ -1,6 +1,7 @@
 import type { Json } from '../../../../checker/history/event.ts';
 import type { Clock } from '../../../base/clock.ts';
 
+/** A command to the store. Keys are strings, values are JSON. */
 export type StoreCommand =
   | { readonly op: 'open' }
   | { readonly op: 'get'; readonly key: string }
@@ -41,7 +42,7 @@ export type StoreReply =
       readonly term?: number;
     };
 
-/** @internal */
+/** Sends requests of one client to the nodes. @internal */
 export interface StoreClient {
   /** Nodes that can be asked, in ascending order. */
   readonly nodes: readonly number[];

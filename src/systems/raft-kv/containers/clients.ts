@@ -21,6 +21,7 @@ import { Connection, type RequestOutcome } from './connection.ts';
  */
 const CLIENT_NAME = 'client';
 
+/** Clients of the bundled store, and its operator. */
 export class StoreClients implements ClientFactory {
   readonly #clock = new RealClock();
   readonly #statuses = new StatusClient();
@@ -73,6 +74,7 @@ export class DockerClient implements StoreClient {
   /**
    * @param ports for each node, the published port of the proxy between this client host and the
    *   node
+   * @param onRequest called for every request that is sent
    */
   constructor(
     clock: Clock,
@@ -119,6 +121,7 @@ function asReply(outcome: RequestOutcome): StoreReply {
  */
 const STATUS_TIMEOUT_MS = 500;
 
+/** Asks nodes for their status, and keeps the connections for that. */
 class StatusClient {
   readonly #agent = new Agent({ keepAlive: true, maxSockets: 2 });
 

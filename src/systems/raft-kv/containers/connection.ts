@@ -11,6 +11,7 @@ import type { StoreRequest } from '../client/store-client.ts';
 /** An idle connection is closed after this time, because its client process may have ended. */
 const IDLE_TIMEOUT_MS = 30_000;
 
+/** How one request ended. */
 export type RequestOutcome =
   | { readonly kind: 'reply'; readonly reply: ClientReply }
   /** The request was never sent, because the node did not say hello. */
@@ -42,7 +43,11 @@ export class Connection {
   #isReady = false;
   #isClosed = false;
 
-  /** @param port on this machine's loopback */
+  /**
+   * @param port on this machine's loopback
+   * @param clientHost the name by which the client introduces itself
+   * @param onSent called for every request that is sent
+   */
   constructor(port: number, clientHost: string, onSent: () => void) {
     this.#hello = { hello: clientHost };
     this.#onSent = onSent;

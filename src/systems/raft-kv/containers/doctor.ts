@@ -4,7 +4,7 @@ import { type Check, check, checkDocker } from '../../../runtimes/containers/eng
 import { hasImage } from '../../../runtimes/containers/engine/images.ts';
 import { nodeImageName } from './node-image.ts';
 
-/** Never rejects. */
+/** Checks whether this machine can run the bundled store in containers. Never rejects. */
 export async function checkPrerequisites(): Promise<readonly Check[]> {
   const checks = await checkDocker();
   const [engine] = checks;

@@ -20,7 +20,9 @@ const PARTS = ['base', 'store', 'node'];
 
 /**
  * Builds the image of a node if it is missing or its code has changed.
+ *
  * @returns its name
+ * @throws HarnessError if that fails, with the fix
  */
 export async function ensureNodeImage(signal: AbortSignal): Promise<string> {
   const image = await nodeImageName();

@@ -23,6 +23,7 @@ const TRACE_FILE = '/trace/trace.jsonl';
 
 type Config = Pick<StoreClusterConfig, 'nodes' | 'settings'>;
 
+/** The bundled store in containers, as a compose project like any other. */
 export function storeCluster(config: StoreClusterConfig): ComposeCluster {
   return new ComposeCluster(config, makeProject(config), new StoreClients());
 }

@@ -4,6 +4,7 @@ import type { PeerMessage } from '../../../store/server/peer-messages.ts';
 import type { TraceRecord } from '../../../store/server/trace.ts';
 import { LeasePromise } from './lease-promise.ts';
 
+/** What a node told others about its disk. */
 interface Acknowledgement {
   readonly index: number;
   readonly atNs: number;

@@ -14,6 +14,7 @@ import type { Wire } from './wire.ts';
 /** How long a client takes to notice that a connection was refused or lost. */
 const CONNECTION_NS = 1_000_000;
 
+/** What all clients of a cluster share. */
 export interface ClientSurroundings {
   readonly timeline: Timeline;
   readonly network: SimNetwork;
@@ -23,6 +24,7 @@ export interface ClientSurroundings {
   readonly wire: Wire | null;
 }
 
+/** A client process in the simulator. */
 export class SimClient implements StoreClient {
   readonly nodes: readonly NodeId[];
   readonly clock: Clock;

@@ -34,6 +34,7 @@ import { Wire } from './wire.ts';
 
 /** Bugs and disk failures to inject. Default: none. @internal */
 export interface SimFlaws {
+  /** How often disks are full or fail. */
   readonly diskFailures?: DiskFailureRates;
   /** The Raft rules of all servers. Override one to inject a bug. */
   readonly rules?: ServerRules;
@@ -41,9 +42,11 @@ export interface SimFlaws {
 
 /** @internal */
 export interface SimClusterConfig extends Omit<StoreClusterConfig, 'nodesFolder'> {
+  /** Where nodes leave their traces: in a folder, or in memory. */
   readonly nodesFolder: string | TraceMemory;
 }
 
+/** One node of the bundled store, with all that it reports. */
 interface StoreObservation extends Observation {
   readonly status: Status | null;
 }

@@ -16,11 +16,14 @@ import type {
 import { Server, type ServerRules } from '../../../store/server/server.ts';
 import type { TraceRecord } from '../../../store/server/trace.ts';
 
+/** What a simulated node needs from its environment. */
 export interface SimEnvironment {
   readonly timeline: Timeline;
   makeDisk(random: Random, later: (delayNs: number, action: () => void) => void): SimDisk;
+  /** Sends a message over the network. */
   send(from: NodeId, to: NodeId, isReply: boolean, message: PeerMessage): void;
   trace(node: NodeId, record: TraceRecord): void;
+  /** Called when the node ended itself. */
   died(node: NodeId, reason: string): void;
   /** Default: the rules of the paper. */
   readonly rules?: ServerRules;
@@ -46,6 +49,7 @@ export class SimNode {
   /** Whether it handles what it missed during a pause. */
   #isCatchingUp = false;
   #postponed = new PostponedEvents();
+  /** Called with the result of the start in progress. */
   #onStarted: (error: Error | null) => void = () => {};
 
   constructor(config: ServerConfig, random: Random, environment: SimEnvironment) {
@@ -73,6 +77,7 @@ export class SimNode {
     return this.#isPaused ? null : (this.#server?.status(hasTraffic) ?? null);
   }
 
+  /** Executes an operator's order; null if the node does not answer. */
   order(order: AdminOrder): AdminReply | null {
     if (this.#isPaused || !this.#isServing) return null;
     const reply = this.#server?.order(order) ?? null;

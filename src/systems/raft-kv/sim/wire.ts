@@ -22,6 +22,7 @@ export class Wire {
     this.#random = random;
   }
 
+  /** A message as the other node receives it. */
   message(from: NodeId, message: RaftMessage): RaftMessage {
     if (isReply(message)) return this.#pass(encodeFrame(message)) as RaftMessage;
     const frames = this.#requests.get(from) ?? new RequestFrames();

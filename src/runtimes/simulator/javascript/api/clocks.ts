@@ -3,6 +3,7 @@ import { replaceProperties, type SharedObjects } from '../shared-objects.ts';
 import { createRefusal } from './refusals.ts';
 import type { Sandbox } from './sandbox.ts';
 
+/** The functions of `process` that tell the time. */
 export function createProcessClocks({ host, loop }: Sandbox): object {
   const startNs = host.clock.monotonicNs();
   const readNs = () => {

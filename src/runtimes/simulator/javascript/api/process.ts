@@ -14,6 +14,7 @@ const MAX_STACK_LENGTH = 10_000;
 /** Real numbers would differ from run to run. */
 const MEMORY = { rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 };
 
+/** The global `process` of a program. */
 export class SimProcess extends EventEmitter {
   readonly stdout: Writable;
   readonly stderr: Writable;

@@ -4,6 +4,7 @@ import type { EventLoop } from '../event-loop.ts';
 import type { Script } from '../script.ts';
 import type { SharedObjects } from '../shared-objects.ts';
 
+/** What the simulated parts of Node are made from, for one run of a program. */
 export interface Sandbox {
   readonly host: ProgramHost;
   readonly loop: EventLoop;
@@ -16,8 +17,10 @@ export interface Sandbox {
   onEnd(cleanup: () => void): void;
 }
 
+/** A function that a program passes to us. */
 export type Callback = (...args: unknown[]) => unknown;
 
+/** An error with a `code`, like those of Node. */
 export function withCode<E extends Error>(code: string, error: E): E & { code: string } {
   return Object.assign(error, { code });
 }

@@ -64,6 +64,7 @@ class Timeout {
 
 type SetTimer = (callback: unknown, delayMs?: unknown, ...args: unknown[]) => Timeout;
 
+/** The functions of `node:timers`, which are also globals. */
 export interface Timers {
   readonly setTimeout: SetTimer;
   readonly setInterval: SetTimer;
@@ -73,6 +74,7 @@ export interface Timers {
   readonly clearImmediate: (timeout: unknown) => void;
 }
 
+/** The modules `node:timers` and `node:timers/promises`. */
 export function createTimers(loop: EventLoop): { timers: Timers; promises: object } {
   /** Only the timers that a program has converted to a number. */
   const numbered = new Map<number, Timeout>();

@@ -41,6 +41,7 @@ const CODES = new Map(
   Object.entries(ERRNO).map(([name, errno]) => [errno, `E${name.toUpperCase()}` as Code]),
 );
 
+/** An error as Node's `fs` throws it. */
 export function createFsError(code: Code, syscall: string, path?: Path): Error {
   const where = path === undefined ? {} : { path: toText(path) };
   const message = `${code}: ${DESCRIPTIONS[code]}, ${syscall}${where.path === undefined ? '' : ` '${where.path}'`}`;
@@ -52,12 +53,14 @@ export function createFsError(code: Code, syscall: string, path?: Path): Error {
   });
 }
 
+/** Makes one call. @param path for the message of an error */
 export function* callDisk(syscall: string, call: DiskCall, path?: Path): Steps<DiskAnswer> {
   const answer = yield call;
   if (answer.errno === ERRNO.success) return answer;
   throw createFsError(CODES.get(answer.errno) ?? 'EIO', syscall, path);
 }
 
+/** Makes one call about a path. */
 export function* callOnPath(
   syscall: string,
   operation: DiskOperation,
@@ -68,6 +71,7 @@ export function* callOnPath(
   return yield* callDisk(syscall, call, path);
 }
 
+/** Returns null instead of throwing an error with this code. */
 export function* ignoreError<Result>(code: Code, steps: Steps<Result>): Steps<Result | null> {
   try {
     return yield* steps;

@@ -28,6 +28,7 @@ interface OpenFile {
   readonly flags: number;
 }
 
+/** The open files of a program, and the system calls on them. */
 export class Descriptors {
   readonly #sandbox: Sandbox;
   readonly #files = new Map<number, OpenFile>();

@@ -23,6 +23,7 @@ interface FileOptions {
 
 type Options = FileOptions | BufferEncoding | null;
 
+/** The functions of `fs` that read and write files. */
 export function createFileFunctions(files: Descriptors): FsFunctions {
   function* readFile(file: Path | number, options?: Options): Steps<Buffer | string> {
     const { encoding, flag = 'r' } = parseOptions(options);

@@ -22,6 +22,7 @@ interface Options {
   readonly bigint?: boolean;
 }
 
+/** The functions of `fs` that deal with names. */
 export function createFolderFunctions(): FsFunctions {
   let temporaryFolders = 0;
   return {

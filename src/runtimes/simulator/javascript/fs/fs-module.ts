@@ -19,6 +19,7 @@ const RESULT_NAMES: Readonly<Record<string, readonly [string, string]>> = {
 };
 const READ_BYTES = 16_384;
 
+/** The module `node:fs`, on the simulated disk. */
 export function createFs(sandbox: Sandbox, process: { readonly stdin: Readable }): object {
   const functions = {
     ...createFileFunctions(new Descriptors(sandbox)),

@@ -3,6 +3,7 @@ import type { Stream } from 'node:stream';
 import { promisify } from 'node:util';
 import { type Callback, withCode } from '../api/sandbox.ts';
 
+/** The simulated functions of `node:fs` by their names. */
 export type Fs = Record<string, Callback>;
 
 /** They differ from the callback form only in that they return a promise. */
@@ -27,6 +28,7 @@ function call(fs: Fs, name: string, ...args: unknown[]): Promise<unknown> {
   return Reflect.apply(promisify(fs[name] as Callback), undefined, args);
 }
 
+/** The module `node:fs/promises`. */
 export function createFsPromises(fs: Fs): object {
   const open = async (...args: unknown[]) =>
     new FileHandle(fs, Number(await call(fs, 'open', ...args)));
@@ -51,6 +53,7 @@ export function createFsPromises(fs: Fs): object {
   };
 }
 
+/** Whether data comes in chunks. */
 function isIterable(data: unknown): data is AsyncIterable<unknown> {
   if (typeof data !== 'object' || data === null || ArrayBuffer.isView(data)) return false;
   return Symbol.iterator in data || Symbol.asyncIterator in data;

@@ -2,9 +2,11 @@ import { ERRNO } from '../../disk/errno.ts';
 import type { Host, WasiCalls } from './host.ts';
 import { isStream, type OpenFiles } from './open-files.ts';
 
+/** How long it takes to read a clock. */
 const CLOCK_READ_NS = 50;
 const WALL_CLOCK = 0;
 
+/** Calls that read the clocks. */
 export function clockCalls(host: Host): WasiCalls {
   const { memory, clock } = host;
   return {
@@ -28,6 +30,7 @@ export function clockCalls(host: Host): WasiCalls {
 /** Sizes of what a program waits for, and of what has happened. */
 const SUBSCRIPTION_BYTES = 48;
 const EVENT_BYTES = 32;
+/** What a subscription is about. */
 const CLOCK = 0;
 const READ = 1;
 const IS_ABSOLUTE = 1;
@@ -36,6 +39,7 @@ const POLL_NS = 1_000;
 /** No wait is shorter, as on Linux. */
 const SHORTEST_WAIT_NS = 50_000;
 
+/** What has come of one subscription. */
 type State =
   | { readonly isReady: true; readonly errno: number; readonly bytes: number }
   | { readonly isReady: false; readonly deadlineNs: number };

@@ -10,6 +10,7 @@ const ALL_RIGHTS = 0x1fffffffn;
 const SEEK_AND_TELL = 0x24n;
 const STAT_BYTES = 64;
 
+/** Calls about open files themselves. */
 export function descriptorCalls(host: Host, files: OpenFiles): WasiCalls {
   const { memory, disk } = host;
 
@@ -94,6 +95,7 @@ export function setTime(
     .errno;
 }
 
+/** Writes what is known about a file. */
 export function writeStat({ memory }: Host, answer: DiskAnswer, to: number): number {
   if (answer.errno !== ERRNO.success) return answer.errno;
   const { view } = memory;

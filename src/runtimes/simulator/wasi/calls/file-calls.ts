@@ -14,6 +14,7 @@ import {
 const FROM_START = 0;
 const FROM_HERE = 1;
 
+/** Calls that read and write open files and the standard streams. */
 export function fileCalls(host: Host, files: OpenFiles): WasiCalls {
   const { memory, disk } = host;
 
@@ -84,6 +85,7 @@ export function fileCalls(host: Host, files: OpenFiles): WasiCalls {
     return disk.call(diskCall('resize', { node: file.node, length })).errno;
   };
 
+  /** Runs a call that works on files only. */
   const withFile = (descriptor: number, call: (file: OpenFile) => number): number => {
     const file = files.get(descriptor);
     if (file === undefined) return ERRNO.badf;
@@ -146,6 +148,7 @@ export function fileCalls(host: Host, files: OpenFiles): WasiCalls {
 const WRITE_NS = 1_000;
 const WRITE_NS_PER_BYTE = 1;
 
+/** Writes to standard output or standard error. */
 function writeStream(
   host: Host,
   { stream }: Stream,
@@ -163,6 +166,7 @@ function writeStream(
   return ERRNO.success;
 }
 
+/** Reads standard input. Waits for input unless the stream is non-blocking. */
 function readStream(
   host: Host,
   { stream, flags }: Stream,

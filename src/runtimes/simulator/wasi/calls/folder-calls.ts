@@ -7,6 +7,7 @@ import type { OpenFile, OpenFiles } from './open-files.ts';
 const RIGHT_TO_READ = 2n;
 const RIGHT_TO_WRITE = 64n;
 
+/** Calls for folders, and those that find something by its path. */
 export function folderCalls(host: Host, files: OpenFiles): WasiCalls {
   const { memory, disk } = host;
 

@@ -6,25 +6,34 @@ import type { ProgramClock } from '../../thread/program-clock.ts';
 export type WasiCall = (...args: any[]) => number;
 export type WasiCalls = Readonly<Record<string, WasiCall>>;
 
+/** Standard input that has arrived and was not read yet. */
 export interface Input {
   readonly length: number;
+  /** Fills `target` as far as possible, and returns how much that was. */
   read(target: Uint8Array): number;
 }
 
+/** What the calls of a program need from the simulator. */
 export interface Host {
   readonly memory: ProgramMemory;
   readonly clock: ProgramClock;
   readonly input: Input;
   readonly disk: ProgramDisk;
+  /**
+   * Lets a call take some time. Others have their turn if the program's time is far ahead of
+   * theirs.
+   */
   spend(ns: number): void;
   /**
    * Waits until a time on the monotonic clock. It may return earlier: when input arrives, or a
    * clock was set.
    */
   wait(deadlineNs: number, wakesOnInput: boolean): void;
+  /** Writes to standard output (1) or standard error (2). */
   write(stream: 1 | 2, bytes: Uint8Array): void;
 }
 
+/** A part of a program's memory that a call reads or fills. */
 export interface Range {
   readonly at: number;
   readonly length: number;

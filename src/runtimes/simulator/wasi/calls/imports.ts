@@ -8,6 +8,7 @@ import type { Host, WasiCalls } from './host.ts';
 import { OpenFiles } from './open-files.ts';
 import { processCalls } from './process-calls.ts';
 
+/** All calls of WASI preview 1, for one run of a program. */
 export function wasiCalls(host: Host, program: ProgramStart): WasiCalls {
   const files = new OpenFiles();
   return {
@@ -21,6 +22,7 @@ export function wasiCalls(host: Host, program: ProgramStart): WasiCalls {
   };
 }
 
+/** The names of all these calls. */
 export function wasiNames(): string[] {
   const nothing = {} as Host;
   return Object.keys(wasiCalls(nothing, { args: [], env: {}, seed: 0 }));

@@ -1,10 +1,12 @@
 import { DATA_FOLDER, ROOT_NODE } from '../../disk/disk-call.ts';
 
+/** One of the three standard streams. */
 export interface Stream {
   readonly stream: 0 | 1 | 2;
   flags: number;
 }
 
+/** An open file or folder on the disk. */
 export interface OpenFile {
   readonly node: number;
   readonly isFolder: boolean;
@@ -20,6 +22,7 @@ export interface OpenFile {
 
 export type Descriptor = Stream | OpenFile;
 
+/** Flags of a descriptor. */
 export const APPEND = 1;
 export const NONBLOCK = 4;
 /** A write is on the disk before it returns: O_DSYNC or O_SYNC. */
@@ -29,6 +32,7 @@ export function isStream(file: Descriptor): file is Stream {
   return 'stream' in file;
 }
 
+/** The open files of a program by their descriptors. */
 export class OpenFiles {
   readonly #files: (Descriptor | undefined)[] = [
     { stream: 0, flags: 0 },
@@ -43,6 +47,7 @@ export class OpenFiles {
     return this.#files[descriptor];
   }
 
+  /** Returns an open file, or undefined if it is a stream or closed. */
   file(descriptor: number): OpenFile | undefined {
     const file = this.#files[descriptor];
     return file === undefined || isStream(file) ? undefined : file;
@@ -56,6 +61,7 @@ export class OpenFiles {
     return descriptor;
   }
 
+  /** Replaces what `descriptor` means. */
   set(descriptor: number, file: Descriptor | undefined): void {
     this.#files[descriptor] = file;
   }

@@ -3,6 +3,7 @@ import { ERRNO } from '../../disk/errno.ts';
 import type { ProgramStart } from '../../thread/messages.ts';
 import type { Host, WasiCalls } from './host.ts';
 
+/** Ends a program from within a call. */
 export class Exit extends Error {
   readonly exitCode: number;
 
@@ -60,6 +61,7 @@ export function processCalls(host: Host, program: ProgramStart): WasiCalls {
   };
 }
 
+/** Texts end with a zero. */
 function toCString(text: string): Uint8Array {
   return Buffer.from(`${text}\0`);
 }

@@ -2,6 +2,7 @@ import { HarnessError, UsageError } from '../../../../base/errors.ts';
 import type { AdminOrder, AdminReply, NodeId, Status } from '../../protocol.ts';
 import { encodeOrder } from './admin-routes.ts';
 
+/** Timeout for an answer of a node. */
 const ANSWER_TIMEOUT_MS = 2000;
 const POLL_MS = 50;
 
@@ -11,6 +12,7 @@ export interface AddressedStatus {
   readonly status: Status | null;
 }
 
+/** Reads the status of nodes over HTTP, and sends orders to their leader. */
 export class AdminClient {
   readonly #addresses: readonly string[];
 
@@ -63,6 +65,9 @@ export class AdminClient {
   }
 }
 
+/**
+ * Finds the leader among these nodes. If two nodes claim to lead, the one with the later term does.
+ */
 export function findLeader(
   statuses: readonly AddressedStatus[],
 ): { readonly address: string; readonly status: Status } | undefined {
@@ -119,6 +124,7 @@ async function fetchStatus(address: string): Promise<Status | null> {
   throw notANodeError(address);
 }
 
+/** Checks the fields that readers of a status use. */
 function isStatus(value: unknown): value is Status {
   if (typeof value !== 'object' || value === null) return false;
   const { node, role, term, configuration } = value as Partial<Record<keyof Status, unknown>>;

@@ -1,6 +1,7 @@
 import type { AdminOrder } from '../../protocol.ts';
 import { MalformedRequest } from '../network/parse-request.ts';
 
+/** The expected body of each order. */
 const BODIES = {
   transfer: '{"to": <node>}, or nothing',
   'add-learner': '{"node": <node>}',
@@ -12,7 +13,12 @@ const BODIES = {
 
 type Action = keyof typeof BODIES;
 
-/** @returns null if the path does not belong to an order */
+/**
+ * Parses an order from its path and body.
+ *
+ * @returns null if the path does not belong to an order
+ * @throws MalformedRequest if the body is not valid for the order
+ */
 export function parseOrder(
   method: string | undefined,
   path: string,
@@ -52,6 +58,7 @@ function parseNode(json: unknown, name: string): number {
   throw new MalformedRequest(`${name} must be a node's number, an integer from 1`);
 }
 
+/** Encodes an order as path and body, for `parseOrder`. */
 export function encodeOrder(order: AdminOrder): { readonly path: string; readonly body: unknown } {
   switch (order.type) {
     case 'transfer':

@@ -69,6 +69,7 @@ const ROUTES =
   'GET|PUT|DELETE /kv/<key>, POST /kv/<key>/cas, POST /kv/<key>/append, POST /sessions, ' +
   'POST /admin/transfer|add-learner|promote|remove|replace|change, GET /status, GET /health';
 
+/** The HTTP status code of each refusal. */
 const STATUS_CODES: Readonly<Record<ClientErrorCode, number>> = {
   bad_request: 400,
   mismatch: 412,
@@ -110,6 +111,7 @@ export interface HttpPortOptions {
   readonly order: (order: AdminOrder) => AdminReply;
 }
 
+/** Serves the HTTP API of one node. */
 export class HttpPort {
   readonly #options: HttpPortOptions;
   readonly #server: Server;
@@ -120,6 +122,11 @@ export class HttpPort {
     this.#server = createServer((request, response) => void this.#serve(request, response));
   }
 
+  /**
+   * Listens. Resolves with the port.
+   *
+   * @throws Error if the port is not available
+   */
   open(port: Port): Promise<number> {
     return listen(this.#server, port);
   }
@@ -207,6 +214,11 @@ function toRefusal(node: NodeId, error: unknown): ClientReply {
   return makeRefusal(node, tooLarge ? 'too_large' : 'bad_request', message);
 }
 
+/**
+ * Parses the command from method, path and body.
+ *
+ * @throws MalformedRequest if there is no such command
+ */
 function parseCommand(method: string, path: string, body: unknown): Command {
   const [folder, key, action, ...more] = path.slice(1).split('/').map(decodePart);
   if (method === 'POST' && path === '/sessions') return { op: 'open' };
@@ -231,6 +243,11 @@ function toCommand(action: string, key: string, body: unknown, path: string): ob
   }
 }
 
+/**
+ * Parses the session and sequence number from the headers, if there are any.
+ *
+ * @throws MalformedRequest if one of them is missing or invalid
+ */
 function parseSession(headers: IncomingHttpHeaders): { session?: number; seq?: number } {
   const session = headers['splitbrain-session'];
   const seq = headers['splitbrain-seq'];
@@ -256,11 +273,12 @@ function unknownRoute(method: string, path: string): MalformedRequest {
   return new MalformedRequest(`${method} ${path} does not exist; available: ${ROUTES}`);
 }
 
-/** The status is 202, because the order was only started. */
+/** Sends the answer to an order. The status is 202, because the order was only started. */
 function sendAdminReply(response: ServerResponse, reply: AdminReply): void {
   sendJson(response, reply.ok ? 202 : ADMIN_STATUS_CODES[reply.error], reply);
 }
 
+/** Sends a server's reply with the matching status code. */
 function sendReply(response: ServerResponse, reply: ClientReply): void {
   sendJson(response, reply.ok ? 200 : STATUS_CODES[reply.error], reply);
 }

@@ -47,6 +47,11 @@ export class ClientPort {
     this.#options = options;
   }
 
+  /**
+   * Listens. Resolves with the port.
+   *
+   * @throws Error if the port is not available
+   */
   open(port: Port, incarnation: number): Promise<number> {
     const hello = { hello: this.#options.id, incarnation };
     const listener = createServer({ noDelay: true }, (socket) => this.#accept(socket, hello));
@@ -79,6 +84,7 @@ export class ClientPort {
   }
 }
 
+/** The connection of one client: its name and its number of unanswered requests. */
 class ClientConnection {
   readonly #options: ClientPortOptions;
   readonly #writer: FrameWriter;

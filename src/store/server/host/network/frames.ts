@@ -19,10 +19,12 @@ export interface Hello {
   readonly incarnation?: number;
 }
 
+/** Encodes a value as a frame. */
 export function encodeFrame(value: unknown): Buffer {
   return encodeJsonFrame(JSON.stringify(value));
 }
 
+/** Encodes JSON text as a frame. */
 export function encodeJsonFrame(text: string): Buffer {
   const length = Buffer.byteLength(text);
   const frame = Buffer.allocUnsafe(HEADER_BYTES + length);
@@ -31,11 +33,13 @@ export function encodeJsonFrame(text: string): Buffer {
   return frame;
 }
 
+/** A received frame: its value, and the size of its JSON in bytes. */
 export interface Frame {
   readonly value: unknown;
   readonly bytes: number;
 }
 
+/** Splits a stream of bytes into frames, no matter in which chunks it arrives. */
 export class FrameDecoder {
   readonly #limitBytes: number;
   #chunks: Buffer[] = [];
@@ -94,6 +98,7 @@ export class FrameWriter {
   #frames: Buffer[] = [];
   #waitingBytes = 0;
 
+  /** @param sendLater called with the function that sends the waiting frames */
   constructor(socket: Socket, sendLater: (send: () => void) => void) {
     this.#socket = socket;
     this.#sendLater = sendLater;
@@ -130,6 +135,7 @@ export class FrameWriter {
   };
 }
 
+/** Returns the value as a hello, or null if it is not one. */
 export function parseHello(value: unknown): Hello | null {
   if (typeof value !== 'object' || value === null || !('hello' in value)) return null;
   const { hello } = value;

@@ -14,15 +14,22 @@ export type RequestHandler = (
   reply: (reply: ClientReply) => void,
 ) => void;
 
+/** Creates a refusal by the node itself, without asking its server. */
 export function makeRefusal(node: NodeId, error: ClientErrorCode, detail?: string): ClientReply {
   const { definite, message } = CLIENT_ERRORS[error];
   return { ok: false, node, error, definite, message: detail ?? message };
 }
 
+/** A request is invalid. The message explains why. */
 export class MalformedRequest extends Error {
   override readonly name = 'MalformedRequest';
 }
 
+/**
+ * Parses a client's request. Ignores unknown fields.
+ *
+ * @throws MalformedRequest with a description of what is expected
+ */
 export function parseRequest(json: unknown): ClientRequest {
   const fields = parseObject(json, 'request');
   const { session, seq } = fields;
@@ -66,6 +73,7 @@ function parseObject(json: unknown, name: string): Record<string, unknown> {
   throw new MalformedRequest(`${name} must be a JSON object`);
 }
 
+/** Parses a session or a sequence number. */
 export function parseCount(json: unknown, name: string): number {
   if (typeof json === 'number' && Number.isSafeInteger(json) && json >= 0) return json;
   throw new MalformedRequest(`${name} must be an integer, at least 0`);

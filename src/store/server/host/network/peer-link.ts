@@ -12,6 +12,7 @@ export interface Address {
   readonly port: number;
 }
 
+/** What a link needs from the node. */
 export interface LinkOwner {
   /** Maximum delay between two attempts to connect, in ms. */
   readonly backOffMaxMs: number;
@@ -37,6 +38,7 @@ export class PeerLink {
   #writer: FrameWriter | null = null;
   #retry: NodeJS.Timeout | null = null;
   #failures = 0;
+  /** Number of dropped messages. */
   dropped = 0;
 
   constructor(peer: NodeId, address: Address, owner: LinkOwner) {
@@ -45,11 +47,13 @@ export class PeerLink {
     this.#owner = owner;
   }
 
+  /** Connects, and reconnects after every failure. */
   open(hello: Hello): void {
     this.#hello = hello;
     this.#connect(hello);
   }
 
+  /** Sends a frame now, or when there is a connection. */
   send(frame: Buffer): void {
     const writer = this.#writer;
     if (writer !== null && !writer.congested) {

@@ -13,6 +13,7 @@ const CONNECTION_LIMIT = 256;
 
 export interface PeersOptions {
   readonly id: NodeId;
+  /** The address of each peer. */
   readonly addresses: ReadonlyMap<NodeId, Address>;
   /** Raft's shortest election timeout. Reconnects are much more frequent. */
   readonly electionTimeoutMs: number;
@@ -55,6 +56,7 @@ export class Peers {
     }
   }
 
+  /** Number of messages dropped because there was no connection or it was too slow. */
   get dropped(): number {
     let sum = this.#repliesDropped;
     for (const link of this.#links.values()) sum += link.dropped;
@@ -76,7 +78,7 @@ export class Peers {
     return listensOn;
   }
 
-  /** Before `open`, a limited number of messages wait. */
+  /** Sends a message. Before `open`, a limited number of messages wait. */
   send(to: NodeId, message: RaftMessage): void {
     if (!isReply(message)) {
       this.#links.get(to)?.send(this.#requests.frameOf(message));

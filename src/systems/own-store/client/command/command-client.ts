@@ -191,6 +191,7 @@ export class CommandClient implements UserClient {
   }
 }
 
+/** @throws Error if the reply is an error, with `definite` if its code says so */
 function assertSuccess(reply: Body): Body {
   if (!isError(reply)) return reply;
   throw isDefinite(reply) ? new DefiniteError(nameError(reply)) : new Error(nameError(reply));
@@ -209,6 +210,10 @@ interface Waiting {
   readonly reject: (error: Error) => void;
 }
 
+/**
+ * One process of a client command. It reads requests from standard input, and writes replies to
+ * standard output.
+ */
 class CommandProcess {
   readonly #command: string;
   readonly #child: ChildProcessByStdio<Writable, Readable, Readable>;
@@ -237,11 +242,16 @@ class CommandProcess {
     createInterface({ input: this.#child.stdout }).on('line', (line) => this.#receive(line));
   }
 
+  /** Whether the process is running and has answered all requests. */
   get isIdle(): boolean {
     return this.#failure === null && this.#waiting.size === 0;
   }
 
-  /** @throws UsageError if the process prints something else */
+  /**
+   * Sends a request, and resolves with the reply.
+   *
+   * @throws UsageError if the process prints something else
+   */
   request(dest: string, body: Body): Promise<Body> {
     return new Promise((resolve, reject) => {
       if (this.#failure !== null) {

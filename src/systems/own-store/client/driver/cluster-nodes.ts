@@ -3,6 +3,7 @@ import type { NodeAddress } from '../../../../contract/client-factory.ts';
 import type { StoreDefinition } from '../../definition.ts';
 import type { ClusterNode } from '../user-client.ts';
 
+/** Those of these nodes that serve clients, each with the address that it has in the cluster. */
 export function listClusterNodes(
   store: Pick<StoreDefinition, 'nodes' | 'port' | 'roles'>,
   addresses: readonly NodeAddress[],

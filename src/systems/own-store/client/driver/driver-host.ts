@@ -14,6 +14,7 @@ export interface DriverHostOptions extends ClusterOptions {
   readonly onRequest: (node: string) => void;
 }
 
+/** The drivers of one client host, and their ways to the nodes. */
 export class DriverHost {
   readonly #options: DriverHostOptions;
   readonly #relays: Promise<readonly (ClusterNode & Relay)[]>;

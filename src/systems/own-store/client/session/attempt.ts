@@ -6,6 +6,8 @@ import { type Connection, NoConnectionError } from '../user-client.ts';
 import { errorText, isDefinite } from './client-error.ts';
 
 /**
+ * Opens a connection.
+ *
  * @throws NoConnectionError if this fails, because then no operation was sent
  * @throws UsageError if the client violates its contract
  */
@@ -42,7 +44,11 @@ export async function closeQuietly(connection: Connection): Promise<void> {
   } catch {}
 }
 
-/** What an error of the user's client means for the history. */
+/**
+ * What an error of the user's client means for the history.
+ *
+ * @throws UsageError if it is one
+ */
 export function toFailure({ f, value }: Invocation, error: unknown): Completion {
   if (error instanceof UsageError) throw error;
   const isRead = f === TXN ? onlyReads(value) : f === 'read';

@@ -2,6 +2,7 @@ import { messageOf } from '../../../../base/errors.ts';
 
 const MAX_LENGTH = 200;
 
+/** Whether the operation certainly was not done, and will not be. */
 export function isDefinite(error: unknown): boolean {
   return (
     typeof error === 'object' && error !== null && 'definite' in error && error.definite === true

@@ -23,7 +23,11 @@ const METHODS = new Map<string, keyof Connection>([
   [TXN, 'transact'],
 ]);
 
-/** @throws UsageError if the client violates its contract */
+/**
+ * Calls the method of the connection that does this operation.
+ *
+ * @throws UsageError if the client violates its contract
+ */
 export async function perform(
   client: UserClient,
   connection: Connection,
@@ -95,6 +99,7 @@ async function callMethod(
   }
 }
 
+/** @throws UsageError if what `connect` returned cannot do operations such as `f` */
 function checkConnection(client: UserClient, connection: Connection, f: string): void {
   if (typeof connection?.perform === 'function') return;
   const methods = f === TXN ? (['transact'] as const) : (['read', 'write'] as const);

@@ -39,6 +39,7 @@ export class ClientSession implements ClusterSession {
     this.#node = options.home;
   }
 
+  /** @throws UsageError if the client violates its contract */
   async invoke(operation: Invocation): Promise<Completion> {
     const node = this.#node;
     this.#options.onRequest(node);
