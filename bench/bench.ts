@@ -33,6 +33,7 @@ const OPTIONS = {
 
 type Arguments = ReturnType<typeof parseArgs<{ allowPositionals: true; options: typeof OPTIONS }>>;
 
+/** One thing that `npm run bench` can measure. */
 interface Benchmark {
   /** Its options, one entry for each line of the usage. */
   readonly usage: readonly string[];

@@ -153,7 +153,11 @@ function describeTimeouts(
 /** A history without answers is trivially linearizable, but that must not count as a pass. */
 export const NOTHING_ANSWERED = 'no operation was answered, so the history proves nothing';
 
-/** @param elsewhere the results of the objects that were checked in worker threads */
+/**
+ * Combines the results of all objects into the result of the check.
+ *
+ * @param elsewhere the results of the objects that were checked in worker threads
+ */
 export function combineResults(objects: ObjectChecks, elsewhere?: WorkerResults): CheckResult {
   const results = objects.results(elsewhere);
   const { model, limits, isStopped } = objects;

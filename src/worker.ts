@@ -11,6 +11,7 @@ import { simulate } from './run/simulate/simulate.ts';
 import type { SimulationOptions, SimulationSummary } from './run/simulate/simulator-pool.ts';
 import { bundledSystem, loadSystem } from './systems/index.ts';
 
+/** Simulates one seed of the bundled store, in a worker thread. */
 export async function simulateSeed(options: SimulationOptions): Promise<SimulationSummary> {
   const file = await simulate(planRun({ ...options, system: bundledSystem('sim') }));
   const { verdict, sentence, reasons, operations, phases, rounds, effects, wallDurationMs } = file;
@@ -18,10 +19,12 @@ export async function simulateSeed(options: SimulationOptions): Promise<Simulati
   return { seed, verdict, sentence, reasons, operations, phases, rounds, effects, wallDurationMs };
 }
 
+/** Makes one run of a night, in a worker thread. */
 export async function runForNight(task: SimTask): Promise<RunResult> {
   return await runTask(task, await loadStore(task.definition));
 }
 
+/** Shrinks a failed run of a night, in a worker thread. */
 export async function shrinkForNight(task: ShrinkTask): Promise<void> {
   await shrinkTask(task, await loadStore(task.definition));
 }

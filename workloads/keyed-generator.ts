@@ -49,6 +49,7 @@ export interface Mix {
   change(key: KeyInUse, count: number, random: Random, process: number): Invocation;
 }
 
+/** A key that clients work on. */
 export interface KeyInUse {
   readonly name: string;
   readonly number: number;
@@ -56,6 +57,7 @@ export interface KeyInUse {
   readonly lastValue: Json;
 }
 
+/** A key in use, with the counts that decide when it is replaced. */
 interface LiveKey extends KeyInUse {
   operations: number;
   infoWrites: number;

@@ -8,6 +8,7 @@ import { COMMAND_INTRO, commandTable, measureCommands } from './whole-process.ts
 
 const OPERATIONS = [100, 100_000, 1_000_000];
 
+/** The flags of `bench checker`. */
 interface CheckerOptions {
   /** Leaves out the longest histories, and writes no page. */
   readonly quick?: boolean | undefined;

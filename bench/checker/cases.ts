@@ -48,6 +48,7 @@ export function etcdFiles(folder: string): string[] {
     .map((name) => join(logs, name));
 }
 
+/** The histories on which the checker is compared with Porcupine. */
 export function cases(): Case[] {
   const folder = publishedFolder();
   return [...(folder === null ? [] : publishedCases(folder)), ...registerCases(), ...otherCases()];

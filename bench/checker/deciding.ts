@@ -17,6 +17,7 @@ export const DECIDING_INTRO: string = `* A time is the median of warm runs in on
 * The etcd logs and the Kv histories are those of Porcupine's tests. They are measured if
   [\`SPLITBRAIN_HISTORIES\`](../../CONTRIBUTING.md#tests) has them.`;
 
+/** How long both checkers took for one history. */
 export interface Row {
   readonly name: string;
   readonly verdicts?: string;
@@ -26,6 +27,7 @@ export interface Row {
   readonly peer?: number | string;
 }
 
+/** Times both checkers on one case. */
 export async function compare(
   one: Case,
   porcupine: Porcupine | null,

@@ -154,6 +154,7 @@ export const bank: Model = defineModel<readonly number[]>({
   isPure: ({ f }) => f === 'read',
 });
 
+/** The input of a transfer between two accounts. */
 interface Transfer {
   readonly from: number;
   readonly to: number;

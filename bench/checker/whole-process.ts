@@ -35,6 +35,9 @@ export interface Cost {
   readonly peakMiB: number;
 }
 
+/**
+ * What a whole `check` process costs for one length of history, in each format and in Porcupine.
+ */
 export interface CommandRow {
   readonly operations: number;
   readonly jsonl: Cost;

@@ -21,6 +21,7 @@ const USAGE = 64;
 const HOW =
   'usage: npm run fuzz -- checker|formats|transactions [--minutes 10] [--engine NAME] [--seed N]';
 
+/** What one target of the fuzzer has tried so far. */
 interface Score extends Tally {
   readonly target: Target;
 }

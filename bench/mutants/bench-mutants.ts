@@ -15,6 +15,7 @@ const BUDGET_SECONDS = 30;
 const REACH_SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 const IDS = Object.values(MUTANTS).flatMap((group) => group.map(({ id }) => id));
 
+/** The flags of `bench mutants`. */
 export interface MutantOptions {
   /** Ids, separated by commas, or `rare`. Default: all. */
   readonly only?: string | undefined;

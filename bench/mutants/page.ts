@@ -23,6 +23,7 @@ export interface Reach {
   readonly reached: Readonly<Record<string, number>>;
 }
 
+/** Arranges the results for the page: a row for each seeded bug. */
 export function matrixOf(results: Results, reach: Reach): Matrix {
   const mutants = GROUPS.flatMap((group) =>
     MUTANTS[group].flatMap(({ id, bug, needs }) => {

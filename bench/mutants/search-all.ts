@@ -7,6 +7,7 @@ import type { SearchTask } from './worker.ts';
 /** The results of all searches for a bug, by its id. */
 export type Results = ReadonlyMap<string, readonly SearchResult[]>;
 
+/** How much time the searches for seeded bugs get. */
 export interface SearchLimits {
   /** CPU seconds for each search. */
   readonly budgetSeconds: number;

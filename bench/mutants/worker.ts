@@ -4,17 +4,20 @@ import { LEGAL, MUTANTS } from './catalogue/index.ts';
 import { planNightly } from './nightly-plan.ts';
 import { runWith, type SearchResult, search } from './search.ts';
 
+/** What all work for a benchmark's thread has in common. */
 interface Task {
   /** No task begins later than this, in ms since 1970. Its result is then null. */
   readonly untilEpochMs: number;
 }
 
+/** The task to search for one seeded bug. */
 export interface SearchTask extends Task {
   readonly id: string;
   readonly firstSeed: number;
   readonly budgetSeconds: number;
 }
 
+/** The task to run one seed on a correct store. */
 export interface SeedTask extends Task {
   /** Of the legal variations that the store has. */
   readonly ids: readonly string[];
@@ -28,6 +31,7 @@ const WARM_UP_SECONDS = 6;
 /** The first runs of a process take several times longer than all others. */
 const warmUp = search(() => ({}), planNightly, WARM_UP_SECONDS);
 
+/** Runs seeds until one shows the task's bug, or its budget is used up. */
 export default async function searchFor(task: SearchTask): Promise<SearchResult | null> {
   if (isLate(task)) return null;
   await warmUp;
@@ -38,6 +42,7 @@ export default async function searchFor(task: SearchTask): Promise<SearchResult 
   return await search(rulesOf(task.id), plan, task.budgetSeconds, task.firstSeed);
 }
 
+/** Runs one seed on a store with legal variations, which must not fail. */
 export async function runSeed(task: SeedTask): Promise<SeedResult | null> {
   if (isLate(task)) return null;
   await warmUp;

@@ -42,6 +42,7 @@ interface Measured {
   readonly cpuUsPerPut: number;
 }
 
+/** The measurements of each round: of our store, and of etcd through its two interfaces. */
 interface Rounds {
   readonly ours: Measured[];
   readonly own: Measured[];
@@ -217,6 +218,7 @@ function roundsText({ rounds }: Plan): string {
   return rounds === 1 ? 'one round' : `medians of ${rounds} rounds`;
 }
 
+/** One row of the comparison with etcd. */
 interface Line {
   readonly name: string;
   readonly pick: (measured: Measured) => number;

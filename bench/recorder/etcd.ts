@@ -20,6 +20,7 @@ import { ALONE, connectTo, IN_RUN, TIMEOUT_MS, waysOf } from './ways-of-client.t
 
 const ELECTION_TIMEOUT_MS = 60_000;
 
+/** What to measure on etcd. */
 export interface EtcdPlan {
   /** The folder of its `splitbrain.yaml`. */
   readonly system: string;
@@ -27,6 +28,7 @@ export interface EtcdPlan {
   readonly folder: string;
 }
 
+/** The ways to send operations to a running etcd. */
 export interface EtcdWays {
   readonly ways: readonly Way[];
   stop(): Promise<void>;

@@ -11,6 +11,7 @@ export const TIMEOUT_MS = 10_000;
 export const ALONE = 'the client alone';
 export const IN_RUN = 'as in `splitbrain run`, with the history on disk';
 
+/** What to measure with a user's client. */
 export interface ClientPlan {
   readonly client: UserClient;
   /** One for each client. */

@@ -10,6 +10,7 @@ export interface Way {
   readonly comparedWith?: string | undefined;
 }
 
+/** The throughput of one way to send operations. */
 export interface Result extends Omit<Way, 'measure'> {
   readonly perSecond: number;
   /** The median of the shares of each round; null if it is compared with nothing. */

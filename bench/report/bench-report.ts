@@ -68,6 +68,7 @@ the timeline moves.`,
   process.stdout.write(`${page}\n`);
 }
 
+/** The size of a page, and how fast a browser shows it. */
 interface Measured {
   readonly mb: number;
   readonly paintMs: number;

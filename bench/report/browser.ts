@@ -15,6 +15,7 @@ interface Socket {
   onmessage: ((event: { readonly data: string }) => void) | null;
 }
 
+/** Chromium's reply to a command of the DevTools protocol. */
 interface Answer {
   readonly id?: number;
   readonly result?: object;

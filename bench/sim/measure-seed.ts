@@ -25,6 +25,7 @@ SimNetwork.prototype.sendMessage = function (from, to, carries, deliver) {
   sendMessage.call(this, from, to, carries, deliver);
 };
 
+/** Simulates one run, and measures where its CPU time goes. */
 export async function measureSeed(plan: PlannedRun): Promise<Measured> {
   messages = 0;
   const startedAt = cpuSeconds();
@@ -56,6 +57,7 @@ export async function measureSeed(plan: PlannedRun): Promise<Measured> {
   };
 }
 
+/** Callbacks that time the parts of a simulated run. */
 interface Watcher {
   readonly onStopped: () => void;
   readonly onInvariants: (seconds: number) => void;

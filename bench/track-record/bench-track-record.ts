@@ -10,6 +10,7 @@ import { runBug } from './run-bug.ts';
 
 const SEEDS = 5;
 
+/** The flags of `bench track-record`. */
 interface TrackRecordOptions {
   readonly quick?: boolean | undefined;
   /** Beginnings of ids, separated by commas. Default: all bugs. */

@@ -16,6 +16,7 @@ export interface Case {
   readonly isUntimed?: boolean;
 }
 
+/** The time and memory that one history of transactions needed. */
 export interface Measured {
   readonly verdict: string;
   /** CPU time of all threads: of the first check, and the median of later ones. */

@@ -27,6 +27,7 @@ const MAX_LISTED_OPERATIONS = 8;
 /** The step limit of each search that an explanation needs. Reaching it takes under a second. */
 const MAX_STEPS = 200_000;
 
+/** All that is known about a violation before it is put into words. */
 export interface Findings {
   readonly history: ObjectHistory;
   /** The verdict and evidence of the engine that found the violation, if an engine did. */
@@ -50,6 +51,7 @@ interface Reason {
   readonly isRange?: boolean;
 }
 
+/** A violation in words, with the operations that the words mention. */
 export interface Explanation {
   readonly text: string;
   /** The text without its advice on how to record a history, if it has some. */

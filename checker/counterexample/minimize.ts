@@ -31,6 +31,7 @@ export function minimize(operations: readonly Operation[], context: RefuteContex
   }
 }
 
+/** The operations that are left after one attempt to remove some. */
 interface Pass {
   readonly operations: readonly Operation[];
   /** True if the result may not be minimal, because a search ran out of budget. */

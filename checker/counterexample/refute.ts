@@ -53,6 +53,7 @@ export function isRefuted(
   return status === 'refuted' ? true : status === 'found' ? false : null;
 }
 
+/** Searches for a linearization of a few operations, within a small budget. */
 export function searchSubset(
   operations: readonly Operation[],
   { model, memoryLimitBytes, canContinue }: RefuteContext,

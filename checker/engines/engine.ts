@@ -22,12 +22,14 @@ export interface Subject {
  */
 export type Decision = ValidDecision | ViolationDecision;
 
+/** An engine's claim that the history is linearizable. */
 interface ValidDecision {
   readonly verdict: 'valid';
   /** The ids of the operations, in an order that explains every answer. */
   readonly order: readonly number[];
 }
 
+/** An engine's claim that the history is not linearizable. */
 export interface ViolationDecision {
   readonly verdict: 'violation';
   /** The ids of a few operations that have no linearization, even without the other operations. */

@@ -6,6 +6,7 @@ import { describeWrongType, rejectMissingAnswer } from '../models/objections.ts'
 import { plural } from '../plural.ts';
 import { type Context, type GuaranteeModel, type Judgement, sumOf } from './guarantee-model.ts';
 
+/** What the check of a bank has counted, for its summary. */
 interface BankFacts {
   readonly reads: number;
   readonly transfers: number;

@@ -41,6 +41,7 @@ interface SetFacts {
   readonly unusedMarks: number;
 }
 
+/** One element of the set: who added it, and which reads saw it. */
 interface Element {
   readonly value: Json;
   /** The adds that may have happened, in the order of their calls. */

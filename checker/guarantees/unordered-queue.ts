@@ -14,6 +14,7 @@ import {
   sumOf,
 } from './guarantee-model.ts';
 
+/** What the check of a queue has counted, for its summary. */
 interface QueueFacts {
   readonly dequeued: number;
   /** Acknowledged values that never came out. */

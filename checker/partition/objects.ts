@@ -18,6 +18,7 @@ interface ObjectRows {
   readonly candidates: Rows;
 }
 
+/** Which object each operation belongs to, and whether the check needs it. */
 interface Classification {
   /** The keys of the objects, in the order of their first operations. */
   readonly keys: readonly (string | null)[];

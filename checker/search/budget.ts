@@ -5,6 +5,7 @@ const STEPS_PER_SLICE = 200;
 /** Is told the steps that were just taken, and says whether the work may go on. */
 export type Budget = (steps: number) => boolean;
 
+/** A budget that ends after `maxSteps`, or when the time is over. */
 export function limitSteps(maxSteps: number, hasTime = () => true): Budget {
   let left = maxSteps;
   return (steps) => {

@@ -17,6 +17,7 @@ import { buildTimeline, listTrailIds, NONE, type Timeline } from './timeline.ts'
 /** The status of a search. `found` means that a linearization exists, `refuted` that none does. */
 type SearchStatus = 'running' | 'found' | 'refuted' | 'out-of-memory' | 'abandoned';
 
+/** How a search begins, and when it starts to prune. */
 interface SearchOptions {
   /** The search restarts with pruning after visiting this many nodes of its search tree. */
   readonly hardAfter?: number;

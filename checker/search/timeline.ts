@@ -170,6 +170,7 @@ function getReturnAt(operations: readonly Operation[], position: number): number
   return operations[position]?.returnAt ?? 0;
 }
 
+/** Gives each pending operation a small number, and reuses those that were released. */
 class SlotPool {
   size = 0;
   readonly #free: number[] = [];

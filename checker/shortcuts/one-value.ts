@@ -143,6 +143,7 @@ function mergeByCall(some: readonly Operation[], others: readonly Operation[]): 
   return [...some, ...others].sort((a, b) => a.callAt - b.callAt);
 }
 
+/** The moment chosen for an operation in the linearization. */
 interface Point {
   readonly id: number;
   /** When the operation takes effect: a time between its call and its return. */
@@ -164,6 +165,7 @@ function assignPoints(order: readonly number[], operations: readonly Operation[]
   });
 }
 
+/** The reads that saw one value. */
 interface Sightings {
   readonly value: Json;
   /**

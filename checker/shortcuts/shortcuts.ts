@@ -78,6 +78,7 @@ export function findSmallProof(
   return outcome?.kind === 'proof' ? outcome : null;
 }
 
+/** Looks for a violation in small windows of an object's history. */
 class WindowFinder {
   readonly #task: Task;
   readonly #simpler: Simplified | null;

@@ -47,6 +47,7 @@ export function decidePart(
   return finish(useEngines(task), budget) ?? finish(searchAll(task), budget);
 }
 
+/** Turns an engine's decision into an outcome. A violation is confirmed first. */
 export function* followDecision(task: Task, engine: string, decision: Decision): Work {
   if (decision.verdict === 'valid') return { kind: 'order', engine, order: decision.order };
   const { model } = task.context;

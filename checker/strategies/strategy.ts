@@ -47,6 +47,7 @@ export interface Task {
   readonly progress: Progress;
 }
 
+/** What the strategies of one object share about their work so far. */
 export interface Progress {
   /** The name of an engine whose violation is not confirmed yet. */
   unconfirmed?: string;
@@ -58,6 +59,7 @@ export interface Progress {
 
 export type Outcome = Order | Refutation;
 
+/** The outcome of a strategy that has found a linearization. It is still to be verified. */
 export interface Order {
   readonly kind: 'order';
   readonly engine: string;

@@ -5,6 +5,7 @@ import { OUTCOMES } from '../history/table/outcomes.ts';
 
 type Draft = { -readonly [K in keyof Operation]: Operation[K] };
 
+/** An operation of a stream, from its `invoke` event on. */
 export interface Invocation {
   /** The operation as known so far. Its outcome is `info` until it completes. */
   operation: Operation;

@@ -203,6 +203,7 @@ function continueWithFrontier(zones: ZonesStream, context: StreamContext): Conti
   return { frontier, explained, end: null };
 }
 
+/** A call or a return that the engine has not been given yet. */
 interface QueuedEvent {
   readonly kind: 'call' | 'return';
   readonly invocation: Invocation;

@@ -42,6 +42,7 @@ export function describeObstacle(history: ObjectHistory, obstacle: Obstacle, mod
   return visible(`${before}; ${call} is not, ${describeException(lateness, history.clock)}`);
 }
 
+/** Builds the counterexample of a violation that a search for timeouts has found. */
 export function buildTimeoutCounterexample(
   history: ObjectHistory,
   violation: TimeoutViolation,

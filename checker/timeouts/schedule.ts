@@ -54,6 +54,8 @@ export function findDeadline(
 }
 
 /**
+ * Works out when each operation can take effect, for the searches that handle timeouts.
+ *
  * @param operations one object's operations, in call order, without failed ones
  * @param endAt an order need not explain answers from this time on
  */

@@ -15,6 +15,7 @@ import { type Version, Writes } from './versions/writes.ts';
 /** An explanation lists at most this many edges or transactions. Beyond that it gives a count. */
 const MAX_NAMED_TRANSACTIONS = 12;
 
+/** An anomaly in words, with the transactions that prove it. */
 export interface Explanation {
   readonly anomaly: Anomaly;
   /** The explanation: one line for each dependency in the cycle, and one for further remarks. */

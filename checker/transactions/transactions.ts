@@ -21,6 +21,7 @@ import { hasSingleOperations, SingleOperations } from './single-operations.ts';
 
 const EXAMPLE = '[["append","x",1],["r","y",null]]';
 
+/** One key of a history of transactions, and how it is used. */
 export interface Key {
   readonly name: Json;
   /** How the key is used: `APPEND` (a list), `WRITE` (a register) or `READ` (never written). */

@@ -14,6 +14,7 @@ export interface MatcherContext {
   readonly task?: VitestTask;
 }
 
+/** The option that all matchers share. */
 interface TimeLimitOption {
   readonly timeLimitMs?: number;
 }

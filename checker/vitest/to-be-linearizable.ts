@@ -67,6 +67,7 @@ type Matcher<R> = (model?: string | Model, options?: CheckOptions) => R;
 // The two interfaces below have no type parameters, so augmenting them works in every version.
 declare global {
   namespace Chai {
+    /** Adds our matchers to the type of `expect(history)`. */
     interface Assertion {
       /** Asserts that the history is linearizable. Default model: `cas-register`. */
       toBeLinearizable: Matcher<void>;
@@ -76,6 +77,7 @@ declare global {
   }
 }
 declare module 'vitest' {
+  /** Adds our matchers to the type of `expect` itself. */
   interface AsymmetricMatchersContaining {
     /** The asymmetric matcher, as in `toEqual({ history: expect.toBeLinearizable() })`. */
     toBeLinearizable: Matcher<unknown>;

@@ -39,6 +39,7 @@ export interface WorkersOptions
   readonly worker?: URL;
 }
 
+/** How many threads a check gets, and what they run. */
 interface ThreadsOptions {
   readonly count: number;
   /** The module whose default export the threads run. */

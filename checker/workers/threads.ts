@@ -4,6 +4,7 @@ import type { Task, TaskResult } from './task.ts';
 /** How long to wait for a thread's results after time runs out or the threads are told to stop. */
 const GRACE_MS = 1_000;
 
+/** What the threads of one check share. */
 export interface Threads {
   /** The module whose default export the threads run. */
   readonly worker: URL;

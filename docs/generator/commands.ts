@@ -69,6 +69,7 @@ async function recordCommand(module: CommandModule, parent: string): Promise<Com
   return [command, ...descendants.flat()];
 }
 
+/** Writes the reference page of all commands and their flags. */
 export function renderCommands(commands: readonly Command[]): string {
   const anchors = makeAnchors(commands.map(({ name }) => name));
   return renderPage('Commands', [

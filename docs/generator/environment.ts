@@ -44,6 +44,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 
 export const DESCRIBED_VARIABLES: readonly string[] = Object.values(SECTIONS).flatMap(Object.keys);
 
+/** Writes the reference page of the environment variables. */
 export function renderEnvironment(): string {
   return renderPage('Environment variables', [
     'The programs that splitbrain starts inherit its environment, except for WebAssembly nodes. [CONTRIBUTING.md](../../CONTRIBUTING.md#tests) lists the variables of the tests.',

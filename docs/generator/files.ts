@@ -102,6 +102,7 @@ export function listStoredTypes(source: Source): Declared[] {
   return matches.map(([, name = '', word]) => source.findType(name, word));
 }
 
+/** Writes the reference page of result files and JSON output. */
 export function renderFiles(
   source: Source,
   commands: readonly Command[],

@@ -108,7 +108,11 @@ export function renderStoreFile(source: Source): string {
   ]);
 }
 
-/** @param keys whether each key is required */
+/**
+ * Writes the table of some keys of `splitbrain.yaml`.
+ *
+ * @param keys whether each key is required
+ */
 export function renderKeys(
   subject: string,
   keys: ReadonlyMap<string, boolean>,

@@ -11,6 +11,7 @@ export interface Clock {
 /** Which clocks of a node can be skewed. This is fixed when the node starts. @internal */
 export type ClockProfile = 'none' | 'wall' | 'rate';
 
+/** How far a node's clocks are off. */
 export interface Skew {
   /** Offset of the wall clock from true time. Needs profile `wall`. 0 ends the skew. */
   readonly offsetMs?: number;

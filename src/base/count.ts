@@ -1,6 +1,8 @@
 import { UsageError } from './errors.ts';
 
 /**
+ * Checks an option that is a count, and returns it.
+ *
  * @throws UsageError that names the option, unless its value is a whole number within these limits
  */
 export function checkCount(option: string, value: unknown, least: number, most: number): number {

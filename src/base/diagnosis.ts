@@ -29,6 +29,7 @@ export interface NodeFacts {
   readonly error?: string | null | undefined;
 }
 
+/** What Kubernetes reports about a container that keeps ending. */
 export interface ContainerRestarts {
   /** How often the container has ended. */
   readonly count: number;
@@ -83,7 +84,11 @@ export function explainErrors(
   return `${list}.${nodes.map((facts) => advise(facts, goal)).find(Boolean) ?? ''}`;
 }
 
-/** @returns sentences, each after a space. Empty if no fact supports any advice */
+/**
+ * Says what to try for a node that does not serve, from the facts that were observed.
+ *
+ * @returns sentences, each after a space. Empty if no fact supports any advice
+ */
 export function advise(facts: NodeFacts, goal: NodeGoal): string {
   const advice =
     findProblem(facts) === null ? adviseOnError(facts, goal) : adviseOnProblem(facts, goal);

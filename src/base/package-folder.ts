@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+/** The fields of a `package.json` that we read. */
 interface PackageFile {
   readonly name?: string;
   readonly version?: string;

@@ -11,6 +11,7 @@ import { EXIT_CODES } from './process/exit-codes.ts';
 import { print, printJson, tell } from './terminal/print.ts';
 import { describeOptions, introduce, JSON_OPTION, listing } from './usage/help.ts';
 
+/** The flags that all subcommands of `admin` share. */
 interface AdminArguments {
   readonly at: readonly string[];
   readonly timeout: string;

@@ -11,6 +11,7 @@ import { print, printJson, printPage } from './terminal/print.ts';
 import { columnsOf } from './terminal/text.ts';
 import { describeOptions, introduce, RESULTS_OPTION } from './usage/help.ts';
 
+/** The flags of `claims`. */
 interface ClaimsArguments {
   readonly system?: string | undefined;
   readonly results: string;

@@ -4,6 +4,7 @@ import { clean } from '../runtimes/containers/leftovers/clean.ts';
 import { print } from './terminal/print.ts';
 import { describeOptions, introduce } from './usage/help.ts';
 
+/** The flags of `clean`. */
 interface CleanArguments {
   readonly all: boolean;
 }

@@ -9,6 +9,7 @@ import { assignedSettings, TARGET_OPTIONS, type TargetArguments } from './run/ta
 import { print, printJson, tell } from './terminal/print.ts';
 import { describeOptions, introduce } from './usage/help.ts';
 
+/** The flags of `doctor`. */
 interface DoctorArguments extends Pick<TargetArguments, 'system' | 'set'> {
   readonly json: boolean;
 }

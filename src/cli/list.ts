@@ -7,6 +7,7 @@ import { alignColumns } from './terminal/table.ts';
 import { columnsOf } from './terminal/text.ts';
 import { describeOptions, introduce, RESULTS_OPTION } from './usage/help.ts';
 
+/** The flags of `list`. */
 interface ListArguments {
   readonly results: string;
   readonly json: boolean;

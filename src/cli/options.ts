@@ -44,7 +44,11 @@ const VERDICT_CODES: readonly (readonly [string, string])[] = [
   ['64', 'wrong arguments'],
 ];
 
-/** @param own the command's own options, which come first */
+/**
+ * Adds the flags that all commands with runs share, and the lists at the end of their help.
+ *
+ * @param own the command's own options, which come first
+ */
 export function withCommonOptions<A extends CommonArguments>(
   yargs: Argv<object>,
   own: Readonly<Record<string, Options>>,
@@ -76,7 +80,11 @@ function seedOfScenario(scenario: string | undefined): number | undefined {
   return typeof seed === 'number' ? seed : undefined;
 }
 
-/** @throws UsageError if a value is not valid for its option */
+/**
+ * Converts the flags of a command into the options of a run.
+ *
+ * @throws UsageError if a value is not valid for its option
+ */
 export function readRunOptions(
   args: CommonArguments,
   seed: number,

@@ -19,6 +19,7 @@ import { printLine, tell } from './terminal/print.ts';
 import { verdictLines } from './terminal/verdict-lines.ts';
 import { describeOptions, introduce, RESULTS_OPTION } from './usage/help.ts';
 
+/** The arguments of `report`. */
 interface ReportArguments {
   readonly run: string | undefined;
   readonly model: string | undefined;
@@ -60,6 +61,7 @@ export const reportCommand: CommandModule<object, ReportArguments> = {
   },
 };
 
+/** A page that `report` has written. */
 interface WrittenReport {
   readonly page: string;
   /** The verdict, for the terminal. */

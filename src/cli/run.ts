@@ -130,6 +130,7 @@ async function runSeeds(args: RunArguments, first: number, count: number): Promi
   process.exitCode = chooseExitCode(verdicts);
 }
 
+/** A run that has its verdict and its page. */
 interface FinishedRun {
   readonly planned: PlannedRun;
   readonly outcome: RunOutcome;

@@ -13,6 +13,7 @@ import {
 import { print } from './terminal/print.ts';
 import { describeOptions, introduce } from './usage/help.ts';
 
+/** The arguments of the command that checks a scenario file. */
 interface CheckArguments extends TargetArguments, Pick<StoreArguments, 'nodes'> {
   readonly file: string;
 }

@@ -9,6 +9,7 @@ import { describeOptions, introduce, RESULTS_OPTION } from './usage/help.ts';
 
 const DEFAULT_PORT = 7500;
 
+/** The flags of `serve`. */
 interface ServeArguments {
   readonly port: number | undefined;
   readonly results: string;

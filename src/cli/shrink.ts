@@ -12,6 +12,7 @@ import { chooseTarget, TARGET_OPTIONS, type TargetArguments, targetWords } from 
 import { tellLine } from './terminal/print.ts';
 import { describeOptions, introduce, RESULTS_OPTION } from './usage/help.ts';
 
+/** The arguments of `shrink`. */
 interface ShrinkArguments extends Pick<TargetArguments, 'node' | 'system' | 'set'> {
   readonly run: string | undefined;
   readonly results: string;

@@ -18,6 +18,7 @@ interface LogProblem {
 
 type Finding = WalFile | SnapshotFile | LogProblem;
 
+/** The arguments of `wal`. */
 interface WalArguments {
   readonly path: readonly string[];
   readonly json: boolean;

@@ -6,6 +6,7 @@ import { parseDurationMs } from '../base/duration.ts';
 // Flags, help, the key `run` of scenario files, the command that repeats a run and the reference
 // all derive from the tables in this file.
 
+/** One option of a run. Its flag, its help and its key in a scenario derive from this. */
 export interface OptionDefinition {
   readonly type: 'string' | 'number' | 'boolean';
   /** Users write it with a unit, and its property has milliseconds. */

@@ -99,6 +99,7 @@ export interface TraceCheck {
   readonly advice?: Advice;
 }
 
+/** A node that stopped because its disk was full or failed. */
 export interface DiskFailure {
   readonly node: NodeId;
   /** The operating system's message. */

@@ -55,6 +55,7 @@ interface MaybeLogEnd {
   readonly lastTerm?: number | undefined;
 }
 
+/** A node's state machine after it has applied one entry. */
 interface StateAt {
   readonly index: number;
   readonly stateHash: string;

@@ -12,6 +12,7 @@ import { type StopSignal, sleepUntil } from './wait.ts';
 
 export type { ClientOrders, NemesisNote, RoundRecord, StopSignal };
 
+/** What the nemesis needs to run a scenario on a cluster. */
 export interface NemesisOptions extends WithRoles, Partial<Clients> {
   readonly cluster: Cluster;
   /** For the descriptions in notes and records. */

@@ -26,6 +26,7 @@ export type FailureStatus =
   /** It was known before, and the last night has not tried it yet. */
   | 'not tried';
 
+/** One seed that has failed, and how often. */
 export interface FailedSeed {
   /** The latest run that failed. */
   readonly line: FailureLine;
@@ -42,7 +43,11 @@ export function failuresOf(nights: readonly StoredNight[]): readonly Failure[] {
   return nights.reduce(failuresAfter, [] as readonly Failure[]);
 }
 
-/** @param known the failures after the night before */
+/**
+ * Updates the known failures with those of one more night.
+ *
+ * @param known the failures after the night before
+ */
 export function failuresAfter(known: readonly Failure[], stored: StoredNight): readonly Failure[] {
   const linesOf = groupBySeed(stored.failures);
   const failures = new Map<string, Failure>();

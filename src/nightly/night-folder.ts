@@ -111,7 +111,11 @@ export function makeNightFolder(results: string, startedAt: string): string {
   }
 }
 
-/** @throws HarnessError if it cannot be written */
+/**
+ * Replaces the night's record in its folder.
+ *
+ * @throws HarnessError if it cannot be written
+ */
 export function saveNight(folder: string, night: NightRecord): void {
   writeWhole(join(folder, NIGHT_FILE), `${JSON.stringify(night)}\n`);
 }
@@ -122,7 +126,11 @@ export function saveFailures(folder: string, lines: readonly FailureLine[]): voi
   writeWhole(join(folder, FAILURES_FILE), text);
 }
 
-/** @throws HarnessError if it cannot be written */
+/**
+ * Adds a failed run to the night's list.
+ *
+ * @throws HarnessError if it cannot be written
+ */
 export function appendFailure(folder: string, line: FailureLine): void {
   const file = join(folder, FAILURES_FILE);
   try {

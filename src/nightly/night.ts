@@ -88,6 +88,10 @@ function beginNight(
   return { folder, night, failures: [] };
 }
 
+/**
+ * One night in progress: it picks the next run, starts it and records its result, until the time is
+ * over.
+ */
 class Night {
   readonly #request: NightRequest;
   readonly #earlier: readonly StoredNight[];

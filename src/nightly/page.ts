@@ -69,7 +69,11 @@ export function pageOf(
   };
 }
 
-/** @param from the folder of the page */
+/**
+ * What a page shows about one claim.
+ *
+ * @param from the folder of the page
+ */
 export function claimRow(claim: Claim, nights: readonly StoredNight[], from: string): ClaimRow {
   const { state, missing, total, example } = statusOf(claim, nights);
   const before = nights.slice(0, -1);

@@ -25,6 +25,7 @@ export function recordStore(
   return { system: name, definition: path?.split(sep).join('/') ?? null };
 }
 
+/** A night's record, and the folder that it was read from. */
 interface NightInFolder {
   readonly folder: string;
   readonly night: NightRecord;

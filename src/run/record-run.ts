@@ -47,7 +47,11 @@ export interface Recording extends Pick<Recorder, 'events' | 'observations'> {
   readonly refusal: UsageError | null;
 }
 
-/** @throws UsageError if the scenario skews the clock of one node in two ways */
+/**
+ * What a system needs to know to create the cluster of a run.
+ *
+ * @throws UsageError if the scenario skews the clock of one node in two ways
+ */
 export function clusterOptionsOf(
   { seed, nodes, concurrency, workload, settings, latency }: RunConfig,
   scenario: Scenario,

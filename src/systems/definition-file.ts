@@ -58,6 +58,7 @@ export const SHARED_FIELDS = {
   claims: z.unknown().optional(),
 };
 
+/** Finds the `splitbrain.yaml` that a path means: the file itself, or its folder. */
 export function definitionFile(path: string): string {
   if (isFile(path)) return path;
   const inFolder = join(path, DEFINITION_FILE);
@@ -66,6 +67,7 @@ export function definitionFile(path: string): string {
   throw new UsageError(`${inFolder} does not exist. To write one, run: ${init}`);
 }
 
+/** Checks the keys of a `splitbrain.yaml`, and refuses unknown ones. */
 export function parseDefinition<Fields extends z.ZodRawShape>(yaml: YamlFile, fields: Fields) {
   return parseWithSchema(
     yaml,

@@ -12,6 +12,7 @@ export interface Refusal {
   readonly isFinal?: boolean;
 }
 
+/** How to find out whether a cluster accepts writes yet. */
 export interface WriteProbe<Node> {
   readonly nodes: readonly Node[];
   readonly clock: Clock;

@@ -46,6 +46,7 @@ async function perform(
   return isLost ? { ...answer, error: LOCK_LOST } : answer;
 }
 
+/** A lock in use, with the counts that decide when it is replaced. */
 interface Lock {
   readonly name: string;
   operations: number;

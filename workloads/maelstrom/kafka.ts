@@ -28,6 +28,7 @@ export const kafka: Workload = {
 
 type Offsets = Record<string, number>;
 
+/** What one process remembers between its polls and commits. */
 interface Consumer {
   /** Where its next poll begins in each of its keys. Null if it has none yet. */
   next: Offsets | null;
@@ -35,6 +36,7 @@ interface Consumer {
   uncommitted: Offsets | null;
 }
 
+/** What the generator knows about the log of one key. */
 interface Log {
   readonly key: string;
   sends: number;
@@ -45,6 +47,10 @@ interface Log {
   idleRounds: number;
 }
 
+/**
+ * Makes processes send to logs, poll them and commit offsets, and polls all that is left at the
+ * end.
+ */
 class KafkaGenerator implements Generator {
   readonly #random: Random;
   readonly #logs = new Map<string, Log>();

@@ -37,6 +37,7 @@ function workloadOf(model: GuaranteeModel, describe: string, least: number): Wor
   };
 }
 
+/** Makes processes add random amounts to a counter, and read it. */
 class AmountGenerator implements Generator {
   readonly #random: Random;
   readonly #least: number;

@@ -11,6 +11,8 @@ import { MODULE_COPY, OWN_WORKLOAD, type OwnOperations } from './own-operations.
 export type WorkloadTraits = Omit<Workload, 'generator' | 'client'>;
 
 /**
+ * Describes a workload without loading a user's module.
+ *
  * @param read the operation that reads a key, if the workload is the user's own
  * @throws UsageError if there is no such workload
  */
@@ -26,7 +28,11 @@ export function describeWorkload(name: string, read?: string): WorkloadTraits {
   };
 }
 
-/** @throws UsageError if there is no such workload, or it needs operations and there are none */
+/**
+ * Looks up a workload by its name. The user's own comes from their module.
+ *
+ * @throws UsageError if there is no such workload, or it needs operations and there are none
+ */
 export function findWorkload(name: string, own: OwnOperations | undefined): Workload {
   if (name !== OWN_WORKLOAD) return workloadByName(name);
   if (own === undefined) {

@@ -37,11 +37,15 @@ export function createTransaction(...steps: readonly TransactionStep[]): Invocat
   return { f: TXN, value: steps };
 }
 
+/** A list that transactions append to, until it is replaced. */
 interface LiveKey {
   readonly name: string;
   appendsLeft: number;
 }
 
+/**
+ * Makes transactions that read and append to a few lists, and reads each list once more at its end.
+ */
 class TransactionGenerator implements Generator {
   readonly #random: Random;
   readonly #live: LiveKey[];

@@ -30,7 +30,11 @@ export interface Growth {
   readonly peer: string;
 }
 
-/** @param only part of a shape's name */
+/**
+ * Measures how time and memory grow with the length of a history, for each shape.
+ *
+ * @param only part of a shape's name
+ */
 export function measureGrowth(folder: string, porcupine: Porcupine | null, only = ''): Growth[] {
   return SHAPES.filter(({ name }) => name.includes(only)).map((shape) => {
     const measured: Measurement[] = [];

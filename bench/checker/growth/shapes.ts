@@ -34,7 +34,11 @@ export const SHAPES: readonly Shape[] = [
   ...numberedShapes('a log with a checksum', logWithChecksum),
 ];
 
-/** @throws RangeError if there is none */
+/**
+ * Looks up a shape of history by its name.
+ *
+ * @throws RangeError if there is none
+ */
 export function findShape(name: string | undefined): Shape {
   const found = SHAPES.find((one) => one.name === name);
   if (found === undefined) throw new RangeError(`there is no shape ${name}`);

@@ -6,6 +6,7 @@ import type { ProgramSearch } from './search-program.ts';
 
 type Row<T> = Omit<T, 'changes'> & ProgramSearch;
 
+/** The rows of the page's three tables. */
 interface Lists {
   readonly rows: readonly Row<ProgramMutant>[];
   readonly publicRows: readonly Row<PublicMutant>[];
@@ -36,6 +37,7 @@ export function summarize({ rows, publicRows, controls }: Lists): string {
   ].join('\n');
 }
 
+/** Writes the text of the page about mistakes in programs. */
 export function formatBody(lists: Lists): string {
   const columns = ['id', 'program', 'mistake', 'shown by', 'seeds', 'CPU s'];
   const publicCells = lists.publicRows.map((row) => [...toCells(row), row.area, link(row.source)]);

@@ -8,6 +8,7 @@ import { simulate } from '../../../src/run/simulate/simulate.ts';
 import { evidenceIn } from '../../../src/run/verdict/evidence.ts';
 import { loadProgram } from '../../../src/systems/maelstrom/index.ts';
 
+/** How the search for the mistake of one program ended. */
 export interface ProgramSearch {
   readonly seeds: number;
   readonly validSeeds: number;

@@ -14,6 +14,7 @@ export interface Item extends QueueItem {
   readonly repeated: RepeatedValue | null;
 }
 
+/** A queue's history, arranged by the items that went through it. */
 export interface Items {
   readonly items: readonly Item[];
   /** The dequeues that found the queue empty. */
@@ -22,6 +23,7 @@ export interface Items {
   readonly infoDequeues: readonly Operation[];
 }
 
+/** An item while its dequeue is still being looked for. */
 interface Draft {
   readonly enqueue: Operation;
   dequeue: Operation | null;

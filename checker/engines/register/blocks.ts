@@ -87,6 +87,7 @@ export function findCasCycle({ columns, writers, required }: Register): CasCycle
   }
 }
 
+/** Visits the operations of a block, to find the two that bound its zone. */
 class BlockWalker {
   /** Results of the last `walk`: the operation that returned first, and the one called last. */
   firstReturned = NONE;

@@ -37,6 +37,7 @@ interface RequiredOperations {
   readonly problem: NeverWritten | null;
 }
 
+/** Finds the operation that writes each version of the register. */
 export function findWriters({ valueWritten, valueCount }: Columns): Writers {
   const isRepeated = new Uint8Array(valueCount);
   const versions = valueCount + countRepeats(valueWritten, valueCount);

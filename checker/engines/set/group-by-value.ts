@@ -11,6 +11,7 @@ export interface ValueOperations {
   readonly missed: readonly Operation[];
 }
 
+/** A set's history, grouped by element. */
 export interface SetOperations {
   readonly byValue: ReadonlyMap<JsonKey, ValueOperations>;
   readonly hasRemoves: boolean;

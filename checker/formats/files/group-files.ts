@@ -35,6 +35,7 @@ interface LoadedLog extends LogSummary {
   readonly error?: unknown;
 }
 
+/** When an operation was pending. */
 interface Interval {
   readonly callAt: number;
   /** The return time, or Infinity if the operation never returned. */

@@ -93,6 +93,7 @@ function hasEventFields(names: readonly string[]): boolean {
   return [/^f$/i, /^(?:type|callAt)$/i].every((field) => names.some((name) => field.test(name)));
 }
 
+/** Creates the reader for the records of one format. */
 export function createRecords(
   format: FormatName,
   file: string,

@@ -16,6 +16,7 @@ import { COMMIT, checkCommits, LIST_COMMITTED } from './commits.ts';
 import { Log, type Message } from './log.ts';
 import { type KafkaStep, type Poll, parseSteps } from './steps.ts';
 
+/** What the check of a message log has counted, for its summary. */
 interface KafkaFacts {
   readonly logs: number;
   readonly polled: number;

@@ -6,6 +6,7 @@ import { keyText, valueText } from '../../history/text.ts';
 import { type Context, describeEnd, describeFailedWrite } from '../guarantee-model.ts';
 import type { Entry } from './steps.ts';
 
+/** One value that was sent to a log, and what the answers showed about it. */
 export interface Message {
   readonly value: Json;
   readonly send: Operation;

@@ -35,6 +35,7 @@ export function computeSumRanges(operations: readonly Operation[]): ReadonlyMap<
   return ranges;
 }
 
+/** The totals of some adds, separately for positive and negative amounts. */
 class Sums {
   positive = 0;
   negative = 0;

@@ -2,6 +2,7 @@ import type { TestingModule } from '../../testing/histories/model-tests.ts';
 import { answer, changeTo, mismatch } from '../../testing/histories/spec.ts';
 import { drawLockOperation } from '../lock/testing.ts';
 
+/** Who holds the lock, and the last token that it gave out. */
 interface State {
   readonly holder: unknown;
   readonly token: number;

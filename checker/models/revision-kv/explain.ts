@@ -50,6 +50,7 @@ function readRevision({ f, input, output, outcome }: Operation): Revision | null
   return typeof shown === 'number' ? { value, revision: shown } : null;
 }
 
+/** A value of a key, with the revision that wrote it. */
 interface Revision {
   readonly value: Json;
   readonly revision: number;

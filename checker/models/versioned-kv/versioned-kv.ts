@@ -48,6 +48,7 @@ export const versionedKv: Model<Json> = {
   explain: explainVersion,
 };
 
+/** Translates an operation of a store with versions into the one that the model checks. */
 export function interpretVersions(operation: Operation): Meaning {
   const finding = interpretFailure(operation);
   if (finding === 'not found') return { f: 'get', input: null, outcome: 'ok', output: null };
@@ -82,6 +83,7 @@ function isAbsent(answer: Json | undefined): boolean {
   return isList(answer) && answer[1] === 0;
 }
 
+/** Returns what is wrong with an operation on a versioned key, or null. */
 export function validateVersionOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
   const unknown = rejectUnknownOperation(operation, OPERATIONS);

@@ -178,6 +178,7 @@ interface Position {
   readonly held: Json;
 }
 
+/** A failed cas that has returned and has no position in the linearization yet. */
 interface WaitingCas {
   /** The value that the cas expected. */
   readonly value: Json;

@@ -20,6 +20,7 @@ interface Handover {
   readonly events: readonly HandoverEvent[];
 }
 
+/** An event that is replayed to the engine that takes over. */
 interface HandoverEvent {
   readonly kind: 'call' | 'return';
   readonly operation: Operation;

@@ -35,7 +35,11 @@ const modelTests: Readonly<Record<string, ModelTest>> = Object.fromEntries(
   (await Promise.all(modules)).flatMap(({ tests }) => Object.entries(tests)),
 );
 
-/** @throws Error if the model's folder exports no test data for the model */
+/**
+ * Looks up the specification and the generator of a built-in model.
+ *
+ * @throws Error if the model's folder exports no test data for the model
+ */
 export function testOf(model: string): ModelTest {
   const test = modelTests[model];
   if (test !== undefined) return test;

@@ -38,12 +38,14 @@ interface StoredObject {
   readonly states: string[];
 }
 
+/** An operation that a simulated client has called. */
 interface OpenOperation {
   readonly process: number;
   readonly object: StoredObject;
   readonly invocation: Invocation;
 }
 
+/** One simulated client. */
 interface Client {
   process: number;
   open: OpenOperation | null;
@@ -110,6 +112,7 @@ export function generateEvents(plan: RunPlan, chance: Chance): Iterable<HistoryE
   return new Simulation(plan, chance).run();
 }
 
+/** Lets random clients work on correct objects, and records their history. */
 class Simulation {
   readonly #plan: RunPlan;
   readonly #chance: Chance;

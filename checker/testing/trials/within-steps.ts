@@ -6,6 +6,7 @@ import type { Model } from '../../models/model.ts';
 import { createPartitions, Partition } from '../../partition/partition.ts';
 import { strategies } from '../../strategies/strategies.ts';
 
+/** Which strategies a trial uses, and how late they assume that timeouts take effect. */
 interface Options {
   readonly among?: typeof strategies;
   readonly maxLateness?: number;

@@ -6,6 +6,7 @@ const MAX_VISITED_EDGES = 30_000_000;
 /** Examples of anomalies come from at most this many strongly connected components. */
 const MAX_EXAMPLES = 1000;
 
+/** The strongly connected components of a dependency graph. */
 export interface Components {
   /** The nodes that `findComponents` visited, in topological order if there is no cycle. */
   readonly order: Int32Array;

@@ -65,6 +65,9 @@ export function findOrder(
   return 'late';
 }
 
+/**
+ * Searches for an order of each key's versions that leaves the dependency graph without a cycle.
+ */
 class Search {
   maxSteps: number;
   /** Removes all edges that an attempt has added. */

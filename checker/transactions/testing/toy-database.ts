@@ -2,6 +2,7 @@ import type { EventType, Json, RecordedEvent } from '../../history/event.ts';
 import type { TransactionStep } from '../../history/steps.ts';
 import type { Chance } from '../../testing/histories/chance.ts';
 
+/** The size of a toy database's history, and how weak its isolation is. */
 export interface Plan {
   readonly transactions: number;
   readonly clients: number;
@@ -31,6 +32,7 @@ export interface Plan {
  */
 const KEPT_GENERATIONS = 1000;
 
+/** A transaction that a client has begun. */
 interface Running {
   readonly process: number;
   readonly steps: readonly TransactionStep[];
@@ -72,6 +74,7 @@ export function* toyHistory(chance: Chance, plan: Plan): Generator<RecordedEvent
   }
 }
 
+/** An in-memory database with a chosen isolation, which produces histories for tests. */
 class ToyDatabase {
   readonly #chance: Chance;
   readonly #plan: Plan;

@@ -2,6 +2,7 @@ import type { Json, RecordedEvent } from '../../history/event.ts';
 import { stripAnswers, type TransactionStep } from '../../history/steps.ts';
 import type { Chance } from '../../testing/histories/chance.ts';
 
+/** The size of a history that has sessions but no times. */
 export interface UntimedPlan {
   readonly sessions: number;
   readonly transactionsPerSession: number;
@@ -10,6 +11,7 @@ export interface UntimedPlan {
   readonly steps: number;
 }
 
+/** One client of a history without times. */
 interface Session {
   /** How often the session does something when it has a turn, in percent. */
   readonly speed: number;

@@ -13,7 +13,11 @@ export function formatList(list: readonly Json[], end: number = list.length): st
   return `[${start > 0 ? '…, ' : ''}${shown.join(', ')}${start + shown.length < list.length ? ', …' : ''}]`;
 }
 
-/** @throws HistoryError if a read of a list returned something else */
+/**
+ * Returns the list that a read saw. Null counts as an empty list.
+ *
+ * @throws HistoryError if a read of a list returned something else
+ */
 export function toList({ history, key }: Writes, row: number, value: Json): readonly Json[] {
   const list = value ?? [];
   if (isList(list)) return list;

@@ -49,14 +49,22 @@ export const ORDERS: readonly OrderCommand[] = [
   },
 ];
 
-/** @throws UsageError if the text is not the number of a node */
+/**
+ * Parses the number of a node.
+ *
+ * @throws UsageError if the text is not the number of a node
+ */
 export function parseNode(text: string): NodeId {
   const node = Number(text);
   if (Number.isInteger(node) && node >= 1) return node;
   throw new UsageError(`'${text}' is not the number of a node. Write a number from 1, such as 3.`);
 }
 
-/** @throws UsageError if the text is not a host:port address */
+/**
+ * Checks that a text is a host:port address.
+ *
+ * @throws UsageError if the text is not a host:port address
+ */
 export function parseAddress(text: string): string {
   const port = Number(/^[^\s/:][^\s/]*:(\d{1,5})$/.exec(text)?.[1] ?? 0);
   if (port >= 1 && port <= 65_535) return text;

@@ -21,7 +21,11 @@ export function findJepsenModel(file: string): string | undefined {
   return WORKLOADS.find((name) => name === workload);
 }
 
-/** @throws ArgumentError if a test of transactions asked for a level that splitbrain lacks */
+/**
+ * Returns the consistency that the Jepsen test beside a history asked for, if any.
+ *
+ * @throws ArgumentError if a test of transactions asked for a level that splitbrain lacks
+ */
 export function findJepsenConsistency(file: string): Consistency | undefined {
   const { workload = '', levels } = readTest(file);
   // Other workloads have this option too, and ignore it.

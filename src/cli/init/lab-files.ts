@@ -90,6 +90,7 @@ export function listLabFiles(raftFolder: string): Files {
   return files.set('main.go', formatMain(module.name, toImport(raft)));
 }
 
+/** The Go module that a lab is part of. */
 interface GoModule {
   readonly root: string;
   readonly name: string;

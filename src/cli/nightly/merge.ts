@@ -9,6 +9,7 @@ import { tellGitHub } from './github.ts';
 import { NightView } from './night-view.ts';
 import { readStore } from './store.ts';
 
+/** The arguments of `nightly merge`. */
 interface MergeArguments {
   readonly folders: readonly string[];
   readonly system?: string | undefined;

@@ -27,7 +27,11 @@ export function watchNpm(onEnd: () => void): { readonly stop: () => void } {
   return { stop: () => clearInterval(timer) };
 }
 
-/** @param script the command that npm runs; undefined if npm did not start this process */
+/**
+ * Whether an npm script runs splitbrain in the foreground, so that npm waits for it.
+ *
+ * @param script the command that npm runs; undefined if npm did not start this process
+ */
 export function isWaitingNpm(script: string | undefined): boolean {
   return script !== undefined && RUNS_SPLITBRAIN.test(script) && !IN_BACKGROUND.test(script);
 }

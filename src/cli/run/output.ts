@@ -9,7 +9,11 @@ import type { PlannedRun } from '../../run/plan/plan.ts';
 import type { RunOutcome } from '../../run/run.ts';
 import { print, printLine } from '../terminal/print.ts';
 
-/** @param store how to call the store, as in `the bundled store` */
+/**
+ * The lines that say what a run will do, before it starts.
+ *
+ * @param store how to call the store, as in `the bundled store`
+ */
 export function describePlan(config: RunConfig, store: string): readonly string[] {
   const {
     seed,
@@ -78,6 +82,7 @@ export interface SeedResult {
   readonly report: string;
 }
 
+/** Prints the verdict of one of many seeds. */
 export function printSeed({ seed, outcome, report }: SeedResult): void {
   const { verdict, rounds, findings = [], reasons } = outcome.verdict;
   // Faults at given times make one round, which always happens.

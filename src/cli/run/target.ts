@@ -87,12 +87,17 @@ export type TargetArguments = Omit<Flags<typeof TARGET_OPTIONS>, 'set'> & {
 };
 export type StoreArguments = Flags<typeof STORE_OPTIONS>;
 
+/** The system that a command tests, with its settings. */
 export interface TestedStore {
   readonly system: System;
   readonly settings: Settings;
 }
 
-/** @throws UsageError if the options do not fit the store */
+/**
+ * Chooses the system and its settings from a command's flags.
+ *
+ * @throws UsageError if the options do not fit the store
+ */
 export async function chooseTarget(
   given: TargetArguments & StoreArguments & Pick<RunNeeds, 'workload' | 'consistency'>,
 ): Promise<TestedStore> {

@@ -14,6 +14,7 @@ export interface DockerRuns {
   historyLines(seed: number): number;
 }
 
+/** Gives a test file a results folder for runs in containers, and removes it afterwards. */
 export function dockerRuns(): DockerRuns {
   const results = join(tmpdir(), `splitbrain-${randomUUID().slice(0, 6)}`);
   // A hook creates the folder, because no hook would remove it if all tests are skipped.

@@ -25,6 +25,7 @@ export async function importImages(...images: readonly string[]): Promise<void> 
   await execa('import-images', images);
 }
 
+/** A namespace that one test has for itself. */
 export interface TestNamespace {
   readonly name: string;
   /** Runs kubectl in this namespace with all rights, and returns what it printed. */

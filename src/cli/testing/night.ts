@@ -24,7 +24,11 @@ export interface StartedNight extends Started {
   finish(): Promise<Ended>;
 }
 
-/** @param cores a night keeps that many busy while the test waits, at the cost of all other tests */
+/**
+ * Starts `splitbrain nightly` with a clock that the test controls.
+ *
+ * @param cores a night keeps that many busy while the test waits, at the cost of all other tests
+ */
 export function startNight(results: string, args: readonly string[], cores = 1): StartedNight {
   const options = ['--budget', '1h', '--results', results];
   const imports = ['--import', JUMP_ON_SIGNAL, '--import', setCores(cores)];

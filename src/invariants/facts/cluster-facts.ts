@@ -15,11 +15,13 @@ const MAX_TERMS = 2 ** 20;
 /** Whether a new leader's log may have this entry. It is true if the events do not show that. */
 type MayHave = (entry: LogEnd) => boolean;
 
+/** The event in which a node won a term, and what its log may have held then. */
 interface Election {
   readonly line: TraceLine;
   readonly mayHave: MayHave;
 }
 
+/** An entry that a leader has committed, with all that is needed to count its copies. */
 interface LeaderCommit {
   readonly line: TraceLine;
   readonly index: number;

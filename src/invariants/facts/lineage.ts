@@ -1,5 +1,6 @@
 import { findLogEnd, type Line, type LogEnd } from '../events.ts';
 
+/** The leader of one term, and the log that it started with. */
 export interface Leader {
   readonly line: Line<'role'>;
   /** The end of its log before the first entry of its own term; null if that is unknown. */

@@ -2,12 +2,14 @@ import type { TraceLine } from '../events.ts';
 import type { Findings } from '../finding.ts';
 import type { TracedEntry } from '../replay/traced-log.ts';
 
+/** The state that a node reported for a snapshot. */
 interface SnapshotState {
   readonly index: number;
   readonly stateHash: string;
   readonly line: TraceLine;
 }
 
+/** The last entry that a snapshot claims to include. */
 interface SnapshotLabel {
   readonly index: number;
   readonly lastTerm: number;

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../base/network.ts';
 import type { LogEnd } from '../events.ts';
 
+/** The node that leads a term, and the log that it started with. */
 interface Leader {
   readonly id: NodeId;
   /** The end of its log before its own entries; null if that is unknown. */

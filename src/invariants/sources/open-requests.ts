@@ -13,6 +13,7 @@ export interface OpenRequest {
   readonly isUnderstood: boolean;
 }
 
+/** The requests that wait for a reply under one message id. */
 interface Slot extends OpenRequest {
   /** How many replies are still due. A faulty network delivers a request twice. */
   count: number;

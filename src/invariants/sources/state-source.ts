@@ -40,7 +40,11 @@ export function parseStateLine(
   }
 }
 
-/** @returns a string that says what is wrong with the object, if something is */
+/**
+ * Reads the Raft state that a node has printed.
+ *
+ * @returns a string that says what is wrong with the object, if something is
+ */
 export function readState(
   given: unknown,
   findNode: (name: string | number) => NodeId | undefined,

@@ -43,6 +43,7 @@ const CIRCUMSTANCES: Readonly<Record<string, (state: NodeState, line: TraceLine)
  */
 const MAX_CHANCE = 0.01;
 
+/** How many cases there were, and in how many of them a node did the wrong thing. */
 interface Count {
   all: number;
   wrong: number;

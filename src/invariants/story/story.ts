@@ -133,6 +133,7 @@ function statesAt(traces: Iterable<NodeTrace>, story: readonly Told[], names: No
   return states;
 }
 
+/** An event of the story, in words. */
 interface Told {
   readonly line: TraceLine;
   readonly text: string;

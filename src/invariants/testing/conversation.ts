@@ -71,6 +71,7 @@ export class Script {
   }
 }
 
+/** How a scripted Raft words its messages. */
 export interface Program {
   readonly spell?: Spelling;
   readonly names?: RaftNames;

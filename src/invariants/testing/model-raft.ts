@@ -4,6 +4,7 @@ import type { RaftState } from '../sources/state-source.ts';
 
 type Body = Readonly<Record<string, unknown>>;
 
+/** A message between two nodes of the model. */
 interface Message {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -34,6 +35,7 @@ const HABITS = [
 /** Ways in which correct Rafts differ. */
 type Habit = (typeof HABITS)[number];
 
+/** What a node of the model keeps on its disk. */
 interface Saved {
   readonly term: number;
   readonly votedFor: NodeId | null;

@@ -14,6 +14,7 @@ export interface DamageContext extends Pick<Clients, 'measureService'> {
   readonly stop: StopSignal;
 }
 
+/** How a node's files are to be damaged. */
 interface DamageOrder {
   readonly how?: DamageWay | undefined;
   readonly file?: string | undefined;

@@ -3,6 +3,7 @@ import type { Cluster, Link, Loss } from '../../contract/system.ts';
 import { listStreams, type Stream, streamName } from '../targets/links.ts';
 import { Overlaps } from './overlaps.ts';
 
+/** How links heal after a fault that stopped their traffic. */
 interface Stop {
   /**
    * When a link heals, each of its connections carries data again after a random part of this time.

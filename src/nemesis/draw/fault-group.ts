@@ -13,6 +13,7 @@ export interface FaultGroup extends Span {
   readonly keepsTimes?: boolean;
 }
 
+/** One fault of a group, and its share of the group's time. */
 export interface Part {
   readonly body: Body;
   /** When it begins and ends, as shares of the group's time. Default: it lasts all of the time. */
@@ -44,7 +45,11 @@ export function listDrawnNodes(
   return FAULT_TYPES[kind].drawing.needsReplicas ? listReplicas(system ?? {}, nodes) : nodes;
 }
 
-/** @param chooseSpan how long a fault lasts if its kind does not define that */
+/**
+ * Creates what draws the faults of one kind.
+ *
+ * @param chooseSpan how long a fault lasts if its kind does not define that
+ */
 export function faultSourceFor(
   kind: FaultKind,
   random: Random,

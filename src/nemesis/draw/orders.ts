@@ -23,6 +23,7 @@ const MOVE_PERCENT = 50;
 /** The percentage of moved removals that are aimed at the other side of the partition. */
 const FAR_SIDE_PERCENT = 60;
 
+/** The part of a run for which leader transfers and changes of members are drawn. */
 interface OrdersPhase extends Phase, DrawContext {
   readonly kinds: readonly FaultKind[];
 }

@@ -5,7 +5,7 @@ import { nodesPhrase, resolve, type Target } from '../targets/target.ts';
 import type { FaultType, Timed } from './fault-type.ts';
 import { target } from './fields.ts';
 
-/** @internal */
+/** Kills nodes at rare moments, such as right after an election. @internal */
 export interface AmbushFault extends Timed {
   readonly kind: 'ambush';
   readonly target: Target;

@@ -4,7 +4,7 @@ import type { FaultType, Timed } from './fault-type.ts';
 import { target } from './fields.ts';
 import { planOutage } from './outage.ts';
 
-/** @internal */
+/** Kills the process of a node, and starts it again later. @internal */
 export interface CrashFault extends Timed {
   readonly kind: 'crash';
   readonly target: Target;

@@ -74,6 +74,7 @@ export interface Timed {
   readonly isOpenEnded?: boolean;
 }
 
+/** What the faults of all kinds have in common. */
 interface AnyFault extends Timed {
   readonly kind: string;
 }

@@ -60,6 +60,7 @@ export function hasRestarted(node: NodeId, before: Snapshot, now: Snapshot): boo
   return born !== undefined && reborn !== undefined && reborn > born;
 }
 
+/** Measures whether nodes that were taken down really went down. */
 export function outageEffect(
   running: readonly NodeId[],
   before: Snapshot,

@@ -12,7 +12,7 @@ import {
 } from './fault-type.ts';
 import { target } from './fields.ts';
 
-/** @internal */
+/** Freezes the process of a node. @internal */
 export interface PauseFault extends Timed {
   readonly kind: 'pause';
   readonly target: Target;

@@ -4,7 +4,7 @@ import type { FaultType, Timed } from './fault-type.ts';
 import { target } from './fields.ts';
 import { planOutage } from './outage.ts';
 
-/** @internal */
+/** Kills a node, which also loses what it had not synced. @internal */
 export interface PowerCutFault extends Timed {
   readonly kind: 'power-cut';
   readonly target: Target;

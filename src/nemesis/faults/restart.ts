@@ -6,7 +6,7 @@ import { drawLeaderOrNode, type FaultType, type Timed } from './fault-type.ts';
 import { target } from './fields.ts';
 import { areBack, outageEffect } from './outage.ts';
 
-/** @internal */
+/** Shuts a node down in an orderly way, and starts it again. @internal */
 export interface RestartFault extends Timed {
   readonly kind: 'restart';
   readonly target: Target;

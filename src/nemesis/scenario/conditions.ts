@@ -6,6 +6,7 @@ import { stableConfiguration } from '../changes/roster.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import type { StopSignal } from '../wait.ts';
 
+/** A state of the cluster that a scenario can wait for or expect. */
 interface Condition {
   /** What a system must report. */
   readonly evidence: readonly Evidence[];

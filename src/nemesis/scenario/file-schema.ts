@@ -105,6 +105,7 @@ type ScenarioFile = z.output<typeof scenarioFile>;
 /** The keys that say what a step does. A step has at most one of them. */
 export const ACTION_KEYS: readonly string[] = [...faultKinds, 'heal', 'clients', 'repeat'];
 
+/** Converts the contents of a scenario file to a scenario. */
 export function toScenario(file: ScenarioFile): Scenario {
   const { every, steps, run, 'follow-cluster': followsCluster, ...rest } = file;
   return {
@@ -228,11 +229,13 @@ export function scenarioSchema(): object {
   };
 }
 
+/** The parts of the JSON Schema of scenario files that we amend. */
 interface FileSchema {
   readonly $defs: { readonly step: { readonly properties: Record<string, FieldsSchema> } };
   readonly properties: { readonly expect: { readonly items: object } };
 }
 
+/** The JSON Schema of one kind of step. */
 interface FieldsSchema {
   readonly properties?: Readonly<Record<string, object>>;
   readonly [key: string]: unknown;

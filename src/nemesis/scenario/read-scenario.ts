@@ -76,6 +76,7 @@ function isWord(value: string): boolean {
   return linkEnd.safeParse(value).success || generalConditions.some((each) => each === value);
 }
 
+/** Something in a scenario file that has steps, which may have steps of their own. */
 interface FileSteps {
   readonly steps?: readonly (object & FileSteps)[];
 }

@@ -11,6 +11,7 @@ import type { FaultAction, HealAction } from './scenario.ts';
 /** In a shorter time, even a link in use may carry no message that could be counted. */
 const CERTAIN_NS = NS_PER_S;
 
+/** What the faults of one round need from their run. */
 export interface RoundFaultsContext extends Omit<FaultContext, 'oldLeader'> {
   readonly startNs: number;
   /** Called with each background task. */

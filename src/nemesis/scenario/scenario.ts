@@ -92,7 +92,7 @@ export interface FaultAction {
   readonly fault: Body;
 }
 
-/** @internal */
+/** The step that ends faults. @internal */
 export interface HealAction {
   readonly type: 'heal';
   /** A kind of fault, the id of one, or `all`. */

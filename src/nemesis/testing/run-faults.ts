@@ -11,6 +11,7 @@ export const PHASE_MS = 20_000;
 
 type TimedNote = NemesisNote['value'] & { readonly atMs: number };
 
+/** What a test's faults did to its cluster. */
 interface FaultsRun {
   readonly cluster: FlawedCluster;
   /** The last record of each fault. */
@@ -22,6 +23,7 @@ interface FaultsRun {
   readonly only: FaultRecord;
 }
 
+/** The cluster on which a test runs its faults, and for how long. */
 interface Setup extends WithRoles {
   readonly flaws?: Flaws;
   readonly endMs?: number;

@@ -7,6 +7,7 @@ import { type Claim, conditionsOf } from './claim.ts';
 /** Whether the runs so far have shown that a claim holds. */
 export type ClaimState = 'upheld' | 'refuted' | 'not shown';
 
+/** What all nights together show about one claim. */
 export interface ClaimStatus {
   readonly claim: Claim;
   readonly state: ClaimState;
@@ -86,6 +87,7 @@ function partsOf(
   ];
 }
 
+/** One kind of evidence that a claim needs, and how much of it there is. */
 interface Part {
   readonly progress: number;
   readonly text: string;

@@ -14,6 +14,7 @@ import { attemptRun, type RunRequest } from '../../run/run.ts';
 import { cleanKilledRun } from '../../runtimes/containers/leftovers/clean.ts';
 import type { RunResult } from '../records.ts';
 
+/** A run of a night that writes its records to a folder. */
 export interface FolderRequest
   extends PlannedRun,
     Pick<RunRequest, 'command' | 'target' | 'stop' | 'onProgress' | 'onCluster'> {
@@ -61,6 +62,7 @@ function dropTraces(folder: string): void {
   writeFileSync(join(nodes, 'README'), note);
 }
 
+/** Reduces a run's verdict to what a night keeps of it. */
 export function summarizeRun(file: VerdictFile, durationMs: number, run: string | null): RunResult {
   const { verdict, sentence, summary, check, effects, withoutServiceMs = 0 } = file;
   const faults = Object.entries(effects).map(([kind, { effective }]) => [kind, effective]);

@@ -23,6 +23,7 @@ const SIM_LIMIT_MINUTES = 10;
 /** How soon runs in the simulator end when the night is stopped. */
 const STOP_INTERVAL_MS = 100;
 
+/** What a night needs to make its runs. */
 export interface RunnerRequest extends Pick<RunRequest, 'stop' | 'onCluster'> {
   /** The store under test, in each runtime where it can run. The first one has most runs. */
   readonly systems: readonly [System, ...System[]];

@@ -5,6 +5,7 @@ import { readNightFolder, readNightFolders, type StoredNight, saveNight } from '
 
 const POLL_MS = 1000;
 
+/** The Kubernetes Job whose pods share one night. */
 export interface JobOfShards {
   readonly results: string;
   /** Its uid. A name can be used again. */

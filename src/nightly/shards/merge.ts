@@ -22,6 +22,7 @@ import { isNightOf, recordStore, type StoreIdentity } from '../store-identity.ts
 
 import { sumOf } from '../tally.ts';
 
+/** The shards to merge into one night, and the claims that they tested. */
 export interface MergeRequest {
   readonly results: string;
   /** The folders of the shards, or folders that contain them. */

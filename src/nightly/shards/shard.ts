@@ -16,7 +16,11 @@ export const MAX_SHARDS = 9999;
 const ALONE: Shard = { index: 1, count: 1 };
 const SEEDS = 2 ** 32;
 
-/** @throws UsageError if it is not like `2/8` */
+/**
+ * Parses a shard, such as `2/4`.
+ *
+ * @throws UsageError if it is not like `2/8`
+ */
 export function parseShard(text: string): Shard {
   const [, index, count] = (/^(\d{1,4})\/(\d{1,4})$/.exec(text) ?? []).map(Number);
   if (index !== undefined && count !== undefined && index >= 1 && index <= count) {

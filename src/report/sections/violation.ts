@@ -64,6 +64,7 @@ export interface Names {
   readonly areEvents?: boolean;
 }
 
+/** How the section words the operation that failed. */
 interface Wording extends Names {
   /** The operation broke a guarantee, has no place in any order, or only stopped the search. */
   readonly claim: 'guarantee' | 'no order' | 'stuck';

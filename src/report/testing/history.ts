@@ -17,6 +17,7 @@ export interface HistoryShape {
   readonly keyName?: (number: number) => string;
 }
 
+/** One client of a generated history. */
 interface Client {
   process: number;
   freeAtNs: number;

@@ -15,6 +15,7 @@ const FINAL_MS = 30_000;
 /** They take at least so many timeouts of an operation. */
 const FINAL_TIMEOUTS = 15;
 
+/** What the final operations of a run need, after all faults have healed. */
 export interface FinalOptions {
   readonly cluster: Cluster;
   readonly system: SystemRecord;
@@ -34,6 +35,7 @@ export interface FinalOptions {
 /** All faults have healed by then, so a node that works answers long before this. */
 const ANSWER_MS = 10_000;
 
+/** Operations to send to some nodes, and the clients that send them. */
 interface AskOptions {
   readonly system: SystemRecord;
   readonly cluster: Cluster;

@@ -21,6 +21,7 @@ const READ_MS = 3000;
 const MAX_UNREAD = 3;
 const MAX_ERRORS = 3;
 
+/** What is needed to read all keys from each node. */
 export interface EachNodeOptions {
   readonly cluster: Cluster;
   readonly system: SystemRecord;

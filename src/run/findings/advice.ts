@@ -128,12 +128,14 @@ export function findMissedWrite(
     .findLast((answer) => !reads.includes(answer.f) && !hasValue(wrong, writtenBy(answer)));
 }
 
+/** How advice names moments and nodes. */
 interface Wording {
   /** Default: seconds. */
   readonly momentOf?: (ns: number) => string;
   readonly nodeNames?: readonly string[] | undefined;
 }
 
+/** The wrong answer whose cause is looked for, and the history around it. */
 interface Search extends Wording {
   readonly history: readonly HistoryEvent[];
   readonly wrong: HistoryEvent;

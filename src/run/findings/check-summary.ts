@@ -58,6 +58,8 @@ export interface CheckSummary {
 }
 
 /**
+ * Reduces the checker's result to what a verdict keeps of it.
+ *
  * @param answeredAt when an operation was answered, by its id
  * @param isOfRun whether a run recorded the history. Then its reader needs no advice on recording
  */

@@ -106,6 +106,7 @@ export interface TimeoutsFinding {
   readonly phase?: 'warm-up';
 }
 
+/** The fields of a check's summary that a finding is worded from. */
 interface PartialCheck extends Promised {
   readonly verdict: string;
   readonly operations: number;

@@ -40,6 +40,7 @@ export interface PromiseWords {
   describeOthers(count: number): string;
 }
 
+/** The words for what a store promised: linearizability, a consistency or a guarantee. */
 export function describePromise(promised: Promised | null): PromiseWords {
   const { model = '', consistency, guarantee } = promised ?? {};
   if (guarantee !== undefined) {

@@ -77,7 +77,11 @@ export function pickOptions(config: RunConfig): PickedOptions & { readonly nodes
   return { ...(Object.fromEntries(picked) as PickedOptions), nodes: config.nodes.length };
 }
 
-/** @param clockDriftPpm the largest clock drift in the run */
+/**
+ * What a run's records keep about its system.
+ *
+ * @param clockDriftPpm the largest clock drift in the run
+ */
 export function recordOf(system: System, settings: Settings, clockDriftPpm: number): SystemRecord {
   const settingsNotes = system.explainSettings?.(settings, clockDriftPpm);
   const { impossibleErrors, nodeNames, roles } = system;

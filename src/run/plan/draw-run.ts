@@ -27,6 +27,7 @@ export interface FixedOptions extends RunNeeds {
   readonly scenario: Scenario | undefined;
 }
 
+/** All that the seed has decided about a run. */
 export interface DrawnRun
   extends Pick<
     RunConfig,

@@ -82,6 +82,7 @@ export function writeJson(file: string, value: unknown): void {
   writeWhole(file, `${JSON.stringify(value, null, 2)}\n`);
 }
 
+/** Replaces a file in one step, so that a killed process never leaves half of it. */
 export function writeWhole(file: string, text: string): void {
   const temporary = `${file}.tmp`;
   try {
@@ -106,7 +107,11 @@ export function dropNodeData(nodesFolder: string): void {
   for (const name of copies) rmSync(join(nodesFolder, name), { recursive: true });
 }
 
-/** @throws UsageError if the folder has no readable `run.json` */
+/**
+ * Reads what a run's folder says about its configuration.
+ *
+ * @throws UsageError if the folder has no readable `run.json`
+ */
 export function readRunFile(folder: string): RunFile {
   const file = join(folder, RUN_FILES.run);
   const run = readOwnFile(file, 'config') as RunFile;

@@ -12,6 +12,7 @@ interface JunitProblem {
   readonly details?: string;
 }
 
+/** One test case of a JUnit file. */
 export interface JunitCase {
   readonly className: string;
   readonly name: string;

@@ -29,7 +29,11 @@ export function hashHistory(folder: string): string {
     .digest('hex');
 }
 
-/** @throws UsageError unless these are the operations that the run had, or it had none */
+/**
+ * Refuses to check a run with other operations than those that it was recorded with.
+ *
+ * @throws UsageError unless these are the operations that the run had, or it had none
+ */
 export function requireSameOperations(
   folder: string,
   { operations }: RunFile,

@@ -44,6 +44,7 @@ export type Verdict = 'valid' | 'violation' | 'inconclusive' | 'error';
 
 export type PhaseName = 'warm-up' | 'faults' | 'healed' | 'final';
 
+/** One phase of a run: when it was, and how its operations ended. */
 export interface PhaseRecord {
   readonly name: PhaseName;
   readonly startNs: number;
@@ -109,7 +110,7 @@ export interface RestartRecord {
   readonly endNs: number;
 }
 
-/** @internal */
+/** One observation of a node's clocks. @internal */
 export interface ClockRecord {
   readonly atNs: number;
   readonly node: number;

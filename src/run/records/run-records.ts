@@ -97,6 +97,7 @@ export async function concludeFolder(
   return writeVerdict(folder, await readRecords(folder, findSystem, own));
 }
 
+/** Judges the records of a run, and saves the verdict in its folder. */
 export function writeVerdict(folder: string, records: RunRecords): VerdictFile {
   let verdict = conclude(records);
   const { history, ownOperations } = records;

@@ -37,6 +37,7 @@ export interface ShrunkOutcome extends RunOutcome {
   readonly shrunk: ShrunkFile;
 }
 
+/** A finished run to shrink, and where to report the progress. */
 export interface ShrinkRunRequest extends Pick<RunRequest, 'startedAt'> {
   readonly folder: string;
   readonly plan: PlannedRun;

@@ -30,6 +30,7 @@ export interface FailedRun {
   readonly verdict: VerdictFile;
 }
 
+/** A failed run, and the means to try simpler ones. */
 export interface ShrinkRequest {
   readonly plan: PlannedRun;
   /** That of the run, which is a violation. */

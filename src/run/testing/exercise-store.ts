@@ -30,6 +30,7 @@ export function exerciseStore(isCounter: boolean, flaw: Flaw = (answer) => answe
   return { ...system, workloads };
 }
 
+/** The data of a toy set or counter, with the time of each add. */
 class Data {
   readonly #clock: Clock;
   readonly #isCounter: boolean;

@@ -13,6 +13,7 @@ import type { RunRecords } from '../records/records.ts';
 
 export type CheckLimits = Pick<CheckOptions, 'timeLimitMs' | 'memoryLimitBytes'>;
 
+/** What the checker made of a run's history. */
 interface CheckedRun {
   /** Every violation, earliest first. Null if the history is empty or was refused. */
   readonly check: CheckSummary | null;
@@ -22,6 +23,7 @@ interface CheckedRun {
   readonly isMistake?: boolean;
 }
 
+/** Checks the history of a run against what its workload promises. */
 export function checkHistory(
   { run, history, ownOperations: own }: RunRecords,
   { guarantee }: WorkloadTraits,

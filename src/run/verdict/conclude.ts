@@ -247,6 +247,7 @@ function leadersSeen(
   return leaders.map((leader) => ({ ...leader, term: null }));
 }
 
+/** What the nodes' traces show: broken rules, situations, and the story of a failure. */
 interface ReadTraces extends Explanation {
   readonly invariants: InvariantsRecord | null;
   readonly situations?: Situations | undefined;

@@ -41,12 +41,14 @@ export interface Contradiction extends CheckedAnswers {
   readonly staleRead: WrongRead | null;
 }
 
+/** What led to a violation, as far as the records show it. */
 export interface Explanation {
   readonly story: readonly StoryLine[];
   readonly clues: readonly ClueLine[];
   readonly advice: Advice | null;
 }
 
+/** Finds the operations that contradict each other, and what happened around them. */
 export function findContradiction(
   { run, history }: RunRecords,
   checked: CheckedAnswers,

@@ -3,6 +3,7 @@ import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { getFaultType } from '../../nemesis/faults/list.ts';
 import type { RestartRecord } from '../records/results.ts';
 
+/** A node that did not start again after a fault. */
 interface FailedRestart {
   readonly node: number;
   readonly message: string;

@@ -49,6 +49,7 @@ export function rolesOf(observations: readonly Observation[]): NodeRoles {
   });
 }
 
+/** The records that show whether the store served after all faults had healed. */
 export interface ServiceRecords {
   readonly history: readonly HistoryEvent[];
   readonly phases: readonly PhaseRecord[];

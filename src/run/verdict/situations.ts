@@ -3,6 +3,7 @@ import type { Situations } from '../../contract/situations.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import type { LeaderRecord } from '../records/results.ts';
 
+/** The records from which situations around leaders are counted. */
 interface LeaderRecords {
   readonly history: readonly HistoryEvent[];
   readonly reads: readonly string[];

@@ -66,6 +66,7 @@ export function explainCutOffRead(
   return `${reader} was cut off from a majority from before ${writer} took the write until it answered the read. So ${reader} probably answered from an old copy. How does a node make sure that it still leads, and has applied everything, before it answers?`;
 }
 
+/** What is needed to tell whether a node was cut off when it answered. */
 interface CutOffContext {
   readonly faults: readonly FaultRecord[];
   readonly reads: readonly string[];

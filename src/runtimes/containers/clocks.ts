@@ -22,6 +22,7 @@ const SKEW_TIMEOUT_MS = 1000;
 /** Long enough, because even idle servers ask for the time several times a second. */
 const FIRST_ANSWER_TIMEOUT_MS = 5000;
 
+/** What the library that skews a node's clocks has written about itself. */
 interface ClockFile extends NodeClocks {
   readonly hasAsked: boolean;
   /** Whether it has asked since the last change. */

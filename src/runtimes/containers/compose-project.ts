@@ -22,6 +22,7 @@ export interface ComposeProject {
   readonly trace?: NodeTrace;
 }
 
+/** Where a node in a container writes its trace. */
 export interface NodeTrace {
   /**
    * A file in the node's container. Its folder becomes a volume of its own, which no power cut

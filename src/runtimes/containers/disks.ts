@@ -16,6 +16,7 @@ const MOUNT_OPTIONS = `commit=${COMMIT_S}`;
 /** What it takes to create block devices, to mount them, and to open the folders of any user. */
 const CAPABILITIES = ['SYS_ADMIN', 'MKNOD', 'DAC_OVERRIDE'];
 
+/** What is needed to create disks that can lose power. */
 export interface DiskOptions {
   /** Has the programs that make file systems. */
   readonly image: string;
@@ -28,6 +29,7 @@ export interface NodeVolume {
   readonly volume: string;
 }
 
+/** A node's volume, and the loop device that holds it. */
 interface Disk extends NodeVolume {
   /** Such as `/dev/loop3`. */
   readonly device: string;

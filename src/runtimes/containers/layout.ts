@@ -17,6 +17,7 @@ export interface Route {
   readonly proxyPort: number;
 }
 
+/** The route from one node to a port of another, through Toxiproxy. */
 export interface PeerRoute extends Route {
   readonly from: NodeId;
 }
@@ -42,6 +43,7 @@ export interface ClusterLayout extends Layout {
   readonly trace: NodeTrace | null;
 }
 
+/** Plans all routes of a cluster: between nodes, from clients, and for observation. */
 export function planCluster(
   project: Omit<ComposeProject, 'name' | 'composeFile'>,
   config: Pick<ClusterConfig, 'runId' | 'nodes' | 'clients' | 'clockProfiles' | 'powerCuts'>,

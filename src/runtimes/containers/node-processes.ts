@@ -21,6 +21,7 @@ export interface Exit {
   readonly isOutOfMemory: boolean;
 }
 
+/** What is known about the process of one node. */
 interface NodeProcess {
   state: ContainerState;
   starts: number;
@@ -146,6 +147,7 @@ export class NodeProcesses {
 
 const EVENT_KINDS = ['start', 'die', 'oom', 'pause', 'unpause'] as const;
 
+/** An event that Docker reports for a container. */
 interface ContainerEvent {
   readonly kind: (typeof EVENT_KINDS)[number];
   readonly container: string;

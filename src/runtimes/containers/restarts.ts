@@ -24,6 +24,7 @@ const POLL_MS = 50;
 /** The pause before a service with a restart policy is started again. */
 const RETRY_MS = 500;
 
+/** What is needed to restart nodes as Docker's restart policy would. */
 export interface RestartsOptions {
   readonly clock: Pick<Clock, 'nowNs' | 'sleep'>;
   /** Service names by node. */

@@ -44,6 +44,7 @@ export async function saveNodes(layout: ClusterLayout, folder: string): Promise<
   );
 }
 
+/** A container whose log is saved under the name of its service. */
 interface ServiceContainer {
   readonly service: string;
   readonly container: string;

@@ -36,6 +36,7 @@ const POLL_MS = 100;
 /** After this time, the user is told which nodes have not answered yet. */
 const DELAY_MS = 5000;
 
+/** What is needed to start a cluster in containers. */
 export interface ClusterParts extends ProjectParts {
   readonly clock: Clock;
   readonly containers: Containers;
@@ -44,6 +45,7 @@ export interface ClusterParts extends ProjectParts {
   readonly offered: OfferedRequests;
 }
 
+/** How the start of a cluster reports to its owner. */
 export interface StartHooks {
   /** Aborts the start. */
   readonly signal: AbortSignal;
@@ -57,6 +59,7 @@ export interface StartHooks {
   readonly onDelay: (reason: string) => void;
 }
 
+/** The parts of a cluster that exist once it has started. */
 export interface RunningCluster extends Network {
   readonly observer: Observer;
   readonly portWatch: PortWatch;
@@ -163,6 +166,7 @@ function controlAddresses(
   );
 }
 
+/** What is watched while nodes start. */
 interface StartingNodes {
   readonly services: ReadonlyMap<NodeId, string>;
   readonly definition: Pick<ComposeProject, 'port' | 'roles' | 'timeouts'>;

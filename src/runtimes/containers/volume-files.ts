@@ -13,6 +13,7 @@ const BLOCK_BYTES = 512;
 /** Where the helper mounts the volumes, each under the path that it has in the node. */
 const ROOT = '/disk';
 
+/** A mount, as `docker inspect` prints it. */
 interface Mount {
   readonly Type: string;
   readonly Name?: string;

@@ -27,6 +27,7 @@ function connectUnwatched(host: string, port: number): Socket {
   return Reflect.apply(connect, new Socket(), [{ host, port }]).setNoDelay();
 }
 
+/** What is needed to use one pod as a node. */
 export interface PodNodeOptions {
   readonly kubectl: Kubectl;
   readonly store: KubernetesStore;

@@ -44,7 +44,11 @@ export function makeLabelCommand({ context, namespace }: Kubectl): string {
   return `kubectl --context ${context} label namespace ${namespace} ${LABEL.name}=${LABEL.value}`;
 }
 
-/** @throws UsageError unless the namespace exists, and the user has allowed tests in it */
+/**
+ * Refuses a namespace that is not labelled as open to faults.
+ *
+ * @throws UsageError unless the namespace exists, and the user has allowed tests in it
+ */
 export async function requireLabel(kubectl: Kubectl): Promise<void> {
   const { context, namespace } = kubectl;
   const found = await kubectl.find<Pick<Pod, 'metadata'>>(`/api/v1/namespaces/${namespace}`);
@@ -58,7 +62,11 @@ export async function requireLabel(kubectl: Kubectl): Promise<void> {
   );
 }
 
-/** @throws UsageError if one does not exist */
+/**
+ * Reads the pods with these names.
+ *
+ * @throws UsageError if one does not exist
+ */
 export async function findPods(
   kubectl: Pick<Kubectl, 'context' | 'namespace' | 'path' | 'request'>,
   names: readonly string[],
@@ -78,7 +86,11 @@ export async function findPods(
   });
 }
 
-/** @param pods those of nodes 1, 2, and so on */
+/**
+ * Finds what makes it unsafe or impossible to inject each kind of fault into these pods.
+ *
+ * @param pods those of nodes 1, 2, and so on
+ */
 export async function findObstacles(
   kubectl: Pick<Kubectl, 'find' | 'path'>,
   store: Pick<KubernetesStore, 'port' | 'roles'> & {
@@ -198,6 +210,7 @@ function whyNotDeleted(
   return null;
 }
 
+/** A right in the namespace that some runs need. */
 interface Right {
   readonly verb: string;
   readonly resource: string;

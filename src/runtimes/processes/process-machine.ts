@@ -13,6 +13,7 @@ import {
 import type { ProcessGuard } from './process-guard.ts';
 import { DATA_VARIABLE, signalProgram } from './signal-program.ts';
 
+/** The program that one node runs as a process, and its surroundings. */
 export interface ProcessMachineOptions {
   /** A command for the shell. */
   readonly command: string;

@@ -29,6 +29,7 @@ export interface NodeProbe {
   readClocks?(node: NodeId): Promise<NodeClocks | null>;
 }
 
+/** What is needed to observe the nodes of a cluster. */
 export interface ObserverOptions {
   readonly clock: Clock;
   readonly definition: WithRoles & { readonly port: number };

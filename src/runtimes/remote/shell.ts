@@ -3,6 +3,7 @@ import { HarnessError } from '../../base/errors.ts';
 
 const COMMAND_TIMEOUT_MS = 20_000;
 
+/** A script that the shell has not finished yet. */
 interface Waiting {
   readonly resolve: (output: string) => void;
   readonly reject: (error: HarnessError) => void;

@@ -15,6 +15,7 @@ export interface Traffic {
 
 export const LIST_TRAFFIC: string = `nft --json list counters table ${TABLE}`;
 
+/** The JSON in which `nft` lists its counters. */
 interface Listed {
   readonly nftables: readonly {
     readonly counter?: { readonly name: string; readonly packets: number };

@@ -55,6 +55,7 @@ const VOTER = { delayUs: 300, downMs: { from: 20, to: 40 }, reconnectMs: { from:
 /** Then the next node can be hit. Meanwhile, a new leader can do its work. */
 const PAUSE_MS = { from: 300, to: 1500 };
 
+/** What an ambush can do to the cluster. */
 interface Machines {
   /** @returns false if the node is down, so that nothing was done */
   crash(node: NodeId, losesUnsynced: boolean): boolean;

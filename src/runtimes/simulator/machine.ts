@@ -41,7 +41,11 @@ export function exitWithCode(code: number): ProgramExit {
   return { what: `exited with code ${code}`, code, mayBeMachine: code === KILLED_CODE };
 }
 
-/** @param when a phrase such as `while it was starting again` */
+/**
+ * Says how a program ended.
+ *
+ * @param when a phrase such as `while it was starting again`
+ */
 export function describeExit({ what, detail }: ProgramExit, when?: string): string {
   const event = when === undefined ? what : `${what} ${when}`;
   return detail === undefined ? event : `${event}: ${detail}`;

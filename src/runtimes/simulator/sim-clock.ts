@@ -2,6 +2,7 @@ import type { Timer } from '../../base/clock.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Timeline } from './timeline.ts';
 
+/** A timer on a node's clock. It is scheduled again when the clock's rate changes. */
 interface SimTimer {
   /** Due time on the node's monotonic clock. */
   readonly dueMs: number;

@@ -6,6 +6,7 @@ import type { DiskMoment } from './ambush.ts';
 import { DiskContent, type SimFile } from './disk-content.ts';
 import type { DiskState } from './probes.ts';
 
+/** Some consecutive bytes of a file. */
 export interface Range {
   readonly from: number;
   readonly to: number;
@@ -35,12 +36,14 @@ export type DiskOperation =
   | 'sync'
   | 'sync directory';
 
+/** How a call of the disk fails. */
 export interface DiskFailure {
   readonly error: Error;
   /** How many bytes a failed append has written. */
   readonly writtenBytes: number;
 }
 
+/** A call that waits for the disk, or is in progress. */
 interface Call {
   readonly durationUs: number;
   readonly run: () => void;

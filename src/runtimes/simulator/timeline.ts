@@ -3,6 +3,7 @@ import type { Scheduler, Timer } from '../../base/clock.ts';
 import { hashOf } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 
+/** An action that is scheduled for some moment. */
 interface Event {
   readonly timeNs: number;
   /** Events with the same time happen in the order in which they were scheduled. */

@@ -55,6 +55,8 @@ export class Capture {
 }
 
 /**
+ * Parses one line of a snapshot.
+ *
  * @param number the line number, from 1, for errors
  * @throws SnapshotError if this is not a line of a snapshot
  */

@@ -49,7 +49,11 @@ export interface RaftConfig {
   readonly randomInt: (limit: number) => number;
 }
 
-/** @throws RaftAssertionError if the settings cannot guarantee a lease */
+/**
+ * Asserts that the settings allow a safe lease.
+ *
+ * @throws RaftAssertionError if the settings cannot guarantee a lease
+ */
 export function checkLeaseConfig({ lease, leaderStickiness }: RaftConfig): void {
   if (lease === null) return;
   const { maxClockDriftPpm } = lease;

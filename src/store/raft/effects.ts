@@ -138,6 +138,7 @@ export interface Cause {
   readonly leaderCommit?: number;
 }
 
+/** Reduces a message to the fields that explain what its receiver did. */
 export function toCause(from: NodeId, message: RaftMessage): Cause {
   const { type, term } = message;
   switch (message.type) {

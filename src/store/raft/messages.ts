@@ -37,6 +37,7 @@ export interface VoteRequest {
   readonly isTransfer: boolean;
 }
 
+/** §5.2: the answer to a `VoteRequest`. */
 export interface VoteReply {
   readonly type: 'voteReply';
   readonly term: number;
@@ -51,6 +52,7 @@ export interface PreVoteRequest {
   readonly lastLogTerm: number;
 }
 
+/** The answer to a `PreVoteRequest`. It binds nobody. */
 export interface PreVoteReply {
   readonly type: 'preVoteReply';
   readonly term: number;
@@ -77,6 +79,7 @@ export interface AppendRequest {
   readonly readRound: number;
 }
 
+/** §5.3: a follower's answer to an `AppendRequest`. */
 export interface AppendReply {
   readonly type: 'appendReply';
   readonly term: number;
@@ -108,6 +111,7 @@ export interface ReadIndexRequest {
   readonly id: number;
 }
 
+/** The leader's answer to a follower that wants to serve a read. */
 export interface ReadIndexReply {
   readonly type: 'readIndexReply';
   readonly term: number;
@@ -144,6 +148,7 @@ export interface SnapshotRequest {
   readonly readRound: number;
 }
 
+/** §7: a follower's answer to a part of a snapshot. */
 export interface SnapshotReply {
   readonly type: 'snapshotReply';
   readonly term: number;

@@ -99,6 +99,7 @@ export const NODE_RULE_SOURCES: Readonly<Record<keyof NodeRules, string>> = {
     '§8 a leader that lost its leadership may have committed the entry before it could respond',
 };
 
+/** Completes some overridden rules with the correct ones. */
 export function withDefaults({ raft, node, kv }: ServerRules): AllRules {
   return {
     raft: override(RULES, raft),

@@ -47,7 +47,11 @@ const KEYS = {
   ...sharedFields,
 };
 
-/** @throws UsageError that names the file, the line and the fix */
+/**
+ * Reads the `splitbrain.yaml` of a store on Kubernetes.
+ *
+ * @throws UsageError that names the file, the line and the fix
+ */
 export function readKubernetesDefinition(path: string): KubernetesDefinition {
   const yaml = new YamlFile(path);
   const keys = parseDefinition(yaml, KEYS);

@@ -16,6 +16,7 @@ const KEY = 'k0';
 const TIMEOUT_MS = 2000;
 const MAX_ATTEMPTS = 20;
 
+/** One operation that `doctor` tries on a program. */
 interface Check {
   readonly name: string;
   readonly operation: Invocation;

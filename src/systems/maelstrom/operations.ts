@@ -25,6 +25,7 @@ interface Result {
   readonly read: (values: Values) => Json | undefined;
 }
 
+/** What a reply's field holds, beside the value that was sent. */
 interface Values {
   /** The value of the operation. */
   readonly asked: Json;

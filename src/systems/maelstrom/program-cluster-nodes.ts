@@ -31,6 +31,7 @@ export interface ProgramRuntime {
   close(): void;
 }
 
+/** Which nodes run a program, and where their files go. */
 export interface NodesConfig {
   readonly nodes: readonly NodeId[];
   readonly workload: string;

@@ -34,6 +34,7 @@ import { Router } from './router.ts';
 
 export type { ProgramRuntime };
 
+/** How to create a cluster of programs. */
 export interface ProgramClusterConfig extends NodesConfig, Pick<ClusterConfig, 'seed'> {
   /** Whether the programs answer `leads`. */
   readonly tellsLeader: boolean;

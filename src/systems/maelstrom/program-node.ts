@@ -16,6 +16,7 @@ const SETUP_TIMEOUT_MS = 1000;
 /** The client that starts the nodes, and asks them who leads. No fault touches its messages. */
 const CONTROL = 'c0';
 
+/** What one node that runs a program needs from its cluster. */
 export interface ProgramNodeOptions {
   readonly id: NodeId;
   readonly name: string;

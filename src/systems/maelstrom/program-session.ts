@@ -14,6 +14,7 @@ export type Answer =
   /** `isSent` is false if the request certainly never reached the node. */
   | { readonly error: string; readonly isSent: boolean };
 
+/** How one client reaches the nodes of a program. */
 export interface ProgramSessionOptions {
   readonly workload: string;
   /** Of nodes 1, 2, and so on. */

@@ -18,6 +18,7 @@ export interface SentMessage extends Pick<Message, 'body' | 'text'> {
   readonly to: ProgramNode;
 }
 
+/** What is needed to deliver messages between programs, clients and services. */
 export interface RouterOptions {
   readonly clock: Scheduler;
   readonly random: Random;

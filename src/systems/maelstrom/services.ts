@@ -104,6 +104,7 @@ class LinKv implements Service {
 /** How many states of the store a request can see, the latest included. */
 const STATES = 32;
 
+/** One value that a key of a service has had. */
 interface Version {
   /** The first state in which the key had this value. */
   readonly since: number;
@@ -158,6 +159,7 @@ class SeqKv implements Service {
   }
 }
 
+/** The value of a key, and when it was written. */
 interface Entry {
   readonly value: Json;
   readonly writtenAt: number;

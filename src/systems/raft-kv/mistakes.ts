@@ -1,5 +1,6 @@
 import type { ServerRules } from '../../store/server/rules.ts';
 
+/** A mistake that `--mistake` plants in the bundled store. */
 interface Mistake {
   /** For `--help` and reports. */
   readonly what: string;

@@ -66,7 +66,11 @@ export function otherSettingNames(cluster: 'sim' | 'docker'): readonly string[] 
   return Object.keys(LIMITS[cluster]);
 }
 
-/** @throws UsageError for a wrong value */
+/**
+ * Picks the settings that have no flag of their own, and checks their ranges.
+ *
+ * @throws UsageError for a wrong value
+ */
 export function chooseOtherSettings(chosen: Settings, cluster: 'sim' | 'docker'): OtherSettings {
   const known = Object.entries(LIMITS[cluster]).filter(([name]) => chosen[name] !== undefined);
   return Object.fromEntries(known.map(([name, limit]) => [name, check(name, chosen[name], limit)]));

@@ -19,6 +19,7 @@ import {
   SNAPSHOT_RETRY_MS,
 } from './settings.ts';
 
+/** What a leader uses of its server. */
 interface ServerParts {
   readonly id: string;
   readonly others: readonly string[];
@@ -28,6 +29,7 @@ interface ServerParts {
   readonly replica: Replica;
 }
 
+/** A read that waits until a majority has confirmed the leadership. */
 interface PendingRead {
   /** The node that the client asked. */
   origin: string;

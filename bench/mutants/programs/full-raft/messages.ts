@@ -16,6 +16,7 @@ export interface Entry {
   request?: Request;
 }
 
+/** The state up to some entry, as `InstallSnapshot` carries it. */
 export interface Snapshot {
   lastIncludedIndex: number;
   lastIncludedTerm: number;
@@ -31,12 +32,14 @@ export interface RequestVote {
   lastLogTerm: number;
 }
 
+/** The answer to a request for a vote or a pre-vote. */
 export interface RequestVoteReply {
   type: 'RequestVoteReply' | 'PreVoteReply';
   term: number;
   voteGranted: boolean;
 }
 
+/** Figure 2's request to append entries. Without entries, it is a heartbeat. */
 export interface AppendEntries {
   type: 'AppendEntries';
   term: number;
@@ -49,6 +52,7 @@ export interface AppendEntries {
   round: number;
 }
 
+/** A follower's answer to `AppendEntries`. */
 export interface AppendEntriesReply {
   type: 'AppendEntriesReply';
   term: number;
@@ -68,6 +72,7 @@ export interface InstallSnapshot extends Snapshot {
   done: boolean;
 }
 
+/** A follower's answer to `InstallSnapshot`. */
 export interface InstallSnapshotReply {
   type: 'InstallSnapshotReply';
   term: number;
@@ -88,6 +93,7 @@ export type Body =
   | { type: 'init'; node_id: string; node_ids: string[] }
   | { type: 'leads' };
 
+/** The envelope of Maelstrom's protocol. */
 export interface Message {
   src: string;
   dest: string;

@@ -4,6 +4,7 @@ import type { Outbox } from './outbox.ts';
 import { ENTRIES_PER_SNAPSHOT, REQUEST_TIMEOUT_MS, readClockMs } from './settings.ts';
 import { Store } from './store.ts';
 
+/** A client's request that has no answer yet. */
 interface WaitingRequest extends Request {
   arrivalMs: number;
   /** A read is answered once this entry is applied. */

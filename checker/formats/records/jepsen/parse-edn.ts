@@ -42,6 +42,7 @@ export function parseFirstEdn(text: string, kinds: EdnKinds): { value: Json; res
   return { value, rest: parser.rest };
 }
 
+/** Parses the EDN values of one text, from left to right. */
 class Parser {
   readonly #text: string;
   /**

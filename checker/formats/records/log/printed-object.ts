@@ -72,6 +72,7 @@ export function findPrinted(text: string, start: number): ObjectInText | null {
   }
 }
 
+/** Parses a value that a program has printed into a line of its log. */
 class Parser {
   at: number;
   readonly #text: string;

@@ -45,6 +45,7 @@ export function parseHeader(line: string): Header | null {
   return null;
 }
 
+/** Turns the lines of a CSV or TSV file into records, by the names in its header. */
 export class Table {
   /** The line on which an unfinished row began, or null. A quoted cell can span several lines. */
   openLine: number | null = null;

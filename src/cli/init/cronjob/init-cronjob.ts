@@ -20,6 +20,7 @@ const DOCKERFILE = 'nightly.Dockerfile';
 /** Kubernetes allows 52 characters for the name of a CronJob. */
 const MAX_STORE_NAME = 40;
 
+/** What the user asked `init --cronjob` for. */
 export interface CronJobRequest {
   /** The folder with the `splitbrain.yaml`, relative to the project; by default the only one there. */
   readonly folder: string | undefined;
@@ -97,6 +98,7 @@ function nameOf(folder: string): string {
   return [...words, 'nightly'].join('-');
 }
 
+/** The values that the CronJob's manifest is filled with. */
 interface CronJobParts {
   /** The name of the CronJob and of its volume. */
   readonly name: string;

@@ -6,7 +6,11 @@ const REFUSED = {
   kubernetes: 'is one real cluster, in which the faults of all shards would meet',
 } as const;
 
-/** @throws UsageError unless the store is a program or the bundled one */
+/**
+ * Refuses a store that a CronJob's pod cannot test.
+ *
+ * @throws UsageError unless the store is a program or the bundled one
+ */
 export function checkRunsInPod(file: string): void {
   const yaml = new YamlFile(file);
   for (const [key, reason] of Object.entries(REFUSED)) {

@@ -23,6 +23,7 @@ import { readStore } from '../store.ts';
 import { checkRunsInPod } from './check-store.ts';
 import { EXIT_UNFINISHED, POD_CODES } from './pod-codes.ts';
 
+/** The flags of the command that a CronJob's pod runs. */
 interface PodArguments
   extends Pick<NightlyArguments, 'budget' | 'system' | 'duration' | 'seed' | 'results'> {
   readonly job: string;

@@ -115,6 +115,7 @@ export function diagnoseLostCommit(
   };
 }
 
+/** A vote for a candidate whose log was behind the voter's. */
 interface BadVote {
   /** The event that showed the voter's log. */
   readonly shown: TraceLine | undefined;

@@ -17,6 +17,7 @@ export interface FileDamage {
   readonly isDataLost: boolean;
 }
 
+/** What decides which file is damaged, and how. */
 export interface DamageChoice {
   readonly how: DamageWay;
   /** A part of the path. */
@@ -30,6 +31,7 @@ export interface DamageChoice {
 /** How often the file is one with kept values. The others may have a vote, or the newest entries. */
 const AIMED_PERCENT = 70;
 
+/** A file that could be damaged. */
 interface Candidate {
   readonly path: string;
   readonly bytes: Buffer;

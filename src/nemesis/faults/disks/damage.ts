@@ -5,7 +5,7 @@ import { drawLeaderOrNode, type FaultType, type Timed } from '../fault-type.ts';
 import { target } from '../fields.ts';
 import { DAMAGE_WAYS, type DamageWay, type FileDamage } from './damage-files.ts';
 
-/** @internal */
+/** Damages a file of a node while it is down. @internal */
 export interface DamageFault extends Timed {
   readonly kind: 'damage';
   readonly target: Target;

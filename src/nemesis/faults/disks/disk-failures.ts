@@ -16,7 +16,7 @@ import { target } from '../fields.ts';
 import { hasRestarted } from '../outage.ts';
 import { measureDiskEffect } from './effect.ts';
 
-/** @internal */
+/** Makes a node's disk refuse writes. @internal */
 export interface DiskFailureFault extends Timed {
   readonly kind: 'full-disk' | 'disk-error';
   readonly target: Target;
@@ -37,6 +37,7 @@ export const diskError: FaultType<DiskFailureFault> = defineDiskFailure({
   verb: 'made one sync fail on',
 });
 
+/** What distinguishes one kind of failing disk from the other. */
 interface DiskFailure {
   readonly kind: DiskFailureFault['kind'];
   readonly describe: string;

@@ -5,7 +5,7 @@ import type { FaultType, Timed } from '../fault-type.ts';
 import { duration, target } from '../fields.ts';
 import { measureDiskEffect } from './effect.ts';
 
-/** @internal */
+/** Delays every call of a node's disk. @internal */
 export interface SlowDiskFault extends Timed {
   readonly kind: 'slow-disk';
   readonly target: Target;

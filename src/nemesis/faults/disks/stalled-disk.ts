@@ -4,7 +4,7 @@ import { drawLeaderOrNode, type FaultType, type Timed } from '../fault-type.ts';
 import { target } from '../fields.ts';
 import { measureDiskEffect } from './effect.ts';
 
-/** @internal */
+/** Keeps a node's disk from answering. @internal */
 export interface StalledDiskFault extends Timed {
   readonly kind: 'stalled-disk';
   readonly target: Target;

@@ -28,6 +28,7 @@ const CLIENTS: readonly Endpoint[] = Array.from({ length: MAX_CLIENT_HOSTS }, (_
   clientHostOf(i),
 );
 
+/** The links that a fault has chosen, and how to name them. */
 interface ChosenLinks {
   readonly links: readonly Link[];
   readonly nodes: readonly NodeId[];

@@ -5,7 +5,7 @@ import { duration, percent } from '../fields.ts';
 import { choiceProblem, chooseLinks, type LinkChoice, linkChoice } from './choice.ts';
 import { passedEffect } from './effect.ts';
 
-/** @internal */
+/** Drops, repeats and reorders the messages on some links. @internal */
 export interface LossyFault extends Timed, LinkChoice {
   readonly kind: 'lossy';
   /** How many messages get lost, in percent. */

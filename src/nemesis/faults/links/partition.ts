@@ -12,7 +12,7 @@ import { endpoint, link, nodeId, type Return, returnFields } from '../fields.ts'
 import { chooseLinks, type LinkChoice, linkChoice, silencesLeader, stopProblem } from './choice.ts';
 import { stoppedEffect } from './effect.ts';
 
-/** @internal */
+/** Cuts the links between groups of nodes. @internal */
 export interface PartitionFault extends Timed, PartitionShape, Return {
   readonly kind: 'partition';
 }
@@ -96,6 +96,7 @@ export const partition: FaultType<PartitionFault> = {
   },
 };
 
+/** The links that a partition cuts, and its description. */
 interface Cut {
   readonly what: string;
   readonly nodes: readonly NodeId[];

@@ -7,7 +7,7 @@ import { duration } from '../fields.ts';
 import { choiceProblem, chooseLinks, type LinkChoice, linkChoice } from './choice.ts';
 import { passedEffect } from './effect.ts';
 
-/** @internal */
+/** Delays the messages on some links. @internal */
 export interface SlowFault extends Timed, LinkChoice {
   readonly kind: 'slow';
   /** In ms. */

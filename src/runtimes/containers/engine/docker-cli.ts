@@ -5,6 +5,7 @@ import { packageFolder } from '../../../base/package-folder.ts';
 
 const DEFAULT_TIMEOUT_MS = 60_000;
 
+/** How to run one external command. */
 export interface CommandOptions {
   readonly timeoutMs?: number;
   /** Ends the command early; it then rejects with the signal's reason. */
@@ -16,6 +17,7 @@ export interface CommandOptions {
   readonly environment?: Readonly<Record<string, string>>;
 }
 
+/** How an external command ended, and what it printed. */
 export interface CommandResult {
   readonly ok: boolean;
   readonly stdout: string;
@@ -36,6 +38,7 @@ export class PrerequisiteError extends HarnessError {
   }
 }
 
+/** Thrown if the `docker` command is not installed. */
 export class MissingProgramError extends PrerequisiteError {
   constructor(file: string) {
     const fix = 'apt-get install docker.io docker-compose';
@@ -98,7 +101,11 @@ export async function docker(
   throw new HarnessError(`'docker ${args.slice(0, 3).join(' ')} …' failed: ${lastLine(result)}`);
 }
 
-/** @throws HarnessError that says how to fix it, if there is no docker command or no engine */
+/**
+ * Asks the Docker engine for its version, which also shows that it works.
+ *
+ * @throws HarnessError that says how to fix it, if there is no docker command or no engine
+ */
 export async function engineVersion(): Promise<string> {
   const result = await tryDocker(['version', '--format', '{{.Server.Version}}'], {
     timeoutMs: 15_000,

@@ -21,6 +21,7 @@ export async function hasImage(image: string): Promise<boolean> {
   return (await tryDocker(['image', 'inspect', image])).ok;
 }
 
+/** How to pull an image that is missing. */
 export interface PullOptions {
   /** Such as `linux/arm64`. Default: that of the engine */
   readonly platform?: string | undefined;

@@ -18,6 +18,7 @@ export const TRACE_LABEL = 'splitbrain.trace';
 
 export const TOXIPROXY_API_PORT = 8474;
 
+/** The nodes and client hosts of a run, from which all its names in Docker derive. */
 export interface Layout {
   readonly runId: string;
   readonly project: string;
@@ -25,7 +26,11 @@ export interface Layout {
   readonly clientHosts: readonly ClientHost[];
 }
 
-/** @param clients number of client processes; they share the client hosts */
+/**
+ * Decides which client hosts a run gets, and the name of its compose project.
+ *
+ * @param clients number of client processes; they share the client hosts
+ */
 export function planLayout(runId: string, nodes: readonly NodeId[], clients: number): Layout {
   const hosts = Math.min(MAX_CLIENT_HOSTS, Math.max(1, clients));
   const clientHosts = Array.from({ length: hosts }, (_, i): ClientHost => `c${i + 1}`);
@@ -72,6 +77,7 @@ function projectName(runId: string): string {
   return `splitbrain-${runId.toLowerCase().replaceAll(/[^a-z0-9_-]+/g, '-')}`;
 }
 
+/** What the labels of a run's containers say about who created them. */
 interface RunOwner {
   readonly runId: string;
   readonly harness: ProcessIdentity;

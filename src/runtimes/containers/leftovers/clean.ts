@@ -12,6 +12,7 @@ export interface Removed {
   readonly volumes: readonly string[];
 }
 
+/** What `clean` has removed, and which runs it left alone. */
 export interface Cleaned {
   readonly removed: Removed;
   /** Runs that were not touched, because they are, or may be, still going on. */
@@ -20,6 +21,7 @@ export interface Cleaned {
   readonly unsaved: readonly Reason[];
 }
 
+/** Why something was not done for a run. */
 export interface Reason {
   readonly runId: string;
   readonly why: string;

@@ -64,6 +64,7 @@ export async function saveLog(container: string, file: string): Promise<void> {
   await once(logs, 'close').finally(() => output.close());
 }
 
+/** Where a node's trace is stored in Docker. */
 interface StoredTrace {
   readonly volume: string;
   /** In the node's container. */

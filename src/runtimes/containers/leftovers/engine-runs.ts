@@ -18,6 +18,7 @@ export interface EngineRun {
 /** States of a container that has run and stopped. `created` is not among them. */
 const STOPPED: ReadonlySet<unknown> = new Set(['exited', 'dead']);
 
+/** A container, network or volume, with the labels of the run that made it. */
 interface EngineObject {
   readonly name: string;
   readonly state: string;

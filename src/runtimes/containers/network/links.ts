@@ -14,6 +14,7 @@ import {
   type Toxics,
 } from './toxics.ts';
 
+/** What is needed to cut and heal the links of a cluster. */
 export interface LinksOptions {
   readonly toxics: Toxics;
   /** Its address in the nodes' network. */

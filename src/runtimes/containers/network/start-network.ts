@@ -12,6 +12,7 @@ import { Toxics } from './toxics.ts';
 const API_TIMEOUT_MS = 20_000;
 const POLL_MS = 50;
 
+/** The running network of a cluster. */
 export interface Network {
   readonly toxics: Toxics;
   readonly holders: Holders;

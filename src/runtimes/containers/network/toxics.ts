@@ -38,6 +38,7 @@ const NO_DELAY = { latency: 0, jitter: 0 };
  */
 const DELIVERY_MS = 200;
 
+/** Toxiproxy's list of its proxies. */
 interface ListedProxies {
   readonly [name: string]: { readonly toxics: readonly { readonly name: string }[] };
 }

@@ -64,6 +64,7 @@ const DATALESS_DEVICE =
 /** Block devices, or all devices, with the right to write. */
 const DISK_RULE = /^[ab]\b.*w/;
 
+/** A key of a compose service that can reach beyond its project. */
 interface Access {
   /** Whether this value lets a service reach things outside of its project. */
   readonly isOutside: (value: unknown) => boolean;

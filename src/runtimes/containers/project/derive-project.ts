@@ -20,6 +20,7 @@ export const TOXIPROXY_SERVICE = 'splitbrain-toxiproxy';
 /** The only network of a derived project. */
 const NETWORK = 'splitbrain';
 
+/** What the compose project of a run is derived from. */
 interface DerivedInputs {
   /** The user's project, after it passed all checks. */
   readonly project: Project;
@@ -101,11 +102,13 @@ const DROPPED_KEYS = [
   'label_file',
 ];
 
+/** A service of the user's project, with its name. */
 interface NamedService {
   readonly name: string;
   readonly service: Service;
 }
 
+/** A service that is one of the nodes. */
 interface NodeService extends NamedService {
   readonly node: NodeId;
 }

@@ -14,6 +14,7 @@ import type { Project } from './read-project.ts';
 
 const HOLDER_REPOSITORY = 'splitbrain-network';
 
+/** What decides which images a run needs. */
 export interface ImageNeeds {
   /** Whether clocks will be skewed. */
   readonly hasClocks: boolean;
@@ -23,6 +24,7 @@ export interface ImageNeeds {
   readonly onDelay: (reason: string) => void;
 }
 
+/** The images of the containers that a run adds to the user's. */
 export interface ClusterImages {
   readonly holderImage: string;
   /** Null if the power will not be cut. */

@@ -9,7 +9,11 @@ export interface ImageCommand {
   readonly Cmd?: readonly string[] | null;
 }
 
-/** @throws HarnessError if an image is missing */
+/**
+ * Reads the entrypoint and the command of each service's image.
+ *
+ * @throws HarnessError if an image is missing
+ */
 export async function readImageCommands(
   images: readonly (readonly [service: string, image: string])[],
 ): Promise<ReadonlyMap<string, ImageCommand>> {

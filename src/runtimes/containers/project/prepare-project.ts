@@ -56,6 +56,7 @@ export async function checkProject(
   return project;
 }
 
+/** What is needed to write the compose file of a run. */
 export interface ProjectParts {
   readonly definition: ComposeProject;
   readonly settings: Settings;

@@ -16,6 +16,7 @@ export interface Project {
   readonly networks: Readonly<Record<string, { readonly ipam?: unknown } | null>>;
 }
 
+/** A service of a compose file. Only the keys that we read are named. */
 export interface Service {
   readonly [key: string]: unknown;
   readonly image?: string | undefined;
@@ -42,6 +43,7 @@ export interface Service {
 /** The compose tool splits a string into words. */
 export type Command = string | readonly string[];
 
+/** The `deploy` section of a service. */
 export interface Deploy {
   readonly [key: string]: unknown;
   readonly replicas?: number | undefined;
@@ -90,6 +92,7 @@ export type Mount =
       readonly bind?: { readonly recursive?: string | undefined } | undefined;
     };
 
+/** A named volume of a compose file. */
 export interface Volume {
   readonly [key: string]: unknown;
   readonly driver?: string | undefined;

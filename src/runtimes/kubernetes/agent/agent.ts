@@ -20,6 +20,7 @@ export interface PodFaults {
   readonly frozen: string;
 }
 
+/** What an agent needs to inject faults into its pod. */
 export interface AgentOptions {
   readonly kubectl: Kubectl;
   readonly image: string;

@@ -10,6 +10,7 @@ const OVERDUE_MS = 5000;
 const OUTAGE_MS = 15_000;
 const RETRY_MS = 500;
 
+/** The API's answer to a request for pods. */
 interface PodList {
   readonly metadata: { readonly resourceVersion: string };
   readonly items: readonly Pod[];

@@ -11,6 +11,7 @@ export interface Container {
   readonly volumeMounts?: readonly { readonly name: string }[];
 }
 
+/** Whether a container runs, waits or has ended. */
 interface ContainerState {
   readonly running?: object;
   readonly waiting?: { readonly reason?: string; readonly message?: string };
@@ -21,6 +22,7 @@ interface ContainerState {
   };
 }
 
+/** What Kubernetes reports about one container of a pod. */
 export interface ContainerStatus {
   readonly name: string;
   /** Such as `containerd://3f2a…`. Changes each time the container starts. */
@@ -30,6 +32,7 @@ export interface ContainerStatus {
   readonly lastState?: ContainerState;
 }
 
+/** The fields of a pod's specification that we read. */
 export interface PodSpec {
   readonly containers: readonly Container[];
   /** Includes native sidecars. */
@@ -43,6 +46,7 @@ export interface PodSpec {
   readonly terminationGracePeriodSeconds?: number;
 }
 
+/** The fields of a pod that we read. */
 export interface Pod {
   readonly metadata: {
     readonly name: string;
@@ -61,10 +65,12 @@ export interface Pod {
   };
 }
 
+/** The API's answer to a request for events. */
 export interface EventList {
   readonly items: readonly { readonly message?: string }[];
 }
 
+/** The fields of a StatefulSet that we read. */
 export interface StatefulSet {
   readonly metadata: { readonly name: string };
   readonly spec: {

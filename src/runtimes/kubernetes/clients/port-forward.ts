@@ -14,6 +14,7 @@ const REFUSAL = /connection refused/i;
 const STORE_ERROR =
   /(127\.0\.0\.1|\[::1\]|localhost).*(connection refused|reset by peer|broken pipe)/i;
 
+/** The port of a pod to forward to this machine. */
 export interface PortForwardOptions {
   readonly kubectl: Pick<Kubectl, 'follow'>;
   readonly pod: string;

@@ -56,6 +56,7 @@ export const ROOT_NODE = 1;
 /** Where programs find that folder. */
 export const DATA_FOLDER = '/data';
 
+/** The result of one call of a simulated disk. */
 export interface DiskAnswer {
   readonly errno: Errno;
   /** The file or folder that the call was about. It stays the same for as long as that exists. */

@@ -1,6 +1,7 @@
 import type { Random } from '../../../base/random.ts';
 import { type Change, drawTornLength, SECTOR_BYTES, Unsynced } from './data-loss.ts';
 
+/** A write to a file, with what is needed to undo it at a power cut. */
 interface Write extends Change {
   readonly from: number;
   /** 0 if only the size changed. */

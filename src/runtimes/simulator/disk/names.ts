@@ -3,16 +3,19 @@ import { type Change, Unsynced } from './data-loss.ts';
 import { ERRNO, WasiError } from './errno.ts';
 import type { FileContent } from './file-content.ts';
 
+/** What files and folders have in common. */
 interface Node {
   readonly number: number;
   modifiedMs: number;
 }
 
+/** A file of a simulated disk. */
 export interface File extends Node {
   readonly content: FileContent;
   links: number;
 }
 
+/** A folder of a simulated disk. */
 export interface Folder extends Node {
   readonly entries: Map<string, Entry>;
   parent: Folder | null;
@@ -27,6 +30,7 @@ export interface ResolvedPath {
   readonly entry: Entry | undefined;
 }
 
+/** A change of a folder's entries, which a power cut can undo until it is synced. */
 interface NameChange extends Change {
   readonly undo: () => void;
 }

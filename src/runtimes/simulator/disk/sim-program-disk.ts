@@ -28,6 +28,7 @@ const REMEMBERED: ReadonlySet<DiskOperation> = new Set(['open', 'close', 'read',
 /** Calls after which data is on the disk. */
 const SYNCING: ReadonlySet<DiskOperation> = new Set(['sync', 'write through']);
 
+/** A call that the disk has not answered yet. */
 interface Pending {
   readonly call: DiskCall;
   readonly done: (answer: DiskAnswer) => void;

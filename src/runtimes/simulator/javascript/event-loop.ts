@@ -11,6 +11,7 @@ export interface Task {
   hasRef: boolean;
 }
 
+/** A task that becomes ready at some moment. */
 interface Alarm {
   readonly dueNs: number;
   readonly sequence: number;

@@ -111,7 +111,11 @@ export function readClocks({ numbers }: SharedMemory): Clocks {
   };
 }
 
-/** @param nowNs the true time at which the program gives up its turn */
+/**
+ * Puts a program's request into the memory that its thread shares with the simulator.
+ *
+ * @param nowNs the true time at which the program gives up its turn
+ */
 export function writeRequest(
   memory: SharedMemory,
   request: Request,

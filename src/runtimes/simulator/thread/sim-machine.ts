@@ -12,6 +12,7 @@ import type { NodeThread } from './node-thread.ts';
 import { ProgramRun } from './program-run.ts';
 import type { ThreadPool } from './thread-pool.ts';
 
+/** The program that one simulated machine runs, and its surroundings. */
 export interface SimMachineOptions {
   /** Machines can share it. */
   readonly program: ThreadPool;

@@ -21,7 +21,11 @@ export async function readProgram(file: string): Promise<ThreadPool> {
   return await compileProgram(bytes, file);
 }
 
-/** @param file the name of the program in error messages */
+/**
+ * Compiles a WebAssembly program, so that simulated machines can run it.
+ *
+ * @param file the name of the program in error messages
+ */
 export async function compileProgram(bytes: Uint8Array, file: string): Promise<ThreadPool> {
   const magic = Buffer.from(bytes.subarray(0, 8)).toString('latin1');
   if (!magic.startsWith('\0asm'))

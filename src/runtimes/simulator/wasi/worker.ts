@@ -13,6 +13,9 @@ const BUSY_NS = 10e9;
 const BUSY_HINT =
   'splitbrain: this program has worked for 10 s of simulated time without waiting for anything. Programs that wait in a loop may never read their input here. In Go, use channels or time.Sleep with at least 1 ms instead of runtime.Gosched.\n';
 
+/**
+ * What the WASI calls of one program work on. It also warns of a program that waits in a busy loop.
+ */
 class WasiHost extends ProgramHost implements Host {
   readonly memory = new ProgramMemory();
   #hasHint = false;

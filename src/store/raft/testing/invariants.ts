@@ -23,6 +23,7 @@ export type Invariant =
   | 'disjoint leases'
   | 'snapshot label equals state';
 
+/** An entry that some server has reported as committed. */
 interface Committed {
   readonly entry: Entry;
   /** The term of the first server that reported this entry as committed. */

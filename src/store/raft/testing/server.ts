@@ -29,6 +29,7 @@ export const PLAIN_RAFT: Pick<
   maxLaggingLength: 0,
 };
 
+/** The state and the settings with which a test's server starts. */
 export interface TestServerOptions extends Partial<Pick<RaftConfig, keyof typeof PLAIN_RAFT>> {
   readonly id?: NodeId;
   readonly members?: readonly NodeId[];

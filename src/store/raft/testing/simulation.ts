@@ -32,6 +32,7 @@ const CHANGES: Readonly<Record<MembershipChange['type'], number>> = {
   setVoters: 6,
 };
 
+/** A message on its way through the simulated network. */
 interface Message {
   readonly from: NodeId;
   readonly to: NodeId;

@@ -18,6 +18,7 @@ const SESSION_TIMEOUT_MS = 3_600_000;
 
 type Reply = (reply: ClientReply) => void;
 
+/** A read that waits until the server may answer it. */
 interface PendingRead {
   readonly key: string;
   readonly reply: Reply;

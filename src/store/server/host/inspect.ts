@@ -150,7 +150,11 @@ function listFiles(folder: string): string[] {
   return entries.filter((entry) => entry.isFile()).map(({ name }) => name);
 }
 
-/** @throws UsageError if the file cannot be read */
+/**
+ * Reads a file of a node's data folder.
+ *
+ * @throws UsageError if the file cannot be read
+ */
 export function readContent(file: string): Buffer {
   return readOrThrow(file, () => readFileSync(file));
 }

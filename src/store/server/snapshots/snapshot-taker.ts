@@ -47,6 +47,7 @@ export interface TakerDependencies {
   readonly onDiskFailed: (error: Error) => void;
 }
 
+/** A snapshot that is being written. */
 interface PendingSnapshot {
   readonly index: number;
   readonly term: number;

@@ -29,7 +29,11 @@ export function formatLabel(label: SnapshotLabel): string {
   return JSON.stringify(label);
 }
 
-/** @throws SnapshotTextError if the line is not a label, or has another index or term */
+/**
+ * Parses the first line of a snapshot, which says what it includes.
+ *
+ * @throws SnapshotTextError if the line is not a label, or has another index or term
+ */
 export function parseLabel(line: string, index: number, term?: number): SnapshotLabel {
   const label = parse(line);
   if (label === null) throw new SnapshotTextError('the snapshot does not start with a label');

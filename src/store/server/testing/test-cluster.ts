@@ -17,6 +17,7 @@ import type { ServerRules } from '../server.ts';
 import type { TraceRecord } from '../trace.ts';
 import { TestDisk } from './test-disk.ts';
 
+/** The servers that a test's cluster has. */
 export interface TestClusterOptions {
   readonly seed: number;
   readonly nodes?: number;

@@ -20,7 +20,11 @@ export function encodeHeader(header: SegmentHeader): Uint8Array {
   return bytes;
 }
 
-/** @returns null if the bytes do not start with a valid header */
+/**
+ * Decodes the header at the start of a segment of the log.
+ *
+ * @returns null if the bytes do not start with a valid header
+ */
 export function decodeHeader(bytes: Buffer): SegmentHeader | null {
   if (verifiedEnd(bytes, 0, 0) !== HEADER_BYTES || typeAt(bytes, 0) !== RECORD_TYPES.header) {
     return null;

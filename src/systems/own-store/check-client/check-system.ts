@@ -134,6 +134,7 @@ async function findStartFailure(
   return problem === null ? null : { name: 'a node accepts writes', problem };
 }
 
+/** A user's store that `doctor` has started, with its client. */
 interface RunningStore {
   readonly definition: StoreDefinition;
   readonly client: UserClient;

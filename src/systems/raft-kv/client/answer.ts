@@ -22,7 +22,11 @@ export function okAnswer(reply: Extract<StoreReply, { ok: true }>): Answer {
   return { type: 'ok', value, node, logIndex, term };
 }
 
-/** @param reply null if there was no time for a single attempt */
+/**
+ * The answer of an operation that was refused, or got no reply.
+ *
+ * @param reply null if there was no time for a single attempt
+ */
 export function errorAnswer(type: 'fail' | 'info', reply: Refusal | null): Answer {
   if (reply === null) return { type, error: 'timeout' };
   const { error, node, logIndex, term } = reply;

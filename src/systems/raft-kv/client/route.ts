@@ -3,6 +3,7 @@ import type { StoreReply } from './store-client.ts';
 /** A reply without a result: the node refused, or did not answer. */
 export type Refusal = Extract<StoreReply, { ok: false }>;
 
+/** Which nodes a client may ask, and which one first. */
 export interface RouteOptions {
   /** All nodes that can be asked; not empty. */
   readonly nodes: readonly number[];

@@ -142,6 +142,7 @@ const ATTEMPTS_PER_OPERATION = 4;
 const FIRST_PAUSE_MS = 20;
 const LONGEST_PAUSE_MS = 160;
 
+/** How a client sends an operation until it has an answer. */
 interface RetryOptions {
   readonly client: StoreClient;
   readonly route: Route;

@@ -21,6 +21,7 @@ export type RequestOutcome =
   /** The request was sent, but no answer came in time. */
   | { readonly kind: 'timeout' };
 
+/** A request that has no reply yet. */
 interface Waiting {
   readonly request: StoreRequest;
   isSent: boolean;

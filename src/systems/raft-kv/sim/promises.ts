@@ -10,6 +10,7 @@ interface Acknowledgement {
   readonly atNs: number;
 }
 
+/** What one node has promised to others so far. */
 interface NodePromises {
   last: Pick<TraceRecord, 'incarnation' | 'term'>;
   /** The last entry on its disk, according to its trace. */
@@ -21,6 +22,7 @@ interface NodePromises {
   readonly lease: LeasePromise | null;
 }
 
+/** What is needed to check that nodes keep their promises. */
 export interface PromiseOptions {
   /**
    * How long a voter keeps to its leader, by the voter's clock. Null if no lease relies on that.

@@ -40,7 +40,7 @@ export interface SimFlaws {
   readonly rules?: ServerRules;
 }
 
-/** @internal */
+/** How to create the bundled store in the simulator. @internal */
 export interface SimClusterConfig extends Omit<StoreClusterConfig, 'nodesFolder'> {
   /** Where nodes leave their traces: in a folder, or in memory. */
   readonly nodesFolder: string | TraceMemory;

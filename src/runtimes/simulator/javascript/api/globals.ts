@@ -130,6 +130,9 @@ class StrongRef {
   }
 }
 
+/**
+ * A `FinalizationRegistry` that never calls back, because garbage collection is not deterministic.
+ */
 class SilentRegistry {
   register(): void {}
 

@@ -141,6 +141,7 @@ function createZlibCalls(sandbox: Sandbox): object {
 
 function createAsyncHooks({ loop, onEnd }: Sandbox): object {
   loop.bind = (action) => AsyncResource.bind(action);
+  /** An `AsyncLocalStorage` that is released when its program ends. */
   class Storage extends AsyncLocalStorage<unknown> {
     constructor() {
       super();

@@ -25,7 +25,11 @@ export function withCode<E extends Error>(code: string, error: E): E & { code: s
   return Object.assign(error, { code });
 }
 
-/** @throws TypeError as Node does */
+/**
+ * Checks a callback argument as Node does.
+ *
+ * @throws TypeError as Node does
+ */
 export function requireCallback(value: unknown): Callback {
   if (typeof value === 'function') return value as Callback;
   const message = `The "callback" argument must be of type function. Received ${typeof value}`;

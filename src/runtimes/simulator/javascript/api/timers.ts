@@ -119,6 +119,7 @@ function toDelayMs(value: unknown): number {
   return delayMs >= 1 && delayMs <= MAX_DELAY_MS ? Math.trunc(delayMs) : 1;
 }
 
+/** The options of the timers in `node:timers/promises`. */
 interface WaitOptions {
   readonly signal?: AbortSignal;
   readonly ref?: boolean;

@@ -22,6 +22,7 @@ const { O_SYNC, O_DSYNC, O_DIRECTORY } = POSIX_FLAGS;
 
 export const STANDARD_STREAMS: readonly unknown[] = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
 
+/** What a file descriptor refers to. */
 interface OpenFile {
   readonly node: number;
   readonly cursor: number;

@@ -9,12 +9,14 @@ export type FsFunctions = Readonly<Record<string, (...args: never[]) => Steps<un
 
 type Position = number | bigint | null | undefined;
 
+/** Which bytes a read or a write is about. */
 interface Range {
   readonly offset?: number | null | undefined;
   readonly length?: number | null | undefined;
   readonly position?: Position;
 }
 
+/** The options of `readFile`, `writeFile` and `appendFile`. */
 interface FileOptions {
   readonly encoding?: BufferEncoding | null;
   readonly flag?: string | number;

@@ -14,6 +14,7 @@ import {
 import type { FsFunctions } from './file-functions.ts';
 import { createStats, Dirent } from './stats.ts';
 
+/** The options of the functions for folders, as `node:fs` names them. */
 interface Options {
   readonly recursive?: boolean;
   readonly force?: boolean;

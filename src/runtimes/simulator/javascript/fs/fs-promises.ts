@@ -59,6 +59,7 @@ function isIterable(data: unknown): data is AsyncIterable<unknown> {
   return Symbol.iterator in data || Symbol.asyncIterator in data;
 }
 
+/** The `FileHandle` of `node:fs/promises`, on the simulated disk. */
 class FileHandle {
   /** -1 after it was closed. */
   fd: number;

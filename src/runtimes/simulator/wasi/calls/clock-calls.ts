@@ -46,6 +46,7 @@ type State =
 
 const READY = { isReady: true, errno: ERRNO.success, bytes: 0 } as const;
 
+/** The WASI call with which a program waits for time or input. */
 export function pollCalls(host: Host, files: OpenFiles): WasiCalls {
   const { memory, clock, input } = host;
 

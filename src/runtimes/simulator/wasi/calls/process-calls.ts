@@ -16,6 +16,7 @@ export class Exit extends Error {
 const RANDOM_NS = 200;
 const ABORTED = 134;
 
+/** The WASI calls about the process itself, such as its arguments and its environment. */
 export function processCalls(host: Host, program: ProgramStart): WasiCalls {
   const { memory } = host;
   const args = program.args.map(toCString);

@@ -17,7 +17,11 @@ export interface TestMachine {
   readonly ends: string[];
 }
 
-/** @param program the bytes of a module, or a compiled program */
+/**
+ * Starts a program on a simulated machine, and collects what it prints.
+ *
+ * @param program the bytes of a module, or a compiled program
+ */
 export async function testMachine(
   program: Uint8Array | ThreadPool,
   options: Partial<SimMachineOptions> = {},

@@ -6,6 +6,7 @@ import { ScriptError } from './script.ts';
 import { integer } from './setup.ts';
 import type { InFlightMessage, TranscriptWorld } from './world.ts';
 
+/** One command of a transcript's script. */
 export interface Command {
   /** The syntax and what the command does, for the error about unknown commands. */
   readonly usage: string;

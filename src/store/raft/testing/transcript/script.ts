@@ -27,7 +27,11 @@ export class ScriptError extends Error {
 
 const SEPARATOR = '----';
 
-/** @throws ScriptError if a command has no `----`, or output has no command */
+/**
+ * Splits a transcript into its commands and their expected output.
+ *
+ * @throws ScriptError if a command has no `----`, or output has no command
+ */
 export function parseScript(text: string, file: string): Block[] {
   const blocks: Block[] = [];
   let lines: string[] = [];

@@ -72,7 +72,11 @@ export function serversFrom(lines: readonly (readonly string[])[]): ServerSetup[
   });
 }
 
-/** @throws ScriptError if `word` is not a whole number */
+/**
+ * Parses a whole number in a script.
+ *
+ * @throws ScriptError if `word` is not a whole number
+ */
 export function integer(word: string): number {
   if (!/^\d+$/.test(word)) throw new ScriptError(`"${word}" is not a whole number`);
   return Number(word);

@@ -102,6 +102,7 @@ const ADMIN_STATUS_CODES: Readonly<Record<AdminErrorCode, number>> = {
   unchanged: 409,
 };
 
+/** What the HTTP port asks of its server. */
 export interface HttpPortOptions {
   readonly id: NodeId;
   readonly onRequest: RequestHandler;

@@ -21,6 +21,7 @@ import {
 const IN_FLIGHT_LIMIT = 1024;
 const CONNECTION_LIMIT = 4096;
 
+/** What the port for clients asks of its server. */
 export interface ClientPortOptions {
   readonly id: NodeId;
   /** Calls back when it is time to send frames. */

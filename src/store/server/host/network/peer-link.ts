@@ -7,6 +7,7 @@ const QUEUE_LIMIT = 256;
 const MIN_BACK_OFF_MS = 10;
 const CONNECT_TIMEOUT_MS = 1000;
 
+/** Where a peer listens. */
 export interface Address {
   readonly host: string;
   readonly port: number;

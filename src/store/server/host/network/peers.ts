@@ -11,6 +11,7 @@ import { RequestFrames } from './request-frames.ts';
  */
 const CONNECTION_LIMIT = 256;
 
+/** What a server needs to exchange messages with its peers. */
 export interface PeersOptions {
   readonly id: NodeId;
   /** The address of each peer. */

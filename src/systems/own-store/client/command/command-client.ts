@@ -30,6 +30,7 @@ const START_TIMEOUT_MS = 10_000;
 
 const STDERR_KEPT = 2000;
 
+/** How to start a client that is a command. */
 export interface CommandOptions {
   readonly command: string;
   /** The command's working directory. */
@@ -205,6 +206,7 @@ function keyOf({ host, port }: ConnectOptions): string {
   return `${host}:${port}`;
 }
 
+/** A request that the client's process has not answered yet. */
 interface Waiting {
   readonly resolve: (reply: Body) => void;
   readonly reject: (error: Error) => void;

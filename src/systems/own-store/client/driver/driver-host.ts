@@ -6,6 +6,7 @@ import { toFailure } from '../session/attempt.ts';
 import type { ClusterNode, ClusterOptions, UserClient } from '../user-client.ts';
 import { Driver, type DriverOptions } from './driver.ts';
 
+/** What the drivers of one client host need to reach the cluster. */
 export interface DriverHostOptions extends ClusterOptions {
   readonly client: UserClient;
   readonly connectMs: number;

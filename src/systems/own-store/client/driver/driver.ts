@@ -8,6 +8,7 @@ import { withNames } from './names.ts';
 /** So many operations in a row may wait in vain for one attempt to connect. */
 const MAX_WAITS = 10;
 
+/** How to open a driver that connects to the whole cluster. */
 export interface DriverOptions {
   readonly client: UserClient;
   /** Resolves when the nodes can be reached. */

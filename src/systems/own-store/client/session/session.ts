@@ -10,6 +10,7 @@ import { perform } from './perform.ts';
 /** Conflicts abort many transactions. Only so many in a row are a reason to leave a connection. */
 const MAX_ABORTS = 8;
 
+/** How one client reaches the nodes of a user's store. */
 export interface ClientSessionOptions {
   readonly client: UserClient;
   /** The addresses of nodes 1, 2, and so on. Null for a node without clients. */

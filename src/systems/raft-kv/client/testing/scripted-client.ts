@@ -2,6 +2,7 @@ import type { Json } from '../../../../../checker/history/event.ts';
 import type { Clock } from '../../../../base/clock.ts';
 import type { StoreClient, StoreReply, StoreRequest } from '../store-client.ts';
 
+/** A request that the scripted client has received. */
 export interface Asked {
   readonly node: number;
   readonly atMs: number;

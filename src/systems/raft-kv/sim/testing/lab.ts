@@ -26,6 +26,7 @@ export interface Snapshots {
   readonly afterwards: (count: (ev: TraceRecord['ev'], node: NodeId) => number) => void;
 }
 
+/** The cluster on which a scripted test runs. */
 export interface LabTestOptions {
   readonly snapshots?: Snapshots;
   /** The number of nodes that are not members at first. These are the last ones. */
