@@ -41,7 +41,8 @@ export function hasCodeOf(root: string, commit: string): boolean {
 export async function expectQuietMachine(
   measure: () => Promise<number> = measureBusyCores,
 ): Promise<void> {
-  let [quiet, most] = [0, 0];
+  let quiet = 0;
+  let most = 0;
   for (let look = 0; look < MAX_LOOKS; look++) {
     const cores = await measure();
     most = Math.max(most, cores);
@@ -66,7 +67,8 @@ async function measureBusyCores(): Promise<number> {
     const { user, system } = process.cpuUsage();
     return all - (user + system) / 1_000;
   };
-  const [before, startMs] = [busyMs(), performance.now()];
+  const before = busyMs();
+  const startMs = performance.now();
   await setTimeout(1_000);
   return (busyMs() - before) / (performance.now() - startMs);
 }

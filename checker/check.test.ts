@@ -9,8 +9,13 @@ import { stream } from './testing/trials/stream-trial.ts';
 test('a read of the last write is valid, and the result has the order', () => {
   const result = check(historyOf('0 1 2 write 1 \n 1 3 4 read 1'), 'register', { engines: [] });
   expect(result).toMatchObject({
-    ...{ verdict: 'valid', model: 'register', engine: 'search', partitions: 1, operations: 2 },
-    ...{ exhausted: null, counterexample: null },
+    verdict: 'valid',
+    model: 'register',
+    engine: 'search',
+    partitions: 1,
+    operations: 2,
+    exhausted: null,
+    counterexample: null,
   });
   expect(result.results).toMatchObject([{ linearization: [0, 2], explained: 2, answered: 2 }]);
 });
@@ -95,8 +100,14 @@ test('a custom model can have one object for all keys', () => {
 
 test('an order that does not replay is an internal error, not a verdict', () => {
   const contradictory: Model<number> = {
-    ...{ name: 'contradictory', describe: 'refuses every order', perKey: true, keyOf: () => 0 },
-    ...{ init: () => 0, step: () => 0, isPure: () => false, objection: () => null },
+    name: 'contradictory',
+    describe: 'refuses every order',
+    perKey: true,
+    keyOf: () => 0,
+    init: () => 0,
+    step: () => 0,
+    isPure: () => false,
+    objection: () => null,
     firstWrong: ([first]) => first ?? null,
   };
   expect(() => check(historyOf('0 1 2 write 1'), contradictory)).toThrow(
@@ -115,7 +126,8 @@ test('minimizingMs limits the time for minimizing a counterexample', () => {
 
 test('the reported violation does not depend on the speed of the machine', () => {
   const events = ['a', 'b', 'c', 'd', 'e'].flatMap((key, number) => {
-    const [at, count] = [10 * number, 6 * number];
+    const at = 10 * number;
+    const count = 6 * number;
     const stale = historyOf(
       `0 ${at} ${at + 1} write 1 \n 1 ${at + 2} ${at + 3} write 2 \n 2 ${at + 4} ${at + 5} read 1`,
     );

@@ -7,14 +7,12 @@ import { isDecidedWithin } from './testing/trials/within-steps.ts';
 
 const OPERATIONS = 2_000;
 const PLAN = {
-  ...{
-    operations: OPERATIONS,
-    clients: 5,
-    crashes: 0,
-    wrongAnswers: 0,
-    equalTimes: 0,
-    timed: true,
-  },
+  operations: OPERATIONS,
+  clients: 5,
+  crashes: 0,
+  wrongAnswers: 0,
+  equalTimes: 0,
+  timed: true,
   style: { unique: true, reads: false, removes: true, delta: null },
 };
 

@@ -77,7 +77,8 @@ function findFirstMissing(rows: Rows, isInOrder: Uint8Array, mustContain: MustCo
 function findSequenceProblem(ordered: Iterable<Operation>): string | null {
   const last = new Map<number, number>();
   for (const operation of ordered) {
-    const [id, index] = [recordedId(operation), partIndex(operation)];
+    const id = recordedId(operation);
+    const index = partIndex(operation);
     const before = last.get(id) ?? index;
     if (before > index)
       return `part ${index} of operation ${id} must take effect before part ${before}`;
@@ -115,7 +116,8 @@ function findRealTimeProblem(
 }
 
 function describeInversion(rows: Rows, a: number, b: number): string {
-  const [one, other] = [rows.ids[a], rows.ids[b]];
+  const one = rows.ids[a];
+  const other = rows.ids[b];
   return `operation ${one} returned before operation ${other} was called, but comes after it in the order`;
 }
 

@@ -15,8 +15,13 @@ const MAX_STEPS = 400_000;
 const CLIENTS = 200;
 /** Values of one digit, 300 operations, and 60 that were never answered. */
 const FEW_VALUES = {
-  ...{ model: 'register', operations: 300, clients: 10, crashes: 20, wrongAnswers: 0 },
-  ...{ equalTimes: 0, timed: true },
+  model: 'register',
+  operations: 300,
+  clients: 10,
+  crashes: 20,
+  wrongAnswers: 0,
+  equalTimes: 0,
+  timed: true,
   style: { unique: false, reads: true, removes: false, delta: null },
 };
 

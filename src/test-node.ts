@@ -73,7 +73,11 @@ async function reportFailure(plan: PlannedRun, options: TestNodeOptions): Promis
   );
   const command = forFile.command('run', '--seed', String(seed), '--node', node, ...flags);
   const { folder, verdict } = await executeRun({
-    ...{ ...plan, results, command, target: ['--node', node], startedAt: new Date() },
+    ...plan,
+    results,
+    command,
+    target: ['--node', node],
+    startedAt: new Date(),
     stop: { stopped: false },
     onProgress: () => {},
   });

@@ -60,7 +60,10 @@ function publishedCases(folder: string): Case[] {
     return all.map(({ events }) => events);
   };
   const kv = (name: string, file: string, porcupine: string): Case => ({
-    ...{ name, model: 'porcupine-kv', porcupine, when: 'always' },
+    name,
+    model: 'porcupine-kv',
+    porcupine,
+    when: 'always',
     histories: () => read([join(folder, 'porcupine', 'kv', file)]),
   });
   return [
@@ -86,7 +89,9 @@ function registerCases(): Case[] {
     when: Case['when'],
     isStale = false,
   ): Case => ({
-    ...{ name, model: 'cas-register', when },
+    name,
+    model: 'cas-register',
+    when,
     porcupine: 'register',
     ...madeOf({ operations, clients, infoPerMille, keys: 1, seed: 7 }, isStale),
   });
@@ -112,7 +117,9 @@ function otherCases(): Case[] {
   return [
     ...structures.map(
       (model): Case => ({
-        ...{ name: `${model}, 100k operations, 10 clients`, model, porcupine: model },
+        name: `${model}, 100k operations, 10 clients`,
+        model,
+        porcupine: model,
         when: 'always',
         histories: () => [
           structureHistory(model, {
@@ -128,7 +135,10 @@ function otherCases(): Case[] {
       const name = `${values} repeated values, 50 writers, 1k operations`;
       const plan = { operations: 1_000, clients: 50, keys: 1, infoPerMille: 0, seed: 3 };
       return {
-        ...{ name, model: 'register', porcupine: 'register', when: 'always' },
+        name,
+        model: 'register',
+        porcupine: 'register',
+        when: 'always',
         timeLimitMs: 5_000,
         histories: () => [withFewValues(syntheticHistory(plan), values)],
       };

@@ -122,12 +122,15 @@ function lineOf(operation: Operation, end: number): object {
   const [from, to] = f === 'cas' ? (input as readonly Json[]) : [input, null];
   const asked = f === 'acquire' || f === 'release' ? String(process) : text(from);
   return {
-    ...{
-      c: process,
-      t0: momentOf(callAt),
-      t1: momentOf(Number.isFinite(returnAt) ? returnAt : end),
-    },
-    ...{ k: key ?? '', f, in: asked, to: text(to), out: seenText(f, output), s: outcome },
+    c: process,
+    t0: momentOf(callAt),
+    t1: momentOf(Number.isFinite(returnAt) ? returnAt : end),
+    k: key ?? '',
+    f,
+    in: asked,
+    to: text(to),
+    out: seenText(f, output),
+    s: outcome,
   };
 }
 

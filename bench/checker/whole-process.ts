@@ -58,7 +58,9 @@ export function measureCommands(
   sizes: readonly number[],
 ): CommandRow[] {
   const name = join(folder, 'whole');
-  const [jsonl, edn, csv] = [`${name}.jsonl`, `${name}.edn`, `${name}.csv`];
+  const jsonl = `${name}.jsonl`;
+  const edn = `${name}.edn`;
+  const csv = `${name}.csv`;
   return sizes.map((operations) => {
     const history = createHistory(operations);
     writeHistory(jsonl, history);
@@ -135,7 +137,9 @@ function createHistory(operations: number): HistoryEvent[] {
     perform: ({ int, number, client, takesEffect }) => {
       const generation = Math.floor(number / (KEYS_AT_A_TIME * OPERATIONS_PER_KEY));
       const key = `k${KEYS_AT_A_TIME * generation + (client % KEYS_AT_A_TIME)}`;
-      const [held, value, kind] = [registers.get(key) ?? null, int(VALUES), int(4)];
+      const held = registers.get(key) ?? null;
+      const value = int(VALUES);
+      const kind = int(4);
       if (kind < 2) return { f: 'read', key, output: held };
       if (takesEffect()) registers.set(key, value);
       return kind === 2

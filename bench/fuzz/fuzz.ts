@@ -110,7 +110,8 @@ function tryBatch(score: Score, seed: number): void {
   const { model, trial, name } = score.target;
   try {
     const tally = tryMany(model, trial, {
-      ...{ seed, runs: BATCH },
+      seed,
+      runs: BATCH,
       // Drawn from the history's own seed, so that this seed alone reproduces it.
       plan: (chance) => {
         const plan = smallPlan(model, chance, chance.pick(MAX_OPERATIONS));

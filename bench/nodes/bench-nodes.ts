@@ -32,7 +32,8 @@ export async function benchNodes(root: string, folder: string, isQuick: boolean)
   const publisher = isQuick ? null : await Publisher.begin(root);
   const seconds = isQuick ? SECONDS.quick : SECONDS.whole;
   const source = join(root, 'examples', 'raft-go');
-  const [program, wasm] = [join(folder, 'raft'), join(folder, 'raft.wasm')];
+  const program = join(folder, 'raft');
+  const wasm = join(folder, 'raft.wasm');
   const build = (out: string, env = {}) =>
     execFileSync('go', ['build', '-o', out, '.'], { cwd: source, env: { ...process.env, ...env } });
   build(program);

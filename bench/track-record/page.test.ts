@@ -2,8 +2,16 @@ import { expect, test } from 'vitest';
 import { formatBody, type PublishedRun } from './page.ts';
 
 const RUN: PublishedRun = {
-  ...{ bug: 'etcd#20418', release: 'v3.6.8', seed: 1, verdict: 'violation', sentence: 'violation' },
-  ...{ isSeenByClients: true, rounds: 2, foundS: 12, commit: 'abc1234', date: '2030-01-31' },
+  bug: 'etcd#20418',
+  release: 'v3.6.8',
+  seed: 1,
+  verdict: 'violation',
+  sentence: 'violation',
+  isSeenByClients: true,
+  rounds: 2,
+  foundS: 12,
+  commit: 'abc1234',
+  date: '2030-01-31',
 };
 
 test('a row says how many runs it rests on, where they were made, and what was not run', () => {

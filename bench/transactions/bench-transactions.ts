@@ -22,8 +22,11 @@ const LISTS: Case = {
   lag: 0,
 };
 const UNTIMED: Case = {
-  ...{ transactions: 10_000, hasRegisters: true, consistency: 'snapshot-isolation' },
-  ...{ lag: 0, isUntimed: true },
+  transactions: 10_000,
+  hasRegisters: true,
+  consistency: 'snapshot-isolation',
+  lag: 0,
+  isUntimed: true,
 };
 const CASES: readonly Case[] = [
   { ...LISTS, transactions: 10_000 },

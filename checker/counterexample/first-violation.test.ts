@@ -16,7 +16,10 @@ const SEED = 6_000_000;
 const RUNS = 400;
 
 const context = {
-  ...{ model: casRegister, engines: [], memoryLimitBytes: 2 ** 24, canContinue: () => true },
+  model: casRegister,
+  engines: [],
+  memoryLimitBytes: 2 ** 24,
+  canContinue: () => true,
   subject: { key: null, operations: [], clock: 'time' as const },
 };
 
@@ -60,7 +63,8 @@ test(`finds the first return until which there is no order (${RUNS} histories fr
 
 test('names the wrong read in a long history, however little time is left to look for it', () => {
   const history = Array.from({ length: 300 }, (_, index): RecordedEvent[] => {
-    const [process, value] = [index % 3, Math.floor(index / 2) % 10];
+    const process = index % 3;
+    const value = Math.floor(index / 2) % 10;
     const [f, answer] = index % 2 === 0 ? ['put', value] : ['get', index === 251 ? 4 : value];
     return [
       { type: 'invoke', process, f, ...(f === 'put' ? { value } : {}) },

@@ -3,7 +3,8 @@
  * `matches` must be true up to some index, and false from then on.
  */
 export function countLeading(length: number, matches: (index: number) => boolean): number {
-  let [from, to] = [0, length];
+  let from = 0;
+  let to = length;
   while (from < to) {
     const middle = (from + to) >> 1;
     if (matches(middle)) from = middle + 1;

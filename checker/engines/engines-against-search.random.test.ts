@@ -13,10 +13,17 @@ const CASES = randomCases(600, 8_000_000);
  */
 function largerPlan(model: string, chance: Chance): RunPlan {
   return {
-    ...{ model, operations: 20 + chance.int(60), clients: 2 + chance.int(4), timed: true },
-    ...{ crashes: chance.pick([0, 0, 4]), wrongAnswers: chance.pick([0, 2, 5]), equalTimes: 20 },
+    model,
+    operations: 20 + chance.int(60),
+    clients: 2 + chance.int(4),
+    timed: true,
+    crashes: chance.pick([0, 0, 4]),
+    wrongAnswers: chance.pick([0, 2, 5]),
+    equalTimes: 20,
     style: {
-      ...{ unique: true, reads: chance.percent(50), removes: chance.percent(50) },
+      unique: true,
+      reads: chance.percent(50),
+      removes: chance.percent(50),
       delta: chance.pick([1, 3]),
     },
   };

@@ -38,8 +38,14 @@ test("an engine's violation counts only if the search refutes its culprits", () 
   const { verdict, counterexample } = check(STALE, 'register', { engines: [ofWhole] });
   expect(verdict).toBe('violation');
   expect(counterexample).toEqual({
-    ...{ key: 'x', explanation: 'it is so', culprits: [0, 2], minimal: true },
-    ...{ linearizedPrefix: [0], violatingOperation: 2, earliest: true, refutedBy: 'brute force' },
+    key: 'x',
+    explanation: 'it is so',
+    culprits: [0, 2],
+    minimal: true,
+    linearizedPrefix: [0],
+    violatingOperation: 2,
+    earliest: true,
+    refutedBy: 'brute force',
   });
   expect(() => check(STALE, 'register', { engines: [violation(4, 6)] })).toThrow(
     'internal error: engine test refuted operations on key "x" that have the order 4, 6',
@@ -63,7 +69,8 @@ test('a history that an engine cannot decide goes to the next one, and finally t
 
 test('counts how many objects each engine decided', () => {
   const onlyX: Engine = {
-    ...{ name: 'zones', models: ['register'] },
+    name: 'zones',
+    models: ['register'],
     decide: ({ key }) => (key === 'x' ? { verdict: 'valid', order: [0, 2] } : null),
   };
   const more = ['y', 'z'].flatMap((key, n) =>
@@ -78,7 +85,8 @@ test("a user's model is not mistaken for a built-in one of the same name", () =>
   const own = { ...rest, init: () => 1 };
   const history = historyOf('1 3 4 read 1');
   expect(check(history, own, { engines: [violation(0)] })).toMatchObject({
-    ...{ verdict: 'valid', engine: 'search' },
+    verdict: 'valid',
+    engine: 'search',
   });
 });
 

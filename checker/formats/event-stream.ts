@@ -233,7 +233,8 @@ export class EventStream {
     }
     this.#truncated ||= cut !== null;
     this.#list.end();
-    const [{ count }, { skipped }] = [this.#list, this.#interpreter];
+    const { count } = this.#list;
+    const { skipped } = this.#interpreter;
     if (count === 0 || skipped > MAX_SKIPPED_PER_EVENT * count) {
       const what =
         count === 0 ? 'no events' : `only ${count} events among ${skipped} other records`;

@@ -65,7 +65,9 @@ export async function readPart(file: string, given: EventStreamOptions = {}): Pr
     } catch (error) {
       if (count > 0 || !isNewestFirst(events)) throw error;
       const all = await readReversed(events, batches);
-      [pairing, count, isReversed] = [new Pairing(), all.length, true];
+      pairing = new Pairing();
+      count = all.length;
+      isReversed = true;
       await add(all);
     }
   }
@@ -89,7 +91,8 @@ export async function readPart(file: string, given: EventStreamOptions = {}): Pr
 
 /** Whether the events are sorted newest first, as in an export from a log server. */
 function isNewestFirst(events: readonly HistoryEvent[]): boolean {
-  const [first, last] = [events[0]?.time ?? 0, events.at(-1)?.time ?? 0];
+  const first = events[0]?.time ?? 0;
+  const last = events.at(-1)?.time ?? 0;
   return (
     first > last &&
     events.every(({ time = 0 }, index) => time <= (events[index - 1]?.time ?? first))

@@ -80,7 +80,10 @@ test('nemesis events, keys and errors are read', async () => {
   expect(events[1]).toMatchObject({ key: '9', value: ':a' });
   const log = await read(`${LOG}INFO  jepsen.util - 0\t:info\t:cas\t:timed-out\n`);
   expect(log.events[1]).toEqual({
-    ...{ index: 1, process: 0, type: 'info', f: 'cas' },
+    index: 1,
+    process: 0,
+    type: 'info',
+    f: 'cas',
     error: 'timed-out',
   });
 });

@@ -150,7 +150,8 @@ function findDoubt(
 }
 
 function describeBasis(facts: readonly BankFacts[], isValid: boolean): string[] {
-  const [reads, transfers] = [sumOf(facts, 'reads'), sumOf(facts, 'transfers')];
+  const reads = sumOf(facts, 'reads');
+  const transfers = sumOf(facts, 'transfers');
   const totals = new Set(facts.flatMap(({ total }) => total ?? []));
   const [total] = totals;
   const which = totals.size === 1 ? `the total ${total}` : 'the total of each key';

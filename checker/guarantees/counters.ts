@@ -23,7 +23,8 @@ export const pnCounter: GuaranteeModel<CounterFacts> = {
   operationNames: ['add', 'read'],
   judge,
   describeBasis: (facts, isValid) => {
-    const [final, other] = [sumOf(facts, 'finalReads'), sumOf(facts, 'otherReads')];
+    const final = sumOf(facts, 'finalReads');
+    const other = sumOf(facts, 'otherReads');
     const unchecked = `not checked: ${plural(other, 'read')} before the ${plural(final, 'final read')}`;
     return isValid && other > 0 ? [`${unchecked}; to check all, pass --model counter`] : [];
   },

@@ -169,7 +169,8 @@ function findLost(read: Operation, elements: Elements, rules: SetRules, context:
     if (proof !== undefined && !returned.has(key)) lost.push([element, proof]);
   }
   if (lost[0] === undefined) return;
-  const [[{ value, adds }, proof], others] = [lost[0], lost.length - 1];
+  const [{ value, adds }, proof] = lost[0];
+  const others = lost.length - 1;
   const isAdd = proof.f === rules.add;
   const contradicts = isAdd ? [proof] : [...adds.slice(0, 1), proof];
   context.report(`lost ${rules.element}`, read, contradicts, () => {
@@ -195,7 +196,8 @@ function count(elements: Elements, reads: readonly Operation[], final?: Operatio
 }
 
 function describeBasis(facts: readonly SetFacts[], { add, element }: SetRules): string[] {
-  const [unchecked, stale] = [sumOf(facts, 'unchecked'), sumOf(facts, 'stale')];
+  const unchecked = sumOf(facts, 'unchecked');
+  const stale = sumOf(facts, 'stale');
   const lines = [
     `the final read returned the ${plural(sumOf(facts, 'checked'), element)} acknowledged before it`,
   ];

@@ -45,7 +45,8 @@ export const unorderedQueue: GuaranteeModel<QueueFacts> = {
   judge: (operations, context) => judge(operations, context, false),
   describeBasis: (facts, isValid) => {
     if (!isValid) return [];
-    const [missing, infos] = [sumOf(facts, 'missing'), sumOf(facts, 'infos')];
+    const missing = sumOf(facts, 'missing');
+    const infos = sumOf(facts, 'infos');
     const cameOut = `${plural(sumOf(facts, 'dequeued'), 'value')} came out`;
     return [
       missing === 0
@@ -126,7 +127,8 @@ function collectItems(operations: readonly Operation[]): Item[] {
 function findSurplus(item: Item, { who, when, report }: Context, redelivers: boolean): void {
   const { value, enqueues, dequeues, failedEnqueue } = item;
   const at = dequeues.findIndex(({ returnAt }, i) => (enqueues[i]?.callAt ?? Infinity) > returnAt);
-  const [dequeue, earlier] = [dequeues[at], dequeues[at - 1]];
+  const dequeue = dequeues[at];
+  const earlier = dequeues[at - 1];
   if (dequeue === undefined) return;
   const hasFailed = failedEnqueue !== undefined && failedEnqueue.callAt <= dequeue.returnAt;
   // Jepsen's tests record an enqueue that the broker did not confirm as `fail`.

@@ -89,10 +89,8 @@ export abstract class EventPairing {
     }
     const { id, f, key } = this.operationAt(row);
     if (f !== event.f || key !== (event.key ?? null)) {
-      const [actual, expected] = [
-        describeTarget(event.f, event.key ?? null),
-        describeTarget(f, key),
-      ];
+      const actual = describeTarget(event.f, event.key ?? null);
+      const expected = describeTarget(f, key);
       this.#order.refuse(event, `completes ${actual}; expected ${expected}, as in invoke ${id}`);
     }
     const outcome = readOutcome(event);

@@ -33,7 +33,8 @@ export interface HistoryPart {
 export function mergeHistories(parts: readonly HistoryPart[]): Paired {
   const length = parts.reduce((sum, { history }) => sum + history.table.length, 0);
   const columns = allocateColumns(length);
-  const [fs, keys] = [new NameNumbers<string>(), new NameNumbers<string | null>()];
+  const fs = new NameNumbers<string>();
+  const keys = new NameNumbers<string | null>();
   const clients = new Clients();
   const givenUpAt = new Map<number, number>();
   const extras = new Map<number, Extras>();
@@ -112,11 +113,13 @@ class Clients {
 
   checkTimes(columns: Columns, row: number, { process, f }: Operation): void {
     const number = columns.processes[row] as number;
-    const [callAt, returnAt] = [columns.callsAt[row] as number, columns.returnsAt[row] as number];
+    const callAt = columns.callsAt[row] as number;
+    const returnAt = columns.returnsAt[row] as number;
     const before = this.#returnsAt.get(number) ?? Number.NEGATIVE_INFINITY;
     this.#returnsAt.set(number, returnAt);
     if (before <= callAt && callAt <= returnAt) return;
-    const [line, id] = [(columns.eventPositions[row] as number) + 1, columns.ids[row] as number];
+    const line = (columns.eventPositions[row] as number) + 1;
+    const id = columns.ids[row] as number;
     const what =
       callAt > returnAt
         ? `${f} of process ${process} returns at ${returnAt} ns, before its call at ${callAt} ns`

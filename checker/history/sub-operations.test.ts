@@ -22,7 +22,8 @@ test('sub-operations have whole ids of their own, which lead back to the recorde
 });
 
 test('an order replays only if it keeps the order of sub-operations', () => {
-  const [parts, model] = [expandEach(writes.slice(0, 1)), modelByName('register')];
+  const parts = expandEach(writes.slice(0, 1));
+  const model = modelByName('register');
   expect(replay(parts, [0, -2, -3], model)).toBeNull();
   expect(replay(parts, [0, -3, -2], model)).toBe(
     'part 1 of operation 0 must take effect before part 2',

@@ -55,7 +55,8 @@ test.each<[string, Json]>([
 test('a step that changes its state is an error, also deep in the state and in sloppy mode', () => {
   const init = () => ({ held: { x: 0 } });
   const deep = defineModel({
-    ...{ name: 'mine', init },
+    name: 'mine',
+    init,
     step: (state, { input }) => {
       state.held.x = Number(input ?? 0);
       return { ...state };

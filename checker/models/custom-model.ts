@@ -103,7 +103,8 @@ function findNumberProblem(
   operation: Operation,
 ): string | null {
   const { name } = monotonic;
-  const [before, after] = [monotonic.inState(state), monotonic.inState(next)];
+  const before = monotonic.inState(state);
+  const after = monotonic.inState(next);
   if (after < before)
     return `lowered the ${name} from ${before} to ${after}. Fix step or monotonic.`;
   const shown = operation.outcome === 'info' ? after : (monotonic.inAnswer(operation) ?? after);

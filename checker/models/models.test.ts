@@ -20,11 +20,15 @@ test('docs/models.md describes every model', () => {
 function pair(f: string, sent: Json | undefined, answer?: Json, type: 'ok' | 'info' = 'ok') {
   const about = { process: 0, f };
   const invoke: HistoryEvent = {
-    ...{ index: 0, type: 'invoke', ...about },
+    index: 0,
+    type: 'invoke',
+    ...about,
     ...(sent === undefined ? {} : { value: sent }),
   };
   const completion: HistoryEvent = {
-    ...{ index: 1, type, ...about },
+    index: 1,
+    type,
+    ...about,
     ...(answer === undefined ? {} : { value: answer }),
   };
   return [invoke, completion];

@@ -90,7 +90,8 @@ export function rejectDifferentAnswer(
 ): string | null {
   if (output === undefined || output === null || sameJson(output, input ?? null)) return null;
   if (isConfirmation(output) || (isCounted && output === 1)) return null;
-  const [got, sent] = [JSON.stringify(output), JSON.stringify(input ?? null)];
+  const got = JSON.stringify(output);
+  const sent = JSON.stringify(input ?? null);
   return `expected the ok of ${f} to carry what its invoke carried, ${sent}, got ${got}; ${adviseOnAnswer(output)}`;
 }
 

@@ -67,7 +67,8 @@ export function limitMinimizing(
 export function buildObjectResult(partition: Partition, limits: ResultLimits): PartitionResult {
   const { subject, rows, outcome: decided, progress } = partition;
   const { ids, outcomes } = rows;
-  let [answered, happened] = [0, 0];
+  let answered = 0;
+  let happened = 0;
   for (let position = 0; position < rows.length; position++) {
     const outcome = outcomes[position];
     // An operation that was split into parts counts once, such as a drain split into dequeues.
@@ -163,7 +164,8 @@ function addProgress(
 
 /** Returns the obstacle of the search that got furthest. */
 function findObstacle({ progress }: Partition): Obstacle | null {
-  const [obstacle, { search }] = [findTimeoutObstacle(progress), progress];
+  const obstacle = findTimeoutObstacle(progress);
+  const { search } = progress;
   const operation = search?.furthest.violatingOperation;
   if (search === undefined || operation === undefined || search.answersExplained === 0)
     return obstacle;
@@ -198,7 +200,8 @@ function improveRefutation(task: Task, found: Refutation, hasTime: () => boolean
     const outcome = finish(searchAll(task), limitSteps(STEPS_FOR_CULPRITS, hasTime));
     return outcome?.kind === 'proof' ? improveRefutation(task, outcome, hasTime) : found;
   }
-  const [{ operations, proof }, { model }] = [found, task.context];
+  const { operations, proof } = found;
+  const { model } = task.context;
   const max = isBuiltIn(model) && model.startsFor ? MAX_FOR_ALL_ORDERS : MAX_OPERATIONS_TO_MINIMIZE;
   if (found.violation || found.window || operations.length <= max) return found;
   // Without a lookup of values, minimizing can remove only reads.

@@ -56,7 +56,8 @@ const about = { process: 0, f: 'write', key: 'x', value: 1 };
 
 describe('a recorder', () => {
   it('records a history that gets the verdict which the store deserves', async () => {
-    const [good, bad] = [new Recorder(), new Recorder()];
+    const good = new Recorder();
+    const bad = new Recorder();
     await use(good, new Store());
     await use(bad, new Store(4));
     expect([...good]).toHaveLength(180);
@@ -169,7 +170,8 @@ describe('a recorder', () => {
   });
 
   it('takes clients of a single object, whose methods have no key', async () => {
-    const [values, recorder]: [number[], Recorder] = [[], new Recorder()];
+    const values: number[] = [];
+    const recorder = new Recorder();
     const queue = recorder.wrap({
       enqueue: async (value: number) => void values.push(value),
       dequeue: async () => values.pop() ?? null,

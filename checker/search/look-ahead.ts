@@ -76,7 +76,8 @@ export class LookAhead {
    */
   canReachAfter(state: number, position: number, answer: number): boolean {
     if (answer === NONE) return true;
-    const [operation, read] = [this.#operation(position), this.#operation(answer)];
+    const operation = this.#operation(position);
+    const read = this.#operation(answer);
     const isOnWay = this.#isReplacing(position)
       ? this.#growth.leadsTo(this.#growth.becomes(operation), read)
       : this.#growth.staysOn(this.#states.at(state), operation, read);

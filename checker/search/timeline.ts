@@ -108,7 +108,8 @@ function assignSlots(
 ): Slots {
   const calledBefore = createArray(returnOrder.length + 1, operations.length);
   const slotOf = createArray(operations.length, 0);
-  const [pure, other] = [new SlotPool(), new SlotPool()];
+  const pure = new SlotPool();
+  const other = new SlotPool();
   let called = 0;
   for (let event = 0; event <= returnOrder.length; event++) {
     const position = returnOrder[event] ?? NONE;

@@ -111,7 +111,8 @@ function alignReads(
   for (const [value, own] of byValue) {
     const { left, search } = searchValue(value, own, pin);
     if (search.status !== 'found') return [];
-    let [rank, last] = [-1, Number.NEGATIVE_INFINITY];
+    let rank = -1;
+    let last = Number.NEGATIVE_INFINITY;
     for (const { id, at } of assignPoints(search.order, left)) {
       if (at > last) rank = -1;
       last = at;
@@ -228,7 +229,8 @@ class WholeReads {
       }
     }
     for (const [i, index] of indices.entries()) {
-      const [before = -1, after = -1] = [indices[i - 1], indices[i + 1]];
+      const before = indices[i - 1] ?? -1;
+      const after = indices[i + 1] ?? -1;
       if (before < index - 1) some.add(index - 1).add(index);
       if (after !== index && after !== index + 1) some.add(index).add(index + 1);
     }

@@ -40,7 +40,11 @@ export function repeatInfos(
     return states.size === 0 ? REFUSED : [...states.values()];
   };
   return {
-    ...{ name, describe, perKey, objection, step },
+    name,
+    describe,
+    perKey,
+    objection,
+    step,
     init: () => starts,
     keyOf: (states) =>
       JSON.stringify((states as readonly Json[] | null)?.map(keyOf).sort() ?? null),

@@ -39,14 +39,16 @@ export function* searchEachValue(task: Task): Work {
 export function* searchWindows(task: Task): Work {
   const { progress } = task;
   let finder: WindowFinder | undefined;
-  let [lastAt, steps] = [Number.NaN, STEPS.first];
+  let lastAt = Number.NaN;
+  let steps = STEPS.first;
   while (progress.search?.status === 'running') {
     const stuckAt = Math.max(
       progress.search.furthest.violatingOperation?.returnAt ?? Number.NEGATIVE_INFINITY,
       progress.dive?.stuckAt?.returnAt ?? Number.NEGATIVE_INFINITY,
     );
     if (stuckAt !== lastAt) {
-      [lastAt, steps] = [stuckAt, STEPS.first];
+      lastAt = stuckAt;
+      steps = STEPS.first;
       yield STEPS_TO_WAIT;
       continue;
     }
@@ -85,7 +87,8 @@ class WindowFinder {
   readonly #windows: Windows;
 
   constructor(task: Task) {
-    const [{ model }, { operations }] = [task.context, task.subject];
+    const { model } = task.context;
+    const { operations } = task.subject;
     const simpler = model.simplify?.(operations, model.init()) ?? null;
     this.#task = task;
     this.#simpler = simpler;

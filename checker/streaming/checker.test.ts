@@ -70,7 +70,8 @@ test('the memory of a frontier does not grow with the length of the history', ()
     expect(checker.verdict()).toMatchObject({ verdict: 'valid', operations });
     return most;
   };
-  const [short, long] = [mostHeld(1_500), mostHeld(15_000)];
+  const short = mostHeld(1_500);
+  const long = mostHeld(15_000);
   expect(long.operations).toBeLessThan(300);
   expect(long.configurations).toBeLessThan(200);
   expect(long.states).toBeLessThan(1_500);
@@ -160,8 +161,13 @@ test('finds a violation of one object after another ran out of memory', () => {
 test('an order that does not replay is an internal error, not a verdict', () => {
   let steps = 0;
   const fickle: Model = {
-    ...{ name: 'fickle', describe: 'allows everything once', perKey: true, keyOf: Number },
-    ...{ init: () => 0, isPure: () => false, objection: () => null },
+    name: 'fickle',
+    describe: 'allows everything once',
+    perKey: true,
+    keyOf: Number,
+    init: () => 0,
+    isPure: () => false,
+    objection: () => null,
     step: () => {
       steps += 1;
       return steps > 1 ? REFUSED : 1;

@@ -22,7 +22,8 @@ const plan = busyRegisterPlan(MILLION, 50, 0.05);
 test('a stream of a million operations of 50 clients takes no more memory than one of 100,000', () => {
   const checker = new Checker('cas-register', { nowMs: () => 0 });
   let calls = 0;
-  let [early, most] = [0, 0];
+  let early = 0;
+  let most = 0;
   for (const event of generateEvents(plan, new Chance(5))) {
     if (checker.push(event) !== 'undecided') break;
     if (event.type !== 'invoke') continue;

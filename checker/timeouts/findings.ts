@@ -53,10 +53,14 @@ export function buildTimeoutCounterexample(
   if (violation.kind === 'regression') {
     const { higher, lower, order } = violation;
     return {
-      ...{ key, linearizedPrefix, violatingOperation: recordedId(lower) },
+      key,
+      linearizedPrefix,
+      violatingOperation: recordedId(lower),
       explanation: visible(`${describeRegression(history, violation, model)}.`),
-      ...{ culprits: [recordedId(higher), recordedId(lower)], minimal: true },
-      ...{ earliest: order !== null, refutedBy: 'numbers' },
+      culprits: [recordedId(higher), recordedId(lower)],
+      minimal: true,
+      earliest: order !== null,
+      refutedBy: 'numbers',
     };
   }
   const operation = findRecorded(history, violation.operation);
@@ -68,9 +72,14 @@ export function buildTimeoutCounterexample(
   const earliest = model.monotonic === undefined && model.simplify === undefined;
   const doubt = earliest ? '' : ' The wrong answer may be a later one that contradicts it.';
   return {
-    ...{ key, linearizedPrefix, violatingOperation: recordedId(operation) },
+    key,
+    linearizedPrefix,
+    violatingOperation: recordedId(operation),
     explanation: visible(`${reason}${exception}.${doubt}`),
-    ...{ culprits: [], minimal: false, earliest, refutedBy: 'search' },
+    culprits: [],
+    minimal: false,
+    earliest,
+    refutedBy: 'search',
   };
 }
 

@@ -91,7 +91,8 @@ export function buildSchedule(
     called[mark] = count;
   }
   const timeoutMarks = new Map<number, number>();
-  const [caused, causes] = [new Map<number, number>(), new Map<number, number>()];
+  const caused = new Map<number, number>();
+  const causes = new Map<number, number>();
   const revealed = model.monotonic?.inLaterAnswers?.(operations);
   for (const position of infos) {
     const { id, callAt } = operations[position] as Operation;
@@ -108,7 +109,8 @@ export function buildSchedule(
   }
   const lowestFrom = new Float64Array(length + 1).fill(Number.POSITIVE_INFINITY);
   for (let position = length - 1; position >= 0; position--) {
-    const [own, later] = [numbers[position] as number, lowestFrom[position + 1] as number];
+    const own = numbers[position] as number;
+    const later = lowestFrom[position + 1] as number;
     lowestFrom[position] = own < later ? own : later;
   }
   const due = Int32Array.from(marked);
@@ -126,7 +128,8 @@ export function findRegression({ operations, due, called, numbers }: Schedule): 
   for (let mark = 0; mark < due.length; mark++) {
     highestBefore.fill(highest, called[mark - 1] ?? 0, called[mark]);
     const position = due[mark] as number;
-    const [number, before] = [numbers[position] as number, highestBefore[position] as number];
+    const number = numbers[position] as number;
+    const before = highestBefore[position] as number;
     if (before >= 0 && number < (numbers[before] as number)) {
       return { higher: operations[before] as Operation, lower: operations[position] as Operation };
     }

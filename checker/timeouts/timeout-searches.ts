@@ -46,7 +46,8 @@ export function* dive(task: Task): Work {
 
 /** Proves how late a timeout would have to take effect. Under the user's limit, that is a verdict. */
 export function* sweep(task: Task): Work {
-  const [{ operations }, timeouts] = [task.subject, getTimeouts(task)];
+  const { operations } = task.subject;
+  const timeouts = getTimeouts(task);
   for (const lateness of listLatenesses(task)) {
     const limited = { ...timeouts, maxLateness: lateness };
     const search = begin(task, buildSchedule(operations, task.context.model, limited), 'sweep');
@@ -78,7 +79,8 @@ export function findOrderBefore(
 
 /** How far the dive or the sweeps have explained the history. */
 export function findTimeoutObstacle({ dive, sweep }: Progress): Obstacle | null {
-  const [stuckAt, refutedAt] = [dive?.stuckAt ?? null, sweep?.search.stuckAt];
+  const stuckAt = dive?.stuckAt ?? null;
+  const refutedAt = sweep?.search.stuckAt;
   if (sweep && refutedAt && refutedAt.returnAt >= (stuckAt?.returnAt ?? 0)) {
     return { operation: refutedAt, order: sweep.search.order, lateness: sweep.lateness };
   }
@@ -111,7 +113,9 @@ function begin(
 }
 
 function scheduleSimplified(task: Task, endAt?: number): Schedule {
-  const [{ operations }, { model }, timeouts] = [task.subject, task.context, getTimeouts(task)];
+  const { operations } = task.subject;
+  const { model } = task.context;
+  const timeouts = getTimeouts(task);
   // A model's simplifications assume that an info operation can take effect at any time.
   const simpler = Number.isFinite(timeouts.maxLateness)
     ? operations

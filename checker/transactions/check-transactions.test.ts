@@ -100,8 +100,14 @@ test.each([false, true])(
   'a database with snapshots has just that (registers: %s)',
   (hasRegisters) => {
     const history = toyHistory(new Chance(1), {
-      ...{ transactions: 2000, clients: 10, keys: 10, writesPerKey: 16, unknownPercent: 2 },
-      ...{ isRegister: () => hasRegisters, lag: 5, lagging: 'checked' },
+      transactions: 2000,
+      clients: 10,
+      keys: 10,
+      writesPerKey: 16,
+      unknownPercent: 2,
+      isRegister: () => hasRegisters,
+      lag: 5,
+      lagging: 'checked',
     });
     const { verdicts } = checkTransactions(history, { consistency: 'all' });
     expect(verdicts).toMatchObject({ serializable: 'violation', 'snapshot-isolation': 'valid' });

@@ -72,7 +72,8 @@ export function isForSingleOperations(consistency: string | undefined): boolean 
 
 /** True if every history that satisfies `consistency` also satisfies `other`. */
 export function implies(consistency: Consistency, other: Consistency): boolean {
-  const [one, two] = [RULES[consistency], RULES[other]];
+  const one = RULES[consistency];
+  const two = RULES[other];
   return readsAtLeast(one, two.reads) && ORDERS.indexOf(one.order) >= ORDERS.indexOf(two.order);
 }
 

@@ -141,7 +141,8 @@ export class Explainer {
 
   #describeEdge(edge: Edge): string {
     const history = this.#history;
-    const [from, to] = [history.formatName(edge.from), history.formatName(edge.to)];
+    const from = history.formatName(edge.from);
+    const to = history.formatName(edge.to);
     if (edge.kind === 'realtime') return `${from} was answered before ${to} began.`;
     if (edge.kind === 'process') return `One process ran ${from} before ${to}.`;
     const writes = this.#getWrites(edge.key);

@@ -26,8 +26,11 @@ export async function runInThreads(
   { worker, timeLimitMs, stop, signal }: Threads,
 ): Promise<(TaskResult | null)[]> {
   const pool = new Tinypool({
-    ...{ filename: worker.href, runtime: 'worker_threads' },
-    ...{ minThreads: tasks.length, maxThreads: tasks.length, idleTimeout: 0 },
+    filename: worker.href,
+    runtime: 'worker_threads',
+    minThreads: tasks.length,
+    maxThreads: tasks.length,
+    idleTimeout: 0,
   });
   const results: (TaskResult | null)[] = tasks.map(() => null);
   const deadline = new Deadline(timeLimitMs + GRACE_MS);

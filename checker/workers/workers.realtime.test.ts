@@ -70,7 +70,11 @@ const BUSY = 'for (;;) beat()';
 test('several threads give the same result as one', async () => {
   const options = { aloneMs: 0, threads: 2, timeLimitMs: 60_000 };
   const small = syntheticHistory({
-    ...{ operations: 400, clients: 5, keys: 10, infoPerMille: 10, seed: 21 },
+    operations: 400,
+    clients: 5,
+    keys: 10,
+    infoPerMille: 10,
+    seed: 21,
   });
   const started = withInitialValue('cas-register', 3);
   for (const [history, model] of [
@@ -111,7 +115,10 @@ test('threads that do not stop are ended after the time limit', async () => {
     // On a busy machine, time can run out before any thread has started.
     for (let timeLimitMs = 500; !hasStarted(); timeLimitMs *= 2) {
       const result = await checkWithWorkers(endless, 'cas-register', {
-        ...{ worker: url, aloneMs: 20, threads: 2, timeLimitMs },
+        worker: url,
+        aloneMs: 20,
+        threads: 2,
+        timeLimitMs,
       });
       expect(result.verdict).toBe('inconclusive');
       expect(result.exhausted).toContain(`the time limit of ${timeLimitMs} ms was reached`);
@@ -127,7 +134,10 @@ test('searches in threads respect the time and memory limits', async () => {
   expect(late.exhausted).toContain('the time limit of 1500 ms was reached');
   const full = await checkWithWorkers(endless, 'cas-register', {
     // Each thread has a share of the memory, but the message names the limit that the user set.
-    ...{ ...options, aloneMs: 0, timeLimitMs: 3_000, memoryLimitBytes: 400_000 },
+    ...options,
+    aloneMs: 0,
+    timeLimitMs: 3_000,
+    memoryLimitBytes: 400_000,
   });
   expect(full.verdict).toBe('inconclusive');
   const reasons = full.results.map(({ exhausted }) => exhausted);
@@ -166,7 +176,9 @@ test('an error in a thread rejects the check, and an abort ends all threads', as
   const stuck = workerRunning(`${FOREVER} /* until it is aborted */`);
   const abort = new AbortController();
   const checked = checkWithWorkers(endless, 'cas-register', {
-    ...{ ...options, worker: stuck.url, signal: abort.signal },
+    ...options,
+    worker: stuck.url,
+    signal: abort.signal,
   });
   while (!stuck.hasStarted()) await sleep(20);
   abort.abort(new Error('no longer needed'));

@@ -3,15 +3,31 @@ import type { Status } from '../store/server/protocol.ts';
 import { formatStatus } from './admin.ts';
 
 const configuration = {
-  ...{ voters: [1, 2, 3], outgoing: [], learners: [4], index: 7, isCommitted: true },
+  voters: [1, 2, 3],
+  outgoing: [],
+  learners: [4],
+  index: 7,
+  isCommitted: true,
 };
 
 function statusOf(node: number, fields: Partial<Status> = {}): Status {
   return {
-    ...{ node, incarnation: 1, role: 'follower', term: 3, electedByTransfer: false, leader: 1 },
-    ...{ lastIndex: 9, commitIndex: 8, appliedIndex: 8, snapshotIndex: 0, stateHash: '' },
-    ...{ isSendingSnapshot: false, isTransferringLeadership: false },
-    ...{ clock: { monotonicMs: 0, wallMs: 0 }, links: {}, clients: {} },
+    node,
+    incarnation: 1,
+    role: 'follower',
+    term: 3,
+    electedByTransfer: false,
+    leader: 1,
+    lastIndex: 9,
+    commitIndex: 8,
+    appliedIndex: 8,
+    snapshotIndex: 0,
+    stateHash: '',
+    isSendingSnapshot: false,
+    isTransferringLeadership: false,
+    clock: { monotonicMs: 0, wallMs: 0 },
+    links: {},
+    clients: {},
     configuration,
     ...fields,
   };

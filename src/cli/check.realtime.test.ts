@@ -165,12 +165,10 @@ describe('with --stream, a history', () => {
     );
     expect(result.exitCode).toBe(1);
     expect(JSON.parse(result.stdout)).toMatchObject({
-      ...{
-        file: 'standard input',
-        verdict: 'violation',
-        engine: 'streaming zones',
-        format: 'jsonl',
-      },
+      file: 'standard input',
+      verdict: 'violation',
+      engine: 'streaming zones',
+      format: 'jsonl',
       violation: { violatingOperation: 2, counterexample: { culprits: [2], minimal: true } },
     });
     const fine = await commandFed(eventsOf(1), 'check', '-');

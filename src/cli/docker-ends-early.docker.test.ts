@@ -26,7 +26,8 @@ describe.skipIf(isSkipped)('a run in containers that ends early', () => {
     child.kill('SIGKILL');
     await child.ended;
     const name = readdirSync(results).find((folder) => folder.endsWith('-seed504')) ?? 'missing';
-    const [folder, moved] = [join(results, name), join(results, 'moved')];
+    const folder = join(results, name);
+    const moved = join(results, 'moved');
     renameSync(folder, moved);
     expect((await command('clean')).stdout).toMatch(new RegExp(`traces of ${name}.* is gone`));
     // Each node has a volume with its data, and one with its trace.

@@ -222,7 +222,8 @@ describe("Raft's invariants across snapshots", () => {
       [1, durable(4)],
       [1, commit(4)],
     ];
-    const [leader, follower] = [OF_THREE(true, ...more), OF_THREE(false, ...more, elects)];
+    const leader = OF_THREE(true, ...more);
+    const follower = OF_THREE(false, ...more, elects);
     expect(broken(leader, follower, elected)).toEqual(['leader completeness']);
   });
 

@@ -61,7 +61,11 @@ export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext):
   const wrong = first && wrongAmong(first.events);
   const contrast = wrong && contrastOf(traces, wrong.ev, findings.wrongEvents(first.invariant));
   return {
-    ...{ events, unread, diskFailures, starts, findings: found },
+    events,
+    unread,
+    diskFailures,
+    starts,
+    findings: found,
     situations: situations.list(context.nodes.length, context.hasTrueTime),
     ...told,
     ...(advice && { advice: { ...advice, ...(contrast && { contrast }) } }),
@@ -115,7 +119,11 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
   for (const line of lines) if (line.group === lines.at(-1)?.group) situations.add(line);
   return {
     situations: situations.list(context.nodes.length, sources.includes('messages')),
-    ...{ events: lines.length, unread: [], diskFailures: [], starts: {}, rules },
+    events: lines.length,
+    unread: [],
+    diskFailures: [],
+    starts: {},
+    rules,
     ...(limits.length > 0 && { limits }),
     ...((isInDoubt || lines.some(({ ev }) => ev === 'lostTrack')) && { hasUnknownVoters: true }),
     findings: found.map(nameGroup),
@@ -153,7 +161,10 @@ function replayObserved(
     ...listPossibleWins(lines, nodes.length).filter(({ term }) => !lineage.findLeader(term)),
   ];
   const shared = {
-    ...{ findings, facts, hasTrueTime, lineage },
+    findings,
+    facts,
+    hasTrueTime,
+    lineage,
     configuration: allVoting(nodes),
     gaps: new Map(gaps.toReversed().map(({ term, time }) => [term, time])),
   };

@@ -4,7 +4,8 @@ import type { BrokenInvariant, InvariantName } from './finding.ts';
 
 /** The rule that a finding breaks, and what to look at first. */
 export function ruleBehind({ invariant, events }: BrokenInvariant): Advice | undefined {
-  const [first, last] = [events[0], events.at(-1)];
+  const first = events[0];
+  const last = events.at(-1);
   const isAfterRestart = last?.ev === 'start' || first?.incarnation !== last?.incarnation;
   if (invariant === 'one vote per term' && isAfterRestart) return FORGOTTEN_VOTE;
   if (invariant === 'acknowledged entries stay' && isAfterRestart) return FORGOTTEN_ENTRIES;

@@ -73,15 +73,18 @@ export class Journal {
     if (hasFailed || job.why === 'failed before') {
       const { cluster, seed, durationMs } = job;
       const line = {
-        ...{
-          claim: claim.name,
-          conditions: conditionsOf(claim),
-          cluster,
-          seed,
-          durationMs,
-          command,
-        },
-        ...{ at: new Date().toISOString(), verdict, what, sentence, summary, run: result.run },
+        claim: claim.name,
+        conditions: conditionsOf(claim),
+        cluster,
+        seed,
+        durationMs,
+        command,
+        at: new Date().toISOString(),
+        verdict,
+        what,
+        sentence,
+        summary,
+        run: result.run,
       };
       // First the line, then the tally: after a kill in between, the run is repeated.
       appendFailure(this.folder, line);

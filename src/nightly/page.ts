@@ -57,10 +57,18 @@ export function pageOf(
   const points = nights.map((one) => pointOf(one, claims, folder));
   return {
     ...verdict,
-    ...{ system, version, commit, startedAt, endedAt, budgetMs, spentMs, busyMs },
+    system,
+    version,
+    commit,
+    startedAt,
+    endedAt,
+    budgetMs,
+    spentMs,
+    busyMs,
     command: night.command,
     versions: { splitbrain: packageVersion(), node: process.versions.node },
-    ...{ claims: rows, failures },
+    claims: rows,
+    failures,
     inconclusive: night.tallies.flatMap(inconclusiveRows),
     nights: [
       ...points.slice(0, -1),
@@ -105,7 +113,15 @@ function failureRow(failure: Failure, from: string): FailureRow {
   if (best === undefined) throw new Error(`the failure '${what}' has no seed`);
   const { run, sentence, summary, command } = best.line;
   return {
-    ...{ claim, what, verdict, status, isNew, since: since.startedAt, sentence, summary, command },
+    claim,
+    what,
+    verdict,
+    status,
+    isNew,
+    since: since.startedAt,
+    sentence,
+    summary,
+    command,
     failed: seeds.reduce((sum, seed) => sum + seed.failed, 0),
     runs: seeds.reduce((sum, seed) => sum + seed.runs, 0),
     href: run === null ? null : pathFrom(from, best.folder, `${run}/report.html`),
@@ -146,7 +162,10 @@ function pointOf(
     .filter(({ expect }) => expect === 'violation')
     .map((claim) => tallyIn(tallies, claim)?.foundAfter ?? null);
   return {
-    ...{ startedAt, verdict, version, commit },
+    startedAt,
+    verdict,
+    version,
+    commit,
     href: pathFrom(from, folder, NIGHT_PAGE),
     runs: sum(runsIn),
     operations: sum(({ operations }) => operations),

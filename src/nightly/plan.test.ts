@@ -11,7 +11,12 @@ const next = (
   changes: Partial<Situation> = {},
 ) =>
   nextJob({
-    ...{ claims, known: failuresOf(earlier), earlier, current, cluster: 'sim', isMain: true },
+    claims,
+    known: failuresOf(earlier),
+    earlier,
+    current,
+    cluster: 'sim',
+    isMain: true,
     ...changes,
   });
 

@@ -67,7 +67,9 @@ export function stepTexts({ input, output, outcome }: ReportedOperation): readon
   const steps = outcome === 'ok' ? (output ?? input) : input;
   if (!areSteps(steps)) return null;
   return steps.map((step) => {
-    const [kind, key, value] = [kindOf(step), keyText(nameOf(step[1])), valueText(step[2])];
+    const kind = kindOf(step);
+    const key = keyText(nameOf(step[1]));
+    const value = valueText(step[2]);
     if (kind === READ) return outcome === 'ok' ? `read ${key} → ${value}` : `read ${key}`;
     return `${kind === APPEND ? 'append' : 'write'} ${value} to ${key}`;
   });

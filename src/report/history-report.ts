@@ -97,7 +97,9 @@ export function renderExcerpt(
   const excerpt = `The timeline shows ${count(drawn.length)} of ${count(operations.length)} operations. For all of them, check again with --report FILE.`;
   const data = pageDataOf(
     {
-      ...{ nodes: [], concurrency: 0, areEvents },
+      nodes: [],
+      concurrency: 0,
+      areEvents,
       notes: listNotes(all.notes ?? [], areEvents),
       orders,
     },
@@ -239,7 +241,11 @@ function toAnswerEvent(operation: ReportedOperation): HistoryEvent {
   const { index, process, f, key, input, output, outcome, endNs } = operation;
   const value = output ?? input;
   return {
-    ...{ index, process, type: outcome, f, time: endNs ?? 0 },
+    index,
+    process,
+    type: outcome,
+    f,
+    time: endNs ?? 0,
     ...(key !== null && { key }),
     ...(value !== undefined && { value }),
   };

@@ -23,7 +23,8 @@ describe('a run in the simulator with stopOnViolation', () => {
   );
 
   it('finds the same violations as without it, but earlier (seeds 1 to 8)', async () => {
-    let [violations, earlier] = [0, 0];
+    let violations = 0;
+    let earlier = 0;
     for (let seed = 1; seed <= 8; seed++) {
       const options = { seed, nodes: 3, settings: { reads: 'stale' } };
       const whole = await run(options);
@@ -40,7 +41,8 @@ describe('a run in the simulator with stopOnViolation', () => {
 
   it('stops at the same event each time (seed 1)', async () => {
     const options = { seed: 1, settings: { reads: 'stale' }, stopOnViolation: true } as const;
-    const [first, second] = [await run(options), await run(options)];
+    const first = await run(options);
+    const second = await run(options);
     expect(first.verdict.verdict).toBe('violation');
     expect(historyOf(second)).toBe(historyOf(first));
     expect(second.verdict.stream).toEqual(first.verdict.stream);

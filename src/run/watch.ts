@@ -69,7 +69,9 @@ export class Watch {
     const atNs = this.#cluster.clock.nowNs() - this.#startNs;
     const former = observations.find(({ node }) => node === last?.node && node !== best?.node);
     this.#leader = {
-      ...{ atNs, node: best?.node ?? null, term: best?.term ?? last?.term ?? 0 },
+      atNs,
+      node: best?.node ?? null,
+      term: best?.term ?? last?.term ?? 0,
       ...(former !== undefined && { former: claimOf(former) }),
     };
     this.#observe({ type: 'leader', ...this.#leader });

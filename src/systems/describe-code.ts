@@ -69,9 +69,15 @@ async function listImports(file: string): Promise<readonly string[]> {
   const setup = ({ onLoad }: PluginBuild) =>
     onLoad({ filter: /./, namespace: 'file' }, ({ path }) => void files.push(path));
   await build({
-    ...{ entryPoints: [file], bundle: true, write: false, platform: 'node', format: 'esm' },
+    entryPoints: [file],
+    bundle: true,
+    write: false,
+    platform: 'node',
+    format: 'esm',
     // Like Node, ignore what packages offer only to bundlers.
-    ...{ conditions: [], logLevel: 'silent', plugins: [{ name: 'list', setup }] },
+    conditions: [],
+    logLevel: 'silent',
+    plugins: [{ name: 'list', setup }],
   }).catch((error: unknown) => {
     // Native addons and missing optional packages fail the build, but all other files are still read.
     if (!('errors' in Object(error))) throw error;

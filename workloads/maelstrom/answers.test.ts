@@ -28,7 +28,8 @@ describe('unique-ids', () => {
   test('finds an id that was generated twice', () => {
     fc.assert(
       fc.property(distinct, fc.nat(), fc.nat(), (ids, from, to) => {
-        const [first, second] = [from % ids.length, (from % ids.length) + 1 + (to % ids.length)];
+        const first = from % ids.length;
+        const second = (from % ids.length) + 1 + (to % ids.length);
         const repeated = ids.toSpliced(second, 0, ids[first] as never);
         const { history, calls } = generate(repeated);
         const place = Math.min(second, ids.length);

@@ -139,7 +139,12 @@ describe('g-set', () => {
       f: string,
       value: Json,
     ) => ({
-      ...{ index, time: index * 1e9, process, type, f, value },
+      index,
+      time: index * 1e9,
+      process,
+      type,
+      f,
+      value,
     });
     const during = new HistoryBuilder();
     during.events.push(

@@ -19,7 +19,8 @@ export const txnRwRegister: Workload = {
 };
 
 function makeGenerator(random: Random, keys: number): Generator {
-  let [keysMade, written] = [0, 0];
+  let keysMade = 0;
+  let written = 0;
   const freshKey = () => ({ name: `k${++keysMade}`, writes: 0 });
   const live = Array.from({ length: keys }, freshKey);
   const drawStep = (only?: 'reads' | 'writes'): TransactionStep => {

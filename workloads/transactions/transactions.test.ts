@@ -7,7 +7,8 @@ import { transactions } from './transactions.ts';
 test('values are unique, and every committed append is read later, also after an outage (seed 1)', () => {
   const random = new Random(1);
   const generator = transactions.generator(random, { keys: 10 });
-  const [values, unread] = [[] as unknown[], new Set<unknown>()];
+  const values = [] as unknown[];
+  const unread = new Set<unknown>();
   for (let n = 0; n < 3000; n++) {
     const operation = generator.next(0);
     const type = n < 2000 && random.chance(60) ? 'ok' : 'fail';

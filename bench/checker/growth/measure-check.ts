@@ -49,7 +49,8 @@ async function main(): Promise<void> {
     return { verdict, ms, bytes: peak - before };
   };
   const first: Measurement = await run();
-  let [least, spent] = [first.ms, first.ms];
+  let least = first.ms;
+  let spent = first.ms;
   // Short checks are repeated, because the first one runs code that is not compiled yet.
   for (let runs = 1; runs < MAX_RUNS && spent < ENOUGH_MS; runs++) {
     const { ms } = await run();

@@ -67,7 +67,10 @@ export function buildLevels(reads: readonly Operation[], answered: readonly Oper
     to.set(value, earliest);
   }
   const byReturn = answered.toSorted((a, b) => a.returnAt - b.returnAt);
-  let [from, called, returned, finished] = [Number.NEGATIVE_INFINITY, 0, 0, 0];
+  let from = Number.NEGATIVE_INFINITY;
+  let called = 0;
+  let returned = 0;
+  let finished = 0;
   const levels = values.map((value) => {
     const same = byValue.get(value) ?? [];
     const until = to.get(value) ?? 0;

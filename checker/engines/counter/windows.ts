@@ -39,11 +39,15 @@ export function buildWindows({ reads, counts }: AddsAndReads, maxCount: number):
 function fillFrom(windows: Windows, reads: readonly Operation[], counts: readonly number[]): void {
   const { fromRead, from } = windows;
   let next = 0;
-  let [lastCalled, at] = [-1, Number.NEGATIVE_INFINITY];
+  let lastCalled = -1;
+  let at = Number.NEGATIVE_INFINITY;
   for (let n = 1; n < from.length; n++) {
     for (; (counts[next] ?? n) < n; next++) {
       const callAt = reads[next]?.callAt ?? 0;
-      if (callAt > at) [lastCalled, at] = [next, callAt];
+      if (callAt > at) {
+        lastCalled = next;
+        at = callAt;
+      }
     }
     fromRead[n] = lastCalled;
     from[n] = at;
@@ -53,11 +57,15 @@ function fillFrom(windows: Windows, reads: readonly Operation[], counts: readonl
 function fillTo(windows: Windows, reads: readonly Operation[], counts: readonly number[]): void {
   const { toRead, to } = windows;
   let next = reads.length - 1;
-  let [firstReturned, at] = [-1, Number.POSITIVE_INFINITY];
+  let firstReturned = -1;
+  let at = Number.POSITIVE_INFINITY;
   for (let n = to.length - 1; n >= 1; n--) {
     for (; (counts[next] ?? -1) >= n; next--) {
       const returnAt = reads[next]?.returnAt ?? 0;
-      if (returnAt < at) [firstReturned, at] = [next, returnAt];
+      if (returnAt < at) {
+        firstReturned = next;
+        at = returnAt;
+      }
     }
     toRead[n] = firstReturned;
     to[n] = at;

@@ -156,7 +156,8 @@ function collectCulprits(conflict: ListConflict, { appends }: AppendsAndReads): 
 function listConflictValues(conflict: ListConflict, { longest }: AppendsAndReads): JsonKey[] {
   if ('value' in conflict) return [jsonKey(conflict.value)];
   if (conflict.kind === 'diverging') {
-    const [one, other] = [getReadList(conflict.one), getReadList(conflict.other)];
+    const one = getReadList(conflict.one);
+    const other = getReadList(conflict.other);
     const position = one.findIndex((value, at) => !sameJson(value, other[at] ?? null));
     return [one, other].map((list) => jsonKey(list[position] ?? null));
   }

@@ -40,7 +40,10 @@ export function findLeftOver(operations: readonly Operation[]): LeftOver | null 
     .sort((a, b) => a.returnAt - b.returnAt)
     .map(({ returnAt, input = null }) => ({ returnAt, count: getCount(input) }));
   const takers = operations.filter((one) => one.f === 'dequeue' && !foundEmpty(one));
-  let [returned, called, infos, left] = [0, 0, 0, 0];
+  let returned = 0;
+  let called = 0;
+  let infos = 0;
+  let left = 0;
   for (const dequeue of empties) {
     for (let next = takers[called]; next !== undefined; next = takers[called]) {
       if (next.callAt > dequeue.returnAt) break;

@@ -262,7 +262,8 @@ function addItems(order: number[], items: readonly Item[], start = Number.NEGATI
   const sorted = sortItems(items);
   const enqueueAt = new Float64Array(sorted.length);
   const dequeueAt = new Float64Array(sorted.length);
-  let [lastEnqueue, lastDequeue] = [start, start];
+  let lastEnqueue = start;
+  let lastDequeue = start;
   for (const [index, { enqueueFrom, dequeueFrom }] of sorted.entries()) {
     lastEnqueue = Math.max(lastEnqueue, enqueueFrom);
     lastDequeue = Math.max(lastDequeue, lastEnqueue, dequeueFrom);

@@ -110,7 +110,8 @@ class BlockWalker {
    * value can happen in any order.
    */
   walk(first: number): WrongOrder | null {
-    const [writers, readers] = [this.#writers, this.#readers];
+    const writers = this.#writers;
+    const readers = this.#readers;
     this.firstReturned = NONE;
     this.lastCalled = NONE;
     if (first !== INITIAL_VALUE) this.#visit(writers.writerByVersion[first] as number);

@@ -10,8 +10,15 @@ const SEED = 20_261_126;
 function createRows(intervals: readonly (readonly [number, number])[]): ListRows {
   const operations = intervals.map(
     ([callAt, returnAt], id): Operation => ({
-      ...{ id, process: id, f: 'write', key: null, input: id, output: undefined, outcome: 'ok' },
-      ...{ callAt, returnAt },
+      id,
+      process: id,
+      f: 'write',
+      key: null,
+      input: id,
+      output: undefined,
+      outcome: 'ok',
+      callAt,
+      returnAt,
     }),
   );
   return new ListRows(operations);

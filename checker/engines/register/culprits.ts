@@ -58,7 +58,10 @@ export function simplifyConflict(
     if (!precedes(register, one.early, other.late)) continue;
     if (!precedes(register, other.early, one.late)) continue;
     const count = collectCulprits(register, candidate).length;
-    if (count < fewest) [best, fewest] = [candidate, count];
+    if (count < fewest) {
+      best = candidate;
+      fewest = count;
+    }
   }
   return best;
 }

@@ -23,8 +23,10 @@ export function findReaders({ columns, writers, required }: Register): Readers |
   const { valueRead, valueWritten, calledAtReturn } = columns;
   const { isRequired } = required;
   const perVersion = () => new Int32Array(writers.writerByVersion.length).fill(NONE);
-  const [firstCalled, lastCalled] = [perVersion(), perVersion()];
-  const [firstReturned, replacedBy] = [perVersion(), perVersion()];
+  const firstCalled = perVersion();
+  const lastCalled = perVersion();
+  const firstReturned = perVersion();
+  const replacedBy = perVersion();
   const next = new Int32Array(valueRead.length).fill(NONE);
   let casCount = 0;
   for (let at = valueRead.length - 1; at >= 0; at--) {

@@ -25,7 +25,11 @@ test(`zones and search agree on histories too large for brute force (${CASES.tit
 });
 
 const plans = [1, 2, 3, 4, 5, 6].map((seed) => ({
-  ...{ operations: 400, clients: 4 + seed, keys: 1, infoPerMille: 10 * seed, seed },
+  operations: 400,
+  clients: 4 + seed,
+  keys: 1,
+  infoPerMille: 10 * seed,
+  seed,
 }));
 
 test.each(plans)('zones and search agree on %o, and with a stale read', (plan) => {

@@ -165,10 +165,14 @@ function orderBlocks(
    */
   const backward = new Int32Array(count).fill(NONE);
   const getEnds = (first: number) => ({
-    ...{ first, early: firstReturned[first] as number, late: lastCalled[first] as number },
+    first,
+    early: firstReturned[first] as number,
+    late: lastCalled[first] as number,
   });
   const conflict = (one: number, other: number): ConflictingBlocks => ({
-    ...{ kind: 'conflicting blocks', one: getEnds(one), other: getEnds(other) },
+    kind: 'conflicting blocks',
+    one: getEnds(one),
+    other: getEnds(other),
   });
   let blocks = 1;
   for (let version = 1; version < writers.writerByVersion.length; version++) {

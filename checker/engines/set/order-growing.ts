@@ -124,7 +124,8 @@ function findBounds(reads: readonly Operation[]): Bounds {
   }
   const firstFrom: (Operation | null)[] = Array.from({ length: reads.length + 1 }, () => null);
   for (let readIndex = reads.length - 1; readIndex >= 0; readIndex--) {
-    const [after, read] = [firstFrom[readIndex + 1] ?? null, reads[readIndex] ?? null];
+    const after = firstFrom[readIndex + 1] ?? null;
+    const read = reads[readIndex] ?? null;
     firstFrom[readIndex] =
       after !== null && read !== null && after.returnAt <= read.returnAt ? after : read;
   }

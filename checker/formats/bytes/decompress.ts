@@ -76,7 +76,8 @@ async function* gunzip(chunks: Chunks): Chunks {
 
 /** Extracts the only file in a zip archive. `fflate` is loaded lazily, because zip is rare. */
 async function* unzip(chunks: Chunks, archive: string): Chunks {
-  const [{ Unzip, UnzipInflate }, { crc32 }] = [await import('fflate'), await import('node:zlib')];
+  const { Unzip, UnzipInflate } = await import('fflate');
+  const { crc32 } = await import('node:zlib');
   const output: Buffer[] = [];
   let name: string | null = null;
   let checksum = 0;
@@ -128,7 +129,8 @@ async function* unzstd(chunks: Chunks, file: string): Chunks {
     }
     if (magic.readUInt32LE() !== ZSTD_MAGIC)
       throw createCorruptionError('zstd', 'there is data after its end');
-    const [output, hash] = [[] as Uint8Array[], create64()];
+    const output = [] as Uint8Array[];
+    const hash = create64();
     const decoder = new Decompress((block) => output.push(block));
     const header = await takeFrameHeader(bytes, file);
     // Clear the checksum flag, because the checksum is verified below and not by the decoder.

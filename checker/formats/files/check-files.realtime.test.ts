@@ -67,7 +67,9 @@ test('files of different clients at the same time are one history, and the viola
   const [first, second] = await getResults(files);
   expect(first).toBe(second);
   expect(first).toMatchObject({
-    ...{ verdict: 'violation', files, calledAt: `${files[1]}:3` },
+    verdict: 'violation',
+    files,
+    calledAt: `${files[1]}:3`,
     reading: expect.stringMatching(/^read as one history, .*--no-merge/),
   });
   expect(await getVerdicts(files, { merge: false })).toEqual(['valid', 'valid']);
@@ -198,7 +200,9 @@ test.each<[string, (ms: number) => object]>([
 ])('files of loggers are one history by their times: %s', async (_, timeOf) => {
   const files = [WRITER, READER].map((text, at) => {
     const lines = parseLines(text).map(({ time, ...line }) => ({
-      ...{ level: 'info', msg: 'done', ...timeOf(Number(time) / 1e6) },
+      level: 'info',
+      msg: 'done',
+      ...timeOf(Number(time) / 1e6),
       ...line,
     }));
     return writeHistory(`logger-${at}.jsonl`, lines);
@@ -235,10 +239,8 @@ test.each<[string, string, (ns: number) => number, string]>([
 );
 
 test('a file that cannot be read leaves no verdict for the files that belong to it', async () => {
-  const [good, bad] = [
-    writeHistory('good.jsonl', parseLines(READER)),
-    writeHistory('bad.jsonl', parseLines(WRITER)),
-  ];
+  const good = writeHistory('good.jsonl', parseLines(READER));
+  const bad = writeHistory('bad.jsonl', parseLines(WRITER));
   appendFileSync(bad, 'nonsense\n');
   expect(await getResults([good, bad])).toMatchObject(
     [0, 1].map(() => ({ verdict: 'refused', problem: expect.stringMatching(/^\S+bad.jsonl:3: /) })),

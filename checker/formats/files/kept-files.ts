@@ -57,7 +57,10 @@ async function checkParts(
       : { result: await checkWithWorkers(history, objectModel, options) },
   );
   return {
-    ...{ ...checked, criterion, history, locate },
+    ...checked,
+    criterion,
+    history,
+    locate,
     lastNs: clock === 'time' ? (table.callsAt[table.length - 1] ?? 0) : null,
     readMs: parts.reduce((sum, { readMs }) => sum + readMs, 0),
     countEvidence: () => {

@@ -18,7 +18,8 @@ import type { CheckedHistory } from './result.ts';
 
 const CASES = randomCases(60, 1);
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-same-result-'));
-const [file, pipe] = [join(folder, 'history.jsonl'), join(folder, 'pipe')];
+const file = join(folder, 'history.jsonl');
+const pipe = join(folder, 'pipe');
 const testFolder = join(folder, 'test');
 mkdirSync(testFolder);
 execFileSync('mkfifo', [pipe]);

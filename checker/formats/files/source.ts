@@ -54,7 +54,11 @@ export async function checkSource(
   const [{ file, format }] = files;
   const { reread } = source;
   const doubted = await settleDoubts({
-    ...{ file, verdict, operations, fields, doubts: files.flatMap(({ doubts }) => doubts) },
+    file,
+    verdict,
+    operations,
+    fields,
+    doubts: files.flatMap(({ doubts }) => doubts),
     recheck: reread && (async (other) => (await (await reread(other)).check()).result.verdict),
   });
   const notes = mergeNotes(files.map((one) => one.notes));
@@ -65,13 +69,16 @@ export async function checkSource(
   return {
     file,
     verdict: verdict === 'valid' && provesNothing ? 'inconclusive' : verdict,
-    ...{ result, history, format },
+    result,
+    history,
+    format,
     truncated: files.some(({ truncated }) => truncated),
     independent: files.some(({ independent }) => independent),
     skipped: files.reduce((sum, { skipped }) => sum + skipped, 0),
     timeUnit: describeTimeUnit(files, pass),
     notes: { ...notes, remarks: [...remarks, ...notes.remarks, ...doubted] },
-    ...{ evidence, readMs },
+    evidence,
+    readMs,
     ...(violation && locateCall(files, pass, violation.violatingOperation)),
     details: {
       hasTimes: lastNs !== null,

@@ -151,7 +151,8 @@ export async function hasEarlierEvent(
   input: RemainingInput,
 ): Promise<boolean> {
   const violationAt = getTime(violating);
-  let [latest, latestAtLastTest] = [violationAt, violationAt];
+  let latest = violationAt;
+  let latestAtLastTest = violationAt;
   const isEarlier = (event: HistoryEvent) => {
     latest = getTime(event);
     return latest < violationAt;

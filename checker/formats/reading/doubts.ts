@@ -42,7 +42,9 @@ interface DoubtfulVerdict {
  * Limits on how many combinations, such as `key=id` together with `time=at`, are tried. Each checks
  * the whole history again. So 1,000 operations allow 100 combinations, and 10,000 allow 10.
  */
-const [MAX_RECHECKED_OPERATIONS, MIN_COMBINATIONS, MAX_COMBINATIONS] = [100_000, 4, 200];
+const MAX_RECHECKED_OPERATIONS = 100_000;
+const MIN_COMBINATIONS = 4;
+const MAX_COMBINATIONS = 200;
 
 /**
  * Tests whether the verdict depends on a guess. For example, if the unused field `id` may be the

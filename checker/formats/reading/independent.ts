@@ -94,7 +94,8 @@ export class IndependentKeys {
  * proves that they are not. Returns null if it proves neither.
  */
 function detect(event: HistoryEvent): boolean | null {
-  const [{ process, type, f, key }, value] = [event, asTuple(event)];
+  const { process, type, f, key } = event;
+  const value = asTuple(event);
   if (process === 'nemesis') return null;
   if (key !== undefined) return false;
   if (type !== 'invoke') return type === 'ok' && !isTuple(value) ? false : null;

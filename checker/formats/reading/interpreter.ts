@@ -116,7 +116,9 @@ export class Interpreter {
   /** Lists what was guessed or ignored. Call this after the last record. */
   notes(remarks: Iterable<string>): ReadingNotes {
     const { guessedTime, assumedUnit } = this.finder;
-    const [{ paths, unit }, { times }, { renamed }] = [this.#reading, this.#list, this.#clients];
+    const { paths, unit } = this.#reading;
+    const { times } = this.#list;
+    const { renamed } = this.#clients;
     const all = guessedTime ? [...paths, ['time', guessedTime] as const] : [...paths];
     const fields = all.map(([field, path]) => {
       const stated = times.origin === null ? (parseUnitSuffix(path) ?? unit) : undefined;
@@ -303,7 +305,8 @@ export class Interpreter {
     // A failed operation without a return time never got an answer. Drop its error text, or the
     // model would take a text like "not found" for an answer.
     const error = isNever && outcome === 'fail' ? undefined : (ending.error ?? found);
-    const [process, returnAt] = [draft.process ?? undefined, isNever ? undefined : draft.returnAt];
+    const process = draft.process ?? undefined;
+    const returnAt = isNever ? undefined : draft.returnAt;
     this.isUnnamed = process === undefined && this.isUnnamed !== false;
     const operation = { f, key, input, output, callAt, returnAt, process, outcome, error };
     const events = toEvents(operation as TimedOperation, this.#list.count) as unknown as Draft[];

@@ -43,9 +43,13 @@ export const DEFAULT_READING: Reading = parseFields(undefined);
  * @throws RangeError if an entry is malformed or has an unknown name
  */
 export function parseFields(text: string | undefined): Reading {
-  const [paths, operations, outcomes] = [new Map<string, string>(), new Map(), new Map()];
-  const [ignored, optional] = [[] as string[], [] as string[]];
-  let [nulls, unit]: [string[] | null, Unit | undefined] = [null, undefined];
+  const paths = new Map<string, string>();
+  const operations = new Map();
+  const outcomes = new Map();
+  const ignored = [] as string[];
+  const optional = [] as string[];
+  let nulls: string[] | null = null;
+  let unit: Unit | undefined;
   for (const part of text?.split(',') ?? []) {
     const [, name = '', word = ''] = /^\s*([^=\s]*)\s*=\s*(.*?)\s*$/.exec(part) ?? [];
     if (name === '') throw new RangeError(`expected fields like f=op,value=arg, got '${part}'`);

@@ -151,9 +151,11 @@ function countCrossings(rows: readonly Row[]): number {
  */
 function isLikeTime(rows: readonly Row[]): boolean {
   const last = new Map<unknown, number>();
-  let [takesTime, isCounter] = [false, true];
+  let takesTime = false;
+  let isCounter = true;
   for (const { call, end, atCall, atEnd } of rows) {
-    const [callAt, before] = [toSortableTime(atCall) ?? -1, last.get(call.process) ?? 0];
+    const callAt = toSortableTime(atCall) ?? -1;
+    const before = last.get(call.process) ?? 0;
     const returnAt = end === undefined ? callAt : (toSortableTime(atEnd) ?? -1);
     if (call.time !== undefined || callAt < before || returnAt < callAt) return false;
     isCounter &&= callAt - before <= 1 && returnAt - callAt <= 1;

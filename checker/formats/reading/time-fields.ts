@@ -86,7 +86,8 @@ export function createTimeFinder(
       );
       if (time === null || duration === null) continue;
       const [, number, stated = given] = DURATION.exec(String(duration)) ?? [];
-      const [text, timeUnit] = [String(time), units.get(start) ?? unit];
+      const text = String(time);
+      const timeUnit = units.get(start) ?? unit;
       let own = stated === undefined ? units.get(length) : toUnit(stated);
       // In `start=1500000000 took_ns=20`, `start` looks like Unix seconds, but is probably in
       // nanoseconds too. Forget the duration's unit, so that neither number is converted.

@@ -193,11 +193,9 @@ test('a property that decides the verdict is refused with both verdicts and the 
 });
 
 test('a property that may hold errors is named as such first', async () => {
-  const [write, late, read] = [
-    operation('write', 1, { input: 1, rpc: 'Success' }),
-    operation('write', 3, { input: 2, rpc: 'ConnectionReset' }),
-    operation('read', 5, { output: 1, rpc: 'Success' }),
-  ];
+  const write = operation('write', 1, { input: 1, rpc: 'Success' });
+  const late = operation('write', 3, { input: 2, rpc: 'ConnectionReset' });
+  const read = operation('read', 5, { output: 1, rpc: 'Success' });
   const text = jsonl([write, late, read]);
   const fields = 'outcome=rpc,info=*Reset*,ok=*';
   expect(await getVerdict(text, 'register')).toContain(`pass --fields '${fields}' if so`);
@@ -211,7 +209,8 @@ test.each([
 ])(
   'the two values of a cas may have properties of their own: a cas from %i is %s',
   async (from, verdict) => {
-    const [write, cas] = [operation('write', 1, { input: 1 }), operation('cas', 3, {})];
+    const write = operation('write', 1, { input: 1 });
+    const cas = operation('cas', 3, {});
     const events = [
       { process: 0, type: 'invoke', f: 'write', value: 1 },
       { process: 0, type: 'ok', f: 'write', value: 1 },
@@ -267,15 +266,20 @@ test('an answer may stand beside the argument', async () => {
 test('what loggers, tracers and clients add says nothing about the object', async () => {
   const lines = [WROTE, READ, operation('read', 12, { output: 1 })].map((one, at) => ({
     ...one,
-    ...{
-      level: 'info',
-      caller: `kv.go:${at}`,
-      msg: `done ${at}`,
-      traceId: `${at}`,
-      request_id: at,
-    },
-    ...{ host: `n${at}`, took: `${at}ms`, latency_us: at, attempt: at, leader: `n${at}`, seq: at },
-    ...{ run: 17, cloud: 'eu', meta: { span_id: at, node: { id: at } } },
+    level: 'info',
+    caller: `kv.go:${at}`,
+    msg: `done ${at}`,
+    traceId: `${at}`,
+    request_id: at,
+    host: `n${at}`,
+    took: `${at}ms`,
+    latency_us: at,
+    attempt: at,
+    leader: `n${at}`,
+    seq: at,
+    run: 17,
+    cloud: 'eu',
+    meta: { span_id: at, node: { id: at } },
   }));
   expect(await getVerdict(jsonl(lines), 'register')).toBe('valid');
   expect(await getVerdict(jsonl(lines.toReversed().slice(0, 1)), 'register')).toBe('violation');

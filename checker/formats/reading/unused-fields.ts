@@ -114,10 +114,8 @@ export class UnusedFields {
     const names = this.names.filter((name) => !name.includes(','));
     const doubts = names.flatMap((name) => {
       const rows = this.#sample.map(({ call, end, callValues, endValues }) => {
-        const [atCall, atEnd] = [
-          toText(callValues.get(name) ?? ''),
-          toText(endValues?.get(name) ?? ''),
-        ];
+        const atCall = toText(callValues.get(name) ?? '');
+        const atEnd = toText(endValues?.get(name) ?? '');
         return { call: call(), end: end?.(), atCall, atEnd, isWhole: callValues === endValues };
       });
       const found = suspectField(name, this.#columns.get(name) as ColumnStats, rows, history);

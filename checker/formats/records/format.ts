@@ -54,7 +54,8 @@ export function detectFormat(
   isLast: boolean,
   hasFields: boolean,
 ): FormatName | null {
-  const [first = '', last = ''] = [lines[0], lines.at(-1)];
+  const first = lines[0] ?? '';
+  const last = lines.at(-1) ?? '';
   const other = hasFields ? 'log' : 'jsonl';
   if (isStepLine(first)) return 'steps';
   if (TEXT.test(first) && !END_OF_OBJECT.test(first)) {

@@ -111,7 +111,8 @@ export async function tryForm(chance: Chance, folder: string): Promise<void> {
   const file = join(folder, 'history');
   writeFileSync(file, bytes);
   const { history } = await readOperations(file, options);
-  const [expected, { verdict }] = [check(events, 'cas-register'), check(history, 'cas-register')];
+  const expected = check(events, 'cas-register');
+  const { verdict } = check(history, 'cas-register');
   if (verdict !== expected.verdict) {
     const text = Buffer.from(bytes).toString('latin1');
     throw new Error(`${verdict} as a file, ${expected.verdict} as events: ${text}`);

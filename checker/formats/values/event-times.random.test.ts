@@ -11,11 +11,6 @@ function read(times: readonly RawTime[], others: readonly ClockStart[] = []) {
   return { unit: reader.unit, times: times.map((time) => reader.convert(time)) };
 }
 
-const [_SECONDS, _DATES] = [
-  { seconds: 12.5, isSince1970: false },
-  { seconds: 1789367000, isSince1970: true },
-];
-
 test('times since 1970 are the same in every unit, to the last digit that the unit has', () => {
   const start = fc.bigInt(1_400_000_000_000n, 2_199_000_000_000n);
   const steps = fc.array(fc.integer({ min: 1, max: 9_000 }), { minLength: 1, maxLength: 30 });

@@ -46,10 +46,8 @@ test.each<[string, RawTime[], string, number[]]>([
   expect(read(raw)).toEqual({ unit, times });
 });
 
-const [SECONDS, DATES] = [
-  { seconds: 12.5, isSince1970: false },
-  { seconds: 1789367000, isSince1970: true },
-];
+const SECONDS = { seconds: 12.5, isSince1970: false };
+const DATES = { seconds: 1789367000, isSince1970: true };
 
 test.each<[string, RawTime[], ClockStart, string]>([
   ['one time in seconds', [1789367458], DATES, 's'],

@@ -90,11 +90,9 @@ export class EventTimes {
   observe(time: RawTime | undefined): void {
     if (time === undefined) return this.#settle(null);
     this.#first ??= time;
-    const [first, unit, number] = [
-      detectUnitSince1970(this.#first),
-      detectUnitSince1970(time),
-      Number(time),
-    ];
+    const first = detectUnitSince1970(this.#first);
+    const unit = detectUnitSince1970(time);
+    const number = Number(time);
     if (!Number.isInteger(number)) this.#hasFraction = true;
     const isNs =
       first === null &&

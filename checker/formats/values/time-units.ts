@@ -12,7 +12,8 @@ export type RawTime = number | string;
 /** Each unit as decimal places of a second: `ms` has 3, because 1 ms is 0.001 s. */
 const DIGITS = { elapsed: 0, s: 0, ms: 3, us: 6, ns: 9, iso: 0 } as const;
 /** The plausible range of seconds since 1970: the years 2014 to 2039. */
-const [EARLIEST, LATEST] = [1.4e9, 2.2e9];
+const EARLIEST = 1.4e9;
+const LATEST = 2.2e9;
 const NUMBER = /^\d+(?:\.\d+)?$/;
 const DATE =
   /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,9}))?(?: ?(Z|UTC|[+-]\d\d(?::?\d\d)?))?$/i;

@@ -33,7 +33,8 @@ export function checkCommits(
         all.length,
         (at) => (all[at]?.commit.callAt ?? 0) <= list.returnAt,
       );
-      const [highest, log] = [all[begun - 1], logOf(key)];
+      const highest = all[begun - 1];
+      const log = logOf(key);
       const skipped = log.findBetween(highest?.offset ?? -Infinity, offset);
       if (skipped === undefined) continue;
       const contradicts = [...(highest === undefined ? [] : [highest.commit]), skipped.shownBy];

@@ -46,7 +46,8 @@ export const kafka: GuaranteeModel<KafkaFacts> = {
   judge,
   describeBasis: (facts, isValid) => {
     if (!isValid) return [];
-    const [polled, logs] = [sumOf(facts, 'polled'), sumOf(facts, 'logs')];
+    const polled = sumOf(facts, 'polled');
+    const logs = sumOf(facts, 'logs');
     const lines = [
       `polls returned ${plural(polled, 'message')} of ${plural(logs, 'log')}, including every acknowledged one`,
     ];

@@ -21,7 +21,8 @@ const MAX_OFFSET = 40;
 /** Tries every log of each key, and looks for one of which all answers are excerpts. */
 export function judgeKafka(plays: readonly Play[]): CheckVerdict {
   if (!hasCommitOrder(plays.filter(({ type }) => type !== 'fail'))) return 'violation';
-  let [isSeen, isUnseen] = [false, false];
+  let isSeen = false;
+  let isUnseen = false;
   for (const key of ['a', 'b']) {
     const steps = listSteps(plays, key);
     const fits = (log: readonly Entry[]) =>

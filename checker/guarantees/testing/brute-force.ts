@@ -7,7 +7,8 @@ const select = (plays: readonly Play[], f: string, ...types: Play['type'][]) =>
 
 /** Follows each element through all reads, like Jepsen. */
 export function judgeSet(plays: readonly Play[]): CheckVerdict {
-  const [reads, adds] = [select(plays, 'read', 'ok'), select(plays, 'add', 'ok', 'info')];
+  const reads = select(plays, 'read', 'ok');
+  const adds = select(plays, 'add', 'ok', 'info');
   const copies = (read: Play, element: number) =>
     (read.output as number[]).filter((one) => one === element).length;
   for (const element of new Set([

@@ -32,11 +32,9 @@ export function play(
   const open = new Map<number, Omit<Play, 'output' | 'end'> & { output?: Json }>();
   for (let begun = 0; begun < length || open.size > 0; ) {
     const client = chance.int(CLIENTS);
-    const [process, pending, index] = [
-      processes[client] as number,
-      open.get(client),
-      events.length,
-    ];
+    const process = processes[client] as number;
+    const pending = open.get(client);
+    const index = events.length;
     if (pending === undefined) {
       // The last operation usually waits for the others, like a final read.
       const isLast = begun === length - 1;

@@ -30,7 +30,8 @@ export function pickByIds(rows: Rows, ids: readonly number[]): readonly Operatio
 }
 
 function findRange(ids: Float64Array): [min: number, max: number] {
-  let [min, max] = [ids[0] ?? 0, ids[0] ?? 0];
+  let min = ids[0] ?? 0;
+  let max = ids[0] ?? 0;
   for (let position = 0; position < ids.length; position++) {
     const id = ids[position] as number;
     if (id < min) min = id;

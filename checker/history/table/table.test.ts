@@ -41,7 +41,9 @@ test('a table grows while events arrive one by one', () => {
   const long = Array.from({ length: 50 }, (_, run) => {
     const at = run * history.length;
     return history.map((e) => ({
-      ...{ ...e, index: e.index + at, time: (e.time ?? 0) + run * 1e9 },
+      ...e,
+      index: e.index + at,
+      time: (e.time ?? 0) + run * 1e9,
       process: Number(e.process) + run * 10,
     }));
   }).flat();

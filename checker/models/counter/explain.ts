@@ -84,7 +84,8 @@ function explainEarlierRead(
   // Compare `read` with each earlier read, latest first. `added` is the sum of the adds that began
   // and finished between the two reads.
   const finished = adds.filter(isBefore);
-  let [count, added] = [0, 0];
+  let count = 0;
+  let added = 0;
   for (const one of earlier.sort((a, b) => b.returnAt - a.returnAt)) {
     while ((finished.at(-1)?.callAt ?? Number.NEGATIVE_INFINITY) > one.returnAt) {
       added += Number(finished.pop()?.input);

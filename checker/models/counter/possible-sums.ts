@@ -16,7 +16,8 @@ export type SumRange = readonly [min: number, max: number];
 export function computeSumRanges(operations: readonly Operation[]): ReadonlyMap<number, SumRange> {
   const returned = operations.filter(({ returnAt }) => Number.isFinite(returnAt));
   returned.sort((a, b) => a.returnAt - b.returnAt);
-  const [called, finished] = [new Sums(), new Sums()];
+  const called = new Sums();
+  const finished = new Sums();
   const atCall = new Map<number, SumRange>();
   const ranges = new Map<number, SumRange>();
   let next = 0;
@@ -75,8 +76,10 @@ export function findImpossibleRead(operations: readonly Operation[]): Operation 
   const [first, second] = reads;
   if (first === undefined || reads.length > 2) return null;
   const canFollow = (earlier: Operation | null, read: Operation) => {
-    const [callAt, returnAt] = [earlier?.callAt ?? -Infinity, earlier?.returnAt ?? -Infinity];
-    let [min, max] = [0, 0];
+    const callAt = earlier?.callAt ?? -Infinity;
+    const returnAt = earlier?.returnAt ?? -Infinity;
+    let min = 0;
+    let max = 0;
     for (const add of operations) {
       if (add.f !== 'add' || add.returnAt < callAt || add.callAt > read.returnAt) continue;
       const isCertain = add.callAt > returnAt && add.returnAt < read.callAt;

@@ -48,7 +48,8 @@ export function explainList(history: ObjectHistory, conflict: ListConflict): str
     case 'duplicate': {
       const { read, value, appends } = conflict;
       const count = getReadList(read).filter((one) => sameJson(one, value)).length;
-      const [what, often] = [valueText(value), count === 2 ? 'twice' : timesText(count)];
+      const what = valueText(value);
+      const often = count === 2 ? 'twice' : timesText(count);
       return `${describeRead(read, say)} with ${what} in it ${often}, but ${what} was appended only ${timesText(appends)}`;
     }
     case 'diverging':
@@ -67,7 +68,8 @@ export function listOperations(conflict: ListConflict): Operation[] {
 }
 
 function describeInversion({ first, second, read }: Inversion, say: Wording): string {
-  const [returned, called] = [say.at(second.returnAt), say.at(first.callAt)];
+  const returned = say.at(second.returnAt);
+  const called = say.at(first.callAt);
   if (first.f === 'append' && second.f === 'append') {
     const how = read !== null && sees(read, second) ? 'before' : 'without';
     const shown =

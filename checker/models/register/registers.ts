@@ -89,7 +89,8 @@ function validateRegisterOperation(operation: Operation, known: readonly string[
   }
   if (output === undefined || output === null || sameJson(output, input)) return null;
   if (isConfirmation(output)) return null;
-  const [got, sent] = [JSON.stringify(output), JSON.stringify(input)];
+  const got = JSON.stringify(output);
+  const sent = JSON.stringify(input);
   return `expected the ok of a ${f} to carry what its invoke carried, ${sent}, got ${got}; ${adviseOnAnswer(output)}`;
 }
 

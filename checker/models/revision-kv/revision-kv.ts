@@ -126,11 +126,16 @@ function validateRevisionOperation(operation: Operation): string | null {
  * @returns the first operation of the order whose answer is impossible, or null
  */
 function verifyRevisionOrder(order: Iterable<Operation>): Operation | null {
-  let [held, min, max, last] = ['null', 0, 0, 0];
+  let held = 'null';
+  let min = 0;
+  let max = 0;
+  let last = 0;
   for (const operation of order) {
     const { f, input, output, outcome } = operation;
     if (f === 'delete') {
-      [held, min, max] = ['null', 0, 0];
+      held = 'null';
+      min = 0;
+      max = 0;
       continue;
     }
     if (f === 'get' && output === undefined) continue;
@@ -142,7 +147,8 @@ function verifyRevisionOrder(order: Iterable<Operation>): Operation | null {
     }
     if (!isPossible || (f === 'get' && toJsonText(value) !== held)) return operation;
     if (f === 'get') {
-      [min, max] = [at ?? min, at ?? max];
+      min = at ?? min;
+      max = at ?? max;
       last = Math.max(last, min);
       continue;
     }
@@ -152,7 +158,9 @@ function verifyRevisionOrder(order: Iterable<Operation>): Operation | null {
     max = Number.POSITIVE_INFINITY;
     if (typeof output !== 'number') continue;
     if (output < min) return operation;
-    [min, max, last] = [output, output, output];
+    min = output;
+    max = output;
+    last = output;
   }
   return null;
 }

@@ -50,7 +50,8 @@ function listHolders(state: Json): readonly Json[] {
 
 /** An arbitrary but fixed sort order, which distinguishes `1` from `"1"`. */
 function compare(a: Json, b: Json): number {
-  const [one, other] = [JSON.stringify(a), JSON.stringify(b)];
+  const one = JSON.stringify(a);
+  const other = JSON.stringify(b);
   return one < other ? -1 : one > other ? 1 : 0;
 }
 

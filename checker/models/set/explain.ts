@@ -127,7 +127,8 @@ function explainWrongOrder(history: ObjectHistory, conflict: WrongOrder): string
  */
 function describe(operation: Operation, say: Wording, relevant: readonly Json[] = []): string {
   const { process, f, input, output } = operation;
-  const [value, where] = [valueText(input), `${say.where} ${say.when(operation)}`];
+  const value = valueText(input);
+  const where = `${say.where} ${say.when(operation)}`;
   switch (f) {
     case 'add':
       return `process ${process} added ${value} to ${where}`;

@@ -113,7 +113,8 @@ function isVersioned(value: Json | undefined): boolean {
  * @returns the first operation of the order whose answer is impossible, or null
  */
 function verifyVersionOrder(order: Iterable<Operation>): Operation | null {
-  let [held, version] = ['null', 0];
+  let held = 'null';
+  let version = 0;
   for (const operation of order) {
     const { f, input, output, outcome } = operation;
     const [value, at] = (f === 'get' ? (output ?? [null, 0]) : (input ?? [])) as unknown[];
@@ -123,7 +124,10 @@ function verifyVersionOrder(order: Iterable<Operation>): Operation | null {
       if (at !== version || (version > 0 && toJsonText(value) !== held)) return operation;
     } else {
       if ((at === version) === (outcome === 'mismatch')) return operation;
-      if (outcome !== 'mismatch') [held, version] = [toJsonText(value), version + 1];
+      if (outcome !== 'mismatch') {
+        held = toJsonText(value);
+        version = version + 1;
+      }
     }
   }
   return null;

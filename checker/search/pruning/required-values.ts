@@ -83,7 +83,8 @@ export class RequiredValues {
    */
   count(position: number, linearized: 1 | -1): void {
     const kind = this.#kindOf[position] as number;
-    const [required, set] = [this.#required[kind] as number, this.#set[kind] as number];
+    const required = this.#required[kind] as number;
+    const set = this.#set[kind] as number;
     if (set !== NONE) this.#setters[set] = (this.#setters[set] as number) - linearized;
     if (required === NONE) return;
     const readers = this.#hasAnswer[kind] === true ? this.#readers : this.#possibleReaders;

@@ -70,7 +70,8 @@ function anchorModel(
   from: Json,
   to: Json,
 ): Model {
-  const [before, after] = [reach(from), confirm(to)];
+  const before = reach(from);
+  const after = confirm(to);
   const firstWrong = (order: readonly Operation[]) =>
     model.firstWrong?.([...before, ...order, ...after]) ?? null;
   return { ...model, firstWrong };

@@ -60,7 +60,8 @@ export class SettledQueue {
 }
 
 function findTwoEarliestReturns(candidates: readonly SettledOperations[]): [number, number] {
-  let [earliest, second] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];
+  let earliest = Number.POSITIVE_INFINITY;
+  let second = Number.POSITIVE_INFINITY;
   for (const { firstReturnAt } of candidates) {
     if (firstReturnAt < earliest) [earliest, second] = [firstReturnAt, earliest];
     else second = Math.min(second, firstReturnAt);

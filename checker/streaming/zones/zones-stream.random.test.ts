@@ -27,7 +27,8 @@ test.each(['register', 'cas-register', 'kv'])(
       ...CASES,
       plan: (chance) => ({
         ...smallPlan(name, chance, 40),
-        ...{ clients: 1 + chance.int(6), wrongAnswers: chance.pick([0, 2, 5]) },
+        clients: 1 + chance.int(6),
+        wrongAnswers: chance.pick([0, 2, 5]),
         crashes: chance.pick([0, 0, 5, 15]),
       }),
     });

@@ -34,7 +34,8 @@ test('zones decide 50 clients with many failed cas', () => {
 
 test('values are forgotten one by one if every write is a cas', () => {
   const lines = Array.from({ length: 200 }, (_, at) => {
-    const [from, to] = [at === 0 ? 'null' : at, at + 1];
+    const from = at === 0 ? 'null' : at;
+    const to = at + 1;
     return `${at % 2} ${4 * at + 1} ${4 * at + 3} cas ${from} ${to}\n2 ${4 * at + 2} ${4 * at + 5} read ${to}`;
   });
   const checker = new Checker('cas-register', { keptOperations: 0, cutEvery: 1 });

@@ -59,7 +59,10 @@ export function spansByKey(history: readonly HistoryEvent[]): Map<string, Span[]
     if (span === undefined) throw new Error('brute force needs a well-formed history');
     span.outcome = event.error === 'mismatch' && event.f === 'cas' ? 'mismatch' : event.type;
     span.seen = event.value;
-    if (event.error === 'not-found') [span.outcome, span.seen] = ['ok', null];
+    if (event.error === 'not-found') {
+      span.outcome = 'ok';
+      span.seen = null;
+    }
     if (event.type !== 'info') span.end = at;
   }
   return result;

@@ -36,7 +36,8 @@ export const keysWithRevision: OwnModel = describeMachine<Keys>({
   number: 'revision',
   numberIn: ({ revision }) => revision,
   choose: ({ int, number }, { entries }) => {
-    const [key, kind] = [int(KEYS), int(20)];
+    const key = int(KEYS);
+    const kind = int(20);
     if (kind < 5) return { f: 'get', input: [key] };
     if (kind < 10) return { f: 'read', input: null };
     if (kind < 17) return { f: 'put', input: [key, number] };

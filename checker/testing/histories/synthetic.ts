@@ -60,7 +60,8 @@ export function syntheticHistory(
     const callAt = Math.max(earliest, now - int(100 * plan.clients));
     const returnAt = now + int(100 * plan.clients);
     freeAt[client] = returnAt;
-    const [drawnKey, isInfo] = [`k${int(plan.keys)}`, int(1000) < plan.infoPerMille];
+    const drawnKey = `k${int(plan.keys)}`;
+    const isInfo = int(1000) < plan.infoPerMille;
     const takesEffect = () => !(isInfo && int(2) === 0);
     const turn = { int, number, client, key: drawnKey, isInfo, takesEffect };
     const { f, input = null, output = input, key = drawnKey } = store.perform(turn);

@@ -43,7 +43,11 @@ export function customModelTrial(model: Model): Trial {
  */
 function toCustomModel({ name, init, step, isPure, objection, interpret }: Model): Model {
   return defineModel({
-    ...{ name, init, isPure, objection, ...(interpret === undefined ? {} : { interpret }) },
+    name,
+    init,
+    isPure,
+    objection,
+    ...(interpret === undefined ? {} : { interpret }),
     step: (state, operation) => {
       const isInDoubt = operation.outcome === 'info';
       return step(state, isInDoubt ? { ...operation, output: undefined } : operation);

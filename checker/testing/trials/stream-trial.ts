@@ -80,7 +80,8 @@ export function zonesAgainstFrontierTrial(counts: ByEngine): Trial {
         ? verdict
         : `${verdict} at ${violatingOperation.returnAt}`;
     };
-    const [expected, got] = [summarize(byFrontier), summarize(byZones)];
+    const expected = summarize(byFrontier);
+    const got = summarize(byZones);
     if (got !== expected) throw new Error(`zones say ${got}, the frontier says ${expected}`);
     expectNotExhausted(byZones);
     count(counts, byZones);
@@ -90,7 +91,8 @@ export function zonesAgainstFrontierTrial(counts: ByEngine): Trial {
 
 /** The percentage of histories that the `zones` engine decided. */
 export function shareOfZones(counts: ByEngine): number {
-  let [all, byZones] = [0, 0];
+  let all = 0;
+  let byZones = 0;
   for (const [what, times] of counts) {
     all += times;
     if (what.startsWith('streaming zones')) byZones += times;

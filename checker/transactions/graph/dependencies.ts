@@ -133,7 +133,8 @@ export function addRealTimeEdges(
   byReturn: Int32Array,
   toNode: (row: number) => number,
 ): void {
-  let [junction, answered] = [-1, 0];
+  let junction = -1;
+  let answered = 0;
   const isAnsweredBefore = (row: number) =>
     (returnsAt[byReturn[answered] as number] as number) < (callsAt[row] as number);
   for (const row of byCall) {

@@ -61,7 +61,8 @@ export class Paths {
     this.#search += 1;
     // `now` and `next` are the current and the next BFS level, as flat lists of (edge, target)
     // pairs. A helper edge (`ONWARD`) has length 0, so it stays in the current level.
-    let [now, next]: [number[], number[]] = [[], []];
+    let now: number[] = [];
+    let next: number[] = [];
     const expand = (node: number) => {
       for (let edge = graph.firstEdgeTo(node); edge >= 0; edge = graph.nextEdge(edge)) {
         this.visitedEdges += 1;
@@ -80,7 +81,8 @@ export class Paths {
         if (source === from) return this.#path(from, to);
         expand(source);
       }
-      [now, next] = [next, []];
+      now = next;
+      next = [];
     }
     return null;
   }
@@ -151,11 +153,14 @@ function findWorstParallelEdge(graph: Graph, edge: number, to: number): number {
  */
 export function findComponents(graph: Graph, roots: Int32Array): Components {
   const column = () => new Int32Array(graph.nodeCount);
-  const [order, componentIds, ranks] = [column(), column(), column()];
+  const order = column();
+  const componentIds = column();
+  const ranks = column();
   /** Tarjan's stack. A node's rank is its position on this stack, counted from 1. */
   const open: number[] = [];
   const path: { readonly node: number; edge: number; lowest: number }[] = [];
-  let [orderLength, componentCount] = [0, 0];
+  let orderLength = 0;
+  let componentCount = 0;
   const enter = (node: number) => {
     ranks[node] = open.push(node);
     path.push({ node, edge: graph.firstEdgeTo(node), lowest: open.length });

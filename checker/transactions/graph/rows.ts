@@ -43,7 +43,8 @@ function merge(
 ): void {
   const end = Math.min(middle + width, rows.length);
   const earliest = times[rows[middle] as number] as number;
-  let [at, waiting] = [middle, 0];
+  let at = middle;
+  let waiting = 0;
   while (at > middle - width && (times[rows[at - 1] as number] as number) > earliest)
     spare[waiting++] = rows[--at] as number;
   for (let right = middle; waiting > 0; at++) {

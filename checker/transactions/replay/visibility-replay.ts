@@ -90,9 +90,11 @@ export class VisibilityReplay {
 
   #addSteps(row: number, writers: readonly ReadonlyMap<JsonKey, number>[]): void {
     const { firstSteps, kinds, keyNumbers, values, keys } = this.#history;
-    const [reads, writes]: [Read[], Map<number, number>] = [[], new Map()];
+    const reads: Read[] = [];
+    const writes = new Map<number, number>();
     for (let step = firstSteps[row] as number; step < (firstSteps[row + 1] as number); step++) {
-      const [key, value] = [keyNumbers[step] as number, values[step] as Json];
+      const key = keyNumbers[step] as number;
+      const value = values[step] as Json;
       const isOfList = keys[key]?.kind === APPEND;
       if (kinds[step] !== READ) writes.set(key, (writes.get(key) ?? 0) + 1);
       else if (isOfList || !writes.has(key)) {

@@ -21,7 +21,8 @@ test.each([
   ['@a x+1 | @a x?[]', [0, 1], [0, 1]],
   ['x=1 | x=2 | @a x?2 | @a x?1', [0, 1, 2, 3], [2, 3]],
 ])('%s is read atomic in the order %j, but not causal for %j', (text, rows, session) => {
-  const [verifier, order] = [new VisibilityReplay(parse(text)), new Int32Array(rows)];
+  const verifier = new VisibilityReplay(parse(text));
+  const order = new Int32Array(rows);
   expect(verifier.verifyAtomic(order)).toBeNull();
   expect(verifier.verifyCausal(order, session)).toContain('misses');
 });

@@ -22,7 +22,8 @@ export function replayWrites(history: Transactions, order: Int32Array): string |
   const apply = (row: number, isCommitted: boolean) => {
     for (let step = firstSteps[row] as number; step < (firstSteps[row + 1] as number); step++) {
       if (kinds[step] === READ) continue;
-      const [ofKey, name] = [times[keyNumbers[step] as number], jsonKey(values[step] as Json)];
+      const ofKey = times[keyNumbers[step] as number];
+      const name = jsonKey(values[step] as Json);
       const time = isCommitted ? now++ : ANY_TIME;
       if (ofKey?.get(name)?.push(time) === undefined) ofKey?.set(name, [time]);
     }
@@ -38,12 +39,14 @@ export function replayWrites(history: Transactions, order: Int32Array): string |
       step >= (firstSteps[row] as number);
       step--
     ) {
-      const [key, value] = [keyNumbers[step] as number, values[step] as Json];
+      const key = keyNumbers[step] as number;
+      const value = values[step] as Json;
       if (kinds[step] !== READ) {
         writtenLater.add(key);
         continue;
       }
-      const [kind, ofKey] = [keys[key]?.kind, times[key] as Map<JsonKey, number[]>];
+      const kind = keys[key]?.kind;
+      const ofKey = times[key] as Map<JsonKey, number[]>;
       const isEmpty = sameJson(value ?? [], []) && (value !== null || history.hasLists);
       const before = writtenLater.has(key) ? (endsAt[row] as number) : Number.POSITIVE_INFINITY;
       const fits =
@@ -68,7 +71,8 @@ function areUnreadLast(history: Transactions, key: number, endsAt: Int32Array): 
   const shown = new Set<JsonKey>();
   let longest = { list: [] as readonly Json[], row: -1 };
   for (let step = keys[key]?.firstStep ?? -1; step >= 0; step = nextOfKey[step] as number) {
-    const [row, value] = [rows[step] as number, values[step] as Json];
+    const row = rows[step] as number;
+    const value = values[step] as Json;
     const isCommitted = table.outcomes[row] === OK;
     if (kinds[step] !== READ) {
       writers.set(jsonKey(value), isCommitted && !writers.has(jsonKey(value)) ? row : -1);
@@ -88,7 +92,8 @@ function isInOrder(list: Json, times: ReadonlyMap<JsonKey, readonly number[]>): 
   let last = ANY_TIME;
   return list.every((element) => {
     const name = jsonKey(element);
-    const [written = [], count] = [times.get(name), (counts.get(name) ?? 0) + 1];
+    const written = times.get(name) ?? [];
+    const count = (counts.get(name) ?? 0) + 1;
     counts.set(name, count);
     if (count > written.length) return false;
     if (written[0] === ANY_TIME) return true;

@@ -31,7 +31,8 @@ test('a violation among them that needs an order of blind writes is found, with 
 });
 
 test('vector clocks find every path, and slices every short one (seed 1)', () => {
-  const [chance, count] = [new Chance(1), 2500];
+  const chance = new Chance(1);
+  const count = 2500;
   const graph = new Graph(count, false, 0);
   const sessions: number[][] = Array.from({ length: 60 }, () => []);
   const ancestors: bigint[] = [];

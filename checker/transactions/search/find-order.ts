@@ -98,7 +98,8 @@ class Search {
     const timed = this.#timed;
     const isTimed = (row: number) => timed[row] === 1;
     for (; this.#relaxations < MAX_RELAXATIONS; this.#relaxations++) {
-      const [calls, returns] = [select(byCall, isTimed), select(byReturn, isTimed)];
+      const calls = select(byCall, isTimed);
+      const returns = select(byReturn, isTimed);
       addRealTimeEdges(graph, this.#task.history.table, calls, returns, (row) => row);
       const { order, componentIds, hasCycle } = findComponents(graph, byReturn);
       if (hasCycle) for (const row of calls) timed[row] = Number(componentIds[row] === 0);

@@ -67,7 +67,8 @@ export class Interleaving {
       };
       const pair =
         f === 'cas' ? (input as readonly Json[]) : [output, f === 'read' ? output : input];
-      const [from, to] = [f === 'write' ? null : intern(pair[0]), intern(pair[1])];
+      const from = f === 'write' ? null : intern(pair[0]);
+      const to = intern(pair[1]);
       const move = {
         row,
         key,
@@ -92,7 +93,8 @@ export class Interleaving {
   search(task: Task): Int32Array | WrongRead | null {
     const wrong = this.#findUnwritten();
     if (wrong !== null) return wrong;
-    let [restarts, restartAt] = [0, 4 * this.#moves.length];
+    let restarts = 0;
+    let restartAt = 4 * this.#moves.length;
     for (let steps = 1; this.#answersLeft > 0; steps++) {
       if (steps % STEPS_PER_CLOCK_READ === 0 && !hasTime(task)) return null;
       if (this.#deadEnds.size > MAX_DEAD_ENDS) return null;
@@ -131,7 +133,8 @@ export class Interleaving {
       const since = isAnswered ? findRank(move) : Number.MAX_SAFE_INTEGER;
       waiting.set(from, Math.min(since, waiting.get(from) ?? since));
     }
-    let [best, lowest]: [Move | undefined, number] = [undefined, Number.POSITIVE_INFINITY];
+    let best: Move | undefined;
+    let lowest = Number.POSITIVE_INFINITY;
     for (const move of this.#heads) {
       const { row, key, from, to, isAnswered } = move;
       const current = this.#values.get(key) as Value;
@@ -140,13 +143,17 @@ export class Interleaving {
       if (isLost || (from !== null && from !== current)) continue;
       // A timeout ends its process, so it can wait until another operation needs its value.
       if (!isAnswered && (to === current || !waiting.has(to))) continue;
-      const [own, wanted = own] = [findRank(move), waiting.get(to)];
+      const own = findRank(move);
+      const wanted = waiting.get(to) ?? own;
       // A cas that fits now would have to wait long for its next turn.
       const urgent = Math.min(own, wanted - 1) - (from === null ? 0 : this.#moves.length);
       const rank = isByTime ? Math.max(own, isAnswered ? own : wanted) : urgent;
       const noise = Math.imul(row + 1, Math.imul(restarts, 0x9e3779b1)) / 2 ** 31;
       const cost = rank + noise * 2 ** ((restarts >> 1) % 10);
-      if (cost < lowest && isOpen(move)) [best, lowest] = [move, cost];
+      if (cost < lowest && isOpen(move)) {
+        best = move;
+        lowest = cost;
+      }
     }
     return best;
   }

@@ -32,7 +32,8 @@ export class NodeOrder {
    * @returns null on success, or the edges of a path from `late` to `early` that prevents the move
    */
   putBefore(early: number, late: number): number[] | null {
-    const [start, end] = [this.getPosition(late), this.getPosition(early)];
+    const start = this.getPosition(late);
+    const end = this.getPosition(early);
     if (end < start) return null;
     this.#paths ??= new Paths(this.#graph);
     const path = this.#paths.find(late, early, (node) => this.getPosition(node) >= start);

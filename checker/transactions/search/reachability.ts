@@ -82,7 +82,8 @@ function indexSlices(graph: Graph, order: Int32Array, positions: Int32Array): Re
     }
   }
   return (from, to) => {
-    const [early, late] = [positions[from] as number, positions[to] as number];
+    const early = positions[from] as number;
+    const late = positions[to] as number;
     const at = (late >> 5) - (early >> 5);
     if (at < 0 || at >= SLICE_WORDS) return false;
     return ((bits[late * SLICE_WORDS + at] as number) & (1 << early)) !== 0;

@@ -106,7 +106,8 @@ export class WriteOrders {
       if (this.#areInOrder(chains)) continue;
       chains.sort(byPosition);
       for (let at = 1; at < chains.length; at++) {
-        const [one, next] = [chains[at - 1] as Chain, chains[at] as Chain];
+        const one = chains[at - 1] as Chain;
+        const next = chains[at] as Chain;
         const forward = this.#measureOverlap(one, next);
         const backward = forward < 0 ? forward : this.#measureOverlap(next, one);
         if (backward >= 0) yield forward <= backward ? [one, next] : [next, one];

@@ -215,7 +215,8 @@ function hasNoDirtyWrites(all: Order, isRegister: IsRegister): boolean {
   const reads = committed.flatMap((reader) =>
     reader.steps.flatMap((step, at) => {
       if (step[0] !== 'r') return [];
-      const [key, elements] = [step[1], listElements(step, isRegister)];
+      const key = step[1];
+      const elements = listElements(step, isRegister);
       const isOverwritten = reader.steps.slice(at).some((it) => isWrite(it) && it[1] === key);
       const ordered = elements.filter((one) => !others.some((it) => writes(it, key, one)));
       return [{ reader, key, elements, ordered, isOverwritten }];

@@ -58,7 +58,8 @@ export function* toyHistory(chance: Chance, plan: Plan): Generator<RecordedEvent
     const one = running.get(client);
     if (one === undefined) {
       if (begun++ >= plan.transactions) continue;
-      const [process, steps] = [processes[client] as number, database.draw()];
+      const process = processes[client] as number;
+      const steps = database.draw();
       running.set(client, { process, steps });
       yield event(process, 'invoke', steps);
     } else if (chance.percent(plan.unknownPercent)) {

@@ -38,7 +38,8 @@ export function* untimedHistory(chance: Chance, plan: UntimedPlan): Generator<Re
 
 function runSessions(chance: Chance, plan: UntimedPlan): Session[] {
   const latest = new Map<Json, { readonly value: Json; readonly commit: number }>();
-  let [commits, writes] = [0, 0];
+  let commits = 0;
+  let writes = 0;
   const drawStep = (key: number): TransactionStep =>
     chance.percent(50) ? ['w', key, ++writes] : ['r', key, latest.get(key)?.value ?? null];
   const sessions = Array.from(

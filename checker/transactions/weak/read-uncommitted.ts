@@ -107,7 +107,8 @@ class KeyOrder {
 
   #addRegister(read: number, nextWrite: number): WrongRead | null {
     const { rows, values } = this.#writes.history;
-    const [row, value] = [rows[read] as number, values[read] as Json];
+    const row = rows[read] as number;
+    const value = values[read] as Json;
     if (this.#writes.isInitial(value)) return null;
     const writers = this.#writers.get(jsonKey(value));
     if (writers === undefined) return this.#writes.reportUnwritten(row, value);
@@ -122,7 +123,8 @@ class KeyOrder {
     const row = history.rows[read] as number;
     const list = toList(writes, row, history.values[read] as Json);
     const counts = new Map<readonly number[], number>();
-    let [previous, foreign] = [-1, -1];
+    let previous = -1;
+    let foreign = -1;
     for (const [at, element] of list.entries()) {
       const writers = this.#writers.get(jsonKey(element));
       if (writers === undefined) return writes.reportUnwritten(row, element);

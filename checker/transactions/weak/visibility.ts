@@ -85,7 +85,8 @@ class VisibleOrders {
         const writes = sources.getWrites(writer);
         // One transaction may write all keys, and another may read them all.
         for (const key of (writes.size < reads.size ? writes : reads).keys()) {
-          const [read, written] = [reads.get(key), writes.get(key)];
+          const read = reads.get(key);
+          const written = writes.get(key);
           if (read !== undefined && written !== undefined) this.#see(reader, key, read, written);
         }
       });

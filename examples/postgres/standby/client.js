@@ -13,7 +13,8 @@ export async function setup(bouncer) {
 
 /** Writes go to the primary, and reads to the standby. PgBouncer has a database for each. */
 export async function connect(bouncer) {
-  const [primary, standby] = [await open(bouncer, 'primary'), await open(bouncer, 'standby')];
+  const primary = await open(bouncer, 'primary');
+  const standby = await open(bouncer, 'standby');
   return {
     read: async (key) => (await standby.query(READ, [key])).rows[0]?.value ?? null,
     write: (key, value) => primary.query(WRITE, [key, value]),

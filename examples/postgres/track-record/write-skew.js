@@ -7,7 +7,8 @@ import { connect, setup } from '../client.js';
 
 const [version = '18.6', between = '1500'] = process.argv.slice(2);
 const node = await startServer();
-const [slow, fast] = [await connect(node), await connect(node)];
+const slow = await connect(node);
+const fast = await connect(node);
 const recorder = new Recorder();
 const other = recorder.wrap(fast);
 

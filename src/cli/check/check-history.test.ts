@@ -7,7 +7,8 @@ import { commandNormalized, normalize } from '../testing/transcript.ts';
 
 const { path, remove } = temporaryFolder();
 afterAll(remove);
-const [file, page] = [join(path, 'history.jsonl'), join(path, 'page.html')];
+const file = join(path, 'history.jsonl');
+const page = join(path, 'page.html');
 const guide = readFileSync(join(packageFolder(), 'docs/check-transactions.md'), 'utf8');
 const JSONL = /```json\n([^`]*)```/.exec(guide)?.[1] ?? '';
 const EDN = JSONL.replaceAll(/"(\w+)":?/g, ' :$1 ').replaceAll('null', 'nil');

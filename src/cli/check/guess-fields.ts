@@ -41,7 +41,9 @@ interface FieldSample {
 /** All properties of a record, including those of nested objects and of JSON inside strings. */
 type Paths = (readonly [parent: string, name: string, value: unknown])[];
 
-const [MAX_RECORDS, MAX_SAMPLED_VALUES, MAX_DEPTH] = [100_000, 40, 5];
+const MAX_RECORDS = 100_000;
+const MAX_SAMPLED_VALUES = 40;
+const MAX_DEPTH = 5;
 /** Replaces any object or list in `FieldSample.values`. */
 const AN_OBJECT = {};
 const F = /^(?:f|op|operation|action|method|command|cmd|verb|func|function|name)$/i;
@@ -161,7 +163,8 @@ function nameFields(
       ? undefined
       : find(names, (sample) => /^(?:call|return)At$/i.test(sample.name) || areTimes(sample));
   });
-  const [duration, time] = [find(DURATION, areTimes), find(/time|^ts$|^at$|date/i, areTimes)];
+  const duration = find(DURATION, areTimes);
+  const time = find(/time|^ts$|^at$|date/i, areTimes);
   const sums: string[] = [];
   const unit = parseUnitSuffix(duration?.name ?? '');
   const length = `${duration?.path}:${unit ?? '(ns, us, ms or s)'}`;
@@ -175,7 +178,9 @@ function nameFields(
       `callAt=${time.path}-${length},returnAt=${time.path} if ${time.path} is when it ended`;
     unclear.push(logged ?? 'the place of type, or those of callAt and returnAt');
   }
-  const [process, input, answer] = [find(PROCESS), find(INPUT), find(OUTPUT)];
+  const process = find(PROCESS);
+  const input = find(INPUT);
+  const answer = find(OUTPUT);
   if (type && !process) unclear.push('the place of process');
   // If the answer is an object with only a value property, use that property.
   const [inner, ...more] = samples.filter(({ parent }) => parent === `${answer?.path}.`);

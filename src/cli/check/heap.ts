@@ -16,7 +16,8 @@ const YOUNG_BYTES = 48 * MIB;
 /** Stop at this share of the heap. At the limit, V8 aborts with an error that cannot be caught. */
 const REFUSED_SHARE = 0.8;
 /** More heap than a check and its page need for each byte of a file. */
-const [PLAIN_FACTOR, COMPRESSED_FACTOR] = [20, 400];
+const PLAIN_FACTOR = 20;
+const COMPRESSED_FACTOR = 400;
 const DEFAULT_SEARCH_MIB = 1024;
 /** How V8 begins its dump when the heap has run out. */
 const DUMP = /^<--- Last few GCs|^FATAL ERROR: .*(?:memory|heap)/;

@@ -55,7 +55,8 @@ function readTest(file: string): { workload?: string | undefined; levels?: strin
 }
 
 function readBeginning(file: string): string {
-  const [descriptor, bytes] = [openSync(file, 'r'), Buffer.alloc(MAX_OPTIONS_BYTES)];
+  const descriptor = openSync(file, 'r');
+  const bytes = Buffer.alloc(MAX_OPTIONS_BYTES);
   try {
     return bytes.toString('utf8', 0, readSync(descriptor, bytes));
   } finally {

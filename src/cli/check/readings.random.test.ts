@@ -71,7 +71,8 @@ function toRows(events: readonly HistoryEvent[], asOperations: boolean): Row[] {
 }
 
 test(`with fields renamed, added, rounded and reordered, a history keeps its verdict, or the message names the field (${title})`, async () => {
-  let [kept, refused] = [0, 0];
+  let kept = 0;
+  let refused = 0;
   for (let seed = SEED; seed < SEED + SEEDS; seed++) {
     const chance = new Chance(seed);
     const events = drawEvents(chance);

@@ -30,8 +30,14 @@ test('a stream suggests no initial value after a write', () => {
 
 function createResult(operations: number, partitions: number): FileResult {
   const result = {
-    ...{ verdict: 'valid', model: 'cas-register', engine: 'zones', durationMs: 3 },
-    ...{ operations, partitions, exhausted: null, counterexample: null },
+    verdict: 'valid',
+    model: 'cas-register',
+    engine: 'zones',
+    durationMs: 3,
+    operations,
+    partitions,
+    exhausted: null,
+    counterexample: null,
   };
   const file = {
     file: 'h.jsonl',

@@ -270,7 +270,8 @@ function describeWeakness({ result, evidence, notes, format }: CheckedHistory): 
   const lines = describeUncheckedCas(result);
   if (result.verdict === 'violation') return lines;
   const { answers, writtenValues, acquisitions, order } = evidence;
-  const [timeouts, ignored] = [listCounts(notes.timeouts), listCounts(evidence.ignoredCas ?? {})];
+  const timeouts = listCounts(notes.timeouts);
+  const ignored = listCounts(evidence.ignoredCas ?? {});
   if (timeouts !== '') {
     const fix = 'if one is an answer, say so in --fields: ok=WORD, fail=WORD or mismatch=WORD';
     lines.push(`taken for timeouts, which may or may not have happened: ${timeouts}; ${fix}`);

@@ -12,7 +12,8 @@ const { folder, remove } = temporaryFolder();
 afterAll(remove);
 
 describe.skipIf(skipsGo('init --lab'))('init --lab', () => {
-  const [lab, node] = [join(folder, 'lab'), join(folder, 'node')];
+  const lab = join(folder, 'lab');
+  const node = join(folder, 'node');
 
   test('makes a node of a lab whose go.mod is older than generics', async () => {
     writeLab(lab, 2022);

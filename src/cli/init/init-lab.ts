@@ -63,7 +63,8 @@ export function readLabPath(folder: string): string | null {
  * @throws UsageError if Go is missing, or with the errors of the compiler
  */
 export async function buildLab(folder: string): Promise<string> {
-  const [copy, program] = [join(folder, COPY), join(folder, PROGRAM)];
+  const copy = join(folder, COPY);
+  const program = join(folder, PROGRAM);
   // After a failed build, a run must not test the previous version.
   rmSync(program, { force: true });
   const { failed, code, stderr } = await execa(

@@ -77,6 +77,7 @@ function ageOf({ isNew, since }: FailureRow): string {
  */
 function codeText(command: string): string {
   const longest = Math.max(0, ...(command.match(/`+/g) ?? []).map((row) => row.length));
-  const [fence, gap] = ['`'.repeat(longest + 1), longest === 0 ? '' : ' '];
+  const fence = '`'.repeat(longest + 1);
+  const gap = longest === 0 ? '' : ' ';
   return fence + gap + visible(command) + gap + fence;
 }

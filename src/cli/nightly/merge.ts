@@ -49,8 +49,11 @@ export const mergeCommand: CommandModule<object, MergeArguments> = {
     const store = await readStore(system);
     const command = forFile.command('nightly', 'merge', ...folders.map(forFile.path));
     const outcome = mergeShards({
-      ...{ results, folders, command },
-      ...{ store, claims: store.claims },
+      results,
+      folders,
+      command,
+      store,
+      claims: store.claims,
     });
     if (json) printJson(outcome);
     else new NightView(false).end(outcome, false);

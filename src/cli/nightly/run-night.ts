@@ -34,9 +34,17 @@ export async function runAndShow(
   const commit = commitOf(dirname(store.file));
   const interrupt = new Interrupt(() => view.clear());
   const outcome = await runNight({
-    ...{ results: args.results, claims, systems, version, commit },
+    results: args.results,
+    claims,
+    systems,
+    version,
+    commit,
     definition: store.definition,
-    ...{ command: nightCommand(args), budgetMs, durationMs, firstSeed, ...(shard && { shard }) },
+    command: nightCommand(args),
+    budgetMs,
+    durationMs,
+    firstSeed,
+    ...(shard && { shard }),
     stop: interrupt.stop,
     commandOf: (claim, job) => repeatCommand(store, claim, job),
     onCluster: (cluster) => interrupt.watch(cluster),

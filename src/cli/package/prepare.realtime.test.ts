@@ -12,7 +12,9 @@ let remove: () => void;
 /** A clone with the real `prepare` script, whose build only leaves a mark. */
 beforeEach(() => {
   const folder = temporaryFolder();
-  [clone, cache, remove] = [join(folder.path, 'clone'), join(folder.path, 'cache'), folder.remove];
+  clone = join(folder.path, 'clone');
+  cache = join(folder.path, 'cache');
+  remove = folder.remove;
   for (const name of ['node_modules/esbuild', 'dist/bundle'])
     mkdirSync(join(clone, name), { recursive: true });
   cpSync(join(packageFolder(), '.ci/prepare.js'), join(clone, '.ci/prepare.js'));

@@ -56,7 +56,8 @@ it('the reference describes what check --json adds to the result of a check', as
     { process: 0, type: 'invoke', f: 'read' },
     { process: 0, type: 'ok', f: 'read', value: 7 },
   ] as const;
-  const [file, page] = [join(path, 'history.jsonl'), join(path, 'page.html')];
+  const file = join(path, 'history.jsonl');
+  const page = join(path, 'page.html');
   writeFileSync(file, events.map((event) => `${JSON.stringify(event)}\n`).join(''));
   const { stdout } = await commandHere('check', file, '--json', '--report', page);
   const result = check(events, 'register');

@@ -122,7 +122,8 @@ describe("a run of the user's own operations", () => {
       const system = await storeWith(writeModule(results, changes));
       return readClaims(file, { ...system, workloadsOnRequest: ['register'] }).map(conditionsOf);
     };
-    const [before, after] = [await read(), await read({ step: '(now) => now' })];
+    const before = await read();
+    const after = await read({ step: '(now) => now' });
     expect(before.map((conditions, i) => conditions === after[i])).toEqual([false, true, false]);
   });
 });
@@ -152,9 +153,18 @@ describe('a store that cannot start as it is described', () => {
   it('stops a night after one run', async () => {
     let runs = 0;
     const { page } = await runNight({
-      ...{ ...REQUEST, systems: [system], claims: [DEFAULT_CLAIM], definition: null },
-      ...{ version: '1', commit: null, budgetMs: 3_600_000, durationMs: 60_000, firstSeed: 1 },
-      ...{ commandOf: () => '', onBegin: () => {}, onRun: () => runs++ },
+      ...REQUEST,
+      systems: [system],
+      claims: [DEFAULT_CLAIM],
+      definition: null,
+      version: '1',
+      commit: null,
+      budgetMs: 3_600_000,
+      durationMs: 60_000,
+      firstSeed: 1,
+      commandOf: () => '',
+      onBegin: () => {},
+      onRun: () => runs++,
     });
     expect(runs).toBe(1);
     expect(page.sentence).toMatch(

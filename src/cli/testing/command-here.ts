@@ -7,7 +7,8 @@ import type { Ended } from './command.ts';
  * end by themselves.
  */
 export async function commandHere(...args: readonly string[]): Promise<Ended> {
-  const [stdout, stderr] = [capture(process.stdout), capture(process.stderr)];
+  const stdout = capture(process.stdout);
+  const stderr = capture(process.stderr);
   // yargs prints help pages with `console.log`, which vitest has replaced.
   const log = vi.spyOn(console, 'log').mockImplementation((text) => {
     process.stdout.write(`${text}\n`);

@@ -37,7 +37,8 @@ test('the elections alone give the term of each entry, and what two logs share',
         };
       }),
     );
-    const [one = [], other = []] = [logs[a % logs.length], logs[b % logs.length]];
+    const one = logs[a % logs.length] ?? [];
+    const other = logs[b % logs.length] ?? [];
     expect(one.map((_, i) => lineage.termAt(toEnd(one).term, i + 1))).toEqual(one);
     const shared = one.filter((term, i) => other[i] === term);
     expect(lineage.findShared(toEnd(one), toEnd(other))).toEqual(

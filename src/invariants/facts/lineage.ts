@@ -54,7 +54,8 @@ export class Lineage {
 
   /** The last entry that two logs share; null if there is none, or if that is unknown. */
   findShared(one: LogEnd, other: LogEnd): LogEnd | null {
-    let [older, newer] = [one, other];
+    let older = one;
+    let newer = other;
     while (older.term !== newer.term) {
       if (older.term > newer.term) [older, newer] = [newer, older];
       const base = this.#byTerm.get(newer.term)?.base;

@@ -235,7 +235,10 @@ export class NodeReplay {
       this.#findings.add('monotonic progress', message, this.#logLine, line);
     } else if (this.#terms.leadingSince !== null) {
       this.#facts.addLeaderCommit({
-        ...{ line, index: line.index, entryTerm, syncTerm: entryTerm },
+        line,
+        index: line.index,
+        entryTerm,
+        syncTerm: entryTerm,
         configuration: this.#configuration.current,
         since: this.#terms.leadingSince,
       });

@@ -237,7 +237,8 @@ export class ObservedReplay {
    */
   #checkAcknowledgedEntriesStay(line: Line<'log' | 'role'>, lastLeaderTerm: number): void {
     const { lineage, findings } = this.#shared;
-    const [held, shown] = [this.#held, findLogEnd(line)];
+    const held = this.#held;
+    const shown = findLogEnd(line);
     if (held === null || shown === null || lineage.mayHave(shown, held.end)) return;
     const kept = this.#findKept(lastLeaderTerm, line);
     if (kept === null || lineage.mayHave(shown, kept)) return;

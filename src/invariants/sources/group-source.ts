@@ -107,8 +107,10 @@ export class GroupSource {
   /** @returns what to call each time the message arrives */
   sent(message: SentMessage): () => void {
     const { vote, append, harmless } = this.#dialect;
-    const [sender, receiver] = [this.#getNode(message.from), this.#getNode(message.to)];
-    const [from, term] = [sender.id, getNumber(message, 'term')];
+    const sender = this.#getNode(message.from);
+    const receiver = this.#getNode(message.to);
+    const from = sender.id;
+    const term = getNumber(message, 'term');
     const { incarnation } = sender;
     const open = (isUnderstood: boolean, ...lists: readonly (OpenRequests | null)[]) => {
       const { promisedTerm } = receiver;
@@ -125,7 +127,8 @@ export class GroupSource {
     // Without its zeros, a message about an empty log shows too little.
     if (append.has(message) && LOG_FIELDS.some((field) => hasField(message, field))) {
       this.#lead(sender, message);
-      const [offer, prev] = [this.#readOffer(message, receiver), readPrev(message)];
+      const offer = this.#readOffer(message, receiver);
+      const prev = readPrev(message);
       // Some heartbeats name no real entry.
       if (offer) this.#checkNamed(sender, message, 'prevLogTerm', prev);
       return () => {
@@ -249,7 +252,8 @@ export class GroupSource {
 
   /** Where the log of a new leader ends. Its first request must agree with its campaign. */
   #findBase(node: SeenNode, request: ReadMessage): LogEnd | null {
-    const [term, prev] = [getNumber(request, 'term'), readPrev(request)];
+    const term = getNumber(request, 'term');
+    const prev = readPrev(request);
     const claimed = node.campaigns.get(term)?.end ?? null;
     const isFirstOwn = this.#reader.readTerm(getEntries(request)[0]) === term && prev.term < term;
     if (isFirstOwn && this.#dialect.log)
@@ -261,7 +265,8 @@ export class GroupSource {
   /** @returns what to call when the message arrives; null if it is not an understood reply */
   #reply(node: SeenNode, to: SeenNode, reply: SentMessage): (() => void) | null {
     const { grant, ack } = this.#dialect;
-    const [isGrant, isAck] = [grant.form.has(reply), ack?.form.has(reply) === true];
+    const isGrant = grant.form.has(reply);
+    const isAck = ack?.form.has(reply) === true;
     const isFor = (kind: string | undefined, has: boolean) =>
       isGrant || isAck ? has : reply.kind === kind;
     // The reply to a pre-vote closes that request, whatever its kind.
@@ -375,7 +380,8 @@ export class GroupSource {
 
   #markRefused({ unanswered }: SeenNode, from: NodeId, request: ReadMessage | undefined): void {
     if (request === undefined) return;
-    const [term, index] = [getNumber(request, 'term'), getLastIndex(request)];
+    const term = getNumber(request, 'term');
+    const index = getLastIndex(request);
     const i = unanswered.findIndex(
       (one) => one.from === from && one.term === term && one.index === index,
     );
@@ -510,14 +516,16 @@ export class GroupSource {
     if (known !== undefined) return known;
     const { grant, ack, log } = this.#dialect;
     const node = {
-      ...{ id, incarnation: 0, promisedTerm: NO_TERM, startTerm: NO_TERM, activeTerm: null },
-      ...{
-        receivedTerm: NO_TERM,
-        campaigns: new Map(),
-        commits: new Map(),
-        unanswered: [],
-        claim: null,
-      },
+      id,
+      incarnation: 0,
+      promisedTerm: NO_TERM,
+      startTerm: NO_TERM,
+      activeTerm: null,
+      receivedTerm: NO_TERM,
+      campaigns: new Map(),
+      commits: new Map(),
+      unanswered: [],
+      claim: null,
       voteRequests: new OpenRequests(grant),
       appendRequests: ack && new OpenRequests(ack),
       possibleLog: new PossibleLog(log?.emptyIndex ?? 0),

@@ -28,7 +28,8 @@ export class HeardReplies {
 
   addAppend(from: NodeId, request: ReadMessage, reply: ReadMessage): void {
     const { isYes } = reply;
-    const [term, lastIndex] = [getNumber(request, 'term'), getLastIndex(request)];
+    const term = getNumber(request, 'term');
+    const lastIndex = getLastIndex(request);
     const heard = { from, term, isYes, inTerm: this.term, lastIndex };
     this.#appends.set(
       isYes ? from : -from,

@@ -152,7 +152,8 @@ export class MessageReader {
     const fields: Partial<Record<Field, unknown>> = {};
     const paths: Partial<Record<Field, string>> = {};
     const ranks: Partial<Record<Field, number>> = {};
-    const [kinds, terms]: [string[], number[]] = [[...types], []];
+    const kinds: string[] = [...types];
+    const terms: number[] = [];
     // A flag that says the opposite is left out if it is false.
     for (const [meaning] of glossary.values()) if (meaning?.isNot) fields[meaning.field] = true;
     for (const [{ name, longName, path, owner, depth }, raw] of leaves) {
@@ -210,8 +211,11 @@ function makeProperty(key: string, owner?: Property): Property {
     path: owner?.path ? `${owner.path}.${key}` : key,
     owner: owner?.path ?? '',
     depth: (owner?.depth ?? -1) + 1,
-    ...{ name, longName: `${owner?.name ?? ''}${name}`, children: new Map() },
-    ...{ isKind: KIND.test(name), isId: ID.test(name) },
+    name,
+    longName: `${owner?.name ?? ''}${name}`,
+    children: new Map(),
+    isKind: KIND.test(name),
+    isId: ID.test(name),
   };
 }
 

@@ -369,7 +369,8 @@ describe('with several groups', () => {
     const messages: RawSample['messages'][number][] = [];
     const inShard = (shard: number) =>
       new Script((from, to, body) => messages.push({ from, to, body: { ...body, shard } }));
-    const [one, other] = [inShard(1), inShard(2)];
+    const one = inShard(1);
+    const other = inShard(2);
     one.begin();
     for (const to of [1, 3]) other.askVote(2, to, 1, [0, 0])();
     for (let beat = 0; beat < 4; beat++) {

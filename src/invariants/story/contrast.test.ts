@@ -9,7 +9,9 @@ function contrastOf(lives: readonly { snapshots: number; keepsVote: boolean }[])
     const term = at + 1;
     return [
       ...[vote(term, 1), ...Array(snapshots).fill(snapshot(0, 0))].map((event) => ({
-        ...{ ...event, term, incarnation: term },
+        ...event,
+        term,
+        incarnation: term,
       })),
       { ...START, votedFor: keepsVote ? 1 : null, term, incarnation: term + 1 },
     ];

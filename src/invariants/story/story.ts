@@ -53,7 +53,10 @@ export function storyOf(
     const { line, text } = told;
     const { node, time } = line;
     return {
-      ...{ node, time, text, states: states[at] ?? {} },
+      node,
+      time,
+      text,
+      states: states[at] ?? {},
       ...describeMessage(line, requests, names),
       ...leadershipOf(line),
       ...(told === wrong && { isWrong: true }),
@@ -75,7 +78,9 @@ function collect(
   const indexes = [
     ...new Set(contradicting.flatMap(indexesOf).flatMap((index) => [index - 1, index])),
   ];
-  const [needed, changes, entries]: [Told[], Told[], Told[]] = [[], [], []];
+  const needed: Told[] = [];
+  const changes: Told[] = [];
+  const entries: Told[] = [];
   const requests = new Map<string, Cause>();
   for (const { lines } of traces) {
     const state = new NodeState();
@@ -83,7 +88,8 @@ function collect(
       if (line.time > momentNs + AFTER_NS) break;
       const end = line.ev === 'role' && line.role === 'candidate' && findLogEnd(line);
       if (end) {
-        const [{ node: from, term }, { index, term: entryTerm }] = [line, end];
+        const { node: from, term } = line;
+        const { index, term: entryTerm } = end;
         requests.set(`${term} ${from}`, { from, type: 'voteRequest', term, index, entryTerm });
       }
       const [after, upTo] = rangeOf(line, state);
@@ -175,7 +181,8 @@ function joined(entries: readonly Told[], names: NodeNames): Told[] {
 /** One event for both; null if they do not continue each other. */
 function join(one: TraceLine, next: TraceLine): TraceLine | null {
   if (one.ev !== 'append' || next.ev !== 'append') return next;
-  const [last, first] = [one.entries.at(-1), next.entries[0]];
+  const last = one.entries.at(-1);
+  const first = next.entries[0];
   const continues = last?.[0] === (first?.[0] ?? 0) - 1 && last?.[1] === first?.[1];
   return continues ? { ...one, entries: [...one.entries, ...next.entries] } : null;
 }

@@ -37,7 +37,8 @@ export function textOf(line: TraceLine, isNeeded: boolean, names: NodeNames): st
     case 'role':
       return roleText(line);
     case 'append': {
-      const [[first] = [0], last] = [line.entries[0], line.entries.at(-1)];
+      const first = line.entries[0]?.[0] ?? 0;
+      const last = line.entries.at(-1);
       const range = first === last?.[0] ? `entry ${first}` : `entries ${first} to ${last?.[0]}`;
       return `appends ${range} of term ${last?.[1]}`;
     }

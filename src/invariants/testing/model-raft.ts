@@ -92,7 +92,8 @@ class ModelNode {
     this.role = 'candidate';
     this.#votes = new Set([this.id]);
     if (!this.#has('sends before its sync')) this.sync();
-    const [lastLogIndex, lastLogTerm] = [log.length - 1, log.at(-1) ?? 0];
+    const lastLogIndex = log.length - 1;
+    const lastLogTerm = log.at(-1) ?? 0;
     for (const { id } of this.#cluster.nodes.filter((node) => node !== this)) {
       this.#call(id, { type: 'RequestVote', term, lastLogIndex, lastLogTerm }, (voter) => {
         const { votedFor, log: own } = voter.state;

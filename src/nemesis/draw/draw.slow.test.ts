@@ -119,7 +119,8 @@ describe.each(CASES)('a schedule drawn for %o', (options) => {
           // Only pairs overlap: one node is isolated, and another one fails meanwhile.
           expect([fault.kind, nodes.length >= 5]).toEqual(['partition', true]);
           expect(endMs(later)).toBeLessThan(endMs(fault));
-          const [isolated, taken] = [getTarget(fault), getTarget(later)];
+          const isolated = getTarget(fault);
+          const taken = getTarget(later);
           expect(isolated).toHaveProperty('node');
           expect(taken).toHaveProperty('node');
           expect(taken).not.toEqual(isolated);

@@ -240,7 +240,8 @@ function checkNodeCount(options: DrawOptions): void {
 /** The faults of a group, with their times. */
 function spread({ item, atMs, forMs }: Slot<FaultGroup>): readonly Placed[] {
   return item.parts.map(({ body, from = 0, to = 1 }) => {
-    const [startMs, endMs] = [Math.floor(from * forMs), Math.floor(to * forMs)];
+    const startMs = Math.floor(from * forMs);
+    const endMs = Math.floor(to * forMs);
     return { ...body, atMs: atMs + startMs, forMs: endMs - startMs };
   });
 }

@@ -80,7 +80,8 @@ export function fill(
   { faultPhaseMs, timing }: Phase,
   draw: () => FaultGroup,
 ): void {
-  let [average, least] = [averageMs(groups, timing), leastMs(groups, timing)];
+  let average = averageMs(groups, timing);
+  let least = leastMs(groups, timing);
   for (;;) {
     const group = draw();
     average += averageMs([group], timing) - timing.leadInMs;

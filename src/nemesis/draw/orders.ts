@@ -97,7 +97,8 @@ function moveToOutages(
  * first.
  */
 function aimAtFarSide(order: FaultGroup, outage: FaultGroup, nodes: readonly NodeId[]): FaultGroup {
-  const [[{ body }], [{ body: cut }]] = [order.parts, outage.parts];
+  const [{ body }] = order.parts;
+  const [{ body: cut }] = outage.parts;
   if (body.kind !== 'membership' || cut.kind !== 'partition') return order;
   // The first nodes of the order join the leader. If it is alone, every follower is on the other
   // side.
@@ -153,7 +154,8 @@ function removeDifferentNodes(
   { parts: [other] }: FaultGroup,
 ): boolean {
   if ([one, other].some(({ body }) => getFaultType(body).takes !== 'membership')) return false;
-  const [first, second] = [fixedNodes(getTarget(one.body)), fixedNodes(getTarget(other.body))];
+  const first = fixedNodes(getTarget(one.body));
+  const second = fixedNodes(getTarget(other.body));
   // Null means the leader. It is a member when the second fault begins, so the first one has not
   // removed it.
   if (second === null) return true;

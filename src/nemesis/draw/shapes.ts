@@ -114,7 +114,9 @@ function drawRivals(random: Random, options: DrawOptions): FaultGroup | null {
   const round = (i: number): [Part, ...Part[]] => {
     const [, ...others] = random.shuffle(nodes);
     const groups = [others.splice(0, others.length / 2), others];
-    const [from, backAt, to] = [i / count, (i + 0.1) / count, (i + 1) / count];
+    const from = i / count;
+    const backAt = (i + 0.1) / count;
+    const to = (i + 1) / count;
     const blackout = { body: { kind, ...ALL }, from, to: backAt } as const;
     if (!kinds.includes('partition') || nodes.length < 3) return [blackout];
     return [blackout, { body: { kind: 'partition', groups }, from: backAt, to }];
@@ -189,7 +191,8 @@ function drawForgetfulMajority(random: Random, options: DrawOptions): FaultGroup
   const last = restarts.at(-1);
   if (!last || !kinds.includes('partition') || nodes.length < 3 || !restartsAtOnce(options))
     return null;
-  const [order, size] = [random.shuffle(nodes), minoritySize(nodes.length)];
+  const order = random.shuffle(nodes);
+  const size = minoritySize(nodes.length);
   const target = { nodes: order.slice(size, -size) };
   const failures = kinds.filter((kind) => kind === 'disk-error' || kind === 'full-disk');
   return lasting(7, 9, options, [

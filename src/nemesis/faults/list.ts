@@ -18,27 +18,26 @@ import { transfer } from './transfer.ts';
 
 /**
  * Every kind of fault, in the order of `--help`. Everything else that lists kinds is derived from
- * this. The compiler needs `as typeof` to write declarations for a single file
- * (`isolatedDeclarations`).
+ * this.
  */
 const TYPES = {
-  partition: partition as typeof partition,
-  slow: slow as typeof slow,
-  hold: hold as typeof hold,
-  lossy: lossy as typeof lossy,
-  crash: crash as typeof crash,
-  restart: restart as typeof restart,
-  'power-cut': powerCut as typeof powerCut,
-  ambush: ambush as typeof ambush,
-  pause: pause as typeof pause,
-  'slow-disk': slowDisk as typeof slowDisk,
-  'stalled-disk': stalledDisk as typeof stalledDisk,
-  'full-disk': fullDisk as typeof fullDisk,
-  'disk-error': diskError as typeof diskError,
-  damage: damage as typeof damage,
-  skew: skew as typeof skew,
-  transfer: transfer as typeof transfer,
-  membership: membership as typeof membership,
+  partition,
+  slow,
+  hold,
+  lossy,
+  crash,
+  restart,
+  'power-cut': powerCut,
+  ambush,
+  pause,
+  'slow-disk': slowDisk,
+  'stalled-disk': stalledDisk,
+  'full-disk': fullDisk,
+  'disk-error': diskError,
+  damage,
+  skew,
+  transfer,
+  membership,
 };
 
 type FaultOf<T> = T extends FaultType<infer F> ? F : never;

@@ -215,7 +215,8 @@ function overlapProblem(
 function describeCommonNodes(a: Body, b: Body, { nodes, system }: Environment): string | null {
   const { takes } = getFaultType(a);
   if (takes === null || takes !== getFaultType(b).takes) return null;
-  const [first, second] = [getTarget(a), getTarget(b)];
+  const first = getTarget(a);
+  const second = getTarget(b);
   if (first === null || second === null) return null;
   const isByRole = [first, second].some((target) => target === 'leader' || target === 'follower');
   const hitsAll = [first, second].includes('all');

@@ -31,7 +31,9 @@ async function run(steps: readonly Step[], rest: Partial<Scenario> = {}, flaws: 
     onRound: (round) => rounds.push(round),
   });
   const records = latestRecords(recorded).map(({ id, what, hadEffect, startNs, endNs }) => ({
-    ...{ id, what, hadEffect },
+    id,
+    what,
+    hadEffect,
     // Rounded, because a restart takes a few milliseconds.
     ms: [startNs, endNs].map((ns) => Math.floor((ns ?? 0) / 1e7) * 10),
   }));
@@ -200,7 +202,8 @@ describe('the steps of a scenario', () => {
       { action: fault({ kind: 'partition', target: { node: 1 } }, 1000) },
       { waitMs: 500, action: fault({ kind: 'crash', target: 'leader' }, 500) },
     ];
-    const [isolated, idle] = [await run(steps), await run(steps, {}, { reports: withoutTraffic })];
+    const isolated = await run(steps);
+    const idle = await run(steps, {}, { reports: withoutTraffic });
     expect(isolated.rounds[0]?.problem).toBeNull();
     expect(idle.rounds[0]?.problem).toBe(
       "step 2: 'partition' had no effect: no messages were counted",

@@ -17,7 +17,9 @@ export function offerOf({
   readonly evidence?: readonly Evidence[];
 } = {}): SystemTraits {
   return {
-    ...{ name: 'teststore', cluster: 'docker' },
-    ...{ abilities: new Set(abilities), evidence: new Set(evidence) },
+    name: 'teststore',
+    cluster: 'docker',
+    abilities: new Set(abilities),
+    evidence: new Set(evidence),
   };
 }

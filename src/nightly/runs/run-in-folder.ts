@@ -67,7 +67,11 @@ export function summarizeRun(file: VerdictFile, durationMs: number, run: string 
   const { verdict, sentence, summary, check, effects, withoutServiceMs = 0 } = file;
   const faults = Object.entries(effects).map(([kind, { effective }]) => [kind, effective]);
   return {
-    ...{ verdict, sentence, summary, run, withoutServiceMs },
+    verdict,
+    sentence,
+    summary,
+    run,
+    withoutServiceMs,
     what: readFirstKey(file),
     ...(verdict === 'error' && file.phases.length === 0 && { obstacle: 'failed start' }),
     ...(file.isMistake && { obstacle: 'mistake' }),

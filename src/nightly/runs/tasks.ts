@@ -50,7 +50,9 @@ export async function shrinkTask(task: ShrinkTask, system: System): Promise<void
   if (verdict === null) return;
   const endMs = performance.now() + limitMs;
   const simplest = await shrinkRun({
-    ...{ folder, verdict, startedAt: new Date() },
+    folder,
+    verdict,
+    startedAt: new Date(),
     plan: planRun({ ...options, system }),
     target: definition === null ? [] : ['--system', forFile.path(definition)],
     stop: {

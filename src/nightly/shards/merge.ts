@@ -138,7 +138,8 @@ function problemOf(shards: readonly StoredNight[]): string | null {
   );
   if (missing.length === 0) return null;
   const which = missing.map((index) => `${index}/${count}`);
-  const [noun, them] = [inflect(missing.length, 'shard'), inflect(missing.length, 'it', 'them')];
+  const noun = inflect(missing.length, 'shard');
+  const them = inflect(missing.length, 'it', 'them');
   if (shard?.job !== undefined) {
     const failed = shards.find(({ night }) => night.shard?.hasFailed)?.night;
     const why = failed ? `: ${omitVerdict(failed)}` : '. To see why, look at the pods of the Job.';

@@ -13,12 +13,20 @@ export const BROKEN: Claim = { ...DEFAULT_CLAIM, name: 'broken', expect: 'violat
 
 /** A valid run with all the evidence that PROMISE needs. */
 export const VALID: RunResult = {
-  ...{ verdict: 'valid', sentence: 'valid: all', what: '', run: null },
-  ...{ operations: 100, timeMs: 60_000, faults: { crash: 2 }, withoutServiceMs: 0 },
+  verdict: 'valid',
+  sentence: 'valid: all',
+  what: '',
+  run: null,
+  operations: 100,
+  timeMs: 60_000,
+  faults: { crash: 2 },
+  withoutServiceMs: 0,
 };
 export const VIOLATION: RunResult = {
   ...VALID,
-  ...{ verdict: 'violation', sentence: 'violation: not linearizable: x', what: 'not linearizable' },
+  verdict: 'violation',
+  sentence: 'violation: not linearizable: x',
+  what: 'not linearizable',
 };
 
 export function tallyOf(claim: Claim, ...results: readonly RunResult[]): Tally {
@@ -31,9 +39,17 @@ export function tallyOf(claim: Claim, ...results: readonly RunResult[]): Tally {
 export function lineOf(seed: number, changes: Partial<FailureLine> = {}): FailureLine {
   const { verdict, what, sentence, run } = VIOLATION;
   return {
-    ...{ claim: PROMISE.name, conditions: conditionsOf(PROMISE), cluster: 'sim', seed },
-    ...{ verdict, what, sentence, run, durationMs: 60_000 },
-    ...{ command: `npx splitbrain run --seed ${seed}`, at: '2026-01-02T03:04:05Z' },
+    claim: PROMISE.name,
+    conditions: conditionsOf(PROMISE),
+    cluster: 'sim',
+    seed,
+    verdict,
+    what,
+    sentence,
+    run,
+    durationMs: 60_000,
+    command: `npx splitbrain run --seed ${seed}`,
+    at: '2026-01-02T03:04:05Z',
     ...changes,
   };
 }
@@ -46,19 +62,24 @@ export function nightOf(
 ): StoredNight {
   const day = String(number).padStart(2, '0');
   const night: NightRecord = {
-    ...{
-      format: 2,
-      number,
-      system: 'store',
-      version: 'v1',
-      commit: null,
-      verdict: 'valid',
-      sentence: '',
-    },
-    ...{ startedAt: `2026-01-${day}T01:00:00Z`, endedAt: `2026-01-${day}T02:00:00Z` },
-    ...{ budgetMs: 3_600_000, spentMs: 3_600_000, busyMs: 3_500_000, command: 'the command' },
-    ...{ harness: { pid: 1, startedAt: 'earlier', scope: '' }, firstSeed: 1, seeds: 0 },
-    ...{ running: [], tallies: [] },
+    format: 2,
+    number,
+    system: 'store',
+    version: 'v1',
+    commit: null,
+    verdict: 'valid',
+    sentence: '',
+    startedAt: `2026-01-${day}T01:00:00Z`,
+    endedAt: `2026-01-${day}T02:00:00Z`,
+    budgetMs: 3_600_000,
+    spentMs: 3_600_000,
+    busyMs: 3_500_000,
+    command: 'the command',
+    harness: { pid: 1, startedAt: 'earlier', scope: '' },
+    firstSeed: 1,
+    seeds: 0,
+    running: [],
+    tallies: [],
     ...changes,
   };
   return { folder: `results/night-${number}`, night, failures };

@@ -31,7 +31,10 @@ test('finds the writes before and after that of the value that was read', () => 
     ...call(4, 40, 'read', null, 2),
   ] as HistoryEvent[];
   const stale = {
-    ...{ key: 'x', atNs: 45, explanation: '', partialLinearization: [] },
+    key: 'x',
+    atNs: 45,
+    explanation: '',
+    partialLinearization: [],
     violatingOperation: 8,
   };
   const related = violationOf(operationsOf(events), stale)?.related;

@@ -14,7 +14,8 @@ export function countInconclusive({ inconclusive }: Pick<NightPage, 'inconclusiv
 export function describeInconclusive(
   page: Pick<NightPage, 'inconclusive' | 'nights'>,
 ): string | null {
-  const [some, all] = [countInconclusive(page), page.nights.at(-1)?.runs ?? 0];
+  const some = countInconclusive(page);
+  const all = page.nights.at(-1)?.runs ?? 0;
   const verb = inflect(some, 'was', 'were');
   return some === 0 ? null : `${count(some)} of ${countNoun(all, 'run')} ${verb} inconclusive`;
 }

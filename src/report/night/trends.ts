@@ -4,7 +4,8 @@ import { details, table } from '../sections/parts.ts';
 import { badge } from '../sections/verdict.ts';
 import type { TrendPoint } from './night-page-data.ts';
 
-const [BAR_WIDTH, HEIGHT] = [8, 60];
+const BAR_WIDTH = 8;
+const HEIGHT = 60;
 
 /** Charts with a bar for each night, and a table of all nights. */
 export function trends(nights: readonly TrendPoint[]): Html {

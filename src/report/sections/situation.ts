@@ -4,8 +4,10 @@ import type { Violation } from '../data/violation.ts';
 import { duration, moment, operationText, phaseName } from '../format.ts';
 import type { Fact } from './parts.ts';
 
-const [ACTIVE, ENDED] = ['Active faults', 'Faults that had just ended'] as const;
-const [LEADER, LAST_LEADER] = ['Leader', 'Last known leader'] as const;
+const ACTIVE = 'Active faults';
+const ENDED = 'Faults that had just ended';
+const LEADER = 'Leader';
+const LAST_LEADER = 'Last known leader';
 /** The names of the facts about leaders, as they were seen every 0.25 s. */
 export const LEADER_FACTS: readonly string[] = [LEADER, LAST_LEADER];
 

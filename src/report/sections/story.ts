@@ -43,7 +43,8 @@ export function storyTable(
     ),
     ...chooseFaults(faults, story).flatMap((fault) => listFaultRows(fault, last.atNs)),
   ]);
-  const [leading, away] = [new Set<number>(), new Set<number>()];
+  const leading = new Set<number>();
+  const away = new Set<number>();
   const detailed = rows.filter(({ group }) => group?.[0].states !== undefined);
   const opened = detailed.find(({ group }) => group?.[0].isWrong) ?? detailed.at(-1);
   const body = rows.map((row) => {
@@ -88,7 +89,8 @@ export function storyTable(
 
 /** If many faults came before the failure, only those that were in force during the story. */
 function chooseFaults(faults: readonly Fault[], story: readonly StoryLine[]): readonly Fault[] {
-  const [fromNs = 0, toNs = 0] = [story[0]?.atNs, story.at(-1)?.atNs];
+  const fromNs = story[0]?.atNs ?? 0;
+  const toNs = story.at(-1)?.atNs ?? 0;
   const before = faults.filter(({ startNs }) => startNs !== null && startNs <= toNs);
   return before.filter(
     ({ endNs }) => before.length <= MAX_EARLIER_FAULTS || (endNs ?? toNs) >= fromNs,
@@ -188,7 +190,8 @@ interface Wire {
  */
 function renderLanes(group: StoryGroup, nodes: readonly number[]): readonly Html[] {
   const arrows = group.flatMap(({ node, from, to }) => {
-    const [start, end] = [nodes.indexOf(from ?? node), nodes.indexOf(to ?? node)];
+    const start = nodes.indexOf(from ?? node);
+    const end = nodes.indexOf(to ?? node);
     return start === end || start < 0 || end < 0 ? [] : [{ start, end }];
   });
   const crosses = (edge: number) =>

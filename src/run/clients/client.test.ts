@@ -23,7 +23,11 @@ it('sends final reads to any node, even if the scenario chose one for its last o
   const steering = new Steering({ clock, concurrency: 1, rate: 1, getOrdersEndNs: () => 5e9 });
   steering.steer({ nodes: [2] });
   const context = {
-    ...{ cluster, workload, steering, concurrency: 1, operationTimeoutMs: 100 },
+    cluster,
+    workload,
+    steering,
+    concurrency: 1,
+    operationTimeoutMs: 100,
     generator: workload.generator(new Random(1), { keys: 1 }),
     recorder: new Recorder(
       null,

@@ -68,7 +68,8 @@ async function readVictim(options: FinalOptions, victim: NodeId): Promise<Conver
   const { cluster, system, workload, generator, stop } = options;
   const [seen] = (await cluster.observe()).filter(({ node }) => node === victim);
   if (!seen?.status) return { reached: false, diverged: false, detail: 'it does not answer' };
-  const [nodes, reads] = [[victim], generator.finalOperations()];
+  const nodes = [victim];
+  const reads = generator.finalOperations();
   if (workload.guarantee !== undefined && workload.needs === undefined) {
     return await askEachNode({ ...options, nodes, operations: reads });
   }
@@ -120,7 +121,9 @@ async function readHealthyNodes(
   }
   const withTime = () => ({
     ...options,
-    ...{ nodes, reads, untilNs: cluster.clock.nowNs() + finalMs * NS_PER_MS },
+    nodes,
+    reads,
+    untilNs: cluster.clock.nowNs() + finalMs * NS_PER_MS,
   });
   const convergence = await readThroughEachNode(withTime());
   const hasTransferred = options.system.abilities.includes('transfer') && unreadKeys === 0;

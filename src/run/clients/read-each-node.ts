@@ -70,7 +70,8 @@ export async function readThroughEachNode(options: EachNodeOptions): Promise<Con
  */
 export async function findLastingError(options: EachNodeOptions): Promise<string | null> {
   const { cluster, system, clients, reads, untilNs, stop } = options;
-  const [[client], [read]] = [clients, reads];
+  const [client] = clients;
+  const [read] = reads;
   if (client === undefined || read === undefined) return null;
   const errors = new Set<string>();
   while (cluster.clock.nowNs() < untilNs && !stop.stopped) {
@@ -148,7 +149,8 @@ async function readThrough(
 ): Promise<string[]> {
   const { clock } = cluster;
   client.pinTo(node);
-  let [tried, unread] = [0, 0];
+  let tried = 0;
+  let unread = 0;
   let error: string | undefined;
   // The last keys are those that were given up because too many of their writes had an unknown outcome.
   for (const read of reads.toReversed()) {

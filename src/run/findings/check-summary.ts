@@ -33,6 +33,8 @@ export interface CounterexampleSummary {
   readonly conflictingOperations?: readonly number[];
   /** Whether the contradiction is known to need each of the `conflictingOperations`. */
   readonly minimal?: boolean;
+  /** What confirmed that they have no order, such as `brute force`. */
+  readonly refutedBy?: string;
   /** Invoke indices of operations that the explanation names as its proof. */
   readonly namedOperations?: readonly number[];
   /** Invoke indices of failed operations that would explain the answers if they took effect. */
@@ -77,7 +79,11 @@ export function summarizeCheck(
       one ? summarizeCounterexample(one, isOfRun) : [],
     );
   return {
-    ...{ verdict, model, engine, partitions, operations },
+    verdict,
+    model,
+    engine,
+    partitions,
+    operations,
     ...(consistency && { consistency }),
     ...(guarantee && { guarantee }),
     durationMs: Math.round(durationMs),
@@ -95,7 +101,11 @@ function summarizeCounterexample(
   const { key, explanation, minimal, refutedBy, violatingOperation } = one;
   const { textWithoutHint, namedOperations, failedOperations } = getExplanation(one);
   return {
-    ...{ key, explanation, minimal, refutedBy, violatingOperation },
+    key,
+    explanation,
+    minimal,
+    refutedBy,
+    violatingOperation,
     ...(isOfRun && textWithoutHint && { explanation: visible(textWithoutHint) }),
     ...(namedOperations && { namedOperations }),
     ...(failedOperations && { failedOperations }),
@@ -107,7 +117,11 @@ function summarizeCounterexample(
 function summarizeWrongAnswer(wrong: WrongAnswer): Omit<CounterexampleSummary, 'atNs'> {
   const { kind, explanation, operation: violatingOperation, contradicts } = wrong;
   return {
-    ...{ key: null, kind, explanation, partialLinearization: [], violatingOperation },
+    key: null,
+    kind,
+    explanation,
+    partialLinearization: [],
+    violatingOperation,
     ...(contradicts.length > 0 && { conflictingOperations: listCulprits(wrong) }),
   };
 }

@@ -45,8 +45,13 @@ export function describePromise(promised: Promised | null): PromiseWords {
   const { model = '', consistency, guarantee } = promised ?? {};
   if (guarantee !== undefined) {
     return {
-      ...{ name: guarantee, evidence: model, fact: ['What must hold', guarantee] },
-      ...{ unit: 'operation', isOrder: false, isLinearizability: false, violation: 'wrong answer' },
+      name: guarantee,
+      evidence: model,
+      fact: ['What must hold', guarantee],
+      unit: 'operation',
+      isOrder: false,
+      isLinearizability: false,
+      violation: 'wrong answer',
       kept: 'the nodes did what this workload asks for',
       broken: 'correct nodes never give',
       describeKept: (count) => `${guarantee}, after ${plural(count, 'operation')}`,
@@ -58,8 +63,13 @@ export function describePromise(promised: Promised | null): PromiseWords {
       ? 'linearizable'
       : nameLevel(consistency, model, ADJECTIVES[consistency]);
   const linearizability: PromiseWords = {
-    ...{ name, evidence: 'linearizability', fact: ['Model', model] },
-    ...{ unit: 'operation', isOrder: true, isLinearizability: true, violation: `not ${name}` },
+    name,
+    evidence: 'linearizability',
+    fact: ['Model', model],
+    unit: 'operation',
+    isOrder: true,
+    isLinearizability: true,
+    violation: `not ${name}`,
     kept: 'the store behaved like a single correct copy of the data',
     broken: `a ${name} store never gives`,
     describeKept: (count, operations) => `${operations} ${inflect(count, 'is', 'are')} ${name}`,
@@ -69,7 +79,9 @@ export function describePromise(promised: Promised | null): PromiseWords {
   if (consistency === undefined) return linearizability;
   return {
     ...linearizability,
-    ...{ evidence: consistency, fact: ['Consistency', consistency], isLinearizability: false },
+    evidence: consistency,
+    fact: ['Consistency', consistency],
+    isLinearizability: false,
     unit: model === SINGLE_OPERATIONS_MODEL ? 'operation' : 'transaction',
     kept: 'the store kept the consistency that it promises',
   };

@@ -227,7 +227,8 @@ function drawMajorities(
   const mayLoseVoters = kinds.includes('membership') || kinds.includes('damage');
   const isPossible = nodes.length > 2 && ways.length > 0 && !mayLoseVoters;
   if (!isPossible || !random.chance(MAJORITIES_PERCENT)) return null;
-  const [order, size] = [random.shuffle(nodes), minoritySize(nodes.length)];
+  const order = random.shuffle(nodes);
+  const size = minoritySize(nodes.length);
   return {
     by: random.pick(ways),
     without: [order.slice(0, size), order.slice(-size)],

@@ -127,8 +127,14 @@ describe('junit.xml', () => {
     expect(formatRunJunit(file)).toContain('name="linearizable"');
     const check = {
       verdict: 'valid',
-      ...{ model: 'unique-ids', guarantee: 'all ids are unique', engine: 'guarantee' },
-      ...{ partitions: 1, operations: 9, durationMs: 0, exhausted: null, counterexamples: [] },
+      model: 'unique-ids',
+      guarantee: 'all ids are unique',
+      engine: 'guarantee',
+      partitions: 1,
+      operations: 9,
+      durationMs: 0,
+      exhausted: null,
+      counterexamples: [],
     } as const;
     expect(formatRunJunit({ ...file, check })).toContain('name="all ids are unique"');
   });

@@ -99,7 +99,11 @@ function attributes(values: Readonly<Record<string, string | number | undefined>
 }
 
 const ENTITIES: Readonly<Record<string, string>> = {
-  ...{ '&': '&amp;', '<': '&lt;', '"': '&quot;', '\n': '&#xA;', '\t': '&#x9;' },
+  '&': '&amp;',
+  '<': '&lt;',
+  '"': '&quot;',
+  '\n': '&#xA;',
+  '\t': '&#x9;',
 };
 
 function attribute(text: string): string {

@@ -60,7 +60,9 @@ test.each([
   const verdict = {
     invariants: { rules: {}, findings: [{ atNs }] },
     check: { counterexamples: [{ atNs: 9e9 }] },
-    ...{ faults: [{ startNs: 6e9 }], phases: [{ endNs: 5e9 }], ending: { ofNs: 60e9 } },
+    faults: [{ startNs: 6e9 }],
+    phases: [{ endNs: 5e9 }],
+    ending: { ofNs: 60e9 },
   };
   expect(findFailureMs(verdict as unknown as VerdictFile)).toBe(failedMs);
 });

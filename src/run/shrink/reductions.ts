@@ -59,7 +59,8 @@ export function planReduced(scenario: WholeScenario, { system, config }: Planned
  */
 export function findFailureMs(verdict: VerdictFile): number | null {
   const { invariants, check, faults, phases, ending } = verdict;
-  const [answeredNs, brokenNs] = [check?.counterexamples[0]?.atNs, invariants?.findings[0]?.atNs];
+  const answeredNs = check?.counterexamples[0]?.atNs;
+  const brokenNs = invariants?.findings[0]?.atNs;
   // For an observed Raft the broken rule is the failure, even if it was seen later. But one that
   // broke before any fault counts only once a client has noticed it.
   const times =

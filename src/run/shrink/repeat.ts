@@ -69,7 +69,9 @@ export class RealRepeater implements Repeater {
   async run(plan: PlannedRun, stop: StopSignal): Promise<VerdictFile> {
     this.#watcher?.onRun(++this.#runs, plan);
     const outcome = await executeRun({
-      ...{ ...this.#shared, ...plan, stop },
+      ...this.#shared,
+      ...plan,
+      stop,
       config: { ...plan.config, stopOnViolation: true },
       onCluster: (cluster) => this.#watcher?.onCluster(cluster),
     });

@@ -14,7 +14,10 @@ const run = runInFolder();
 /** Counts as a store in containers, but its runs take no real time. */
 const { makeClusterInMemory: _, ...system } = bundledSystem('sim');
 const options = {
-  ...{ seed: 2, system, durationMs: 10_000, faults: ['partition'] as const },
+  seed: 2,
+  system,
+  durationMs: 10_000,
+  faults: ['partition'] as const,
   settings: { reads: 'stale' },
 };
 const plan = planRun(options);
@@ -24,7 +27,12 @@ async function shrinkUntil({ folder, verdict }: RunOutcome, lastRun: number) {
   const stop = new Stop();
   const faults: number[] = [];
   const simplest = await shrinkRun({
-    ...{ folder, plan, verdict, target: [], startedAt: new Date(0), stop },
+    folder,
+    plan,
+    verdict,
+    target: [],
+    startedAt: new Date(0),
+    stop,
     watcher: {
       onRun: (number, { scenario }) => {
         faults.push(faultActions(scenario).length);

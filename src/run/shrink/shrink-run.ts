@@ -62,7 +62,8 @@ interface SearchResult extends Simplest, Pick<ShrunkFile, 'repeated'> {
  */
 export async function shrinkRun(request: ShrinkRunRequest): Promise<ShrunkOutcome | null> {
   const { folder, plan, target, startedAt } = request;
-  const [results, work] = [join(folder, FOLDER), join(folder, WORK_FOLDER)];
+  const results = join(folder, FOLDER);
+  const work = join(folder, WORK_FOLDER);
   const paths = [
     '--scenario',
     forFile.path(join(results, RUN_FILES.scenario)),

@@ -27,7 +27,8 @@ test('the simplest run has no more faults than the original, although its rounds
   const verdict = await run(plan);
   const counts: number[] = [];
   const simplest = await shrink({
-    ...{ plan, verdict },
+    plan,
+    verdict,
     stop: {
       get stopped() {
         return counts.some((count) => count > 2);

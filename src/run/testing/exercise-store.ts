@@ -44,7 +44,9 @@ class Data {
   async solve(store: Session, { f, value }: Invocation): Promise<Completion> {
     const isRead = f === 'read' || f === 'echo';
     const { type, error, node } = await store.invoke({
-      ...{ f: isRead ? 'read' : 'write', key: 'x', value: isRead ? null : this.#added.length },
+      f: isRead ? 'read' : 'write',
+      key: 'x',
+      value: isRead ? null : this.#added.length,
     });
     if (!isRead && type !== 'fail') this.#added.push({ value, atNs: this.#clock.nowNs() });
     const answer = { type, ...(error && { error }), ...(node && { node }) };

@@ -60,7 +60,8 @@ export function logOrderProblems(
 }
 
 function earlierText(event: Indexed, reads: readonly string[]): string {
-  const [what, when] = [operationText(event), secondsText(event)];
+  const what = operationText(event);
+  const when = secondsText(event);
   return reads.includes(event.f)
     ? `${what}, answered at ${when}, had seen entry ${event.logIndex}`
     : `entry ${event.logIndex}, ${what}, had been answered at ${when}`;

@@ -16,7 +16,8 @@ function concludeOutage(faults: readonly 'crash'[], seen: readonly RunObservatio
   const phases = { 0: 'warm-up', 10: 'faults', 20: 'healed', 50: 'final' };
   const history: Omit<HistoryEvent, 'index'>[] = [];
   for (let second = 0; second < 60; second += 1) {
-    const [time, value] = [second * S, phases[second as keyof typeof phases]];
+    const time = second * S;
+    const value = phases[second as keyof typeof phases];
     if (value !== undefined)
       history.push({ process: 'nemesis', type: 'info', f: 'phase', value, time });
     const write = { process: 0, f: 'write', key: 'x', value: second };
@@ -35,9 +36,18 @@ function concludeOutage(faults: readonly 'crash'[], seen: readonly RunObservatio
 const CRASH: RunObservation = {
   type: 'fault',
   fault: {
-    ...{ id: 'f1', kind: 'crash', state: 'done', what: 'crashed n1', nodes: [1] },
-    ...{ startNs: 11 * S, endNs: 15 * S, hadEffect: true, evidence: '' },
-    ...{ aimedAtLeader: false, leaderChangeRequired: false, leaderChanged: null },
+    id: 'f1',
+    kind: 'crash',
+    state: 'done',
+    what: 'crashed n1',
+    nodes: [1],
+    startNs: 11 * S,
+    endNs: 15 * S,
+    hadEffect: true,
+    evidence: '',
+    aimedAtLeader: false,
+    leaderChangeRequired: false,
+    leaderChanged: null,
   },
 };
 const restart = (node: number, startS: number) =>

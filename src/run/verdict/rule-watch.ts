@@ -41,7 +41,9 @@ export class RuleWatch {
     const damage = findDamage(faults);
     const [broken] =
       this.#checkTraces({
-        ...{ nodes: this.#config.nodes, hasTrueTime: true, isComplete: true },
+        nodes: this.#config.nodes,
+        hasTrueTime: true,
+        isComplete: true,
         damage: damage && { ...damage, atNs: damage.atNs + start.traceNs },
         calmUntilNs: start.traceNs + findCalmEndNs(faults),
       })?.findings ?? [];

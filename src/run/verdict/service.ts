@@ -72,7 +72,9 @@ export interface ServiceRecords {
 export function serviceProblems(records: ServiceRecords): readonly string[] {
   const { phases, unreadKeys, convergence, stuck, roles, warmUpMs = Infinity } = records;
   const phaseOf = (name: PhaseRecord['name']) => phases.find((phase) => phase.name === name);
-  const [warmUp, healed, final] = [phaseOf('warm-up'), phaseOf('healed'), phaseOf('final')];
+  const warmUp = phaseOf('warm-up');
+  const healed = phaseOf('healed');
+  const final = phaseOf('final');
   if (healed === undefined || final === undefined) return [];
   const endNs = Math.min(warmUp?.endNs ?? 0, warmUpMs * NS_PER_MS);
   const before = warmUp === undefined ? [] : outagesIn(records, { ...warmUp, endNs });
@@ -107,7 +109,9 @@ export function endlessOutage(
   electionTimeoutMs: number,
 ): readonly string[] {
   const phaseOf = (name: PhaseRecord['name']) => phases.find((phase) => phase.name === name);
-  const [warmUp, healed, final] = [phaseOf('warm-up'), phaseOf('healed'), phaseOf('final')];
+  const warmUp = phaseOf('warm-up');
+  const healed = phaseOf('healed');
+  const final = phaseOf('final');
   if (warmUp === undefined || healed === undefined || final === undefined) return [];
   const countOk = (some: readonly PhaseRecord[]) =>
     some.reduce((sum, { okReads, okWrites }) => sum + okReads + okWrites, 0);
@@ -147,7 +151,11 @@ export function measureService(
   const maxGapNs = Math.max(MIN_GAP_MS * NS_PER_MS, USUAL_GAPS * usualGapNs);
   const recent = history.slice(history.findLastIndex(({ time = 0 }) => time < startNs) + 1);
   const open = new Set<HistoryEvent['process']>();
-  let [answered, unanswered, written, servedNs, lastNs] = [0, 0, 0, 0, startNs];
+  let answered = 0;
+  let unanswered = 0;
+  let written = 0;
+  let servedNs = 0;
+  let lastNs = startNs;
   for (const { process, type, f, value, error, time = 0 } of recent) {
     if (reads.includes(f)) continue;
     if (type === 'invoke') open.add(process);
@@ -186,7 +194,8 @@ function outagesIn(records: ServiceRecords, { startNs, endNs }: PhaseRecord): st
   let longestNs = 0;
   const end = (atNs: number) => {
     if (unanswered >= MIN_FAILED_WRITES) longestNs = Math.max(longestNs, atNs - sinceNs);
-    [sinceNs, unanswered] = [atNs, 0];
+    sinceNs = atNs;
+    unanswered = 0;
   };
   let lastWriteNs = startNs;
   for (const { process, type, f, error, time = 0 } of history) {

@@ -51,7 +51,8 @@ describe('situations', () => {
   it('count a restart in a bare majority only while the third node lacks entries', async () => {
     const crash = { at: '3s', crash: { target: 'n2' }, for: '100ms' };
     const partition = { at: '0s', partition: { target: 'n1' }, for: '5s' };
-    const [alone, both] = [await run({ steps: [crash] }), await run({ steps: [partition, crash] })];
+    const alone = await run({ steps: [crash] });
+    const both = await run({ steps: [partition, crash] });
     expect([alone, both].map((one) => one.situations?.['bare-majority-restart'])).toEqual([
       false,
       true,

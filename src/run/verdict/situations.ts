@@ -35,7 +35,8 @@ function hasDeposedRead(
 ): boolean {
   if (!HIDING.includes(kind) || startNs === null || endNs === null) return false;
   const i = reigns.findLastIndex(({ atNs }) => atNs <= startNs);
-  const [old, next] = [reigns[i]?.node, reigns[i + 1]];
+  const old = reigns[i]?.node;
+  const next = reigns[i + 1];
   if (!old || !nodes.includes(old) || next === undefined || next.atNs > endNs) return false;
   const written = new Set<HistoryEvent['key']>();
   /** The processes whose operation began under the successor, and counts. */

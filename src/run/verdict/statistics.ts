@@ -80,7 +80,8 @@ export function withoutServiceMs(
   history: readonly HistoryEvent[],
   untilNs: number = Infinity,
 ): number {
-  let [lastNs, sumNs] = [0, 0];
+  let lastNs = 0;
+  let sumNs = 0;
   for (const { process, type, time: atNs = 0 } of history) {
     if (process === 'nemesis' || type !== 'ok' || atNs >= untilNs) continue;
     if (atNs - lastNs >= MIN_GAP_NS) sumNs += atNs - lastNs;

@@ -22,7 +22,8 @@ function tell(...answers: readonly Answer[]) {
     describeWorkload('register'),
     {},
   );
-  const [errors, wrong] = [findDoubtedErrors(history, check), wrongAnswersOf(history, check, [])];
+  const errors = findDoubtedErrors(history, check);
+  const wrong = wrongAnswersOf(history, check, []);
   return {
     headline: check?.counterexamples[0]?.explanation,
     story: withAnswers([], addNamedAnswers(history, check, wrong)).map(({ text }) => text),

@@ -55,7 +55,8 @@ export function explainCutOffRead(
   answers: readonly HistoryEvent[],
   { faults, reads, nodeNames }: CutOffContext,
 ): string | null {
-  const [wrong, write] = [answers.at(-1), findMissedWrite(answers, reads)];
+  const wrong = answers.at(-1);
+  const write = findMissedWrite(answers, reads);
   if (wrong?.node === undefined || write?.node === undefined || write.node === wrong.node)
     return null;
   const call = history.findLast(

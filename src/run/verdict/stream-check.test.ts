@@ -63,12 +63,15 @@ test('counts the checked keys, and ignores fault events', () => {
   }
   const none = { verdict: 'valid', violation: null, givenUp: null, failure: null };
   expect(stream.end()).toEqual({
-    ...{ ...none, keys: 1 },
+    ...none,
+    keys: 1,
     detail: 'found no violation in 1 key',
   });
   expect(reported).toEqual([]);
   expect(startCheck().stream.end()).toEqual({
-    ...{ ...none, keys: 0, verdict: 'inconclusive' },
+    ...none,
+    keys: 0,
+    verdict: 'inconclusive',
     detail: 'found nothing to check: no operation was answered, so the history proves nothing',
   });
 });
@@ -81,8 +84,10 @@ test('gives up on a key with too many possible orders, and says so', () => {
   for (const event of events) stream.push(event);
   const { verdict, givenUp, keys, detail, failure } = stream.end();
   expect({ verdict, keys, reported, failure }).toEqual({
-    ...{ verdict: 'inconclusive', keys: 1 },
-    ...{ reported: [], failure: null },
+    verdict: 'inconclusive',
+    keys: 1,
+    reported: [],
+    failure: null,
   });
   expect(givenUp).toEqual({ keys: 1, sinceNs: expect.any(Number) });
   expect(givenUp?.sinceNs).toBeLessThan(events.at(-1)?.time ?? 0);

@@ -18,7 +18,8 @@ export function findTimeouts(history: readonly HistoryEvent[]): TimeoutsFinding 
 function countTimeouts(history: readonly HistoryEvent[]): TimeoutsFinding | null {
   const ended = history.filter(({ process, type }) => process !== 'nemesis' && type !== 'invoke');
   const count = (text: string) => ended.filter(({ error }) => error === text).length;
-  const [operation, connect] = [count('timeout'), count('no connection: timeout')];
+  const operation = count('timeout');
+  const connect = count('no connection: timeout');
   const timedOut = operation + connect;
   if (timedOut <= ended.length / 2) return null;
   const timeout = connect > operation ? 'connect' : 'operation';

@@ -19,7 +19,11 @@ export class TransactionWatch {
   readonly #events: HistoryEvent[] = [];
   #nextLength = MIN_EVENTS;
   #record: StreamRecord = {
-    ...{ verdict: 'inconclusive', keys: 0, violation: null, givenUp: null, failure: null },
+    verdict: 'inconclusive',
+    keys: 0,
+    violation: null,
+    givenUp: null,
+    failure: null,
     detail: 'had too few transactions to check',
   };
 

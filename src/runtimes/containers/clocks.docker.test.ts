@@ -50,8 +50,13 @@ describe.skipIf(isSkipped)('clocks of a cluster', () => {
     };
     writeFileSync(composeFile, JSON.stringify({ services }));
     const config = {
-      ...{ runId: `test-${process.pid}-clocks`, nodes: [1, 2, 3], nodesFolder: join(folder, 'n') },
-      ...{ seed: 1, clients: 1, settings: {}, powerCuts: false },
+      runId: `test-${process.pid}-clocks`,
+      nodes: [1, 2, 3],
+      nodesFolder: join(folder, 'n'),
+      seed: 1,
+      clients: 1,
+      settings: {},
+      powerCuts: false,
       clockProfiles: { 1: 'rate', 2: 'rate', 3: 'rate' } as const,
     };
     const project = { name: 'clocks', composeFile, nodes: Object.keys(services), port: PORT };
@@ -90,7 +95,8 @@ describe.skipIf(isSkipped)('clocks of a cluster', () => {
       const shownMs = seen?.status?.clock?.monotonicMs ?? Number.NaN;
       return { tookMs, behindMs: (seen?.atNs ?? 0) / 1e6 - shownMs };
     };
-    const [first, second] = [await answer(), await answer()];
+    const first = await answer();
+    const second = await answer();
     return { tookMs: second.tookMs, lostMs: second.behindMs - first.behindMs };
   }
 

@@ -91,7 +91,8 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
   ])(
     'a one-way block from %i to %i stops only requests, and its effect is measured',
     async (from, to) => {
-      const [sender, receiver] = ['abc'[from - 1], 'abc'[to - 1]];
+      const sender = 'abc'[from - 1];
+      const receiver = 'abc'[to - 1];
       const links: Link[] = [{ from, to, carries: 'requests' }];
       await cluster.block(links);
       // Until each node has answered twice, what had already arrived may still wait in its queue.

@@ -26,16 +26,26 @@ describe.skipIf(isSkipped)('power cuts', () => {
   beforeAll(async () => {
     const composeFile = join(folder, 'compose.yaml');
     const a = {
-      ...{ image: baseImage(), hostname: 'a', environment: { PEERS: 'a' } },
+      image: baseImage(),
+      hostname: 'a',
+      environment: { PEERS: 'a' },
       command: ['sh', '-c', ENTRYPOINT],
       // The node ignores this signal, both while it starts and later.
-      ...{ stop_signal: 'SIGWINCH', stop_grace_period: '1s' },
+      stop_signal: 'SIGWINCH',
+      stop_grace_period: '1s',
       volumes: [`${dirname(CHATTER.composeFile)}/node.mjs:/chatter/node.mjs:ro`, 'data:/data'],
     };
     writeFileSync(composeFile, JSON.stringify({ services: { a }, volumes: { data: {} } }));
     const config = {
-      ...{ runId: RUN_ID, nodes: [1], nodesFolder: join(folder, 'nodes'), seed: 1, clients: 1 },
-      ...{ settings: {}, clockProfiles: {}, powerCuts: true, faults: ['damage'] },
+      runId: RUN_ID,
+      nodes: [1],
+      nodesFolder: join(folder, 'nodes'),
+      seed: 1,
+      clients: 1,
+      settings: {},
+      clockProfiles: {},
+      powerCuts: true,
+      faults: ['damage'],
     };
     const definition = { ...CHATTER, composeFile, nodes: ['a'] };
     cluster = new ComposeCluster(config, definition, chatterClients);

@@ -34,8 +34,13 @@ async function start(name: string, definitions: Readonly<Record<string, object>>
   };
   const ids = nodes.map((_, i) => i + 1);
   const config = {
-    ...{ runId: `test-${process.pid}-${name}`, nodes: ids, nodesFolder: join(folder, 'n') },
-    ...{ seed: 1, clients: 1, settings: {}, powerCuts: false },
+    runId: `test-${process.pid}-${name}`,
+    nodes: ids,
+    nodesFolder: join(folder, 'n'),
+    seed: 1,
+    clients: 1,
+    settings: {},
+    powerCuts: false,
     clockProfiles: Object.fromEntries(ids.map((id) => [id, 'rate'] as const)),
   };
   const cluster = new ComposeCluster(config, { name, composeFile, nodes, port: PORT }, clients);

@@ -14,7 +14,8 @@ const SPAWN = 'import os, sys; os.posix_spawnp(sys.argv[1], sys.argv[1:], os.env
 
 describe.skipIf(!hasCompilers)('the clocks of Go programs', () => {
   const folder = mkdtempSync(join(tmpdir(), 'test-folder-'));
-  const [launcher, go] = [join(folder, 'launch'), join(folder, 'go-clock')];
+  const launcher = join(folder, 'launch');
+  const go = join(folder, 'go-clock');
   const env = { LD_PRELOAD: join(folder, 'clock.so'), PATH: `${folder}:${process.env.PATH}` };
   const launch = (...words: readonly string[]) => execa(launcher, words, { env, reject: false });
   const setClocks = (skew: Skew) => execa('/bin/true', { env: { ...env, ...skewVariables(skew) } });

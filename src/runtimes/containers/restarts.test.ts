@@ -46,19 +46,26 @@ async function outcomeOf(
 ): Promise<string> {
   const clock = makeClock();
   const failures: Error[] = [];
-  let [state, isServing, count, isHealed] = ['down' as ContainerState, false, 0, false];
+  let state = 'down' as ContainerState;
+  let isServing = false;
+  let count = 0;
+  let isHealed = false;
   const start = async (node: number) => {
     const { servesAt, exitsAt, ...exit } = starts[count++] ?? starts.at(-1) ?? {};
     state = 'running';
     if (servesAt !== undefined) clock.after(servesAt * 1e6, () => (isServing = true));
     if (exitsAt === undefined) return;
     clock.after(exitsAt * 1e6, () => {
-      [state, isServing] = ['down', false];
+      state = 'down';
+      isServing = false;
       void restarts.onExit({ node, exitCode: 1, isOutOfMemory: false, ...exit });
     });
   };
   const restarts: Restarts = new Restarts({
-    ...{ clock, restartMs, firstStartMs: 5000, restarting: new Set(hasPolicy ? ['a'] : []) },
+    clock,
+    restartMs,
+    firstStartMs: 5000,
+    restarting: new Set(hasPolicy ? ['a'] : []),
     services: new Map([1, 2].map((node) => [node, node === 1 ? 'a' : 'b'])),
     processes: { start, state: (node) => (node === 1 ? state : 'running') },
     ask: async () => ({ isServing, isAnswering: isServing && !starts[count - 1]?.isSilent }),
@@ -132,7 +139,8 @@ describe('a container that is started again', () => {
   });
 
   test('is started again and again if it has a restart policy, but not for ever', async () => {
-    const [hasPolicy, exits] = [true, { exitsAt: 100 }];
+    const hasPolicy = true;
+    const exits = { exitsAt: 100 };
     expect(await outcomeOf([exits, exits, exits, { servesAt: 1 }], { hasPolicy })).toBe('running');
     expect(await outcomeOf([exits], { hasPolicy })).toMatch(/^RestartError: a kept exiting with/);
   });

@@ -136,7 +136,8 @@ export class Restarts {
       restart.exitCode = exitCode;
       if (this.#isRetried(node) || (!restart.isHealed && !this.#canReachPeers(node))) return;
     }
-    const [name, lines] = [services.get(node) ?? '', await readLog(node)];
+    const name = services.get(node) ?? '';
+    const lines = await readLog(node);
     if (when === null) return fail(blameExit(exit, name, lines));
     const log = describeLogEnd(lines);
     fail(blameFailedRestart(node, `${name} exited with code ${exitCode} ${when}. ${log}`));

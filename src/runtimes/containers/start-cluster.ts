@@ -133,7 +133,8 @@ function makeProbe(
 ): NodeProbe {
   return {
     getState: (node) => {
-      const [state, port] = [processes.state(node), getPort(definition, node)];
+      const state = processes.state(node);
+      const port = getPort(definition, node);
       if (state === 'down') return state;
       const isOpen = port === null || portWatch.getPorts(node).open.has(port);
       return state === 'running' && isOpen ? 'listening' : 'silent';
@@ -214,7 +215,8 @@ function inspectNode(
   { services, definition, processes, portWatch }: StartingNodes,
   node: NodeId,
 ): NodeFacts {
-  const [name, port] = [services.get(node) ?? '', getPort(definition, node)];
+  const name = services.get(node) ?? '';
+  const port = getPort(definition, node);
   if (processes.state(node) === 'down')
     return { name, port, exitCode: processes.lastExitCode(node) };
   const { open, local } = portWatch.getPorts(node);

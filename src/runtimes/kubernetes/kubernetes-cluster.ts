@@ -124,7 +124,8 @@ export class KubernetesCluster implements Cluster {
   async shutDown(node: NodeId): Promise<'exited' | 'killed'> {
     this.#requireFault('restart');
     const pod = this.#getNode(node);
-    const [{ uid, graceMs }, beganMs] = [pod, performance.now()];
+    const { uid, graceMs } = pod;
+    const beganMs = performance.now();
     await pod.delete();
     await this.#waitUntil(() => pod.uid !== uid || pod.state === 'down', graceMs);
     const end = performance.now() - beganMs < graceMs ? 'exited' : 'killed';

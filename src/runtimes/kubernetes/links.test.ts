@@ -60,7 +60,8 @@ test('a cut link of a client loses its replies, and healing closes that connecti
     expect(`${await once(socket, 'data')}`).toBe('first');
     return socket;
   };
-  const [cutOff, other] = [await open('c1'), await open('c2')];
+  const cutOff = await open('c1');
+  const other = await open('c2');
   const replies: Link[] = [{ from: 1, to: 'c1', carries: 'replies' }];
   links.set(replies, 'cut');
   const received: string[] = [];

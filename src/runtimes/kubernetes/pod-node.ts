@@ -140,7 +140,8 @@ export class PodNode {
   /** A connection to the store. Null if it is down, or its faults are not in force yet. */
   async connect(): Promise<Socket | null> {
     const { kubectl, store, owner, fail } = this.#options;
-    const [{ port }, [host]] = [this, this.addresses];
+    const { port } = this;
+    const [host] = this.addresses;
     if (port === null || host === undefined || this.state === 'down') return null;
     if (owner !== null && this.state === 'silent' && !this.#isPaused) return null;
     if (store.kubernetes.connect === 'direct') return connectUnwatched(host, port);
@@ -212,7 +213,8 @@ export class PodNode {
     }
     const report = this.#agent?.report;
     if (report === null) return { ...always, lacks: 'agent' };
-    const [open, local] = [[...(report?.ports.open ?? [])], [...(report?.ports.local ?? [])]];
+    const open = [...(report?.ports.open ?? [])];
+    const local = [...(report?.ports.local ?? [])];
     const isDirect = this.#options.store.kubernetes.connect === 'direct';
     const ports = report && (isDirect ? { open, local } : { open: [...open, ...local], local: [] });
     return { ...always, ports, isOutOfMemory, isForwardRefused: this.#forward?.isRefused };

@@ -22,7 +22,12 @@ afterAll(() => {
 function machineFor(command: string, graceMs = 600_000) {
   const seen = { lines: [] as string[], log: '', ended: [] as string[] };
   const machine = new ProcessMachine({
-    ...{ command, folder, guard, graceMs, environment: {}, clock: new RealTime() },
+    command,
+    folder,
+    guard,
+    graceMs,
+    environment: {},
+    clock: new RealTime(),
     dataFolder: join(folder, 'data'),
     events: {
       line: (line) => seen.lines.push(line),

@@ -118,7 +118,8 @@ export class Ambush {
 
   /** A node is between two calls to its disk. One that starts may be hit at any time. */
   noticedDisk(node: NodeId, moment: DiskMoment, isStarting: boolean): void {
-    const [random, nowNs] = [this.#random, this.#scheduler.nowNs()];
+    const random = this.#random;
+    const nowNs = this.#scheduler.nowNs();
     if (!this.#targets.includes(node) || (!isStarting && nowNs < this.#diskTurnNs)) return;
     if (!random.chance(DISK_PERCENT[moment][isStarting ? 'starting' : 'running'])) return;
     if (!isStarting) this.#diskTurnNs = nowNs + this.#drawNs(DISK.pauseMs);

@@ -73,7 +73,8 @@ describe('thesis 6.3: sessions expire by the replicated time', () => {
   });
 
   it('unused sessions are removed at the same entry on every server', () => {
-    const [one, other] = [new Replica(), new Replica()];
+    const one = new Replica();
+    const other = new Replica();
     const left = [one, other].map((replica) => {
       for (let i = 0; i < 5; i++) replica.open(START + i);
       replica.open(START + 12 * MINUTE);

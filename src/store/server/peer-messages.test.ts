@@ -19,7 +19,8 @@ const PART = {
 it('a snapshot part is sent with a CRC and accepted only with unchanged data', () => {
   const sent = addCrc(PART);
   expect(isIntact(sent)).toBe(true);
-  expect(isIntact({ ...sent, ...{ data: '{"key":"ü"}\n' } })).toBe(false);
+  const changed = { ...sent, data: '{"key":"ü"}\n' };
+  expect(isIntact(changed)).toBe(false);
   expect(isIntact(PART)).toBe(false);
 });
 

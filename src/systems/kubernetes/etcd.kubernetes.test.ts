@@ -156,8 +156,15 @@ describe.skipIf(skipsKubernetes('etcd as a StatefulSet'))('etcd as a StatefulSet
   test('a partition follows a pod to its new address', { tags: 'nightly' }, async () => {
     mkdirSync(path('nodes'));
     const cluster = (await loadSystem(path('store'))).makeCluster({
-      ...{ runId: 'test', seed: 1, nodes: [1, 2, 3], clients: 1, settings: {}, clockProfiles: {} },
-      ...{ powerCuts: false, faults: ['partition', 'crash'], nodesFolder: path('nodes') },
+      runId: 'test',
+      seed: 1,
+      nodes: [1, 2, 3],
+      clients: 1,
+      settings: {},
+      clockProfiles: {},
+      powerCuts: false,
+      faults: ['partition', 'crash'],
+      nodesFolder: path('nodes'),
     });
     const getAddress = async () => (await etcd.getPods())[0]?.status.podIPs;
     try {

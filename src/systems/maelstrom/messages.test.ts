@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { parseMessages } from './messages.ts';
 
 const message = (type: string) => ({ src: 'n1', dest: 'n2', body: { type, text: '}{ \\" {' } });
-const [first, second] = [message('a'), message('b')];
+const first = message('a');
+const second = message('b');
 const parsed = (one: typeof first) => ({ ...one, text: JSON.stringify(one.body) });
 
 test('a line is a message', () => {

@@ -117,7 +117,10 @@ function parseMessage(text: string): Message | null {
 
 /** The text of the object `body` in the JSON of a message. */
 function extractBody(message: string): string {
-  let [text, name, from, depth] = ['', '', 0, 0];
+  let text = '';
+  let name = '';
+  let from = 0;
+  let depth = 0;
   for (const { 0: token, index } of message.matchAll(STRING_OR_BRACKET)) {
     if (token === '{' || token === '[') {
       depth += 1;
@@ -133,7 +136,9 @@ function extractBody(message: string): string {
 /** Splits a text after each object that is complete. */
 function splitObjects(text: string): string[] {
   const objects: string[] = [];
-  let [from, depth, isInString] = [0, 0, false];
+  let from = 0;
+  let depth = 0;
+  let isInString = false;
   for (let i = 0; i < text.length; i++) {
     const character = text[i];
     if (character === '"') isInString = !isInString;

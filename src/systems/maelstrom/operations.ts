@@ -281,7 +281,8 @@ export function makeGrid(nodes: readonly string[]): Topology {
     column < 0 || column >= side ? undefined : nodes[row * side + column];
   return Object.fromEntries(
     nodes.map((node, i) => {
-      const [row, column] = [Math.floor(i / side), i % side];
+      const row = Math.floor(i / side);
+      const column = i % side;
       const around = [
         at(row + 1, column),
         at(row - 1, column),

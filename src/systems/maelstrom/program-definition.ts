@@ -102,7 +102,11 @@ export function readProgramDefinition(
   const implied = isForSingleOperations(consistency) ? undefined : consistency && 'transactions';
   const { workload = implied, raft = {}, quorum } = keys;
   return {
-    ...{ name, command: node, nodeCount: Number(nodes ?? NODE_COUNT), consistency, settings },
+    name,
+    command: node,
+    nodeCount: Number(nodes ?? NODE_COUNT),
+    consistency,
+    settings,
     isNodeCountFree: nodes === undefined,
     folder: resolve(dirname(path)),
     raftNames: raft === 'off' ? null : toRaftNames(raft),

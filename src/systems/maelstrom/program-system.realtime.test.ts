@@ -34,8 +34,15 @@ async function start(system: System, workload = 'register'): Promise<Cluster> {
   const nodesFolder = mkdtempSync(join(tmpdir(), 'splitbrain-test-'));
   folders.push(nodesFolder);
   const cluster = system.makeCluster({
-    ...{ runId: 'test', seed: 1, nodes: [1, 2, 3], clients: 1, workload, settings: {} },
-    ...{ clockProfiles: {}, powerCuts: false, nodesFolder },
+    runId: 'test',
+    seed: 1,
+    nodes: [1, 2, 3],
+    clients: 1,
+    workload,
+    settings: {},
+    clockProfiles: {},
+    powerCuts: false,
+    nodesFolder,
   });
   clusters.push(cluster);
   await cluster.start();
@@ -81,7 +88,8 @@ describe('a program that speaks the protocol', () => {
 
   test('serves clients through each node, and tells a missing key from a failed comparison', async () => {
     const cluster = await start(await load());
-    const [first, second] = [pinned(cluster, 1), pinned(cluster, 2)];
+    const first = pinned(cluster, 1);
+    const second = pinned(cluster, 2);
     expect(await second.invoke(read)).toEqual({ type: 'ok', value: null, node: 2 });
     expect(await second.invoke(write(5))).toEqual({ type: 'ok', value: 5, node: 2 });
     expect(await first.invoke(read)).toEqual({ type: 'ok', value: 5, node: 1 });
@@ -116,7 +124,10 @@ describe('a program that speaks the protocol', () => {
     const links = [{ from: 1, to: 2, carries: 'replies' }] as const;
     await cluster.block(links);
     expect(await pinned(cluster, 2, 300).invoke(write(5))).toEqual({
-      ...{ type: 'info', value: 5, error: 'timeout', node: 2 },
+      type: 'info',
+      value: 5,
+      error: 'timeout',
+      node: 2,
     });
     await expect
       .poll(async () => (await cluster.observe(true))[0]?.status?.links?.[2], { timeout: 300_000 })
@@ -202,7 +213,8 @@ describe('a program that does not', () => {
   test('catch an exception ends the run, and its stack is shown', async () => {
     const cluster = await start(await load('dies'));
     expect(await pinned(cluster, 1).invoke(write(13))).toMatchObject({
-      ...{ type: 'info', error: 'connection lost' },
+      type: 'info',
+      error: 'connection lost',
     });
     expect(String(await cluster.failure)).toMatch(
       /^UncaughtError: n1 ended with Error: 13 is unlucky\n +at .*small-node\.mjs/,

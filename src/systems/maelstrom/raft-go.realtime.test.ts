@@ -21,7 +21,8 @@ steps:
 test.skipIf(skipsGo('examples/raft-go'))(
   'examples/raft-go survives a failed sync before a power cut',
   async () => {
-    const [program, scenario] = [join(folder, 'raft.wasm'), join(folder, 'bad-disk.yaml')];
+    const program = join(folder, 'raft.wasm');
+    const scenario = join(folder, 'bad-disk.yaml');
     const cwd = join(packageFolder(), 'examples', 'raft-go');
     const env = { GOOS: 'wasip1', GOARCH: 'wasm' };
     await execa('go', ['build', '-buildvcs=false', '-o', program, '.'], { cwd, env });

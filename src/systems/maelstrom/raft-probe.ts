@@ -63,7 +63,9 @@ export class RaftProbe implements ProgramWatch {
     const failoverMs = (dialect ?? obstacle) && (await this.#exercise(cluster, electionTimeoutMs));
     return {
       ...learnReading(this.#sample, this.#names),
-      ...{ names: this.#names, printsState: this.#printsState, failoverMs: failoverMs || null },
+      names: this.#names,
+      printsState: this.#printsState,
+      failoverMs: failoverMs || null,
     };
   }
 

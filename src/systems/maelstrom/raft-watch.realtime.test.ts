@@ -54,7 +54,8 @@ async function plan(
       text.replace(before, () => after),
     );
   }
-  const [definition, scenario] = [join(copy, 'splitbrain.yaml'), join(copy, 'fault.yaml')];
+  const definition = join(copy, 'splitbrain.yaml');
+  const scenario = join(copy, 'fault.yaml');
   writeFileSync(definition, `name: raft\nnode: raft.ts\n${yaml}`);
   writeFileSync(scenario, `name: fault\nsteps:\n  - ${step}\n`);
   const system = await loadProgramFrom(definition);

@@ -29,7 +29,9 @@ type Script = (program: {
 /** One node, which keeps registers in a memory that outlives it. */
 function makeMachine(clock: Timeline, events: MachineEvents, script: Script, hasDisk: boolean) {
   const values = new Map<unknown, unknown>();
-  let [isUp, starts, disk] = [false, 0, {} as DiskProblem];
+  let isUp = false;
+  let starts = 0;
+  let disk = {} as DiskProblem;
   const later = (ms: number, action: () => void) => {
     const start = starts;
     clock.after(ms * 1e6, () => isUp && start === starts && action());
@@ -60,10 +62,15 @@ function makeMachine(clock: Timeline, events: MachineEvents, script: Script, has
       return isUp;
     },
     start: () => {
-      [isUp, starts] = [true, starts + 1];
+      isUp = true;
+      starts = starts + 1;
     },
     write: (line) => later(1, () => handle(line)),
-    ...{ files: ['log'], kill, close: kill, pause: () => {}, resume: () => {} },
+    files: ['log'],
+    kill,
+    close: kill,
+    pause: () => {},
+    resume: () => {},
     ...(hasDisk && { setDiskProblem: (problem: DiskProblem) => (disk = problem) }),
   };
   return machine;
@@ -74,7 +81,9 @@ function makeCluster(script: Script, hasDisk = true): ProgramCluster {
   return new ProgramCluster(
     { seed: 1, nodes: [1], workload: 'register', nodesFolder: null, tellsLeader: false },
     {
-      ...{ clock, timeMs: () => 0, close: () => {} },
+      clock,
+      timeMs: () => 0,
+      close: () => {},
       makeMachine: (_, __, events) => makeMachine(clock, events, script, hasDisk),
     },
   );
@@ -217,7 +226,10 @@ function simulateCrashes(script: Script) {
   const { checkTraces, ...store } = bundledSystem('sim');
   const system: System = {
     ...store,
-    ...{ nodeCount: 1, nodeNames: ['n0'], evidence: new Set(), workloads: ['register'] },
+    nodeCount: 1,
+    nodeNames: ['n0'],
+    evidence: new Set(),
+    workloads: ['register'],
     makeClusterInMemory: () => ({
       cluster: makeCluster(script),
       checkTraces: () => ({ events: 0, unread: [], diskFailures: [], starts: {}, findings: [] }),

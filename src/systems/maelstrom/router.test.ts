@@ -8,7 +8,8 @@ import { ProgramSession } from './program-session.ts';
 import { Router } from './router.ts';
 
 /** JavaScript rounds both to the same number. */
-const [LONG, NEXT] = ['7205759403792793601', '7205759403792793602'];
+const LONG = '7205759403792793601';
+const NEXT = '7205759403792793602';
 
 /** Two nodes, which keep the bodies that they get. */
 function connect(latencyMs = 0) {
@@ -41,7 +42,10 @@ function connect(latencyMs = 0) {
   /** What the history gets if n1 answers the first request of a client with these fields. */
   const answer = async (workload: string, f: string, fields: string) => {
     const session = new ProgramSession({
-      ...{ workload, names: ['n1', 'n2'], home: 1, isPinned: true },
+      workload,
+      names: ['n1', 'n2'],
+      home: 1,
+      isPinned: true,
       request: (_, body) => router.request('c1', clientHostOf(0), n1, body, 1000),
     });
     const [completion] = await Promise.all([

@@ -207,7 +207,8 @@ class LwwKv implements Service {
   readonly #replicas: readonly Replica[] = [new Replica(), new Replica()];
 
   handle(_src: string, body: Body, random: Random): Body {
-    const [from, to] = [random.pick(this.#replicas), random.pick(this.#replicas)];
+    const from = random.pick(this.#replicas);
+    const to = random.pick(this.#replicas);
     if (from !== to) from.sendTo(to);
     return random.pick(this.#replicas).handle(body);
   }

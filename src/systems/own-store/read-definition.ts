@@ -49,7 +49,13 @@ export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
   }
   const electionTimeoutMs = durationMsOf(keys.electionTimeout) ?? 0;
   return {
-    ...{ name, folder, nodes, operations, electionTimeoutMs, consistency, settings },
+    name,
+    folder,
+    nodes,
+    operations,
+    electionTimeoutMs,
+    consistency,
+    settings,
     port: Number(keys.port),
     roles: keys.roles && defineRoles(yaml, nodes, keys.roles),
     client: clientOf(yaml, folder, keys),

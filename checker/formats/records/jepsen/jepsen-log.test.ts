@@ -40,7 +40,11 @@ const EVENTS: HistoryEvent[] = [
   { index: 2, process: 'nemesis', type: 'info', f: 'start' },
   { index: 3, process: 8, type: 'invoke', f: 'write', value: { ':a': 'x y' } },
   {
-    ...{ index: 4, process: 8, type: 'info', f: 'write', value: { ':a': 'x y' } },
+    index: 4,
+    process: 8,
+    type: 'info',
+    f: 'write',
+    value: { ':a': 'x y' },
     error: 'indeterminate: timed out',
   },
   { index: 5, process: 0, type: 'invoke', f: 'read', value: null },

@@ -6,7 +6,11 @@ import { convertEtcdRecord } from './etcd-record.ts';
 
 /** Builds a request as etcd's tests record it. Consecutive requests begin 10 ns apart. */
 const request = (client: number, Input: object, Output: object) => ({
-  ...{ ClientId: client, Input, Output, Call: 10 * client, Return: 10 * client + 5 },
+  ClientId: client,
+  Input,
+  Output,
+  Call: 10 * client,
+  Return: 10 * client + 5,
 });
 const get = (client: number, Value: string | null, more: object = {}) => {
   const KVs = Value === null ? [] : [{ Key: 'a', Value: { Value } }];
@@ -18,7 +22,8 @@ const txn = (client: number, steps: readonly object[], Output: object = {}) => {
   return request(client, { Type: 'txn', Txn }, Output);
 };
 const put = (Value: string, more: object = {}) => ({
-  ...{ Type: 'put-operation', Put: { Key: 'a', Value: { Value }, ...more } },
+  Type: 'put-operation',
+  Put: { Key: 'a', Value: { Value }, ...more },
 });
 const REMOVE = { Type: 'delete-operation', Delete: { Key: 'a' } };
 const READ = { Type: 'range-operation', Range: { Start: 'a', End: '' } };
@@ -76,7 +81,8 @@ test('a request of etcd with another type is refused by name', () => {
 });
 
 const putKey = (Key: string, Value: string, LeaseID = 0) => ({
-  ...{ Type: 'put-operation', Put: { Key, Value: { Value }, LeaseID } },
+  Type: 'put-operation',
+  Put: { Key, Value: { Value }, LeaseID },
 });
 /** A range over all keys. A pair is written as key, value and revision: `a12`. */
 const scan = (client: number, Revision: number, pairs: string, Limit = 0, Count?: number) => {

@@ -183,7 +183,8 @@ function listExecutedSteps(
 ): [Step, Result | undefined][] {
   const { Range, Txn } = Input;
   if (Range) return [[{ Type: 'range-operation', Range }, Output.Range ?? undefined]];
-  const [success, failure] = [Txn?.OperationsOnSuccess ?? [], Txn?.OperationsOnFailure ?? []];
+  const success = Txn?.OperationsOnSuccess ?? [];
+  const failure = Txn?.OperationsOnFailure ?? [];
   if (isLost) return [...success, ...failure].map((step) => [step, undefined]);
   const done = Output.Txn?.Failure === true ? failure : success;
   return done.map((step, at) => [step, Output.Txn?.Results?.[at]]);

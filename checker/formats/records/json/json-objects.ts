@@ -78,7 +78,8 @@ export class JsonObjects {
     } else if (token === '{') {
       this.#object = { text: '', line };
     } else if (token === '[' && this.#depth === 1) {
-      [this.#outside, this.#listLine] = [1, line];
+      this.#outside = 1;
+      this.#listLine = line;
     } else if (token === ']' && this.#depth >= 0) {
       this.#outside = this.#depth === 0 ? 0 : null;
     } else throw new SyntaxError(token);
@@ -95,7 +96,9 @@ export class JsonObjects {
     const last = (earlier.slice(-MAX_NAME_LENGTH) + before.slice(-MAX_NAME_LENGTH)).trimEnd();
     if (token === '{' && !last.endsWith(':')) throw new SyntaxError('an object without its end');
     if (token === '{' || !LIST_NAME.test(last)) return false;
-    [this.#outside, this.#listLine, this.#object] = [this.#depth, this.openLine ?? 0, null];
+    this.#outside = this.#depth;
+    this.#listLine = this.openLine ?? 0;
+    this.#object = null;
     return true;
   }
 

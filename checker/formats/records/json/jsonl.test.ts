@@ -127,7 +127,8 @@ test('a missing index, non-string keys and errors, process names and nulls are a
 });
 
 test('keys and values from 2^53 on stay different, also inside objects and lists', async () => {
-  const [one, other] = ['7253814659273482241', '7253814659273482242'];
+  const one = '7253814659273482241';
+  const other = '7253814659273482242';
   const at = (key: string, value = key) => CALL.replace('"x"', key).replace('"é"', value);
   const long = [one, other, `{"b":[${one}],"a":1.0}`, `{"a":1, "b":[${one}]}`, `[${other}]`];
   const { events } = await readHistory(

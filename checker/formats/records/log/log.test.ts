@@ -3,10 +3,8 @@ import { expect, test } from 'vitest';
 import { EVENTS, JSONS, PYTHON, read } from '../../testing/read-log.ts';
 
 /** Event times in seconds: from a single recorder, and from two whose files were concatenated. */
-const [IN_ORDER, OVERLAPPING] = [
-  [1, 2, 3, 4],
-  [1, 9, 3, 4],
-];
+const IN_ORDER = [1, 2, 3, 4];
+const OVERLAPPING = [1, 9, 3, 4];
 
 test.each<[string, (time: number, event: number) => string]>([
   ['behind a date', (time, event) => `2026-03-02T10:15:0${time}Z INFO op ${JSONS[event]}`],

@@ -122,7 +122,8 @@ class Parser {
 
   /** Parses a value that starts with a word, such as `None`, `:read` or `Event(f='read')`. */
   #named(word: string, depth: number): unknown {
-    const [next, afterNext] = [this.#text.charAt(this.at), this.#text.charAt(this.at + 1)];
+    const next = this.#text.charAt(this.at);
+    const afterNext = this.#text.charAt(this.at + 1);
     if (next === '{' || (next === ' ' && afterNext === '{')) {
       this.#take(SPACE);
       return this.#properties('}', depth);

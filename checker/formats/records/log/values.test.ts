@@ -58,7 +58,8 @@ test('a cas in a table expects the text that was written', async () => {
 test('a counter reads 5.0 as 5, as pandas writes it in columns with gaps', async () => {
   const lines = ['process,f,input,output,callAt,returnAt', '1.0,add,5.0,,1.0,2.0'];
   const options = { model: 'counter' };
-  const [five, six] = ['1.0,read,,5,3.0,4.0', '1.0,read,,6.0,3.0,4.0'];
+  const five = '1.0,read,,5,3.0,4.0';
+  const six = '1.0,read,,6.0,3.0,4.0';
   expect(await read([...lines, five], options, 'counter')).toMatchObject({ verdict: 'valid' });
   expect(await read([...lines, six], options, 'counter')).toMatchObject({ verdict: 'violation' });
 });
@@ -85,7 +86,8 @@ test('pandas writes 5 as 5.0 in a column with gaps', async () => {
   expect(await read([...lines, '0,read,,6.0,5,6'])).toMatchObject({ verdict: 'valid' });
   expect(await read([...lines, '0,read,,5.0,5,6'])).toMatchObject({ verdict: 'violation' });
   const elements = [header, '0,add,5.0,,1,2', '0,add,6.0,,3,4'];
-  const [all, some] = ['0,read,,"[5, 6]",5,6', '0,read,,"[5]",5,6'];
+  const all = '0,read,,"[5, 6]",5,6';
+  const some = '0,read,,"[5]",5,6';
   expect(await read([...elements, all], {}, 'set')).toMatchObject({ verdict: 'valid' });
   expect(await read([...elements, some], {}, 'set')).toMatchObject({ verdict: 'violation' });
   // These values are strings, because a numeric column would not mix `5` and `5.0`.

@@ -67,7 +67,11 @@ export const podCommand: CommandModule<object, PodArguments> = {
             default: '30m',
             describe: 'Merge without the missing shards after no shard has ended a run for so long',
           },
-          ...{ budget, system, duration, seed, results },
+          budget,
+          system,
+          duration,
+          seed,
+          results,
         }),
       )
       .epilogue(listing('Exit codes', CODES)) as never,

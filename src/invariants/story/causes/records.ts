@@ -116,7 +116,8 @@ export class Records {
     return invariants
       .flatMap((invariant) => this.listFindings(invariant))
       .flatMap(({ events }) => {
-        const [first, last] = [events[0], events.at(-1)];
+        const first = events[0];
+        const last = events.at(-1);
         const isOneNode = first && last && first !== last && first.node === last.node;
         return isOneNode ? [this.listRestarts(first, last)] : [];
       });

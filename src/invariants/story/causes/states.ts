@@ -31,7 +31,8 @@ export function diagnoseDivergence(
         )
         .slice(-1),
     );
-  const [loads, starts] = [listSince('restore'), listSince('start')];
+  const loads = listSince('restore');
+  const starts = listSince('start');
   const nameAll = (lines: readonly TraceLine[]) =>
     [...new Set(lines.map(({ node }) => records.name(node)))].join(' and ');
   const period = agreed
@@ -98,7 +99,8 @@ function describeDifferences(one: State, other: State, records: Records): readon
 
 /** A sentence that names the parts that differ. Null unless some differ and others do not. */
 function describeOnlyParts(one: State, other: State): string | null {
-  const [a, b] = [readParts(one), readParts(other)];
+  const a = readParts(one);
+  const b = readParts(other);
   if (!isRecord(a) || !isRecord(b)) return null;
   const all = Object.keys({ ...a, ...b });
   const names = all.filter((name) => listDifferences(a[name], b[name], name).length > 0);

@@ -7,7 +7,8 @@ import { type Diagnosis, listFitting, type Records } from './records.ts';
 export function diagnoseOldTerm({ events }: BrokenInvariant, records: Records): Diagnosis | null {
   const [before, after] = events;
   if (before === undefined || after === undefined || after.term >= before.term) return null;
-  const [promise, deed] = [records.findDeed(before), records.findDeed(after)];
+  const promise = records.findDeed(before);
+  const deed = records.findDeed(after);
   const restarts = records.listRestarts(before, after);
   const name = records.name(after.node);
   const isAlsoWithoutRestart = records

@@ -133,7 +133,8 @@ function measureIncrease(
     const was = first.status(node);
     const is = second.status(node);
     if (was === null || is === null || was.incarnation !== is.incarnation) continue;
-    const [from, to] = [count(first), count(second)];
+    const from = count(first);
+    const to = count(second);
     if (from !== null && to !== null) risen = (risen ?? 0) + to - from;
   }
   return risen;
@@ -142,7 +143,8 @@ function measureIncrease(
 function leakPhrase(leaks: readonly Traffic[], names: NodeNames): string {
   const shown = leaks.slice(0, 3).map(({ stream, offered, arrived }) => {
     const of = offered === null ? '' : ` of ${offered}`;
-    const [from, to] = [endpointName(stream.from, names), endpointName(stream.to, names)];
+    const from = endpointName(stream.from, names);
+    const to = endpointName(stream.to, names);
     return `${arrived}${of} ${stream.carries} from ${from} to ${to} arrived`;
   });
   const more = leaks.length > 3 ? `, and messages on ${leaks.length - 3} more links` : '';

@@ -67,7 +67,8 @@ export const hold: FaultType<HoldFault> = {
 /** Nodes do not count messages by type, so the network says how many it has held. */
 function planHoldType(fault: HoldFault, type: string, scene: Scene, changes: Changes): Plan {
   const { links, nodes, phrase } = chooseLinks(fault, scene);
-  let [before, held] = [0, 0];
+  let before = 0;
+  let held = 0;
   return {
     what: `held ${type} messages ${phrase}`,
     nodes,

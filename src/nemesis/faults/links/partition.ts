@@ -239,6 +239,7 @@ function drawShape(
 function drawBridge(random: Random, nodes: readonly NodeId[]): PartitionShape {
   const [, ...others] = random.shuffle(nodes);
   const half = Math.floor(others.length / 2);
-  const [one, other] = [others.slice(0, half), others.slice(half, 2 * half)];
+  const one = others.slice(0, half);
+  const other = others.slice(half, 2 * half);
   return { groups: [one, other].map((group) => group.slice(random.int(group.length))) };
 }

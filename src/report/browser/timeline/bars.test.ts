@@ -7,8 +7,13 @@ import { paintLane } from './bars.ts';
 const MS = 1e6;
 const CHARACTER_PX = 6.7;
 const LAYOUT = {
-  ...{ width: 1000, height: 100, gutter: 0 },
-  ...{ bandsTop: 0, bandHeight: 0, lanesTop: 0, laneHeight: 25 },
+  width: 1000,
+  height: 100,
+  gutter: 0,
+  bandsTop: 0,
+  bandHeight: 0,
+  lanesTop: 0,
+  laneHeight: 25,
 };
 
 beforeAll(() => {

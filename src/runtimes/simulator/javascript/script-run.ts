@@ -23,7 +23,10 @@ export class ScriptRun {
 
   constructor(host: ProgramHost, script: Script, start: ProgramStart, objects: SharedObjects) {
     this.#sandbox = {
-      ...{ host, script, start, objects },
+      host,
+      script,
+      start,
+      objects,
       refused: new Set(),
       loop: new EventLoop(host),
       onEnd: (cleanup) => this.#cleanups.push(cleanup),

@@ -346,8 +346,15 @@ describe('§6 configurations are log entries', () => {
     const server = new TestServer();
     server.receive(2, {
       type: 'snapshotRequest',
-      ...{ term: 3, index: 5, lastTerm: 2, configuration, part: 0, parts: 1 },
-      ...{ offset: 0, data: 'x', readRound: 0 },
+      term: 3,
+      index: 5,
+      lastTerm: 2,
+      configuration,
+      part: 0,
+      parts: 1,
+      offset: 0,
+      data: 'x',
+      readRound: 0,
     });
     expect(server.raft.configuration).toEqual({ index: 5, configuration });
     expect(server.effectsOf('install')).toMatchObject([{ snapshot: { configuration } }]);

@@ -117,11 +117,9 @@ describe('thesis 4.2.2: a removed server after a restart', () => {
   });
 
   it('starts elections if it was a voter at any time since the last known commit', () => {
-    const [before, joint, without] = [
-      { voters: [1, 2], outgoing: [], learners: [3] },
-      { voters: [1, 2, 3], outgoing: [], learners: [] },
-      { voters: [1, 2], outgoing: [], learners: [] },
-    ];
+    const before = { voters: [1, 2], outgoing: [], learners: [3] };
+    const joint = { voters: [1, 2, 3], outgoing: [], learners: [] };
+    const without = { voters: [1, 2], outgoing: [], learners: [] };
     const entries = [before, joint, without].map((configuration, i) => {
       return { index: i + 1, term: 1, command: '', configuration };
     });

@@ -105,7 +105,9 @@ describe('membership changes', () => {
     cluster.start(gone);
     cluster.run(3_000);
     expect(cluster.node(gone).status()).toMatchObject({
-      ...{ role: 'follower', incarnation: 2, snapshotIndex: 0 },
+      role: 'follower',
+      incarnation: 2,
+      snapshotIndex: 0,
     });
     const elections = cluster
       .node(gone)

@@ -33,7 +33,8 @@ export class Uptime {
    */
   static open(): Uptime | null {
     try {
-      const [bootId, startMs] = [readFileSync(BOOT_ID_FILE, 'latin1').trim(), ownStartMs()];
+      const bootId = readFileSync(BOOT_ID_FILE, 'latin1').trim();
+      const startMs = ownStartMs();
       const uptime = new Uptime(openSync(UPTIME_FILE, 'r'), bootId);
       if (uptime.nowMs() + 1_000 >= startMs) return uptime;
       uptime.close();

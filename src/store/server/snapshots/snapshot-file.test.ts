@@ -46,7 +46,8 @@ describe(`a snapshot file (seed ${SEED})`, () => {
   });
 
   it('reports parts from two files, or in the wrong order, as corruption', () => {
-    const [one, other] = [snapshotFile('one', 'two'), snapshotFile('six', 'two')];
+    const one = snapshotFile('one', 'two');
+    const other = snapshotFile('six', 'two');
     const first = snapshotFile('one').length - snapshotFile().length;
     const mixed = Buffer.concat([one.subarray(0, first), other.subarray(first)]);
     expect(readSnapshotFile(NAME, mixed)).toMatchObject({ corruption: { offset: first } });

@@ -58,7 +58,8 @@ export class SnapshotWriter {
 
   /** Calls `done` when the snapshot is durable under its final name. */
   finish(done: DiskCallback): void {
-    const [temporary, name] = [temporaryName(this.#index), snapshotName(this.#index)];
+    const temporary = temporaryName(this.#index);
+    const name = snapshotName(this.#index);
     const disk = this.#disk;
     runInOrder(
       [

@@ -171,7 +171,9 @@ export class Wal {
   }
 
   #header(): Uint8Array {
-    const [segment, position, crc] = [this.#segment, this.#position, this.#writtenCrc];
+    const segment = this.#segment;
+    const position = this.#position;
+    const crc = this.#writtenCrc;
     return encodeHeader({ segment, position, crc, ...this.#written });
   }
 

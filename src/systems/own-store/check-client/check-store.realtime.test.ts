@@ -19,8 +19,14 @@ async function check(
   const nodes = ['db1', 'db2'];
   const addresses = nodes.map((name) => ({ name, host: '127.0.0.1', port }));
   const definition = {
-    ...{ name: 'small', nodes, port: 5432, folder: '.', client: { module: '' }, settings: {} },
-    ...{ electionTimeoutMs: 1000, timeouts: deriveTimeouts(1000, chosen) },
+    name: 'small',
+    nodes,
+    port: 5432,
+    folder: '.',
+    client: { module: '' },
+    settings: {},
+    electionTimeoutMs: 1000,
+    timeouts: deriveTimeouts(1000, chosen),
   };
   const findings = await checkStore(
     definition,

@@ -63,7 +63,9 @@ describe('UserClientFactory', () => {
       ['a', 'b'],
     );
     expect(await knows.status?.(ADDRESS)).toEqual({
-      ...{ role: 'leader', term: 3, commitIndex: 68 },
+      role: 'leader',
+      term: 3,
+      commitIndex: 68,
       configuration: { voters: [2, 1], outgoing: [], learners: [], isCommitted: true },
     });
     expect(await knows.leads(ADDRESS)).toBe(true);

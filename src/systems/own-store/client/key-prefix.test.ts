@@ -9,7 +9,10 @@ function start(connection: Partial<Connection>) {
   return new ClientSession({
     client: withKeyPrefix(client, 'run/'),
     addresses: [{ name: 'a', host: '127.0.0.1', port: 1, settings: {} }],
-    ...{ home: 1, isPinned: true, timeoutMs: 5000, onRequest: () => {} },
+    home: 1,
+    isPinned: true,
+    timeoutMs: 5000,
+    onRequest: () => {},
   });
 }
 
@@ -17,7 +20,10 @@ test('every key has the prefix in the store, and none has it in the history', as
   const keys: unknown[] = [];
   const note = async (key: unknown) => keys.push(key) > 0;
   const session = start({
-    ...{ read: note, write: note, cas: note, perform: ({ key }) => note(key) },
+    read: note,
+    write: note,
+    cas: note,
+    perform: ({ key }) => note(key),
     transact: async (steps) => (await note(steps)) && steps,
   });
   for (const f of ['read', 'write', 'cas', 'lease']) {

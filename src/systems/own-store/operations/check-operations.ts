@@ -47,7 +47,8 @@ async function recordHistory(
   const session = workload.client?.(store, 0) ?? store;
   const prefix = randomUUID();
   const history: HistoryEvent[] = [];
-  let [process, errors] = [0, 0];
+  let process = 0;
+  let errors = 0;
   for (let i = 0; i < OPERATIONS && errors < MAX_ERRORS; i++) {
     const operation = generator.next(process);
     history.push({ index: history.length, process, type: 'invoke', ...operation });

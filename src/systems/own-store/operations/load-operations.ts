@@ -30,7 +30,8 @@ const TRIAL_OPERATIONS = 50;
  * @throws UsageError that names the file and the fix
  */
 export async function loadOperations(path: string): Promise<OwnOperations> {
-  const [url, file] = [pathToFileURL(path), forReader.path(path)];
+  const url = pathToFileURL(path);
+  const file = forReader.path(path);
   const model = await loadModel(url).catch((error: unknown) => {
     throw new UsageError(messageOf(error));
   });
@@ -61,8 +62,13 @@ async function joinModules(path: string, file: string): Promise<string> {
   const { build } = await import('esbuild');
   try {
     const { outputFiles } = await build({
-      ...{ entryPoints: [`./${basename(path)}`], absWorkingDir: dirname(path) },
-      ...{ bundle: true, write: false, platform: 'node', format: 'esm', logLevel: 'silent' },
+      entryPoints: [`./${basename(path)}`],
+      absWorkingDir: dirname(path),
+      bundle: true,
+      write: false,
+      platform: 'node',
+      format: 'esm',
+      logLevel: 'silent',
       // Like Node, ignore what packages offer only to bundlers.
       conditions: [],
       plugins: [

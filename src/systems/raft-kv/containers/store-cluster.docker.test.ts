@@ -17,7 +17,12 @@ describe.skipIf(isSkipped)('the bundled store as a compose project', () => {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-store-'));
   const nodesFolder = join(folder, 'nodes');
   const cluster: ComposeCluster = storeCluster({
-    ...{ runId: RUN_ID, seed: 1, nodes: NODES, clients: 1, nodesFolder, clockProfiles: {} },
+    runId: RUN_ID,
+    seed: 1,
+    nodes: NODES,
+    clients: 1,
+    nodesFolder,
+    clockProfiles: {},
     settings: { electionTimeoutMs: 500, heartbeatMs: 100, reads: 'index' },
     powerCuts: true,
   });

@@ -6,12 +6,23 @@ const LEADER = 1;
 const CANDIDATE = 2;
 
 const heartbeat: AppendRequest = {
-  ...{ type: 'appendRequest', term: 4, prevLogIndex: 0, prevLogTerm: 0 },
-  ...{ entries: [], leaderCommit: 0, readRound: 7 },
+  type: 'appendRequest',
+  term: 4,
+  prevLogIndex: 0,
+  prevLogTerm: 0,
+  entries: [],
+  leaderCommit: 0,
+  readRound: 7,
 };
 const answer: AppendReply = {
-  ...{ type: 'appendReply', term: 4, success: true, matchIndex: 0, rejectedIndex: 0 },
-  ...{ conflictTerm: 0, conflictIndex: 0, readRound: 7 },
+  type: 'appendReply',
+  term: 4,
+  success: true,
+  matchIndex: 0,
+  rejectedIndex: 0,
+  conflictTerm: 0,
+  conflictIndex: 0,
+  readRound: 7,
 };
 const vote: RaftMessage = { type: 'voteReply', term: 5, granted: true };
 

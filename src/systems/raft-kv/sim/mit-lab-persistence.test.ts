@@ -66,7 +66,8 @@ describe.each(['crash', 'powerCut'] as const)('persistence through a %s', (death
     labTest(333, 3, async (lab) => {
       await lab.agree(3);
       const leader = await lab.leader();
-      const [follower, behind] = [lab.nodeAfter(leader, 1), lab.nodeAfter(leader, 2)];
+      const follower = lab.nodeAfter(leader, 1);
+      const behind = lab.nodeAfter(leader, 2);
       await lab.disconnect(behind);
       await lab.agree(2);
       await lab.cluster[death](leader);

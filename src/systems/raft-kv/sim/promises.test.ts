@@ -4,15 +4,31 @@ import type { TraceRecord } from '../../../store/server/trace.ts';
 import { Promises } from './promises.ts';
 
 const START: TraceRecord = {
-  ...{ ev: 'start', incarnation: 1, term: 4, lastIndex: 2, lastTerm: 4, votedFor: null },
-  ...{ repairedBytes: 0, configuration: { voters: [1, 2], learners: [], outgoing: [] } },
+  ev: 'start',
+  incarnation: 1,
+  term: 4,
+  lastIndex: 2,
+  lastTerm: 4,
+  votedFor: null,
+  repairedBytes: 0,
+  configuration: { voters: [1, 2], learners: [], outgoing: [] },
 };
 const durable = (index: number): TraceRecord => ({
-  ...{ ev: 'durable', incarnation: 1, term: 4, index, durableTerm: 4 },
+  ev: 'durable',
+  incarnation: 1,
+  term: 4,
+  index,
+  durableTerm: 4,
 });
 const acknowledged = (matchIndex: number, term = 4): AppendReply => ({
-  ...{ type: 'appendReply', term, success: true, matchIndex, rejectedIndex: 0 },
-  ...{ conflictTerm: 0, conflictIndex: 0, readRound: 0 },
+  type: 'appendReply',
+  term,
+  success: true,
+  matchIndex,
+  rejectedIndex: 0,
+  conflictTerm: 0,
+  conflictIndex: 0,
+  readRound: 0,
 });
 
 /** What is reported about node 2. The given steps happen one ns after another. */
@@ -68,7 +84,12 @@ it('ignores a late acknowledgement from an earlier term', () => {
 
 it('notices an acknowledgement of a snapshot that is not on disk', () => {
   const reply: SnapshotReply = {
-    ...{ type: 'snapshotReply', term: 4, index: 2, isInstalled: true, part: 1, readRound: 0 },
+    type: 'snapshotReply',
+    term: 4,
+    index: 2,
+    isInstalled: true,
+    part: 1,
+    readRound: 0,
   };
   // The disk has an entry 2 already, but of another term.
   const install = (promises: Promises) =>

@@ -36,23 +36,34 @@ export function installGlobals(sandbox: Sandbox, process: SimProcess): (name: st
     ...refuseAll(REFUSED),
     ...Object.fromEntries(STORAGES.map((name) => [name, refuseAll(STORAGE_METHODS, `${name}.`)])),
     navigator: {
-      ...{ hardwareConcurrency: 1, platform: 'linux', userAgent: 'Node.js' },
-      ...{ language: 'en-US', languages: ['en-US'] },
+      hardwareConcurrency: 1,
+      platform: 'linux',
+      userAgent: 'Node.js',
+      language: 'en-US',
+      languages: ['en-US'],
       locks: refuseAll(['request', 'query'], 'navigator.locks.'),
     },
   });
   replaceProperties(globalThis, {
     // A program that tests for a global gets the same answer as from this version of Node.
     ...Object.fromEntries(optional.filter(([name]) => name in globalThis)),
-    ...{ ...timers, process, console, performance, crypto: crypto.webcrypto },
-    ...{ WeakRef: StrongRef, FinalizationRegistry: SilentRegistry },
+    ...timers,
+    process,
+    console,
+    performance,
+    crypto: crypto.webcrypto,
+    WeakRef: StrongRef,
+    FinalizationRegistry: SilentRegistry,
   });
   replaceProperties(Math, { random: () => drawFraction(random) });
   installWallClock(sandbox);
   installEventTimes(sandbox, performance.now);
   installWaits(sandbox, timers);
   return createRequire(sandbox, {
-    ...{ process, console, crypto, performance },
+    process,
+    console,
+    crypto,
+    performance,
     timers: { ...timers, promises },
   });
 }

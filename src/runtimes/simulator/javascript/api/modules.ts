@@ -34,14 +34,16 @@ const ZLIB_CALLS = [
 ];
 
 const OS = {
-  ...{ hostname: 'node', platform: 'linux', type: 'Linux', arch: 'x64', release: '6.0.0' },
-  ...{
-    tmpdir: '/tmp',
-    homedir: '/home/node',
-    availableParallelism: 1,
-    cpus: [],
-    networkInterfaces: {},
-  },
+  hostname: 'node',
+  platform: 'linux',
+  type: 'Linux',
+  arch: 'x64',
+  release: '6.0.0',
+  tmpdir: '/tmp',
+  homedir: '/home/node',
+  availableParallelism: 1,
+  cpus: [],
+  networkInterfaces: {},
 };
 
 /** The modules that are globals too, or parts of them. */

@@ -110,8 +110,14 @@ function describeProcess(sandbox: Sandbox): object {
   const refused = ['chdir', 'kill', 'dlopen', 'binding', 'loadEnvFile'];
   return {
     ...Object.fromEntries(refused.map((key) => [key, createRefusal(sandbox, `process.${key}`)])),
-    ...{ title: 'node', argv0: 'node', execPath: 'node', platform: 'linux', arch: 'x64' },
-    ...{ version: real.version, versions: { ...real.versions }, release: { name: 'node' } },
+    title: 'node',
+    argv0: 'node',
+    execPath: 'node',
+    platform: 'linux',
+    arch: 'x64',
+    version: real.version,
+    versions: { ...real.versions },
+    release: { name: 'node' },
     argv: ['node', script.file, ...start.args.slice(1)],
     execArgv: [],
     env: { ...start.env },

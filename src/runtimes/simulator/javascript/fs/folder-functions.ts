@@ -27,7 +27,11 @@ interface Options {
 export function createFolderFunctions(): FsFunctions {
   let temporaryFolders = 0;
   return {
-    ...{ stat, lstat: stat, mkdir, readdir, rm },
+    stat,
+    lstat: stat,
+    mkdir,
+    readdir,
+    rm,
     access: check('access'),
     // The disk has no owners and no permissions.
     chmod: check('chmod'),

@@ -14,14 +14,15 @@ const PATH_FUNCTIONS = [
 
 /** The methods of a `FileHandle`, and the functions of `fs` that they call with its descriptor. */
 const METHODS = {
-  ...{ read: 'read', write: 'write', writev: 'writev', readFile: 'readFile' },
-  ...{
-    sync: 'fsync',
-    datasync: 'fdatasync',
-    truncate: 'ftruncate',
-    stat: 'fstat',
-    chmod: 'fchmod',
-  },
+  read: 'read',
+  write: 'write',
+  writev: 'writev',
+  readFile: 'readFile',
+  sync: 'fsync',
+  datasync: 'fdatasync',
+  truncate: 'ftruncate',
+  stat: 'fstat',
+  chmod: 'fchmod',
 };
 
 function call(fs: Fs, name: string, ...args: unknown[]): Promise<unknown> {

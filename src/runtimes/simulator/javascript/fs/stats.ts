@@ -9,7 +9,14 @@ export function createStats(
   bigint = false,
 ): Stats {
   const numbers: Record<string, number> = {
-    ...{ dev: 1, ino: node, nlink: links, uid: 0, gid: 0, rdev: 0, size, blksize: 4096 },
+    dev: 1,
+    ino: node,
+    nlink: links,
+    uid: 0,
+    gid: 0,
+    rdev: 0,
+    size,
+    blksize: 4096,
     mode: isFolder ? constants.S_IFDIR | 0o755 : constants.S_IFREG | 0o644,
     blocks: Math.ceil(size / BLOCK_BYTES),
   };

@@ -90,8 +90,14 @@ const AGREE = [
 describe('a transcript describes what it does not know field by field:', () => {
   it('an unknown message', () => {
     const message: unknown = {
-      ...{ type: 'snapshotChunk', term: 3, lastLogIndex: 9, lastLogTerm: 2 },
-      ...{ offset: 0, isLast: false, members: [1, 2], note: 'x' },
+      type: 'snapshotChunk',
+      term: 3,
+      lastLogIndex: 9,
+      lastLogTerm: 2,
+      offset: 0,
+      isLast: false,
+      members: [1, 2],
+      note: 'x',
     };
     expect(describeMessage(message as RaftMessage)).toBe(
       'snapshotChunk term=3 last=9/t2 members=[1,2] note="x"',

@@ -54,7 +54,8 @@ async function pair(): Promise<{
   two: typeof one;
   port1: number;
 }> {
-  const [port1, port2] = [await freePort(), await freePort()];
+  const port1 = await freePort();
+  const port2 = await freePort();
   const one = peersOf(1, [[2, port2]]);
   const two = peersOf(2, [[1, port1]]);
   await one.peers.open({ host: HOST, port: port1 }, 1);
@@ -64,7 +65,8 @@ async function pair(): Promise<{
 
 describe('Peers', () => {
   test('delivers requests and replies, even if sent before the connection', async () => {
-    const [port1, port2] = [await freePort(), await freePort()];
+    const port1 = await freePort();
+    const port2 = await freePort();
     const one = peersOf(1, [[2, port2]]);
     one.peers.send(2, vote(1));
     const two = peersOf(2, [[1, port1]]);

@@ -55,7 +55,8 @@ const connectByName = (host: string, port: number) =>
 
 test('a driver reaches a node by its advertised name, through the links of its own host', async () => {
   const { open, requests } = start({ connectCluster: () => connectByName('db2.test.svc', 6432) });
-  const [first, second] = [open(), open({ host: 1 })];
+  const first = open();
+  const second = open({ host: 1 });
   expect(await first.invoke(WRITE)).toEqual({ type: 'ok', value: 5 });
   const reads = await Promise.all([first.invoke(READ), second.invoke(READ)]);
   expect(reads.map(({ value }) => value)).toEqual([5, null]);
@@ -271,7 +272,8 @@ test.each(['connect', 'connectCluster'])(
   async (name) => {
     const connect = vi.fn(async () => WORKS).mockRejectedValueOnce(new Error('refused'));
     const { open } = start({ [name]: connect });
-    const [failed, connected] = [open(), open()];
+    const failed = open();
+    const connected = open();
     await failed.connect?.();
     await connected.connect?.();
     expect(connect).toHaveBeenCalledTimes(2);

@@ -119,7 +119,8 @@ function findAnswer(host: unknown, options?: unknown): LookupAddress | LookupAdd
 
 function answerLookups(): void {
   const lookup = (...args: unknown[]) => {
-    const [answer, done] = [findAnswer(args[0], args[1]), args.at(-1)];
+    const answer = findAnswer(args[0], args[1]);
+    const done = args.at(-1);
     if (answer === undefined || typeof done !== 'function') {
       return Reflect.apply(systemLookup, dns, args);
     }
