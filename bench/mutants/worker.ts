@@ -5,20 +5,20 @@ import { planNightly } from './nightly-plan.ts';
 import { runWith, type SearchResult, search } from './search.ts';
 
 /** What all work for a benchmark's thread has in common. */
-interface Task {
+interface TimedTask {
   /** No task begins later than this, in ms since 1970. Its result is then null. */
   readonly untilEpochMs: number;
 }
 
 /** The task to search for one seeded bug. */
-export interface SearchTask extends Task {
+export interface SearchTask extends TimedTask {
   readonly id: string;
   readonly firstSeed: number;
   readonly budgetSeconds: number;
 }
 
 /** The task to run one seed on a correct store. */
-export interface SeedTask extends Task {
+export interface SeedTask extends TimedTask {
   /** Of the legal variations that the store has. */
   readonly ids: readonly string[];
   readonly seed: number;
@@ -59,7 +59,7 @@ function bothOf(one: ServerRules, other: ServerRules): ServerRules {
   };
 }
 
-function isLate({ untilEpochMs }: Task): boolean {
+function isLate({ untilEpochMs }: TimedTask): boolean {
   return performance.timeOrigin + performance.now() >= untilEpochMs;
 }
 

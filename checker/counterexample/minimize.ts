@@ -32,14 +32,18 @@ export function minimize(operations: readonly Operation[], context: RefuteContex
 }
 
 /** The operations that are left after one attempt to remove some. */
-interface Pass {
+interface RemainingOperations {
   readonly operations: readonly Operation[];
   /** True if the result may not be minimal, because a search ran out of budget. */
   readonly isUnsure: boolean;
 }
 
 /** Tries to remove `size` units at a time, and keeps each removal that leaves a violation. */
-function runPass(operations: readonly Operation[], size: number, context: RefuteContext): Pass {
+function runPass(
+  operations: readonly Operation[],
+  size: number,
+  context: RefuteContext,
+): RemainingOperations {
   let smallest = operations;
   let isUnsure = false;
   let units: readonly Unit[] = listUnits(smallest, context.model);

@@ -9,7 +9,7 @@ import { strategies as allStrategies } from '../strategies/strategies.ts';
 import type {
   CheckContext,
   Outcome,
-  Progress,
+  SharedSearches,
   Strategy,
   Task,
   Work,
@@ -31,7 +31,7 @@ export class Partition implements Task {
   readonly subject: Subject;
   readonly rows: Rows;
   readonly context: CheckContext;
-  readonly progress: Progress = {};
+  readonly progress: SharedSearches = {};
   outcome: Outcome | null = null;
   /** True if all strategies have ended without an outcome. */
   hasGivenUp = false;

@@ -40,8 +40,8 @@ const MAX_RETURNS_PER_STEP = 16;
 /** The search's visited set is initially sized for at most this many entries. */
 const MAX_INITIAL_CAPACITY = 256;
 
-/** By default, pruning starts after `HARD_AFTER + 2 * operations.length` visited search nodes. */
-const HARD_AFTER = 500;
+/** Pruning starts after this many search nodes, plus two for each operation. */
+const PRUNES_AFTER_NODES = 500;
 
 /** The cost, in search steps, of choosing which info operations to try next. */
 const STEPS_PER_INSERTION = 100;
@@ -129,7 +129,7 @@ export class Search {
     { hardAfter, starts = [], knownAt = Number.NEGATIVE_INFINITY }: SearchOptions = {},
   ) {
     this.#knownAt = knownAt;
-    this.#hardAfter = hardAfter ?? HARD_AFTER + 2 * operations.length;
+    this.#hardAfter = hardAfter ?? PRUNES_AFTER_NODES + 2 * operations.length;
     const bytes = operations.length * BYTES_PER_OPERATION;
     const fits = memory.take(bytes);
     this.#memory = memory;

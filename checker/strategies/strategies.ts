@@ -14,7 +14,7 @@ import type { Strategy, Task } from './strategy.ts';
 const NEVER = Number.POSITIVE_INFINITY;
 const ALONE = Number.POSITIVE_INFINITY;
 /** Most objects need fewer steps of the search, and never see another strategy. */
-const HARD_AFTER = 30_000;
+const USUAL_SEARCH_STEPS = 30_000;
 
 /**
  * All that is tried on an object. The strategies take turns, and the first outcome counts. If
@@ -30,8 +30,18 @@ export const strategies: readonly Strategy[] = [
     share: () => 1,
   },
   // It watches the search for a while before its first attempt.
-  { name: 'windows', decide: searchWindows, startsAfter: () => HARD_AFTER / 2, share: () => 0.25 },
-  { name: 'one value', decide: searchEachValue, startsAfter: () => HARD_AFTER, share: () => 0.25 },
+  {
+    name: 'windows',
+    decide: searchWindows,
+    startsAfter: () => USUAL_SEARCH_STEPS / 2,
+    share: () => 0.25,
+  },
+  {
+    name: 'one value',
+    decide: searchEachValue,
+    startsAfter: () => USUAL_SEARCH_STEPS,
+    share: () => 0.25,
+  },
   { name: 'numbers', decide: compareNumbers, startsAfter: findHeadStart, share: () => ALONE },
   {
     name: 'dive',

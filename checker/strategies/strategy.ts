@@ -44,11 +44,11 @@ export interface Task {
   /** All operations in the order of their calls, including failed ones. */
   readonly rows: Rows;
   readonly context: CheckContext;
-  readonly progress: Progress;
+  readonly progress: SharedSearches;
 }
 
 /** What the strategies of one object share about their work so far. */
-export interface Progress {
+export interface SharedSearches {
   /** The name of an engine whose violation is not confirmed yet. */
   unconfirmed?: string;
   search?: Search;

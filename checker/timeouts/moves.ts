@@ -69,7 +69,11 @@ export class Moves {
     return this.#settle(draft, called[mark] as number);
   }
 
-  /** The unused operation that is known to have caused the number after the state's, or -1. */
+  /**
+   * In a model that numbers its changes: the position of the unused info operation that is known to
+   * have made the next change, or -1. If the state has revision 6, that is the write whose value a
+   * read showed at revision 7.
+   */
   findNextCause({ state, unused }: TimeoutSearchConfiguration): number {
     const { causes } = this.#schedule;
     if (causes.size === 0) return -1;

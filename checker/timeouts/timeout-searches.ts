@@ -1,7 +1,12 @@
 import type { ClockKind, Operation } from '../history/operation.ts';
 import { possibleStarts } from '../models/unknown-start.ts';
 import { finish } from '../search/budget.ts';
-import { type Progress, STEPS_PER_YIELD, type Task, type Work } from '../strategies/strategy.ts';
+import {
+  type SharedSearches,
+  STEPS_PER_YIELD,
+  type Task,
+  type Work,
+} from '../strategies/strategy.ts';
 import { BestFirstSearch } from './best-first.ts';
 import type { Obstacle } from './findings.ts';
 import { buildSchedule, findRegression, type Schedule, type Timeouts } from './schedule.ts';
@@ -78,7 +83,7 @@ export function findOrderBefore(
 }
 
 /** How far the dive or the sweeps have explained the history. */
-export function findTimeoutObstacle({ dive, sweep }: Progress): Obstacle | null {
+export function findTimeoutObstacle({ dive, sweep }: SharedSearches): Obstacle | null {
   const stuckAt = dive?.stuckAt ?? null;
   const refutedAt = sweep?.search.stuckAt;
   if (sweep && refutedAt && refutedAt.returnAt >= (stuckAt?.returnAt ?? 0)) {

@@ -5,7 +5,7 @@ import { FAIL, MISMATCH, OK } from '../history/table/outcomes.ts';
 import type { Counterexample } from '../result.ts';
 import { CONSISTENCIES, type Consistency, DEFAULT_CONSISTENCY, RULES } from './consistency.ts';
 import { decide } from './decide.ts';
-import type { Decision, Task } from './decision.ts';
+import type { Decision, TransactionCheck } from './decision.ts';
 import { Explainer, type Explanation } from './explain.ts';
 import { decideLevel, Levels } from './levels.ts';
 import type { TransactionResult } from './result.ts';
@@ -92,7 +92,7 @@ function decideSilent(): Decision {
   return { verdict: 'inconclusive', reason: NOTHING_ANSWERED };
 }
 
-function describeLevels({ history, witnesses }: Task, levels: Levels) {
+function describeLevels({ history, witnesses }: TransactionCheck, levels: Levels) {
   const examples = new Map<string, NonNullable<TransactionResult['anomalies']>[number]>();
   for (const consistency of levels.named.toReversed()) {
     const decision = levels.checked.get(consistency);

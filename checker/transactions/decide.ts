@@ -5,7 +5,7 @@ import { casRegister } from '../models/register/registers.ts';
 import type { PartitionResult } from '../result.ts';
 import type { AnomalyEvidence } from './anomalies.ts';
 import { type Consistency, RULES, type Rules, readsAtLeast } from './consistency.ts';
-import { type Decision, judgeReplay, type Task } from './decision.ts';
+import { type Decision, judgeReplay, type TransactionCheck } from './decision.ts';
 import {
   addBranchEdges,
   addKeyEdges,
@@ -32,7 +32,7 @@ const OUT_OF_TIME =
  *
  * @throws Error if the order that was found fails the replay, which is a bug in this checker
  */
-export function decide(task: Task, consistency: Consistency): Decision {
+export function decide(task: TransactionCheck, consistency: Consistency): Decision {
   const { isSingle, table } = task.history;
   const { reads, order } = RULES[consistency];
   if (reads === 'uncommitted') return decideReadUncommitted(task);
@@ -43,7 +43,7 @@ export function decide(task: Task, consistency: Consistency): Decision {
   return isExact ? decision : decideLinearizable(task, decision);
 }
 
-function decideByGraph(task: Task, consistency: Consistency): Decision {
+function decideByGraph(task: TransactionCheck, consistency: Consistency): Decision {
   const { history, witnesses, wantsExamples = false } = task;
   const { table, keys } = history;
   const rules = RULES[consistency];
@@ -86,7 +86,7 @@ function hasVisibility({ reads }: Rules): boolean {
  * own. It is also skipped if it got the same value twice, because a read of that value does not
  * identify the writer. `replay` still verifies the reads of such a key.
  */
-function addKeys(graph: Graph, task: Task, committed: Uint8Array, rules: Rules) {
+function addKeys(graph: Graph, task: TransactionCheck, committed: Uint8Array, rules: Rules) {
   const { history, wantsExamples } = task;
   const hasSnapshots = readsAtLeast(rules, 'snapshot');
   /** The first finding of each kind. */
@@ -126,7 +126,7 @@ function addKeys(graph: Graph, task: Task, committed: Uint8Array, rules: Rules) 
  *
  * @param byGraph what the dependency graph has shown
  */
-function decideLinearizable(task: Task, byGraph: Decision): Decision {
+function decideLinearizable(task: TransactionCheck, byGraph: Decision): Decision {
   const { history, nowMs, untilMs } = task;
   const { table, clock, initialValue } = history;
   const model = initialValue === null ? casRegister : withInitialValue(casRegister, initialValue);

@@ -2,7 +2,7 @@ import type { AnomalyEvidence } from './anomalies.ts';
 import type { Transactions } from './transactions.ts';
 
 /** A history to decide, and how much effort to spend on it. */
-export interface Task {
+export interface TransactionCheck {
   readonly history: Transactions;
   /** Maps each info transaction that committed to a transaction that read its write. */
   readonly witnesses: ReadonlyMap<number, number>;
@@ -20,7 +20,7 @@ export type Decision =
   | { readonly verdict: 'violation'; readonly findings: readonly AnomalyEvidence[] }
   | { readonly verdict: 'inconclusive'; readonly reason: string };
 
-export function hasTime({ nowMs, untilMs }: Task): boolean {
+export function hasTime({ nowMs, untilMs }: TransactionCheck): boolean {
   return nowMs() < untilMs;
 }
 

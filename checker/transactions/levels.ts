@@ -6,7 +6,7 @@ import {
   listLevels,
 } from './consistency.ts';
 import { decide } from './decide.ts';
-import { type Decision, hasTime, judgeReplay, type Task } from './decision.ts';
+import { type Decision, hasTime, judgeReplay, type TransactionCheck } from './decision.ts';
 import { addProcessEdges } from './graph/dependencies.ts';
 import { Graph, WW } from './graph/graph.ts';
 import { findComponents } from './graph/paths.ts';
@@ -41,7 +41,7 @@ const GAVE_UP = {
 /**
  * Decides one level. What is valid at a stronger level is valid here, and may be easier to show.
  */
-export function decideLevel(task: Task, level: Consistency): Decision {
+export function decideLevel(task: TransactionCheck, level: Consistency): Decision {
   // The check for causal consistency takes a pass over the history for each process.
   const first = level === 'causal' ? decide({ ...task, isQuick: true }, 'sequential') : null;
   if (first?.verdict === 'valid') return first;
@@ -54,7 +54,7 @@ export function decideLevel(task: Task, level: Consistency): Decision {
 }
 
 /** Searches single operations whose level is still undecided, usually because values repeat. */
-function searchRepeated(task: Task, level: Consistency, decision: Decision): Decision {
+function searchRepeated(task: TransactionCheck, level: Consistency, decision: Decision): Decision {
   const equal = EQUAL_FOR_SINGLE_OPERATIONS[level] ?? level;
   if (decision.verdict !== 'inconclusive' || !task.history.isSingle) return decision;
   if (!implies('sequential', equal)) return decision;
@@ -71,7 +71,10 @@ export class Levels {
   readonly #isSingle: boolean;
   readonly #hasLists: boolean;
 
-  constructor(task: Task, decideOne: (task: Task, level: Consistency) => Decision) {
+  constructor(
+    task: TransactionCheck,
+    decideOne: (task: TransactionCheck, level: Consistency) => Decision,
+  ) {
     const { history, nowMs, untilMs } = task;
     this.named = listLevels(history.isSingle);
     this.#isSingle = history.isSingle;
@@ -141,7 +144,7 @@ export class Levels {
  * Decides whether single operations are sequentially consistent. Unlike the dependency graph, this
  * allows repeated values, but it can take exponential time.
  */
-function decideSequential(task: Task): Decision {
+function decideSequential(task: TransactionCheck): Decision {
   const { history, nowMs, untilMs } = task;
   const { table, firstSteps, keyNumbers } = history;
   const all = findRows(table.length, (row) => firstSteps[row] !== firstSteps[row + 1]);

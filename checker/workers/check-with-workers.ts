@@ -8,7 +8,7 @@ import type { ObjectChecks } from '../partition/object-checks.ts';
 import type { Partition } from '../partition/partition.ts';
 import type { CheckResult, PartitionResult } from '../result.ts';
 import { findModule, loadModel } from './load-model.ts';
-import type { Task } from './task.ts';
+import type { WorkerTask } from './task.ts';
 
 /**
  * How long the calling thread works before it starts workers. A worker has a cold JIT, and must
@@ -113,7 +113,7 @@ async function decideInThreads(
   objects: readonly Partition[],
   { count, ...threads }: ThreadsOptions,
   { model, limits }: ObjectChecks,
-  { clock, module }: Pick<Task, 'clock' | 'module'>,
+  { clock, module }: Pick<WorkerTask, 'clock' | 'module'>,
 ): Promise<Map<Partition, PartitionResult>> {
   const decided = new Map<Partition, PartitionResult>();
   if (objects.length === 0) return decided;
@@ -125,7 +125,7 @@ async function decideInThreads(
   const groups = divide(objects, Math.min(count, objects.length));
   const shareBytes = Math.floor(memoryLimitBytes / groups.length);
   const stop = new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT);
-  const tasks = groups.map((group): Task => {
+  const tasks = groups.map((group): WorkerTask => {
     const elapsedMs = performance.now() - startMs;
     const sent = group.map(({ subject: { key }, operations }) => ({
       key,

@@ -4,7 +4,7 @@ import type { PartitionResult } from '../result.ts';
 import type { Timeouts } from '../timeouts/schedule.ts';
 
 /** The work of one thread. A task is copied to its thread, so it cannot contain functions. */
-export interface Task {
+export interface WorkerTask {
   /** The model's name. */
   readonly model: string;
   /** The URL of a custom model's module. */

@@ -1,5 +1,5 @@
 import { Tinypool } from 'tinypool';
-import type { Task, TaskResult } from './task.ts';
+import type { TaskResult, WorkerTask } from './task.ts';
 
 /** How long to wait for a thread's results after time runs out or the threads are told to stop. */
 const GRACE_MS = 1_000;
@@ -22,7 +22,7 @@ export interface Threads {
  * @throws the error of a task, or the signal's reason
  */
 export async function runInThreads(
-  tasks: readonly Task[],
+  tasks: readonly WorkerTask[],
   { worker, timeLimitMs, stop, signal }: Threads,
 ): Promise<(TaskResult | null)[]> {
   const pool = new Tinypool({

@@ -6,13 +6,13 @@ import type { Model } from '../models/model.ts';
 import { ObjectChecks } from '../partition/object-checks.ts';
 import { Partition, selectCandidates } from '../partition/partition.ts';
 import { loadModel } from './load-model.ts';
-import type { Task, TaskResult } from './task.ts';
+import type { TaskResult, WorkerTask } from './task.ts';
 
 /**
  * The entry point of a worker thread. It checks the task's objects (usually keys), taking turns
  * between them. With `stopAtViolation`, it stops once any thread has found a violation.
  */
-export default async function decideObjects(task: Task): Promise<TaskResult> {
+export default async function decideObjects(task: WorkerTask): Promise<TaskResult> {
   const { clock, timeouts, timeLimitMs, memoryLimitBytes, minimizingMs, stopAtViolation } = task;
   const model =
     task.module === null ? restoreModel(task) : modelOf(await loadModel(new URL(task.module)));
@@ -37,7 +37,7 @@ export default async function decideObjects(task: Task): Promise<TaskResult> {
   return objects.results();
 }
 
-function restoreModel({ model: name, initial }: Task): Model {
+function restoreModel({ model: name, initial }: WorkerTask): Model {
   let model = modelByName(name);
   if (initial.initialValue !== undefined) model = withInitialValue(model, initial.initialValue);
   if (initial.isInitialUnknown === true) model = withInitialValues(model, 'any');

@@ -1,6 +1,12 @@
 import type { SessionOptions } from '../../workloads/workload.ts';
 import type { NodeFacts } from '../base/diagnosis.ts';
-import type { ClusterSession, NodeId, NodeStatus, Order, OrderReply } from './system.ts';
+import type {
+  AdminCommand,
+  AdminCommandReply,
+  ClusterSession,
+  NodeId,
+  NodeStatus,
+} from './system.ts';
 
 /** How to reach a node from this machine. */
 export interface NodeAddress {
@@ -74,13 +80,13 @@ export interface ClientFactory {
   /** Why `leads` last returned null. */
   readonly leadsError?: string | null;
   /** Makes this node the successor of `leader`. */
-  lead?(control: NodeAddress, leader: NodeAddress): Promise<OrderReply>;
+  lead?(control: NodeAddress, leader: NodeAddress): Promise<AdminCommandReply>;
   /** Replaces `leads` if the store reports more. Null if the node does not answer in time. */
   status?(control: NodeAddress): Promise<NodeReport | null>;
   /** Its `appliedIndex` and `stateHash`. Computing them can take longer than a status. */
   state?(control: NodeAddress): Promise<Pick<NodeReport, 'appliedIndex' | 'stateHash'> | null>;
   /** Null if the node does not answer in time; undefined if this order is given through `lead`. */
-  order?(control: NodeAddress, order: Order): Promise<OrderReply | null | undefined>;
+  order?(control: NodeAddress, order: AdminCommand): Promise<AdminCommandReply | null | undefined>;
   /** For `ClientTraffic`. Only if the client is the user's, which may connect anywhere. */
   listOtherAddresses?(): readonly string[];
   close(): Promise<void>;

@@ -161,14 +161,16 @@ export interface ClientTraffic {
  * An administrative command. `transfer` with `to: null` lets the store choose the next leader.
  * @internal
  */
-export type Order =
+export type AdminCommand =
   | { readonly type: 'transfer'; readonly to: NodeId | null }
   | { readonly type: 'addLearner' | 'promote' | 'remove'; readonly node: NodeId }
   | { readonly type: 'replace'; readonly node: NodeId; readonly by: NodeId }
   | { readonly type: 'setVoters'; readonly voters: readonly NodeId[] };
 
 /** `ok` means that the order was accepted, not that it will succeed. @internal */
-export type OrderReply = { readonly ok: true } | { readonly ok: false; readonly error: string };
+export type AdminCommandReply =
+  | { readonly ok: true }
+  | { readonly ok: false; readonly error: string };
 
 /** Values of a system's own settings, such as `{"reads": "stale"}`. */
 export type Settings = Readonly<Record<string, Json>>;
@@ -503,7 +505,7 @@ export interface Cluster {
    * Sends an administrative command to a node, bypassing all network faults. Null if the node did
    * not answer.
    */
-  order(node: NodeId, order: Order): Promise<OrderReply | null>;
+  order(node: NodeId, order: AdminCommand): Promise<AdminCommandReply | null>;
   /**
    * @param hasTraffic whether `links` and `clients` are needed. Counting them may take longer.
    * @param hasState whether `stateHash` is needed, which may also take longer.

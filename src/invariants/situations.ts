@@ -2,13 +2,13 @@ import type { NodeId } from '../base/network.ts';
 import type { Situations } from '../contract/situations.ts';
 import type { Line, TraceLine } from './events.ts';
 
-type Progress = Line<'acknowledge' | 'durable' | 'commit' | 'start'>;
+type LogPositionEvent = Line<'acknowledge' | 'durable' | 'commit' | 'start'>;
 
 /** Finds the situations that the events of a Raft show. It takes them in any order. */
 export class RaftSituations {
   readonly #candidates = new Map<number, Set<NodeId>>();
   readonly #ledTerms = new Set<number>();
-  readonly #progress: Progress[] = [];
+  readonly #progress: LogPositionEvent[] = [];
   readonly #kinds = new Set<string>();
 
   add(line: TraceLine): void {

@@ -56,7 +56,7 @@ const USUAL_TIMEOUT_MS = 2000;
 const KEPT_NUMBERS = Array.from({ length: 12 }, (_, i) => 98_765_000 + 10 * i);
 
 /** The current state of a run, for the progress display. @internal */
-export interface Progress {
+export interface RunProgress {
   readonly phase: string;
   readonly elapsedMs: number;
   /** The duration of the run, plus the time by which its warm-up is longer than planned. */
@@ -90,14 +90,14 @@ export class PhaseRunner {
   #majoritiesNs = 0;
   #phase: PhaseName | null = null;
   #isComplete = false;
-  readonly #onProgress: (progress: Progress) => void;
+  readonly #onProgress: (progress: RunProgress) => void;
 
   constructor(
     config: RunConfig,
     scenario: Scenario,
     cluster: Cluster,
     recorder: Recorder,
-    onProgress: (progress: Progress) => void,
+    onProgress: (progress: RunProgress) => void,
     workload: Workload,
   ) {
     this.#config = config;

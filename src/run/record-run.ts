@@ -13,7 +13,7 @@ import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { clockProfiles } from '../nemesis/targets/clock-profiles.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
 import { Recorder, type RecorderFiles } from './clients/recorder.ts';
-import { PhaseRunner, type Progress } from './phase-runner.ts';
+import { PhaseRunner, type RunProgress } from './phase-runner.ts';
 import type { RunConfig } from './plan/config.ts';
 import type { RunObservation, RunRecords } from './records/records.ts';
 import { Stop } from './stop.ts';
@@ -28,7 +28,7 @@ export interface RunOrders {
   readonly scenario: Scenario;
   /** Ends the run early. What was recorded is still checked. */
   readonly stop: StopSignal;
-  readonly onProgress: (progress: Progress) => void;
+  readonly onProgress: (progress: RunProgress) => void;
   /** Called when a violation ends the run early, with the time since its start. */
   readonly onViolation?: (foundNs: number) => void;
 }

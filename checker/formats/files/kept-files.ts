@@ -7,7 +7,7 @@ import { FileFormatError, type FileLocation, locateErrors } from '../file-format
 import type { FilePart } from '../file-part.ts';
 import { EvidenceCounter } from './evidence.ts';
 import { type CheckSettings, findCriterion, SAMPLED_OPERATIONS } from './options.ts';
-import type { Pass, Source } from './source.ts';
+import type { Source, SourceCheck } from './source.ts';
 
 /** Later than any real timestamp. */
 const MAX_TIME_NS = 2n ** 80n;
@@ -37,7 +37,7 @@ export function keptFiles(parts: readonly FilePart[], settings: CheckSettings): 
 async function checkParts(
   parts: readonly [FilePart, ...FilePart[]],
   settings: CheckSettings,
-): Promise<Pass> {
+): Promise<SourceCheck> {
   const [{ file, format }] = parts;
   refuseMissingFields(parts);
   if (format === 'steps' && settings.initialValue !== undefined)

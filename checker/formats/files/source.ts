@@ -19,13 +19,13 @@ export interface Source {
   /** What is known about the files. For a stream, this grows during `check`. */
   listFiles(): readonly [ReadFile, ...ReadFile[]];
   /** Reads what is left, and checks it. Call this only once. */
-  check(): Promise<Pass>;
+  check(): Promise<SourceCheck>;
   /** The same files with another `fields` option. Null if they can be read only once. */
   readonly reread: ((fields: string) => Promise<Source>) | null;
 }
 
 /** The check of a history as it was read. The reader may have guessed wrong. */
-export interface Pass extends Omit<Checked, 'result'> {
+export interface SourceCheck extends Omit<Checked, 'result'> {
   readonly result: Checked['result'] | StreamResult;
   readonly criterion: Criterion;
   readonly history: Paired | null;
@@ -47,8 +47,8 @@ export async function checkSource(
   source: Source,
   { fields }: CheckSettings,
 ): Promise<HistorySource & CheckedHistory> {
-  const pass = await source.check().catch((error) => Promise.reject(addHints(error, source)));
-  const { result, history, criterion, lastNs, readMs, remarks = [], anomalyLines = [] } = pass;
+  const checked = await source.check().catch((error) => Promise.reject(addHints(error, source)));
+  const { result, history, criterion, lastNs, readMs, remarks = [], anomalyLines = [] } = checked;
   const { verdict, operations } = result;
   const files = source.listFiles();
   const [{ file, format }] = files;
@@ -62,7 +62,7 @@ export async function checkSource(
     recheck: reread && (async (other) => (await (await reread(other)).check()).result.verdict),
   });
   const notes = mergeNotes(files.map((one) => one.notes));
-  const counter = pass.countEvidence();
+  const counter = checked.countEvidence();
   const evidence = counter.finish(criterion.needsRealTime(result));
   const provesNothing = evidence.answers === 0 || evidence.order === 'one time';
   const violation = findViolation(result);
@@ -75,11 +75,11 @@ export async function checkSource(
     truncated: files.some(({ truncated }) => truncated),
     independent: files.some(({ independent }) => independent),
     skipped: files.reduce((sum, { skipped }) => sum + skipped, 0),
-    timeUnit: describeTimeUnit(files, pass),
+    timeUnit: describeTimeUnit(files, checked),
     notes: { ...notes, remarks: [...remarks, ...notes.remarks, ...doubted] },
     evidence,
     readMs,
-    ...(violation && locateCall(files, pass, violation.violatingOperation)),
+    ...(violation && locateCall(files, checked, violation.violatingOperation)),
     details: {
       hasTimes: lastNs !== null,
       readsAppendedStrings: counter.readsAppendedStrings(violation),
@@ -99,7 +99,7 @@ function addHints(error: unknown, source: Source): unknown {
   );
 }
 
-function locateCall(files: readonly ReadFile[], { locate }: Pass, id: number) {
+function locateCall(files: readonly ReadFile[], { locate }: SourceCheck, id: number) {
   const { file, line } = locate(id);
   return {
     ...(files.length > 1 && { calledAt: `${file}:${line}` }),
@@ -111,7 +111,10 @@ function locateCall(files: readonly ReadFile[], { locate }: Pass, id: number) {
  * Returns the time unit that the user should verify: any that the reader guessed, or the default
  * if there is a violation and the test seems impossibly short, such as 1,000 operations in 5,000 ns.
  */
-function describeTimeUnit(files: readonly ReadFile[], { result, lastNs }: Pass): string | null {
+function describeTimeUnit(
+  files: readonly ReadFile[],
+  { result, lastNs }: SourceCheck,
+): string | null {
   const detected = files.find(({ times }) => times.detected !== null)?.times.detected ?? null;
   if (detected !== null || result.verdict !== 'violation' || lastNs === null) return detected;
   const isShort = lastNs < MIN_OPERATION_NS * result.operations;

@@ -14,7 +14,7 @@ import { readPart } from '../file-part.ts';
 import { EvidenceCounter } from './evidence.ts';
 import { keptFiles } from './kept-files.ts';
 import { type CheckSettings, findCriterion, SAMPLED_OPERATIONS } from './options.ts';
-import type { Pass, Source } from './source.ts';
+import type { Source, SourceCheck } from './source.ts';
 
 /** At most this many events are read from the file again to build a counterexample. */
 const MAX_REREAD_EVENTS = 400_000;
@@ -55,7 +55,7 @@ async function checkStream(
   file: string,
   stream: EventStream,
   settings: CheckSettings,
-): Promise<Pass> {
+): Promise<SourceCheck> {
   const startMs = performance.now();
   const criterion = await findCriterion(file, settings, []);
   const model = criterion.objectModel;

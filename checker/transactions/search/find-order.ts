@@ -1,7 +1,7 @@
 import { READ } from '../../history/steps.ts';
 import type { Cycle } from '../anomalies.ts';
 import type { Rules } from '../consistency.ts';
-import { hasTime, type Task } from '../decision.ts';
+import { hasTime, type TransactionCheck } from '../decision.ts';
 import {
   addProcessEdges,
   addRealTimeEdges,
@@ -38,7 +38,7 @@ type Outcome = NodeOrder | Cycle | 'refuted' | 'late';
  * @returns a cycle if there is no such order, or `'late'` if time runs out
  */
 export function findOrder(
-  task: Task,
+  task: TransactionCheck,
   { order }: Rules,
   dependencies: Dependencies,
   nodes: Int32Array,
@@ -72,14 +72,14 @@ class Search {
   maxSteps: number;
   /** Removes all edges that an attempt has added. */
   readonly reset: () => void;
-  readonly #task: Task;
+  readonly #task: TransactionCheck;
   readonly #dependencies: Dependencies;
   readonly #keys: readonly Chain[][];
   /** For each row, 1 if the transaction is assumed to commit in real-time order. */
   readonly #timed: Uint8Array;
   #relaxations = 0;
 
-  constructor(task: Task, dependencies: Dependencies, keys: readonly Chain[][]) {
+  constructor(task: TransactionCheck, dependencies: Dependencies, keys: readonly Chain[][]) {
     const { graph } = dependencies;
     const { table, kinds, rows } = task.history;
     this.#task = task;

@@ -2,7 +2,7 @@ import type { Json } from '../../history/event.ts';
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import { valueText } from '../../history/text.ts';
 import type { WrongRead } from '../anomalies.ts';
-import { hasTime, type Task } from '../decision.ts';
+import { hasTime, type TransactionCheck } from '../decision.ts';
 import type { Transactions } from '../transactions.ts';
 
 /** A value of one key, with the number of remaining operations that need it and that write it. */
@@ -90,7 +90,7 @@ export class Interleaving {
   }
 
   /** Returns an order, or why there is none, or null if the search reached a limit. */
-  search(task: Task): Int32Array | WrongRead | null {
+  search(task: TransactionCheck): Int32Array | WrongRead | null {
     const wrong = this.#findUnwritten();
     if (wrong !== null) return wrong;
     let restarts = 0;

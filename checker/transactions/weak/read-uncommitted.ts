@@ -4,7 +4,7 @@ import { READ } from '../../history/steps.ts';
 import { OK } from '../../history/table/outcomes.ts';
 import { valueText } from '../../history/text.ts';
 import type { AnomalyEvidence, Edge, WrongRead } from '../anomalies.ts';
-import { type Decision, judgeReplay, type Task } from '../decision.ts';
+import { type Decision, judgeReplay, type TransactionCheck } from '../decision.ts';
 import { Graph, WW } from '../graph/graph.ts';
 import { findComponents, findCycles } from '../graph/paths.ts';
 import { findRows, sortRows } from '../graph/rows.ts';
@@ -22,7 +22,10 @@ import { Writes } from '../versions/writes.ts';
  *
  * An info transaction counts as aborted, because reading its writes does not prove a commit.
  */
-export function decideReadUncommitted({ history, wantsExamples = false }: Task): Decision {
+export function decideReadUncommitted({
+  history,
+  wantsExamples = false,
+}: TransactionCheck): Decision {
   const { table } = history;
   const graph = new Graph(table.length, false, 0);
   const proofs: Proof[] = [];

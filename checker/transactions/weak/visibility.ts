@@ -1,7 +1,7 @@
 import { APPEND } from '../../history/steps.ts';
 import type { Cycle, Edge } from '../anomalies.ts';
 import type { Rules } from '../consistency.ts';
-import { type Decision, hasTime, judgeReplay, type Task } from '../decision.ts';
+import { type Decision, hasTime, judgeReplay, type TransactionCheck } from '../decision.ts';
 import { type Dependencies, groupByProcess } from '../graph/dependencies.ts';
 import { WW } from '../graph/graph.ts';
 import { findComponents, findCycles } from '../graph/paths.ts';
@@ -30,7 +30,7 @@ const NONE: VersionsByKey = new Map();
  * @param doubt why that is not true for all keys, or null
  */
 export function decideVisibility(
-  task: Task,
+  task: TransactionCheck,
   { reads }: Rules,
   dependencies: Dependencies,
   keys: readonly Writes[],

@@ -1,10 +1,10 @@
 import { Writable } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, it } from 'vitest';
-import type { Progress } from '../../run/phase-runner.ts';
+import type { RunProgress } from '../../run/phase-runner.ts';
 import { progressView } from './progress.ts';
 
-const PROGRESS: Progress = {
+const PROGRESS: RunProgress = {
   phase: 'faults',
   elapsedMs: 36_000,
   totalMs: 60_000,

@@ -1,7 +1,7 @@
 import cliProgress from 'cli-progress';
 import { visible } from '../../../checker/history/visible.ts';
 import { nodeName } from '../../base/network.ts';
-import type { Progress } from '../../run/phase-runner.ts';
+import type { RunProgress } from '../../run/phase-runner.ts';
 import { truncate } from './text.ts';
 
 /**
@@ -14,7 +14,7 @@ const BAR_WIDTH = 10;
 
 /** Shows how far a run has got. */
 export interface ProgressView {
-  show(progress: Progress): void;
+  show(progress: RunProgress): void;
   /** Ends the view. What is printed next starts on its own line. */
   end(): void;
 }
@@ -77,7 +77,7 @@ function lineView(output: NodeJS.WriteStream): ProgressView {
   };
 }
 
-function lineOf(progress: Progress): string {
+function lineOf(progress: RunProgress): string {
   const { phase, elapsedMs, totalMs, ok, fail, info, leader, faults, nodeNames } = progress;
   const time = `${seconds(elapsedMs)}/${seconds(totalMs)} s`;
   const name = leader && `leader ${nodeName(leader, nodeNames)}`;

@@ -68,7 +68,7 @@ export interface Sample {
 }
 
 /** A term in which entries were sent. */
-export interface Reign {
+export interface LeaderTerm {
   readonly leader: NodeId;
   readonly term: number;
   /** Its AppendEntries requests. */
@@ -83,7 +83,7 @@ const APPEND: readonly Field[] = ['term', 'prevLogIndex', 'prevLogTerm', 'entrie
 const getTerm = (message: SentMessage) => getNumber(message, 'term');
 
 /** The terms that had a leader, earliest first. Empty if no message looks like AppendEntries. */
-export function findReigns(messages: readonly SentMessage[]): readonly Reign[] {
+export function findLeaderTerms(messages: readonly SentMessage[]): readonly LeaderTerm[] {
   const withEntries = messages.filter((one) => hasField(one, 'term') && getEntries(one).length > 0);
   const { kind } = findMostCommon(withEntries, (one) => one.kind)[0] ?? {};
   // Replies may have the kind of their requests.
@@ -113,16 +113,16 @@ export function findReigns(messages: readonly SentMessage[]): readonly Reign[] {
  */
 export function learnDialect(sample: Sample): Dialect | null {
   const { messages, findNode } = sample;
-  const reigns = findReigns(messages);
-  const [first] = reigns;
-  const ballots = reigns.map((reign) => findBallots(messages, reign));
+  const leaderTerms = findLeaderTerms(messages);
+  const [first] = leaderTerms;
+  const ballots = leaderTerms.map((leaderTerm) => findBallots(messages, leaderTerm));
   const votes = findMostCommon(ballots.flat(), label);
-  const appends = reigns.flatMap((reign) => reign.appends);
+  const appends = leaderTerms.flatMap((leaderTerm) => leaderTerm.appends);
   const answers = messages.filter(
-    (one) => one.isYes && reigns.some(({ leader }) => leader === one.to),
+    (one) => one.isYes && leaderTerms.some(({ leader }) => leader === one.to),
   );
   const later = answers.filter((one) =>
-    reigns.some(({ leader, before }) => leader === one.to && !before.includes(one)),
+    leaderTerms.some(({ leader, before }) => leader === one.to && !before.includes(one)),
   );
   const [ack] = findMostCommon(later, (one) => `${one.kind} ${one.fields.success}`);
   if (first === undefined || votes.length === 0 || ack === undefined) return null;
@@ -134,8 +134,8 @@ export function learnDialect(sample: Sample): Dialect | null {
   const grants = findMostCommon(byId.length > 0 ? byId : findReplies(votes, others, null), label);
   if (grants.length === 0) return null;
   const acks = findAcks(appends, answers.filter(isLikeAck), ids);
-  const log = learnLog(sample, [first, ...reigns.slice(1)], votes);
-  const index = findIndex(reigns, acks);
+  const log = learnLog(sample, [first, ...leaderTerms.slice(1)], votes);
+  const index = findIndex(leaderTerms, acks);
   const toReply = (replies: readonly SentMessage[], own: Omit<ReplyForm, 'form'>) => {
     return { form: new Form(replies, ['term'], findNode), ...own };
   };
@@ -148,7 +148,7 @@ export function learnDialect(sample: Sample): Dialect | null {
     append: new Form(appends, APPEND, findNode, isShared(kinds[1]) ? 'prevLogIndex' : 'term'),
     ack: log && acks.length > 0 && (ids || index) ? toReply(acks, { ids, index }) : null,
     log,
-    harmless: [findPreVotes(reigns, ballots), findHeartbeats(sample, first)]
+    harmless: [findPreVotes(leaderTerms, ballots), findHeartbeats(sample, first)]
       .filter((examples) => examples.length > 0)
       .map((examples) => new Form(examples, VOTE, findNode)),
     unelectedTerm: ballots[0]?.length === 0 ? first.term : null,
@@ -156,12 +156,15 @@ export function learnDialect(sample: Sample): Dialect | null {
 }
 
 /** The last request for a vote that a leader sent to each node before it led. */
-function findBallots(messages: readonly SentMessage[], reign: Reign): readonly SentMessage[] {
+function findBallots(
+  messages: readonly SentMessage[],
+  leaderTerm: LeaderTerm,
+): readonly SentMessage[] {
   const kinds = new Set(messages.filter(isAsking).map(({ kind }) => kind));
-  const requests = reign.before.filter(
+  const requests = leaderTerm.before.filter(
     (one) =>
-      one.from === reign.leader &&
-      getTerm(one) === reign.term &&
+      one.from === leaderTerm.leader &&
+      getTerm(one) === leaderTerm.term &&
       kinds.has(one.kind) &&
       !one.isYes &&
       (isAsking(one) || !APPEND.slice(1).some((field) => hasField(one, field))),
@@ -176,10 +179,10 @@ export function isAsking(message: SentMessage): boolean {
 
 /** What each winner had asked all voters just before it asked for their votes. */
 function findPreVotes(
-  reigns: readonly Reign[],
+  leaderTerms: readonly LeaderTerm[],
   ballots: readonly (readonly SentMessage[])[],
 ): readonly SentMessage[] {
-  const found = reigns.flatMap(({ before }, i) =>
+  const found = leaderTerms.flatMap(({ before }, i) =>
     (ballots[i] ?? []).map((ballot) => {
       const last = before
         .slice(0, before.indexOf(ballot))
@@ -195,7 +198,7 @@ function findPreVotes(
 }
 
 /** What the leader keeps sending while nothing happens, if that is only numbers and flags. */
-function findHeartbeats(sample: Sample, { leader, appends }: Reign): readonly SentMessage[] {
+function findHeartbeats(sample: Sample, { leader, appends }: LeaderTerm): readonly SentMessage[] {
   const others = findRest(sample).filter(
     (one) => one.from === leader && hasField(one, 'term') && !appends.includes(one),
   );
@@ -221,7 +224,7 @@ export function findRest({ messages, calmLength }: Sample): readonly SentMessage
  */
 function learnLog(
   sample: Sample,
-  [first, ...later]: readonly [Reign, ...Reign[]],
+  [first, ...later]: readonly [LeaderTerm, ...LeaderTerm[]],
   votes: readonly SentMessage[],
 ): LogDialect | null {
   const calm = new Set(sample.messages.slice(0, sample.calmLength));
@@ -229,7 +232,7 @@ function learnLog(
   const ends = appends.map(getLastIndex);
   // Some heartbeats name entry 0, whatever the log has.
   const withEntries = [first, ...later]
-    .flatMap((reign) => reign.appends)
+    .flatMap((leaderTerm) => leaderTerm.appends)
     .filter((one) => getEntries(one).length > 0);
   const starts = withEntries.map((one) => getNumber(one, 'prevLogIndex'));
   const emptyIndex = Math.min(...starts);
@@ -258,8 +261,11 @@ function learnLog(
 }
 
 /** The property of the replies that follows the ends of the requests, whatever its name. */
-function findIndex(reigns: readonly Reign[], acks: readonly SentMessage[]): IndexPath | null {
-  const terms = reigns.map(({ leader, term, appends }) => {
+function findIndex(
+  leaderTerms: readonly LeaderTerm[],
+  acks: readonly SentMessage[],
+): IndexPath | null {
+  const terms = leaderTerms.map(({ leader, term, appends }) => {
     const ends = appends.map(getLastIndex);
     const isOwn = (one: SentMessage) => one.to === leader && (one.fields.term ?? term) === term;
     return { ends, top: Math.max(...ends), replies: acks.filter(isOwn) };

@@ -1,7 +1,7 @@
 import { listDecidableRules, MESSAGE_RULES } from '../rules.ts';
 import {
   type Dialect,
-  findReigns,
+  findLeaderTerms,
   findRest,
   isAsking,
   learnDialect,
@@ -116,7 +116,7 @@ function explainLimit(dialect: Dialect | null): string {
  * @returns the property that distinguishes them, if there is one; null for one group
  */
 function findGroups(sample: Sample): { readonly path: string | null } | null {
-  const [first] = findReigns(sample.messages);
+  const [first] = findLeaderTerms(sample.messages);
   const rest = findRest(sample).filter((one) => hasField(one, 'leaderCommit') && !one.isYes);
   const beats = rest.filter(
     (one) => hasField(one, 'prevLogIndex') || one.kind === first?.appends[0]?.kind,

@@ -1,13 +1,13 @@
 import { plural } from '../../../checker/plural.ts';
 import { NS_PER_MS } from '../../base/time.ts';
-import type { Cluster, NodeId, Order, OrderReply } from '../../contract/system.ts';
+import type { AdminCommand, AdminCommandReply, Cluster, NodeId } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import type { StopSignal } from '../wait.ts';
 
 /** An order for one node. */
 export interface NodeOrder {
   readonly node: NodeId;
-  readonly order: Order;
+  readonly order: AdminCommand;
 }
 
 /** A state of the cluster that an operator tries to reach. */
@@ -64,7 +64,7 @@ export class Attempt {
     return this.#accepted > 0;
   }
 
-  count(reply: OrderReply | null): void {
+  count(reply: AdminCommandReply | null): void {
     if (reply?.ok === true) this.#accepted += 1;
     else {
       const { error } = reply ?? {};

@@ -1,5 +1,5 @@
 import { listReplicas, type WithRoles } from '../../base/roles.ts';
-import type { Cluster, Members, NodeId, NodeStatus, Order } from '../../contract/system.ts';
+import type { AdminCommand, Cluster, Members, NodeId, NodeStatus } from '../../contract/system.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
 import { type Attempt, type Deadline, type Goal, Operator } from './operator.ts';
 import { Overlaps } from './overlaps.ts';
@@ -137,7 +137,7 @@ function readStableConfiguration({ configuration }: NodeStatus): Members | null 
 export function nextChange(
   { voters, learners }: Pick<Members, 'voters' | 'learners'>,
   wanted: readonly NodeId[],
-): Order | null {
+): AdminCommand | null {
   const coming = wanted.filter((node) => !voters.includes(node));
   const leaving = voters.filter((node) => !wanted.includes(node));
   const unready = coming.find((node) => !learners.includes(node));

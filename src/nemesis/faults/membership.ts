@@ -118,12 +118,12 @@ function areOut(nodes: readonly NodeId[], configuration: Members): boolean {
 /** Why these nodes cannot all be removed; null if they can. */
 function problem({ target }: BodyOf<MembershipFault>, nodes: readonly NodeId[]): string | null {
   const most = maxRemoved(nodes.length);
-  const count = leaving(target, nodes);
+  const count = countRemovedNodes(target, nodes);
   if (count <= most) return null;
   return `it removes ${count} of ${nodes.length} nodes, but a majority must stay. Remove at most ${most}.`;
 }
 
-function leaving(target: Target, nodes: readonly NodeId[]): number {
+function countRemovedNodes(target: Target, nodes: readonly NodeId[]): number {
   if (target === 'all') return nodes.length;
   return typeof target === 'string' || 'node' in target ? 1 : target.nodes.length;
 }

@@ -1,11 +1,11 @@
 import { NS_PER_MS } from '../../base/time.ts';
 import type {
+  AdminCommand,
   DiskProblem,
   Link,
   Loss,
   NodeId,
   NodeStatus,
-  Order,
   Skew,
 } from '../../contract/system.ts';
 import { TraceMemory } from '../../invariants/write-trace.ts';
@@ -100,7 +100,7 @@ export class FlawedCluster extends SimCluster {
   }
 
   /** Gives an order that is carried out, whatever the flaws are. */
-  orderAnyway(id: NodeId, order: Order): ReturnType<SimCluster['order']> {
+  orderAnyway(id: NodeId, order: AdminCommand): ReturnType<SimCluster['order']> {
     return super.order(id, order);
   }
 
@@ -196,7 +196,7 @@ export class FlawedCluster extends SimCluster {
     if (!this.#flaws.ignoresSkew) await super.skew(id, skew);
   }
 
-  override async order(id: NodeId, order: Order): ReturnType<SimCluster['order']> {
+  override async order(id: NodeId, order: AdminCommand): ReturnType<SimCluster['order']> {
     this.#call(`order ${id} ${JSON.stringify(order)}`);
     const { orders } = this.#flaws;
     if (orders === 'unanswered') return null;

@@ -11,7 +11,7 @@ const SILENCE_MS = 100;
 /** Observing real nodes takes time, and must leave them most of it. */
 const PAUSE_FACTOR = 10;
 /** When a scout sets out, in ms after a change of the leader. */
-const CHASES_MS = [0, 50, 200, 500, 1000, 1500];
+const PROBE_DELAYS_MS = [0, 50, 200, 500, 1000, 1500];
 
 /**
  * Clients that wait for a change of the leader. A stale read may be possible for only a few
@@ -20,7 +20,7 @@ const CHASES_MS = [0, 50, 200, 500, 1000, 1500];
 export class Scouts {
   readonly #clients: readonly Client[];
   readonly #context: ClientContext;
-  readonly #errands = new Map<Client, Promise<unknown>>();
+  readonly #probesInProgress = new Map<Client, Promise<unknown>>();
 
   /** @param clients all of them. The scenario says which are scouts */
   constructor(clients: readonly Client[], context: ClientContext) {
@@ -41,13 +41,13 @@ export class Scouts {
       const leader = hasScouts ? (await Snapshot.of(cluster)).leader : null;
       if (last && leader && (leader.term ?? 0) > (last.term ?? 0)) {
         this.#readLastWrite(leader.node);
-        change = { old: last.node, dueMs: CHASES_MS.map((ms) => nowMs() + ms) };
+        change = { old: last.node, dueMs: PROBE_DELAYS_MS.map((ms) => nowMs() + ms) };
         last = leader;
       }
       last ??= leader;
       if (last && last.node !== change.old && nowMs() >= (change.dueMs[0] ?? Infinity)) {
         change.dueMs.shift();
-        this.#chase(last.node, change.old);
+        this.#probeOldLeader(last.node, change.old);
       }
       if (recorder.counts.ok > answers.count) {
         // Between two faults, the store may serve too briefly for the other clients to read.
@@ -58,7 +58,7 @@ export class Scouts {
       const pauseMs = Math.min(POLL_MS.calm * PAUSE_FACTOR, PAUSE_FACTOR * (nowMs() - askedMs));
       await cluster.clock.sleep(Math.max(isAlert ? POLL_MS.alert : POLL_MS.calm, pauseMs));
     }
-    await Promise.all(this.#errands.values());
+    await Promise.all(this.#probesInProgress.values());
   }
 
   /** A new leader may not know yet that the last write of the old one is committed. */
@@ -71,7 +71,7 @@ export class Scouts {
   }
 
   /** Writes at the new leader, and then reads the same key at the old one. */
-  #chase(leader: NodeId, old: NodeId): void {
+  #probeOldLeader(leader: NodeId, old: NodeId): void {
     this.#send([leader, old], async (scout) => this.#read(scout, old, await scout.visit(leader)));
   }
 
@@ -81,18 +81,18 @@ export class Scouts {
   }
 
   /** Does nothing if no scout is free, or if clients must not use these nodes. */
-  #send(nodes: readonly NodeId[], errand: (scout: Client) => Promise<void>): void {
+  #send(nodes: readonly NodeId[], probe: (scout: Client) => Promise<void>): void {
     const { steering } = this.#context;
     const allowed = listNodesWithClients(this.#context, nodes).filter(
       (node) => steering.nodeFor(0, node) !== null,
     );
     const scout = this.#clients
       .slice(steering.workers)
-      .find((one) => !one.isBusy && !this.#errands.has(one));
+      .find((one) => !one.isBusy && !this.#probesInProgress.has(one));
     if (scout === undefined || allowed.length < nodes.length) return;
-    const done = errand(scout).then(() => this.#errands.delete(scout));
-    // An errand that fails stays in the list, so `run` throws its error.
+    const done = probe(scout).then(() => this.#probesInProgress.delete(scout));
+    // A probe that fails stays in the list, so `run` throws its error.
     done.catch(() => {});
-    this.#errands.set(scout, done);
+    this.#probesInProgress.set(scout, done);
   }
 }

@@ -119,7 +119,12 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
     return null;
   }
 
-  /** @param like the failure after whose moment the trial runs may end */
+  /**
+   * Returns the first proposal that fails in the same way.
+   *
+   * @param like an earlier failure. A trial may end soon after the moment at which that one
+   * happened
+   */
   async function findFirst(
     proposals: readonly WholeScenario[],
     like: FailedRun,

@@ -1,6 +1,6 @@
 import { UsageError } from '../../base/errors.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
-import type { Progress } from '../phase-runner.ts';
+import type { RunProgress } from '../phase-runner.ts';
 import type { PlannedRun } from '../plan/plan.ts';
 import { clusterOptionsOf, findOwnOperations, recordRun } from '../record-run.ts';
 import type { VerdictFile } from '../records/results.ts';
@@ -28,7 +28,7 @@ export async function simulate(
   const options = { ...clusterOptionsOf(config, scenario), runId };
   const { cluster, checkTraces } = system.makeClusterInMemory(options);
   const end = new Stop(stop);
-  const onProgress = ({ elapsedMs, totalMs }: Progress) => {
+  const onProgress = ({ elapsedMs, totalMs }: RunProgress) => {
     if (elapsedMs >= untilMs + totalMs - config.durationMs) end.set();
   };
   const orders = { system, config, scenario, stop: end, onProgress };

@@ -10,6 +10,8 @@ import { listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { ClientFactory } from '../../contract/client-factory.ts';
 import type {
+  AdminCommand,
+  AdminCommandReply,
   ClientTraffic,
   Cluster,
   ClusterConfig,
@@ -18,8 +20,6 @@ import type {
   NodeDisk,
   NodeId,
   Observation,
-  Order,
-  OrderReply,
   Skew,
 } from '../../contract/system.ts';
 import type { ComposeProject } from './compose-project.ts';
@@ -263,7 +263,7 @@ export class ComposeCluster implements Cluster {
     await this.#restarts?.waitForAll(stop);
   }
 
-  async order(node: NodeId, order: Order): Promise<OrderReply | null> {
+  async order(node: NodeId, order: AdminCommand): Promise<AdminCommandReply | null> {
     return await this.#requireRunning().observer.order(node, order);
   }
 

@@ -10,6 +10,8 @@ import { RealClock } from '../../base/real-clock.ts';
 import { hasClients } from '../../base/roles.ts';
 import type { ClientFactory, NodeAddress } from '../../contract/client-factory.ts';
 import type {
+  AdminCommand,
+  AdminCommandReply,
   ClientHost,
   ClientTraffic,
   Cluster,
@@ -18,8 +20,6 @@ import type {
   Link,
   NodeId,
   Observation,
-  Order,
-  OrderReply,
 } from '../../contract/system.ts';
 import { Observer } from '../remote/observer.ts';
 import { Kubectl } from './api/kubectl.ts';
@@ -197,7 +197,7 @@ export class KubernetesCluster implements Cluster {
     return Promise.all([...this.#pods.values()].map((pod) => pod.inspect()));
   }
 
-  order(node: NodeId, order: Order): Promise<OrderReply | null> {
+  order(node: NodeId, order: AdminCommand): Promise<AdminCommandReply | null> {
     return this.#observer.order(node, order);
   }
 

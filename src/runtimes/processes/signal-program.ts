@@ -22,10 +22,11 @@ export function signalProgram(group: number, dataFolder: string, name: NodeJS.Si
 /** Finds processes in sessions of their own, too. Only Linux shows them. */
 function processesWith(dataFolder: string): number[] {
   const variable = Buffer.from(`${DATA_VARIABLE}=${dataFolder}\0`);
-  return readableIn('/proc').filter((id) => readEnvironment(id)?.includes(variable));
+  return listProcessIds('/proc').filter((id) => readEnvironment(id)?.includes(variable));
 }
 
-function readableIn(folder: string): number[] {
+/** The numeric entries of a folder such as `/proc`; none if it cannot be read. */
+function listProcessIds(folder: string): number[] {
   try {
     return readdirSync(folder).map(Number).filter(Number.isInteger);
   } catch {

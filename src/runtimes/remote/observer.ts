@@ -4,7 +4,13 @@ import type { OfferedRequests } from '../../base/offered-requests.ts';
 import { getPort, listReplicas, PROXY, type WithRoles } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { ClientFactory, NodeAddress, NodeReport } from '../../contract/client-factory.ts';
-import type { NodeId, NodeStatus, Observation, Order, OrderReply } from '../../contract/system.ts';
+import type {
+  AdminCommand,
+  AdminCommandReply,
+  NodeId,
+  NodeStatus,
+  Observation,
+} from '../../contract/system.ts';
 
 /** A node is silent if its process exists, but is paused or has not opened its port. */
 export type NodeState = 'down' | 'silent' | 'listening';
@@ -123,7 +129,7 @@ export class Observer {
   }
 
   /** As `Cluster.order`. A paused node gets none, because it would execute it when it resumes. */
-  async order(node: NodeId, order: Order): Promise<OrderReply | null> {
+  async order(node: NodeId, order: AdminCommand): Promise<AdminCommandReply | null> {
     const { probe, clients, control } = this.#options;
     const find = (each: NodeId) =>
       probe.getState(each) === 'listening' ? control.get(each) : undefined;

@@ -42,7 +42,7 @@ interface Stream extends Faults {
 }
 
 /** One direction of a link. */
-interface Way {
+interface LinkDirection {
   readonly name: string;
   /** The connection without a name, which most messages use. */
   readonly main: Stream;
@@ -73,7 +73,7 @@ export class SimNetwork {
   readonly #random: Random;
   readonly #latencyMs: number;
   /** By sender, then by receiver. */
-  readonly #ways = new Map<Endpoint, Map<Endpoint, Record<Carried, Way>>>();
+  readonly #directions = new Map<Endpoint, Map<Endpoint, Record<Carried, LinkDirection>>>();
 
   /** @param latencyMs how much longer each message takes than in a local network */
   constructor(scheduler: Scheduler, random: Random, latencyMs = 0) {
@@ -90,13 +90,13 @@ export class SimNetwork {
     deliver: () => void,
     type = '',
   ): void {
-    const way = this.#way(from, to, carries);
-    const stream = way.main;
+    const direction = this.#getDirection(from, to, carries);
+    const stream = direction.main;
     const draw = drawsOf(stream);
     const { dropPercent, duplicatePercent, reorderMs } = stream.loss ?? NO_LOSS;
     const fate = draw(10_000);
     if (fate < LOST_PER_10K + 100 * dropPercent) return;
-    if (this.#keepWaiting(way, stream, type, deliver)) return;
+    if (this.#keepWaiting(direction, stream, type, deliver)) return;
     const isTwice = fate >= 10_000 - TWICE_PER_10K - 100 * duplicatePercent;
     this.#deliver(stream, draw, draw(1000 * reorderMs + 1), deliver);
     if (isTwice) this.#deliverAgain(stream, draw, deliver);
@@ -104,7 +104,7 @@ export class SimNetwork {
 
   /** Sends data on a client's connection. It is lost only if the link is blocked. */
   send(from: Endpoint, to: Endpoint, carries: Carried, deliver: () => void): void {
-    const stream = this.#way(from, to, carries).main;
+    const stream = this.#getDirection(from, to, carries).main;
     const draw = drawsOf(stream);
     if (draw(10_000) >= RESENT_PER_10K) return this.#deliver(stream, draw, 0, deliver);
     const laterUs = RESENT_US.from + draw(RESENT_US.to - RESENT_US.from);
@@ -127,12 +127,12 @@ export class SimNetwork {
     deliver: () => void,
     type = '',
   ): void {
-    const way = this.#way(from, to, carries);
-    const stream = connection === '' ? way.main : this.#connection(way, connection);
+    const direction = this.#getDirection(from, to, carries);
+    const stream = connection === '' ? direction.main : this.#connection(direction, connection);
     const draw = drawsOf(stream);
     const { dropPercent, duplicatePercent, reorderMs } = stream.loss ?? NO_LOSS;
     const fate = draw(10_000);
-    if (fate < 100 * dropPercent || this.#keepWaiting(way, stream, type, deliver)) return;
+    if (fate < 100 * dropPercent || this.#keepWaiting(direction, stream, type, deliver)) return;
     this.#deliver(stream, draw, draw(1000 * reorderMs + 1), deliver, reorderMs === 0);
     if (fate >= 10_000 - 100 * duplicatePercent) {
       this.#deliverAgain(stream, draw, deliver);
@@ -140,7 +140,7 @@ export class SimNetwork {
   }
 
   block(links: readonly Link[]): void {
-    for (const way of this.#findWays(links)) way.isBlocked = true;
+    for (const direction of this.#findDirections(links)) direction.isBlocked = true;
     for (const stream of this.#of(links)) {
       stream.healing.block?.cancel();
       stream.isBlocked = true;
@@ -149,7 +149,7 @@ export class SimNetwork {
 
   /** @param jitterMs each stream heals after a random part of this time */
   unblock(links: readonly Link[], jitterMs = 0): void {
-    for (const way of this.#findWays(links)) way.isBlocked = false;
+    for (const direction of this.#findDirections(links)) direction.isBlocked = false;
     for (const stream of this.#of(links)) {
       this.#end(stream, 'block', jitterMs, () => {
         stream.isBlocked = false;
@@ -162,7 +162,7 @@ export class SimNetwork {
   }
 
   hold(links: readonly Link[]): void {
-    for (const way of this.#findWays(links)) way.isHeld = true;
+    for (const direction of this.#findDirections(links)) direction.isHeld = true;
     for (const stream of this.#of(links)) {
       stream.healing.hold?.cancel();
       stream.held ??= [];
@@ -175,7 +175,7 @@ export class SimNetwork {
    * @param jitterMs as for `unblock`
    */
   release(links: readonly Link[], jitterMs = 0): void {
-    for (const way of this.#findWays(links)) way.isHeld = false;
+    for (const direction of this.#findDirections(links)) direction.isHeld = false;
     for (const stream of this.#of(links)) {
       this.#end(stream, 'hold', jitterMs, () => this.#release(stream));
     }
@@ -183,25 +183,30 @@ export class SimNetwork {
 
   /** Holds back the messages of one type, and lets all others pass. */
   holdType(links: readonly Link[], type: string): void {
-    for (const { waiting } of this.#findWays(links)) waiting.set(type, waiting.get(type) ?? []);
+    for (const { waiting } of this.#findDirections(links))
+      waiting.set(type, waiting.get(type) ?? []);
   }
 
   /** @param jitterMs the held messages of each link go on after a random part of this time */
   releaseType(links: readonly Link[], type: string, jitterMs = 0): void {
-    for (const way of this.#findWays(links)) this.#sendWaiting(way, type, jitterMs);
+    for (const direction of this.#findDirections(links))
+      this.#sendWaiting(direction, type, jitterMs);
   }
 
   /** How many messages of this type were held on these links since the start. */
   countHeld(links: readonly Link[], type: string): number {
-    return this.#findWays(links).reduce((sum, { waited }) => sum + (waited.get(type) ?? 0), 0);
+    return this.#findDirections(links).reduce(
+      (sum, { waited }) => sum + (waited.get(type) ?? 0),
+      0,
+    );
   }
 
   /** A node has lost its connection to one that died. It keeps its messages until it has a new one. */
   reconnect(from: Endpoint, to: Endpoint, afterMs: number): void {
-    for (const way of this.#findWays([{ from, to, carries: 'both' }])) {
-      if (way.waiting.has(RECONNECTING)) continue;
-      way.waiting.set(RECONNECTING, []);
-      this.#scheduler.after(NS_PER_MS * afterMs, () => this.#sendWaiting(way, RECONNECTING));
+    for (const direction of this.#findDirections([{ from, to, carries: 'both' }])) {
+      if (direction.waiting.has(RECONNECTING)) continue;
+      direction.waiting.set(RECONNECTING, []);
+      this.#scheduler.after(NS_PER_MS * afterMs, () => this.#sendWaiting(direction, RECONNECTING));
     }
   }
 
@@ -210,8 +215,10 @@ export class SimNetwork {
   }
 
   heal(): void {
-    for (const way of [...this.#ways.values()].flatMap((byReceiver) => [...byReceiver.values()])) {
-      for (const each of [way.requests, way.replies]) {
+    for (const direction of [...this.#directions.values()].flatMap((byReceiver) => [
+      ...byReceiver.values(),
+    ])) {
+      for (const each of [direction.requests, direction.replies]) {
         Object.assign(each, { isBlocked: false, isHeld: false });
         for (const stream of streamsIn(each)) {
           Object.assign(stream, { isBlocked: false, latencyMs: 0, jitterMs: 0, loss: null });
@@ -223,27 +230,32 @@ export class SimNetwork {
   }
 
   /** @returns whether the message has to wait. It then meets the faults of the time when it goes on */
-  #keepWaiting(way: Way, stream: Stream, type: string, deliver: () => void): boolean {
-    if (way.waiting.size === 0 || stream.isBlocked) return false;
-    const key = way.waiting.has(type) ? type : RECONNECTING;
-    const waiting = way.waiting.get(key);
+  #keepWaiting(
+    direction: LinkDirection,
+    stream: Stream,
+    type: string,
+    deliver: () => void,
+  ): boolean {
+    if (direction.waiting.size === 0 || stream.isBlocked) return false;
+    const key = direction.waiting.has(type) ? type : RECONNECTING;
+    const waiting = direction.waiting.get(key);
     if (waiting === undefined) return false;
-    way.waited.set(key, (way.waited.get(key) ?? 0) + 1);
+    direction.waited.set(key, (direction.waited.get(key) ?? 0) + 1);
     waiting.push(() => {
-      if (this.#keepWaiting(way, stream, type, deliver)) return;
+      if (this.#keepWaiting(direction, stream, type, deliver)) return;
       this.#deliver(stream, drawsOf(stream), 0, deliver, true);
     });
     return true;
   }
 
-  #sendWaiting(way: Way, key: string | symbol, jitterMs = 0): void {
-    const waiting = way.waiting.get(key) ?? [];
-    way.waiting.delete(key);
+  #sendWaiting(direction: LinkDirection, key: string | symbol, jitterMs = 0): void {
+    const waiting = direction.waiting.get(key) ?? [];
+    direction.waiting.delete(key);
     const sendAll = () => {
       for (const send of waiting) send();
     };
     if (jitterMs === 0) sendAll();
-    else this.#scheduler.after(1000 * drawsOf(way.main)(1000 * jitterMs + 1), sendAll);
+    else this.#scheduler.after(1000 * drawsOf(direction.main)(1000 * jitterMs + 1), sendAll);
   }
 
   /** @param isOrdered whether no later message may arrive first */
@@ -298,43 +310,43 @@ export class SimNetwork {
   }
 
   #of(links: readonly Link[]): Stream[] {
-    return this.#findWays(links).flatMap(streamsIn);
+    return this.#findDirections(links).flatMap(streamsIn);
   }
 
-  #findWays(links: readonly Link[]): Way[] {
+  #findDirections(links: readonly Link[]): LinkDirection[] {
     return links.flatMap(({ from, to, carries }) => {
       const parts = carries === 'both' ? (['requests', 'replies'] as const) : [carries];
-      return parts.map((part) => this.#way(from, to, part));
+      return parts.map((part) => this.#getDirection(from, to, part));
     });
   }
 
-  #way(from: Endpoint, to: Endpoint, carries: Carried): Way {
-    const known = this.#ways.get(from)?.get(to);
+  #getDirection(from: Endpoint, to: Endpoint, carries: Carried): LinkDirection {
+    const known = this.#directions.get(from)?.get(to);
     if (known !== undefined) return known[carries];
     const link = {
-      requests: this.#makeWay(`${from}>${to} requests`),
-      replies: this.#makeWay(`${from}>${to} replies`),
+      requests: this.#makeDirection(`${from}>${to} requests`),
+      replies: this.#makeDirection(`${from}>${to} replies`),
     };
-    const byReceiver = this.#ways.get(from) ?? new Map();
-    this.#ways.set(from, byReceiver.set(to, link));
+    const byReceiver = this.#directions.get(from) ?? new Map();
+    this.#directions.set(from, byReceiver.set(to, link));
     return link[carries];
   }
 
-  #makeWay(name: string): Way {
+  #makeDirection(name: string): LinkDirection {
     const main = this.#makeStream(name);
     const lists = { others: new Map(), waiting: new Map(), waited: new Map() };
     return { name, main, ...lists, isBlocked: false, isHeld: false };
   }
 
   /** A new connection meets the faults that are in force. */
-  #connection(way: Way, name: string): Stream {
-    const known = way.others.get(name);
+  #connection(direction: LinkDirection, name: string): Stream {
+    const known = direction.others.get(name);
     if (known !== undefined) return known;
-    const { latencyMs, jitterMs, loss } = way.main;
-    const stream = this.#makeStream(`${way.name} ${name}`);
-    const held = way.isHeld ? [] : null;
-    Object.assign(stream, { latencyMs, jitterMs, loss, held, isBlocked: way.isBlocked });
-    way.others.set(name, stream);
+    const { latencyMs, jitterMs, loss } = direction.main;
+    const stream = this.#makeStream(`${direction.name} ${name}`);
+    const held = direction.isHeld ? [] : null;
+    Object.assign(stream, { latencyMs, jitterMs, loss, held, isBlocked: direction.isBlocked });
+    direction.others.set(name, stream);
     return stream;
   }
 
@@ -345,7 +357,7 @@ export class SimNetwork {
   }
 }
 
-function streamsIn({ main, others }: Way): Stream[] {
+function streamsIn({ main, others }: LinkDirection): Stream[] {
   return others.size === 0 ? [main] : [main, ...others.values()];
 }
 

@@ -6,12 +6,12 @@ import { clientHostOf, type NodeId } from '../../base/network.ts';
 import { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type {
+  AdminCommand,
+  AdminCommandReply,
   Cluster,
   ClusterConfig,
   NodeDisk,
   Observation,
-  Order,
-  OrderReply,
   RepeatedRequest,
   Session,
   SessionOptions,
@@ -302,7 +302,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   }
 
   /** Asks the node that shall lead, because the programs need not know more than who leads. */
-  async order(_: NodeId, order: Order): Promise<OrderReply | null> {
+  async order(_: NodeId, order: AdminCommand): Promise<AdminCommandReply | null> {
     if (order.type !== 'transfer' || order.to === null) {
       return { ok: false, error: 'these nodes cannot do it' };
     }

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../base/network.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { MESSAGE_RULES } from '../../invariants/rules.ts';
-import { findReigns, isAsking } from '../../invariants/sources/dialect.ts';
+import { findLeaderTerms, isAsking } from '../../invariants/sources/dialect.ts';
 import type { NodeFinder, SentMessage } from '../../invariants/sources/form.ts';
 import {
   getEntries,
@@ -90,7 +90,7 @@ export class RaftProbe implements ProgramWatch {
       return false;
     };
     const messages = read();
-    const [first] = findReigns(messages);
+    const [first] = findLeaderTerms(messages);
     // If a field has another name, the messages of two terms help to find it.
     const leader = first?.leader ?? messages.findLast((one) => getEntries(one).length > 0)?.from;
     const isAppend = ({ kind, isYes }: SentMessage) => kind === first?.appends[0]?.kind && !isYes;

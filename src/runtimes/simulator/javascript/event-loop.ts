@@ -4,7 +4,7 @@ import type { DiskAnswer, DiskCall } from '../disk/disk-call.ts';
 import type { ProgramHost } from '../thread/program-host.ts';
 
 /** A callback that waits for its turn. */
-export interface Task {
+export interface LoopTask {
   /** Null after it has run, or was cancelled. */
   action: (() => void) | null;
   /** Whether it keeps the program from ending. */
@@ -15,7 +15,7 @@ export interface Task {
 interface Alarm {
   readonly dueNs: number;
   readonly sequence: number;
-  readonly task: Task;
+  readonly task: LoopTask;
 }
 
 /** Who reads standard input. */
@@ -44,7 +44,7 @@ export class EventLoop {
     [],
     (a, b) => a.dueNs - b.dueNs || a.sequence - b.sequence,
   );
-  #immediates: Task[] = [];
+  #immediates: LoopTask[] = [];
   /** What to do with the answer of each disk call in progress, by its ticket. */
   readonly #diskCalls = new Map<number, (answer: DiskAnswer) => void>();
   #sequence = 0;
@@ -66,25 +66,25 @@ export class EventLoop {
     });
   }
 
-  setTimer(delayMs: number, action: () => void): Task {
+  setTimer(delayMs: number, action: () => void): LoopTask {
     const task = this.#createTask(action);
     const dueNs = this.#host.clock.monotonicNs() + delayMs * NS_PER_MS;
     this.#alarms.push({ dueNs, sequence: ++this.#sequence, task });
     return task;
   }
 
-  setImmediate(action: () => void): Task {
+  setImmediate(action: () => void): LoopTask {
     const task = this.#createTask(action);
     this.#immediates.push(task);
     return task;
   }
 
-  cancel(task: Task): void {
+  cancel(task: LoopTask): void {
     this.setRef(task, false);
     task.action = null;
   }
 
-  setRef(task: Task, hasRef: boolean): void {
+  setRef(task: LoopTask, hasRef: boolean): void {
     if (task.action === null || task.hasRef === hasRef) return;
     task.hasRef = hasRef;
     this.#refs += hasRef ? 1 : -1;
@@ -175,12 +175,12 @@ export class EventLoop {
     return this.#alarms.peek();
   }
 
-  #createTask(action: () => void): Task {
+  #createTask(action: () => void): LoopTask {
     this.#refs += 1;
     return { action: this.bind(action), hasRef: true };
   }
 
-  #take(task: Task): (() => void)[] {
+  #take(task: LoopTask): (() => void)[] {
     const { action } = task;
     this.cancel(task);
     return action === null ? [] : [action];

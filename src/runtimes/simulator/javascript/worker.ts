@@ -57,8 +57,8 @@ function startNext(): void {
   if (!objects.restore()) process.exit();
   host?.end({ kind: 'stopped' });
   host = new ProgramHost(shared);
-  if (host.order.kind !== 'start') return;
-  run = new ScriptRun(host, script, host.order.program, objects);
+  if (host.instruction.kind !== 'start') return;
+  run = new ScriptRun(host, script, host.instruction.program, objects);
   run.start(() => {
     compiled ??= new vm.Script(script.code, { filename: BUNDLE_NAME, lineOffset: -1 });
     return compiled.runInThisContext() as Main;

@@ -29,8 +29,8 @@ export interface Completion extends DiskAnswer {
 /** The ticket of a disk call for which the program waits. */
 export const BLOCKING = 0;
 
-/** An order from the simulator to a node's thread. */
-export type Order =
+/** An instruction from the simulator to a node's thread. */
+export type Instruction =
   | { readonly kind: 'start'; readonly program: ProgramStart }
   | { readonly kind: 'continue'; readonly answer: Completion | null }
   | { readonly kind: 'stop' };
@@ -48,9 +48,9 @@ export type Request =
   | { readonly kind: 'disk'; readonly call: DiskCall; readonly ticket: number }
   /** Makes room for more output. The program continues at once. */
   | { readonly kind: 'flush' }
-  /** The next order is `stop`. */
+  /** The next instruction is `stop`. */
   | { readonly kind: 'ended'; readonly exit: ProgramExit }
-  /** The program was stopped, as ordered. */
+  /** The program was stopped, as instructed. */
   | { readonly kind: 'stopped' };
 
 /** The fields at the beginning of each message. */
@@ -66,36 +66,36 @@ const WAKES_ON_INPUT = 4;
 const TEXT_BYTES = 6;
 const TICKET = 15;
 
-const ORDERS = { start: 0, continue: 1, 'continue with an answer': 2, stop: 3 } as const;
+const INSTRUCTIONS = { start: 0, continue: 1, 'continue with an answer': 2, stop: 3 } as const;
 const REQUESTS = { wait: 0, disk: 1, flush: 2, ended: 3, stopped: 4 } as const;
 
-export function writeOrder(
+export function writeInstruction(
   memory: SharedMemory,
-  order: Order,
+  instruction: Instruction,
   clocks: Clocks,
   inputBytes: number,
 ): void {
   const { numbers } = memory;
-  numbers[KIND] = ORDERS[order.kind];
+  numbers[KIND] = INSTRUCTIONS[instruction.kind];
   numbers[NOW] = clocks.nowNs;
   numbers[STREAM_BYTES] = inputBytes;
   numbers[MONOTONIC] = clocks.monotonicNs;
   numbers[RATE] = clocks.rate;
   numbers[WALL_MINUS_MONOTONIC] = clocks.wallMinusMonotonicMs;
-  if (order.kind === 'start') writeText(memory, JSON.stringify(order.program));
-  if (order.kind !== 'continue' || order.answer === null) return;
-  numbers[KIND] = ORDERS['continue with an answer'];
-  numbers[TICKET] = order.answer.ticket;
-  writeAnswer(memory, order.answer);
+  if (instruction.kind === 'start') writeText(memory, JSON.stringify(instruction.program));
+  if (instruction.kind !== 'continue' || instruction.answer === null) return;
+  numbers[KIND] = INSTRUCTIONS['continue with an answer'];
+  numbers[TICKET] = instruction.answer.ticket;
+  writeAnswer(memory, instruction.answer);
 }
 
-export function readOrder(memory: SharedMemory): Order {
+export function readInstruction(memory: SharedMemory): Instruction {
   switch (memory.numbers[KIND]) {
-    case ORDERS.start:
+    case INSTRUCTIONS.start:
       return { kind: 'start', program: JSON.parse(readText(memory)) };
-    case ORDERS.stop:
+    case INSTRUCTIONS.stop:
       return { kind: 'stop' };
-    case ORDERS['continue with an answer']:
+    case INSTRUCTIONS['continue with an answer']:
       return { kind: 'continue', answer: readAnswer(memory) };
     default:
       return { kind: 'continue', answer: null };

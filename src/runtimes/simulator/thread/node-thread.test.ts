@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { compileProgram } from '../wasi/read-program.ts';
 import { assemble, sleep } from '../wasi/testing/assemble.ts';
-import type { Order } from './messages.ts';
+import type { Instruction } from './messages.ts';
 
 const CLOCKS = { nowNs: 0, monotonicNs: 0, rate: 1, wallMinusMonotonicMs: 0 };
-const START: Order = { kind: 'start', program: { args: [], env: {}, seed: 1 } };
+const START: Instruction = { kind: 'start', program: { args: [], env: {}, seed: 1 } };
 
 // Elsewhere it takes a minute.
 test.skipIf(!existsSync('/proc/thread-self'))(
@@ -16,7 +16,7 @@ test.skipIf(!existsSync('/proc/thread-self'))(
       request: { kind: 'wait' },
     });
     await thread.end();
-    const order: Order = { kind: 'continue', answer: null };
-    expect(thread.run(order, CLOCKS, new Uint8Array(0))).toMatchObject({ what: 'crashed' });
+    const instruction: Instruction = { kind: 'continue', answer: null };
+    expect(thread.run(instruction, CLOCKS, new Uint8Array(0))).toMatchObject({ what: 'crashed' });
   },
 );

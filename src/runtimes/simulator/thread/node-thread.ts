@@ -4,12 +4,12 @@ import { type ResourceLimits, Worker } from 'node:worker_threads';
 import { packageFolder } from '../../../base/package-folder.ts';
 import {
   type Clocks,
-  type Order,
+  type Instruction,
   type Request,
   readNowNs,
   readRequest,
   readStreamBytes,
-  writeOrder,
+  writeInstruction,
 } from './messages.ts';
 import { type Output, readOutput } from './output-records.ts';
 import {
@@ -67,7 +67,7 @@ export class NodeThread {
     this.#worker.on('error', () => {});
   }
 
-  /** How much input fits into one order. */
+  /** How much input fits into one instruction. */
   get maxInputBytes(): number {
     return this.#shared.input.length;
   }
@@ -78,9 +78,9 @@ export class NodeThread {
    *
    * @param input at most `maxInputBytes`
    */
-  run(order: Order, clocks: Clocks, input: Uint8Array): Turn | Failure {
+  run(instruction: Instruction, clocks: Clocks, input: Uint8Array): Turn | Failure {
     this.#shared.input.set(input);
-    this.#give(order, clocks, input.length);
+    this.#instruct(instruction, clocks, input.length);
     const failure = waitForNode(this.#shared, this.#cpuLimitS);
     if (failure !== null) return failure;
     const output = readOutput(this.#shared, readStreamBytes(this.#shared));
@@ -89,7 +89,7 @@ export class NodeThread {
 
   /** Ends the program, which waits for an answer. */
   stop(clocks: Clocks): void {
-    this.#give({ kind: 'stop' }, clocks, 0);
+    this.#instruct({ kind: 'stop' }, clocks, 0);
   }
 
   /**
@@ -111,9 +111,9 @@ export class NodeThread {
     return this.#ending;
   }
 
-  #give(order: Order, clocks: Clocks, inputBytes: number): void {
+  #instruct(instruction: Instruction, clocks: Clocks, inputBytes: number): void {
     const { state } = this.#shared;
-    writeOrder(this.#shared, order, clocks, inputBytes);
+    writeInstruction(this.#shared, instruction, clocks, inputBytes);
     Atomics.store(state, TURN, NODE);
     Atomics.notify(state, TURN);
   }

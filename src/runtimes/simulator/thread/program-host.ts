@@ -5,10 +5,10 @@ import { InputBuffer } from './input-buffer.ts';
 import {
   BLOCKING,
   type Completion,
-  type Order,
+  type Instruction,
   type Request,
   readClocks,
-  readOrder,
+  readInstruction,
   readStreamBytes,
   writeRequest,
 } from './messages.ts';
@@ -37,8 +37,8 @@ export class ProgramHost {
   };
   /** Disk calls that have completed in the background, oldest first. */
   readonly completions: Completion[] = [];
-  /** What the simulator ordered at the beginning. */
-  readonly order: Order;
+  /** What the simulator asked for at the beginning. */
+  readonly instruction: Instruction;
   readonly #shared: SharedMemory;
   readonly #output: OutputWriter;
   #isStopped = false;
@@ -47,7 +47,7 @@ export class ProgramHost {
   constructor(shared: SharedMemory) {
     this.#shared = shared;
     this.#output = new OutputWriter(shared);
-    this.order = this.#takeTurn();
+    this.instruction = this.#takeTurn();
   }
 
   /** Whether the program has ended or was killed. Its code may still be unwinding. */
@@ -100,8 +100,8 @@ export class ProgramHost {
     // A program may catch what was thrown to stop it, and go on.
     if (this.#isStopped) this.#refuseLateCall();
     this.#giveTurn(request);
-    const order = this.#takeTurn();
-    if (order.kind === 'continue') return order.answer;
+    const instruction = this.#takeTurn();
+    if (instruction.kind === 'continue') return instruction.answer;
     this.#isStopped = true;
     throw new Stopped();
   }
@@ -124,15 +124,15 @@ export class ProgramHost {
     waitForTurn(this.#shared);
   }
 
-  #takeTurn(): Order {
+  #takeTurn(): Instruction {
     const { input } = this.#shared;
     this.clock.continueAt(readClocks(this.#shared));
     this.input.add(Buffer.from(input.subarray(0, readStreamBytes(this.#shared))));
-    return readOrder(this.#shared);
+    return readInstruction(this.#shared);
   }
 }
 
-/** The first call of a new thread. Returns when the simulator has given an order. */
+/** The first call of a new thread. Returns when the simulator has given an instruction. */
 export function announceThread(shared: SharedMemory): void {
   Atomics.store(shared.state, THREAD_ID, findThreadId());
   waitForTurn(shared);

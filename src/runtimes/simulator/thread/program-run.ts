@@ -10,7 +10,7 @@ import {
   BLOCKING,
   type Clocks,
   type Completion,
-  type Order,
+  type Instruction,
   type ProgramStart,
   type Request,
 } from './messages.ts';
@@ -24,7 +24,7 @@ export interface Parts {
   readonly thread: NodeThread;
 }
 
-const CONTINUE: Order = { kind: 'continue', answer: null };
+const CONTINUE: Instruction = { kind: 'continue', answer: null };
 
 /**
  * One run of a program, from its start to its end. Between its turns, the program waits for
@@ -41,8 +41,8 @@ export class ProgramRun {
   #alarms: Timer[] = [];
   #wakesOnInput = false;
   #isPaused = false;
-  /** The order with which the program continues after its pause. */
-  #postponed: Order | null = null;
+  /** The instruction with which the program continues after its pause. */
+  #postponed: Instruction | null = null;
   /** The program's own time. It may be ahead of the simulator's. */
   #reachedNs: number;
   #state: 'new' | 'started' | 'over' = 'new';
@@ -91,27 +91,27 @@ export class ProgramRun {
     this.#finish();
   }
 
-  #wakeSoon(order: Order): void {
+  #wakeSoon(instruction: Instruction): void {
     const { timeline } = this.#parts;
     this.#wakesOnInput = false;
     const delayNs = this.#reachedNs - timeline.nowNs();
-    this.#alarms.push(timeline.after(delayNs, () => this.#continue(order)));
+    this.#alarms.push(timeline.after(delayNs, () => this.#continue(instruction)));
   }
 
-  #continue(order: Order): void {
+  #continue(instruction: Instruction): void {
     this.#cancelAlarms();
     // The thread may belong to the next run by now.
     if (this.isOver) return;
-    if (this.#isPaused) this.#postponed = order;
-    else if (order !== CONTINUE) this.#work(order);
+    if (this.#isPaused) this.#postponed = instruction;
+    else if (instruction !== CONTINUE) this.#work(instruction);
     else this.#work({ kind: 'continue', answer: this.#completions.shift() ?? null });
   }
 
   /** Lets the program work until it has to wait. */
-  #work(order: Order): void {
+  #work(instruction: Instruction): void {
     const { thread } = this.#parts;
     this.#state = 'started';
-    for (let next: Order | null = order; next !== null; ) {
+    for (let next: Instruction | null = instruction; next !== null; ) {
       const turn = thread.run(next, this.#clocks(), this.#takeInput());
       if ('what' in turn) return this.#fail(turn);
       this.#reachedNs = turn.endNs;
@@ -125,8 +125,8 @@ export class ProgramRun {
     }
   }
 
-  /** Returns the next order if the program continues at once, otherwise null. */
-  #handle(request: Request): Order | null {
+  /** Returns the next instruction if the program continues at once, otherwise null. */
+  #handle(request: Request): Instruction | null {
     if (this.#lines.isTooLong) {
       this.kill();
       this.#events.ended({ what: 'wrote 64 MB to standard output without a line end' });

@@ -25,7 +25,7 @@ export class ThreadPool {
     return new NodeThread(this.#code);
   }
 
-  /** @param thread its program has ended, or was ordered to stop */
+  /** @param thread its program has ended, or was instructed to stop */
   giveBack(thread: NodeThread): void {
     this.#idle.push(thread);
     clearTimeout(this.#cleanup);

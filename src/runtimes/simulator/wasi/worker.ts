@@ -34,8 +34,8 @@ Error.stackTraceLimit = 30;
 announceThread(shared);
 for (;;) {
   const host = new WasiHost(shared);
-  const { order } = host;
-  host.end(order.kind === 'start' ? run(host, order.program) : { kind: 'stopped' });
+  const { instruction } = host;
+  host.end(instruction.kind === 'start' ? run(host, instruction.program) : { kind: 'stopped' });
 }
 
 function run(host: WasiHost, program: ProgramStart): Request {

@@ -9,7 +9,12 @@ import type {
   NodeReport,
   RuntimeFacts,
 } from '../../../contract/client-factory.ts';
-import type { ClusterSession, NodeId, Order, OrderReply } from '../../../contract/system.ts';
+import type {
+  AdminCommand,
+  AdminCommandReply,
+  ClusterSession,
+  NodeId,
+} from '../../../contract/system.ts';
 import type { StoreDefinition } from '../definition.ts';
 import { AddressGuard } from './address-guard.ts';
 import { listClusterNodes } from './driver/cluster-nodes.ts';
@@ -152,14 +157,17 @@ export class UserClientFactory implements ClientFactory {
     throw new UsageError(`${name}: leads returned ${String(answer)}. Return true or false.`);
   }
 
-  async lead(control: NodeAddress, leader: NodeAddress): Promise<OrderReply> {
+  async lead(control: NodeAddress, leader: NodeAddress): Promise<AdminCommandReply> {
     const { lead } = this.#client;
     if (lead === undefined) return { ok: false, error: "the client has no 'lead'" };
-    return await this.#give(() => lead({ ...this.#optionsFor(control), leader }));
+    return await this.#runAdminCall(() => lead({ ...this.#optionsFor(control), leader }));
   }
 
   /** Changes the members one by one, because a client knows no other way. */
-  async order(control: NodeAddress, order: Order): Promise<OrderReply | null | undefined> {
+  async order(
+    control: NodeAddress,
+    order: AdminCommand,
+  ): Promise<AdminCommandReply | null | undefined> {
     const { addMember, removeMember } = this.#client;
     if (order.type === 'transfer' || addMember === undefined || removeMember === undefined) {
       return undefined;
@@ -167,7 +175,7 @@ export class UserClientFactory implements ClientFactory {
     const change = await this.#nextChange(control, order);
     if (change === null) return null;
     const ask = change.isAdded ? addMember : removeMember;
-    return await this.#give(() => ask(this.#optionsFor(control), change.node));
+    return await this.#runAdminCall(() => ask(this.#optionsFor(control), change.node));
   }
 
   async close(): Promise<void> {
@@ -178,7 +186,7 @@ export class UserClientFactory implements ClientFactory {
   }
 
   /** If the client throws or takes too long, the order counts as refused. */
-  async #give(order: () => Promise<unknown>): Promise<OrderReply> {
+  async #runAdminCall(order: () => Promise<unknown>): Promise<AdminCommandReply> {
     try {
       await within(Promise.resolve(order()), this.#store.timeouts.operationMs);
       return { ok: true };
@@ -206,7 +214,7 @@ export class UserClientFactory implements ClientFactory {
   /** Null if the node does not answer. */
   async #nextChange(
     control: NodeAddress,
-    order: Exclude<Order, { type: 'transfer' }>,
+    order: Exclude<AdminCommand, { type: 'transfer' }>,
   ): Promise<{ readonly node: string; readonly isAdded: boolean } | null> {
     const nameOf = (node: NodeId) => this.#store.nodes[node - 1] ?? '';
     if (order.type === 'remove') return { node: nameOf(order.node), isAdded: false };

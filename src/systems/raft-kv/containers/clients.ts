@@ -3,9 +3,9 @@ import type { Clock } from '../../../base/clock.ts';
 import { RealClock } from '../../../base/real-clock.ts';
 import type { ClientFactory, NodeAddress, NodeReport } from '../../../contract/client-factory.ts';
 import type {
+  AdminCommand,
+  AdminCommandReply,
   NodeId,
-  Order,
-  OrderReply,
   Session,
   SessionOptions,
 } from '../../../contract/system.ts';
@@ -49,7 +49,7 @@ export class StoreClients implements ClientFactory {
     return report;
   }
 
-  async order({ host, port }: NodeAddress, order: Order): Promise<OrderReply | null> {
+  async order({ host, port }: NodeAddress, order: AdminCommand): Promise<AdminCommandReply | null> {
     return await sendOrder(`${host}:${port}`, order);
   }
 

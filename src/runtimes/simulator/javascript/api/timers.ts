@@ -1,5 +1,5 @@
 import { promisify } from 'node:util';
-import type { EventLoop, Task } from '../event-loop.ts';
+import type { EventLoop, LoopTask } from '../event-loop.ts';
 import { requireCallback, withCode } from './sandbox.ts';
 
 const MAX_DELAY_MS = 2 ** 31 - 1;
@@ -7,14 +7,14 @@ const MAX_DELAY_MS = 2 ** 31 - 1;
 /** What `setTimeout`, `setInterval` and `setImmediate` return. */
 class Timeout {
   readonly #loop: EventLoop;
-  readonly #schedule: () => Task;
+  readonly #schedule: () => LoopTask;
   readonly #register: (timeout: Timeout) => number;
-  #task: Task;
+  #task: LoopTask;
   #hasRef = true;
   #isClosed = false;
   #id: number | undefined;
 
-  constructor(loop: EventLoop, schedule: () => Task, register: (timeout: Timeout) => number) {
+  constructor(loop: EventLoop, schedule: () => LoopTask, register: (timeout: Timeout) => number) {
     this.#loop = loop;
     this.#schedule = schedule;
     this.#register = register;
