@@ -1,4 +1,9 @@
-import { type CheckOptions, DEFAULT_TIME_LIMIT_MS, NOTHING_ANSWERED } from '../check.ts';
+import {
+  type CheckOptions,
+  DEFAULT_MEMORY_LIMIT_BYTES,
+  DEFAULT_TIME_LIMIT_MS,
+  NOTHING_ANSWERED,
+} from '../check.ts';
 import type { Json } from '../history/event.ts';
 import { type History, paired } from '../history/operations.ts';
 import { FAIL, MISMATCH, OK } from '../history/table/outcomes.ts';
@@ -14,9 +19,11 @@ import { findWitnesses } from './versions/reads.ts';
 
 /**
  * The options of `checkTransactions`. The time limit applies to the search for an order of the
- * writes, and to `causal`. The rest of the check takes linear time.
+ * writes, and to `causal`. The rest of the check takes linear time. The memory limit applies to the
+ * dependency graph, and to each search.
  */
-export interface TransactionOptions extends Pick<CheckOptions, 'timeLimitMs' | 'nowMs'> {
+export interface TransactionOptions
+  extends Pick<CheckOptions, 'timeLimitMs' | 'memoryLimitBytes' | 'nowMs'> {
   /**
    * The level to check. Default: `strict-serializable`. `all` checks every level, and gives an
    * example of each kind of anomaly that it finds.
@@ -64,7 +71,13 @@ export function analyzeTransactions(
   const startMs = nowMs();
   const transactions = new Transactions(paired(history), initialValue);
   const witnesses = findWitnesses(transactions);
-  const task = { history: transactions, witnesses, nowMs, untilMs: startMs + timeLimitMs };
+  const task = {
+    history: transactions,
+    witnesses,
+    nowMs,
+    untilMs: startMs + timeLimitMs,
+    memoryLimitBytes: options.memoryLimitBytes ?? DEFAULT_MEMORY_LIMIT_BYTES,
+  };
   const isSilent = countOutcome(transactions, OK) === 0 || transactions.keys.length === 0;
   const levels = wanted === 'all' ? new Levels(task, isSilent ? decideSilent : decide) : null;
   const consistency = levels?.decisive ?? (wanted as Consistency);

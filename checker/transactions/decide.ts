@@ -24,6 +24,8 @@ import { Writes } from './versions/writes.ts';
 import { decideReadUncommitted } from './weak/read-uncommitted.ts';
 import { decideVisibility } from './weak/visibility.ts';
 
+/** What a new `Graph` allocates. */
+const GRAPH_BYTES_PER_TRANSACTION = 100;
 const OUT_OF_TIME =
   'the time limit ran out in the search for an order of writes that no read shows; appends to lists that are read at the end need no search';
 
@@ -35,12 +37,21 @@ const OUT_OF_TIME =
 export function decide(task: TransactionCheck, consistency: Consistency): Decision {
   const { isSingle, table } = task.history;
   const { reads, order } = RULES[consistency];
+  if (table.length * GRAPH_BYTES_PER_TRANSACTION > task.memoryLimitBytes)
+    return runOutOfMemory(task);
   if (reads === 'uncommitted') return decideReadUncommitted(task);
   const decision = decideByGraph(task, consistency);
   if (!isSingle || order !== 'real time' || decision.verdict === 'violation') return decision;
   const isExact =
     decision.verdict === 'valid' && !table.outcomes.subarray(0, table.length).includes(MISMATCH);
   return isExact ? decision : decideLinearizable(task, decision);
+}
+
+function runOutOfMemory({ memoryLimitBytes }: TransactionCheck): Decision {
+  return {
+    verdict: 'inconclusive',
+    reason: `the memory limit of ${memoryLimitBytes} bytes was reached`,
+  };
 }
 
 function decideByGraph(task: TransactionCheck, consistency: Consistency): Decision {
@@ -66,6 +77,7 @@ function decideByGraph(task: TransactionCheck, consistency: Consistency): Decisi
   if (hasVisibility(rules)) return decideVisibility(task, rules, dependencies, kept, doubt);
   const found = findOrder(task, rules, dependencies, components.order, unordered);
   if (found === 'late') return { verdict: 'inconclusive', reason: OUT_OF_TIME };
+  if (found === 'full') return runOutOfMemory(task);
   if ('edges' in found) return { verdict: 'violation', findings: [found] };
   const order = select(found.nodes, (node) => node < table.length);
   const problem = replay(history, consistency, {
@@ -127,12 +139,13 @@ function addKeys(graph: Graph, task: TransactionCheck, committed: Uint8Array, ru
  * @param byGraph what the dependency graph has shown
  */
 function decideLinearizable(task: TransactionCheck, byGraph: Decision): Decision {
-  const { history, nowMs, untilMs } = task;
+  const { history, nowMs, untilMs, memoryLimitBytes } = task;
   const { table, clock, initialValue } = history;
   const model = initialValue === null ? casRegister : withInitialValue(casRegister, initialValue);
   const timeLimitMs = Math.max(0, untilMs - nowMs());
   const { verdict, counterexample, exhausted, results } = check({ table, clock }, model, {
     timeLimitMs,
+    memoryLimitBytes,
     nowMs,
   });
   if (verdict === 'inconclusive') return { verdict, reason: exhausted ?? '' };

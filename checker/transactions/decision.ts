@@ -9,6 +9,8 @@ export interface TransactionCheck {
   /** The clock, and the time on it at which a search gives up. */
   readonly nowMs: () => number;
   readonly untilMs: number;
+  /** What the dependency graph may use, and each search. The history itself does not count. */
+  readonly memoryLimitBytes: number;
   /** Whether to go on after the first finding, to collect other kinds of anomaly. */
   readonly wantsExamples?: boolean;
   /** Whether a search gives up after its first round of attempts. */

@@ -35,7 +35,7 @@ const CHAIN: readonly Consistency[] = [
 const GAVE_UP = {
   verdict: 'inconclusive',
   reason:
-    'values repeat, and the search for an order reached its limit; write each value only once',
+    'values repeat, and the search for an order reached its limit of time or memory; write each value only once',
 } as const;
 
 /**

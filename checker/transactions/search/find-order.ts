@@ -23,6 +23,10 @@ const STEPS_PER_EDGE = 20;
 /** Each round of attempts may take this many times as long as the one before. */
 const GROWTH = 4;
 
+/** Estimates of what the search needs for each node of the graph, and each edge that it adds. */
+const BYTES_PER_NODE = 64;
+const BYTES_PER_EDGE = 64;
+
 /** `refuted`: no order fits an assumption, which says nothing about the history. */
 type Outcome = NodeOrder | Cycle | 'refuted' | 'late';
 
@@ -35,7 +39,7 @@ type Outcome = NodeOrder | Cycle | 'refuted' | 'late';
  *
  * @param nodes a topological order of the graph
  * @param keys for each key, the chains of versions to put in order
- * @returns a cycle if there is no such order, or `'late'` if time runs out
+ * @returns a cycle if there is no such order, `'late'` if time runs out, or `'full'` if memory does
  */
 export function findOrder(
   task: TransactionCheck,
@@ -43,10 +47,11 @@ export function findOrder(
   dependencies: Dependencies,
   nodes: Int32Array,
   keys: readonly Chain[][],
-): NodeOrder | Cycle | 'late' {
+): NodeOrder | Cycle | 'late' | 'full' {
   const { graph } = dependencies;
   if (keys.length === 0) return new NodeOrder(graph, nodes);
   const search = new Search(task, dependencies, keys);
+  if (search.isFull) return 'full';
   const attempts = new Set<() => Outcome>([
     order === 'real time' ? () => search.guessFrom(nodes.slice()) : () => search.assumeRealTime(),
     ...(order === 'none' ? [() => search.assumeSessions()] : []),
@@ -57,6 +62,7 @@ export function findOrder(
       if (attempts.size === 1 && task.isQuick !== true) search.maxSteps = Number.POSITIVE_INFINITY;
       const outcome = attempt();
       if (typeof outcome !== 'string') return outcome;
+      if (search.isFull) return 'full';
       if (outcome === 'refuted') attempts.delete(attempt);
       search.reset();
     }
@@ -70,6 +76,8 @@ export function findOrder(
  */
 class Search {
   maxSteps: number;
+  /** Whether the search has reached the memory limit. */
+  isFull: boolean;
   /** Removes all edges that an attempt has added. */
   readonly reset: () => void;
   readonly #task: TransactionCheck;
@@ -77,6 +85,7 @@ class Search {
   readonly #keys: readonly Chain[][];
   /** For each row, 1 if the transaction is assumed to commit in real-time order. */
   readonly #timed: Uint8Array;
+  readonly #maxEdges: number;
   #relaxations = 0;
 
   constructor(task: TransactionCheck, dependencies: Dependencies, keys: readonly Chain[][]) {
@@ -87,9 +96,18 @@ class Search {
     this.#keys = keys;
     this.maxSteps = MIN_STEPS + STEPS_PER_EDGE * graph.edgeCount;
     this.reset = graph.checkpoint();
+    const bytesForEdges = task.memoryLimitBytes - BYTES_PER_NODE * graph.nodeCount;
+    this.#maxEdges = graph.edgeCount + bytesForEdges / BYTES_PER_EDGE;
+    this.isFull = bytesForEdges < 0;
     this.#timed = new Uint8Array(table.length);
     for (let step = 0; step < kinds.length; step++)
       if (kinds[step] !== READ) this.#timed[rows[step] as number] = 1;
+  }
+
+  /** Whether time and memory are left. */
+  mayGoOn(): boolean {
+    this.isFull ||= this.#dependencies.graph.edgeCount > this.#maxEdges;
+    return !this.isFull && hasTime(this.#task);
   }
 
   /** Assumes that writers commit in real-time order, except those that have caused a cycle. */
@@ -136,7 +154,7 @@ class Search {
   guessFrom(nodes: Int32Array, isSaturated = false): NodeOrder | Cycle | 'late' {
     const { graph } = this.#dependencies;
     const order = new NodeOrder(graph, nodes);
-    const mayGoOn = (steps: number) => steps < this.maxSteps && hasTime(this.#task);
+    const mayGoOn = (steps: number) => steps < this.maxSteps && this.mayGoOn();
     const outcome = new WriteOrders(graph, order).search(this.#keys, mayGoOn, isSaturated);
     return outcome === 'found' ? order : outcome;
   }
@@ -145,7 +163,7 @@ class Search {
     const { graph, byCall, byReturn } = this.#dependencies;
     const sessions = hasSessions ? groupByProcess(this.#task.history.table, byCall) : null;
     const saturation = new Saturation(graph, sessions);
-    const components = saturation.run(this.#keys, byReturn, () => hasTime(this.#task));
+    const components = saturation.run(this.#keys, byReturn, () => this.mayGoOn());
     return { saturation, components };
   }
 }

@@ -29,6 +29,8 @@ interface Move {
 
 /** Bounds the memory of a search to about 100 MB. */
 const MAX_DEAD_ENDS = 2_000_000;
+const BYTES_PER_DEAD_END = 50;
+const BYTES_PER_MOVE = 200;
 const STEPS_PER_CLOCK_READ = 256;
 
 /**
@@ -93,11 +95,13 @@ export class Interleaving {
   search(task: TransactionCheck): Int32Array | WrongRead | null {
     const wrong = this.#findUnwritten();
     if (wrong !== null) return wrong;
+    const bytesLeft = task.memoryLimitBytes - BYTES_PER_MOVE * this.#moves.length;
+    const maxDeadEnds = Math.min(MAX_DEAD_ENDS, bytesLeft / BYTES_PER_DEAD_END);
     let restarts = 0;
     let restartAt = 4 * this.#moves.length;
     for (let steps = 1; this.#answersLeft > 0; steps++) {
       if (steps % STEPS_PER_CLOCK_READ === 0 && !hasTime(task)) return null;
-      if (this.#deadEnds.size > MAX_DEAD_ENDS) return null;
+      if (this.#deadEnds.size > maxDeadEnds) return null;
       if (steps === restartAt) {
         if (task.isQuick) return null;
         while (this.#path.length > 0) this.#undo();
