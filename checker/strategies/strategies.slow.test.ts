@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { check } from '../check.ts';
 import type { HistoryEvent } from '../history/event.ts';
+import { paired } from '../history/operations.ts';
+import { Memory } from '../memory.ts';
+import { modelOf } from '../models/index.ts';
+import { createPartitions, type Partition } from '../partition/partition.ts';
 import { Chance } from '../testing/histories/chance.ts';
 import { historyOf } from '../testing/histories/history-of.ts';
 import { randomRun } from '../testing/histories/random-run.ts';
@@ -13,7 +17,6 @@ interface Case {
   readonly model: string;
   readonly history: readonly HistoryEvent[];
   readonly maxLateness?: number;
-  readonly maxSteps?: number;
 }
 
 function draw(
@@ -38,7 +41,6 @@ function writeLate(): Case {
 
 const NEEDED_FOR: Readonly<Record<string, () => Case>> = {
   engines: () => draw('fifo-queue', 32, [100, 10, 30, 1], { unique: true }),
-  'first try': () => ({ ...draw('cas-register', 1, [200, 5, 1, 0]), maxSteps: 50 }),
   search: () => draw('cas-register', 13, [3_000, 10, 0, 0], { removes: false }),
   windows: () => draw('cas-register', 50, [100, 20, 30, 2]),
   'one value': () => draw('list-append', 201, [300, 20, 30, 2]),
@@ -48,15 +50,35 @@ const NEEDED_FOR: Readonly<Record<string, () => Case>> = {
 };
 
 function isDecided(one: Case, among = strategies): boolean {
-  const { model, history, maxLateness = Infinity, maxSteps = MAX_STEPS } = one;
-  return isDecidedWithin(maxSteps, history, model, { among, maxLateness });
+  const { model, history, maxLateness = Infinity } = one;
+  return isDecidedWithin(MAX_STEPS, history, model, { among, maxLateness });
 }
 
-test.each(strategies)('a history stays undecided within the budget without $name', (strategy) => {
+/** The first try saves preparation, not steps, so a budget of steps cannot show that it is needed. */
+const BUDGETED = strategies.filter(({ name }) => name !== 'first try');
+
+test.each(BUDGETED)('a history stays undecided within the budget without $name', (strategy) => {
   const one = NEEDED_FOR[strategy.name]?.() as Case;
   const others = strategies.filter((other) => other !== strategy);
   expect(isDecided(one)).toBe(true);
   expect(isDecided(one, others)).toBe(false);
+});
+
+test('the first try spares nearly all short histories with an order the search, and no others', () => {
+  const context = { model: modelOf('cas-register'), engines: [], memory: new Memory(2 ** 30) };
+  const spared = { order: 0, proof: 0, refuted: 0 };
+  for (let seed = 1; seed <= 200; seed++) {
+    const { history } = draw('cas-register', seed, [100, 5, 1, 4 * (seed % 2)]);
+    const partition = createPartitions(paired(history), context)[0] as Partition;
+    partition.advance(Infinity);
+    const { outcome, progress } = partition;
+    if (outcome?.kind === 'order') expect(partition.replay(outcome.order)).toBeNull();
+    else spared.refuted += 1;
+    if (progress.search === undefined) spared[outcome?.kind === 'order' ? 'order' : 'proof'] += 1;
+  }
+  expect(spared.refuted).toBeGreaterThan(30);
+  expect(spared.proof).toBe(0);
+  expect(spared.order).toBeGreaterThan(0.9 * (200 - spared.refuted));
 });
 
 describe('a violation of a long counter', () => {
