@@ -55,7 +55,7 @@ export function withScenario(options: RunOptions): MergedOptions {
   const needs = source.scenario.run ?? {};
   return {
     ...needs,
-    ...options,
+    ...withoutUndefined(options),
     settings: { ...needs.settings, ...options.settings },
     source,
     nameOf: (option) => {
@@ -69,6 +69,12 @@ export function withScenario(options: RunOptions): MergedOptions {
       return isUsage && !isOwn ? source.error(['run', 'settings'], error.message) : error;
     },
   };
+}
+
+/** An option that is `undefined` counts as left out, so it must not erase the scenario's. */
+function withoutUndefined(options: RunOptions): RunOptions {
+  const given = Object.entries(options).filter(([, value]) => value !== undefined);
+  return { ...Object.fromEntries(given), seed: options.seed };
 }
 
 function wordOf(option: keyof RunNeeds): string {

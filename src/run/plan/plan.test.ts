@@ -17,6 +17,13 @@ describe('the plan of a run', () => {
     expect(faults(5)).not.toEqual(faults(6));
   });
 
+  it("keeps a scenario's setting if the option is undefined, and only then", () => {
+    const { scenario } = planRun({ seed: 1, scenario: 'leader-crash', rate: 1234, keys: 7 });
+    const left = { rate: undefined, keys: undefined, durationMs: undefined, nodes: undefined };
+    expect(planRun({ seed: 1, scenario, ...left }).config).toMatchObject({ rate: 1234, keys: 7 });
+    expect(planRun({ seed: 1, scenario, rate: 50 }).config.rate).toBe(50);
+  });
+
   it('requires an effect of exactly the kinds in the scenario', () => {
     expect(planRun({ seed: 1, scenario: 'leader-crash' }).config.faults).toEqual(['crash']);
     expect(planRun({ seed: 1, scenario: 'none' }).config.faults).toEqual([]);
