@@ -259,7 +259,10 @@ export interface System {
   readonly name: string;
   /** Where its nodes run. In the simulator, the same seed repeats a run exactly. */
   readonly cluster: RuntimeName;
-  /** What can be done to its nodes and links. This decides which faults it supports. */
+  /**
+   * What can be done to its nodes and links. This decides which faults it supports. A run refuses
+   * the system if its cluster lacks the methods of one.
+   */
   readonly abilities: ReadonlySet<Ability>;
   /** What its nodes can report. The verdict requires all of it. */
   readonly evidence: ReadonlySet<Evidence>;

@@ -5,6 +5,7 @@ import { messageOf, ProgramError, UsageError } from '../base/errors.ts';
 import { RestartError } from '../base/failed-restart.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import { UncaughtError } from '../base/uncaught.ts';
+import { requireAbilities } from '../contract/abilities.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { Cluster, ClusterConfig, System } from '../contract/system.ts';
 import type { TraceContext } from '../contract/trace-check.ts';
@@ -106,6 +107,7 @@ export async function recordRun(
     rules?.advance(event.time ?? 0, recorder.observations);
   });
   try {
+    requireAbilities(orders.system, cluster);
     await cluster.start();
     phases = new PhaseRunner(config, scenario, cluster, recorder, onProgress, workload);
     await phases.connect(stop);
