@@ -24,7 +24,7 @@ export class ModelError extends Error {
  * - returns a state that is not a JSON value
  * - changes the state in an operation that `isPure` declares read-only
  * - contradicts its `monotonic`
- * - throws in `init` or `step`
+ * - throws in a function on which the verdict depends
  *
  * To detect mutation, `step` gets a copy of the state, which is then compared with the original.
  * `Object.freeze` would be slower (20 times for `slice` in V8), and sloppy-mode code ignores writes
@@ -32,12 +32,18 @@ export class ModelError extends Error {
  */
 export function addRuntimeChecks(model: Model): Model {
   const parts = copyProperties(model);
-  const { name, init, step, isPure, keyOf } = parts;
+  const { name, init, step } = parts;
+  const isPure = blameErrors(name, 'isPure', parts.isPure);
+  const keyOf = blameErrors(name, 'keyOf', parts.keyOf);
   const monotonic = parts.monotonic && checkNumbers(name, parts.monotonic);
   // A search tries several operations on one state in a row, and they can share its copy.
   let last: { readonly state: Json; readonly copy: Json } | null = null;
   return {
     ...parts,
+    isPure,
+    keyOf,
+    objection: blameErrors(name, 'objection', parts.objection),
+    ...(parts.interpret && { interpret: blameErrors(name, 'interpret', parts.interpret) }),
     ...(monotonic && { monotonic }),
     init: () =>
       copyResult(
@@ -121,9 +127,24 @@ function attempt<T>(model: string, from: () => string, action: () => T): T {
   try {
     return action();
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
-    throw new ModelError(model, `${from()} failed: ${message}`, { cause: error });
+    throw createFailure(model, from(), error);
   }
+}
+
+/** Makes a function of the custom model throw a `ModelError` in place of any other. */
+function blameErrors<A, R>(model: string, name: string, call: (argument: A) => R) {
+  return (argument: A): R => {
+    try {
+      return call(argument);
+    } catch (error) {
+      throw createFailure(model, name, error);
+    }
+  };
+}
+
+function createFailure(model: string, from: string, error: unknown): ModelError {
+  const message = error instanceof Error ? error.message : String(error);
+  return new ModelError(model, `${from} failed: ${message}`, { cause: error });
 }
 
 /** Copies the state that the model returned, so that the model cannot change it later. */

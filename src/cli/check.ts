@@ -6,7 +6,7 @@ import {
   isModelPath,
   MODEL_NAMES,
 } from '../../checker/formats/files/options.ts';
-import type { Failure, HistorySource } from '../../checker/formats/files/result.ts';
+import { type Failure, type HistorySource, toFailure } from '../../checker/formats/files/result.ts';
 import { parseFields } from '../../checker/formats/reading/reading.ts';
 import { formatNames } from '../../checker/formats/records/format.ts';
 import { parseExactJson } from '../../checker/formats/values/exact-json.ts';
@@ -16,8 +16,10 @@ import { CONSISTENCIES, DEFAULT_CONSISTENCY } from '../../checker/transactions/c
 import { type CommandStyle, forFile, forReader } from '../base/command-line.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { messageOf, UsageError } from '../base/errors.ts';
-import { checkFiles, type PathResult, toUsageError } from './check/check-files.ts';
+import { checkFiles, toUsageError } from './check/check-files.ts';
+import { ONE_HISTORY, refuseConflicts } from './check/flag-conflicts.ts';
 import { watchHeap } from './check/heap.ts';
+import type { PathResult } from './check/path-result.ts';
 import { formatResult, toJson } from './check/show.ts';
 import type { Invocation } from './check/suggest-fields.ts';
 import { formatTable } from './check/table.ts';
@@ -41,7 +43,7 @@ const OPTIONS = {
   consistency: {
     type: 'string',
     choices: LEVELS,
-    defaultDescription: DEFAULT_CONSISTENCY,
+    defaultDescription: `${DEFAULT_CONSISTENCY} for transactions, or else linearizability`,
     describe: `What transactions, or single reads and writes, must be: ${CONSISTENCIES.join(', ')}; or all, to see which of these hold`,
   },
   'initial-value': {
@@ -108,7 +110,8 @@ const OPTIONS = {
   report: {
     type: 'string',
     defaultDescription: 'after a violation, a file in results/checks',
-    describe: 'Write a page that shows the history and the result to this file',
+    describe:
+      'Write a page that shows the history and the result to this file. It replaces only another page',
   },
   json: {
     type: 'boolean',
@@ -144,7 +147,7 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
         array: true,
         demandOption: true,
         describe:
-          'Histories, also compressed; folders of runs of splitbrain or Jepsen, or of files from several clients; - for standard input',
+          'Histories, also compressed; folders of Jepsen tests, or of files from several clients; folders of splitbrain runs, which are judged by all their records; - for standard input',
       })
       .options(describeOptions(OPTIONS))
       .coerce(SINGLE_VALUED, takeLast)
@@ -160,17 +163,17 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
       settings: parseSettings(args),
       formatCommand: (changes) => formatCommand({ ...args, ...changes }),
     };
-    // A module without a model is reported once, not for every file.
-    await findOwnModel(args.model ?? '').catch((error) => Promise.reject(toUsageError(error)));
+    await refuseConflicts(args.file, invocation.settings, args.report).catch((error) => {
+      if (args.json) printRefusal(args.file, error);
+      throw toUsageError(error);
+    });
     const files = await checkFiles(args.file, invocation.settings);
     const histories = [...new Set(files.map(({ result }) => result))];
     const [first] = histories;
     if (first === undefined) throw new UsageError('name a history, or - for standard input');
     if (files.length === 1 && 'problem' in first)
       throw await explainFailure(first, invocation, args);
-    if (args.report !== undefined && histories.length > 1) {
-      throw new UsageError('--report shows one history; check each of these alone');
-    }
+    if (args.report !== undefined && histories.length > 1) throw new UsageError(ONE_HISTORY);
     if (args.json) {
       const page = histories.length === 1 ? await writePageIfNeeded(first, args) : null;
       if (files.length > 1) printJson(files.map(({ file, result }) => toJson(result, file)));
@@ -185,6 +188,12 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
     if (suggestion !== null) tell(suggestion);
   },
 };
+
+/** Prints the JSON that each path would get if it was refused by itself. */
+function printRefusal(paths: readonly string[], error: unknown): void {
+  const refusals = paths.map((path) => toJson({ ...toFailure(path, error), verdict: 'refused' }));
+  printJson(refusals.length > 1 ? refusals : refusals[0]);
+}
 
 /** Returns the error to throw if the only file could not be checked. `--json` also prints it. */
 async function explainFailure(

@@ -5,6 +5,7 @@ import { isFolder } from '../../checker/formats/files/find-history.ts';
 import type { OwnOperations } from '../../workloads/own/own-operations.ts';
 import { forFile, forReader } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
+import { requireRoomForPage } from '../base/page-file.ts';
 import { writeReport } from '../report/write.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../run/records/folder.ts';
 import { findRun } from '../run/records/list.ts';
@@ -93,9 +94,12 @@ async function loadModule(folder: string, model: string): Promise<OwnOperations>
  * Checks a history and writes its page beside it.
  *
  * @throws FileFormatError if it is malformed
- * @throws UsageError if it is more than one history
+ * @throws UsageError if it is more than one history, or the page would replace something else
  */
 export async function reportHistory(path: string): Promise<WrittenReport> {
+  const file = isFolder(path) ? join(path, 'report.html') : `${path}.html`;
+  const check = forReader.command('check', path, '--report', 'page.html');
+  requireRoomForPage(file, `To write the page elsewhere, run: ${check}`);
   const limits = { timeLimitMs: 60_000, memoryLimitBytes: 1024 ** 3 };
   const options = { ...limits, allowTruncated: true, stream: false, beforeParse: watchHeap };
   const [first, ...more] = await checkFiles([path], options);
@@ -104,7 +108,6 @@ export async function reportHistory(path: string): Promise<WrittenReport> {
   }
   const { result } = first;
   if ('problem' in result) throw new UsageError(result.problem);
-  const file = isFolder(path) ? join(path, 'report.html') : `${path}.html`;
   const page = await writePage(result, file, forFile.command('check', path));
   if (page === null) throw new Error('internal error: a history without a page');
   return { page, lines: formatResult(result) };

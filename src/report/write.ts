@@ -4,6 +4,7 @@ import { readHistory } from '../../checker/formats/history-file.ts';
 import type { HistoryEvent } from '../../checker/history/event.ts';
 import type { ModelWords } from '../../checker/models/model-words.ts';
 import { HarnessError, messageOf, UsageError } from '../base/errors.ts';
+import { requireRoomForPage } from '../base/page-file.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import type { ShrunkFile } from '../run/shrink/shrink-run.ts';
 import { readMessages, readNodeLogs } from './data/node-logs.ts';
@@ -14,22 +15,14 @@ import type { SimplestRun } from './sections/simplest.ts';
  * Writes the report of a run into its folder. It needs only the files in that folder.
  *
  * @returns the report's path
- * @throws UsageError if the run has no verdict, or one of its files is missing
+ * @throws UsageError if the run has no verdict, one of its files is missing, or `report.html` is
+ *   not a page
  * @throws HarnessError if the page cannot be written
  */
 export async function writeReport(folder: string): Promise<string> {
-  const run = readJson(join(folder, 'run.json')) as RunFile;
-  const verdict = readJson(join(folder, 'verdict.json')) as VerdictFile;
-  const scenario = readJson(join(folder, 'scenario.json'));
-  const events = await readEvents(join(folder, 'history.jsonl'));
-  const violatedNs = verdict.check?.counterexamples[0]?.atNs;
-  const nodeLogs =
-    violatedNs === undefined ? [] : await readNodeLogs(folder, run.config.nodes, violatedNs);
-  const messages = violatedNs === undefined ? [] : await readMessages(folder, violatedNs);
-  const simplest = readSimplest(folder);
-  const words = readWords(folder);
-  const page = renderRun({ run, verdict, events, scenario, words, nodeLogs, messages, simplest });
+  const page = await renderFolder(folder, readJson(join(folder, 'verdict.json')) as VerdictFile);
   const file = join(folder, 'report.html');
+  requireRoomForPage(file, 'Move it away.');
   try {
     writeFileSync(`${file}.tmp`, page);
     renameSync(`${file}.tmp`, file);
@@ -38,6 +31,24 @@ export async function writeReport(folder: string): Promise<string> {
     throw new HarnessError(`cannot write ${file}: ${messageOf(error)}; ${fix}`);
   }
   return file;
+}
+
+/**
+ * Renders the page of a run with this verdict, and writes nothing.
+ *
+ * @throws UsageError if one of the run's files is missing
+ */
+export async function renderFolder(folder: string, verdict: VerdictFile): Promise<string> {
+  const run = readJson(join(folder, 'run.json')) as RunFile;
+  const scenario = readJson(join(folder, 'scenario.json'));
+  const events = await readEvents(join(folder, 'history.jsonl'));
+  const violatedNs = verdict.check?.counterexamples[0]?.atNs;
+  const nodeLogs =
+    violatedNs === undefined ? [] : await readNodeLogs(folder, run.config.nodes, violatedNs);
+  const messages = violatedNs === undefined ? [] : await readMessages(folder, violatedNs);
+  const simplest = readSimplest(folder);
+  const words = readWords(folder);
+  return renderRun({ run, verdict, events, scenario, words, nodeLogs, messages, simplest });
 }
 
 /** The run has saved them, because a report runs no code from a folder. */

@@ -18,7 +18,8 @@ const PIPED =
   'checked alone, because pipes can be read only once; --merge reads all files as one history';
 
 /**
- * Checks history files and folders, and reaches the same verdicts as `splitbrain check`.
+ * Checks history files and folders, and reaches the same verdicts as `splitbrain check`. Of a
+ * splitbrain run, it checks only the history; the command also judges the run's other records.
  *
  * Files that belong together are checked as one history. Examples are the files of different
  * clients whose times overlap, and a rotated log such as `ops.log.1` and `ops.log`. A folder stands

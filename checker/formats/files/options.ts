@@ -87,6 +87,25 @@ export async function findOwnModel(model: string): Promise<Model | undefined> {
 }
 
 /**
+ * Refuses options that no history could satisfy, without reading one.
+ *
+ * @throws ArgumentError if they contradict each other, or `model` names no module with a model
+ */
+export async function refuseOptions(settings: CheckSettings): Promise<void> {
+  const { model, consistency, stream = false, isInitialUnknown = false, maxLatenessMs } = settings;
+  // The history decides what checks these: it may have transactions.
+  const isOpen = consistency === undefined && (model === undefined || model === 'list-append');
+  await findOwnModel(model ?? '');
+  if (!isOpen) await findCriterion('', settings, []);
+  else
+    chooseCriterion({
+      stream,
+      isInitialUnknown,
+      ...(maxLatenessMs !== undefined && { maxLatenessMs }),
+    });
+}
+
+/**
  * Chooses the check for a file: by the options, or else by what its test recorded and by its first
  * operations.
  *

@@ -4,24 +4,17 @@ import { ArgumentError } from '../../../checker/criteria.ts';
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
 import { checkFile } from '../../../checker/formats/files/check-file.ts';
 import { checkEachFile } from '../../../checker/formats/files/check-files.ts';
+import { findHistory, isFolder } from '../../../checker/formats/files/find-history.ts';
 import { type CheckSettings, MODEL_NAMES } from '../../../checker/formats/files/options.ts';
-import {
-  type FileResult,
-  type HistorySource,
-  toFailure,
-} from '../../../checker/formats/files/result.ts';
+import { toFailure } from '../../../checker/formats/files/result.ts';
 import { ModelError } from '../../../checker/models/custom-model.ts';
 import { CONSISTENCIES, type Consistency } from '../../../checker/transactions/consistency.ts';
+import { forReader } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
 import { formatModelCommand, RUN_FILES } from '../../run/records/folder.ts';
-import type { Verdict, VerdictFile } from '../../run/records/results.ts';
 import { notOneOf } from '../usage/one-of.ts';
 import { findJepsenConsistency, findJepsenModel } from './jepsen-test.ts';
-
-/** The result for a history, or for the folder of a splitbrain run. */
-export type PathResult =
-  | FileResult
-  | (HistorySource & { readonly verdict: Verdict; readonly run: VerdictFile });
+import type { PathResult } from './path-result.ts';
 
 /**
  * Passes files and folders to the checker, and adds support for splitbrain's own runs. A run folder
@@ -34,12 +27,23 @@ export async function checkFiles(
   paths: readonly string[],
   settings: CheckSettings,
 ): Promise<{ readonly file: string; readonly result: PathResult }[]> {
-  if (settings.fields !== undefined && paths.every(isRun))
-    throw new UsageError('--fields is for the histories of other programs; leave it out');
   try {
     return await checkEachFile(paths, { ...settings, findModel, findConsistency }, checkPath);
   } catch (error) {
     throw toUsageError(error);
+  }
+}
+
+/** The run that a path means: its folder, or one that holds nothing else. Null if it is no run. */
+export function findRunFolder(path: string): string | null {
+  if (path === STANDARD_INPUT) return null;
+  if (isRun(path)) return path;
+  try {
+    const folder = isFolder(path) ? dirname(findHistory(path)[0]) : null;
+    return folder !== null && isRun(folder) ? folder : null;
+  } catch {
+    // The same error is reported when the path is checked.
+    return null;
   }
 }
 
@@ -55,21 +59,18 @@ export function toUsageError(error: unknown): unknown {
 }
 
 async function checkPath(path: string, settings: CheckSettings): Promise<PathResult> {
-  const { model, consistency, initialValue, isInitialUnknown, initialValues, stream } = settings;
-  const overridesRun = [
-    model,
-    consistency,
-    initialValue,
-    isInitialUnknown,
-    initialValues,
-    settings.maxLatenessMs,
-  ].some((option) => option !== undefined);
-  if (!isRun(path) || overridesRun || stream) return checkFile(path, settings);
+  const folder = findRunFolder(path);
+  if (folder === null) {
+    const result = await checkFile(path, settings);
+    if (path === STANDARD_INPUT || !('result' in result) || !isRun(dirname(path))) return result;
+    const whole = forReader.command('check', forReader.path(dirname(path)));
+    const note = `only the history was checked; to judge its run by all records, run: ${whole}`;
+    return { ...result, reading: result.reading ?? note };
+  }
   try {
     // Loading this module takes longer than checking a small history.
     const { checkRun } = await import('./check-run.ts');
-    const run = await checkRun(path, settings);
-    return { file: path, verdict: run.verdict, run };
+    return await checkRun(folder, settings);
   } catch (error) {
     return {
       ...toFailure(path, error),

@@ -14,7 +14,7 @@ import { findExplainingValue } from '../../../checker/partition/explaining-value
 import { plural } from '../../../checker/plural.ts';
 import { describePromise, listLevelFacts } from '../../run/findings/promise.ts';
 import { verdictLines } from '../terminal/verdict-lines.ts';
-import type { PathResult } from './check-files.ts';
+import type { PathResult } from './path-result.ts';
 
 const TUPLES =
   'values are read as [key value] tuples of jepsen.independent; if they are not, pass --no-independent';
@@ -41,8 +41,12 @@ const STREAM_HINT = 'without --stream, later answers help, so more can be decide
 
 /** Formats the result for a single history, line by line. */
 export function formatResult(entry: PathResult): string[] {
-  if ('run' in entry) return verdictLines(entry.run);
   const reading = entry.reading === undefined ? [] : [entry.reading];
+  if ('run' in entry) {
+    const [first, ...details] = entry.chosenCheck ? formatResult(entry.chosenCheck) : [];
+    const alone = first === undefined ? [] : [`the history alone: ${first}`, ...details];
+    return [...verdictLines(entry.run), ...indent([...alone, ...reading])];
+  }
   if (!('result' in entry)) return [`${entry.verdict}: ${entry.problem}`, ...indent(reading)];
   const result: ShownResult = entry.result;
   const { operations, partitions, model, consistency, durationMs } = result;
@@ -70,7 +74,11 @@ export function toJson(entry: PathResult, file: string = entry.file): object {
   const named = entry.files === undefined ? entry : { ...entry, file };
   if ('run' in named) {
     const { leaders, clocks, ...run } = named.run;
-    return { file: named.file, ...run, operationCount: run.check?.operations ?? 0 };
+    const { file, verdict, chosenCheck } = named;
+    const operationCount = run.check?.operations ?? 0;
+    if (chosenCheck === undefined) return { file, ...run, operationCount };
+    // With such flags, scripts expect the fields of a history.
+    return { ...run, ...toJson(chosenCheck), verdict };
   }
   if (!('result' in named)) {
     const { error, ...failure } = named;

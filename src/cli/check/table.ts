@@ -1,6 +1,6 @@
 import { plural } from '../../../checker/plural.ts';
 import { alignColumns } from '../terminal/table.ts';
-import type { PathResult } from './check-files.ts';
+import type { PathResult } from './path-result.ts';
 import { describeDetails, formatName, indent, TRUNCATED } from './show.ts';
 
 const COLUMNS = ['verdict', 'operations', 'objects', 'read ms', 'check ms', 'engine', 'file'];

@@ -1,9 +1,10 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
 import type { Model } from '../../../checker/index.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
-import type { PathResult } from './check-files.ts';
+import { requireRoomForPage } from '../../base/page-file.ts';
+import type { PathResult } from './path-result.ts';
 import { describeForPage, formatName } from './show.ts';
 
 /** The default folder for pages. Checking a file again replaces its page. */
@@ -24,7 +25,8 @@ const MAX_UNREQUESTED = 20_000;
  * @param command the command that repeats the check
  * @param model a custom model, which may word its operations and states
  * @returns the path of the page, or null if none was written
- * @throws UsageError if a requested page is impossible for this history
+ * @throws UsageError if a requested page is impossible for this history, or would replace a file
+ *   of another kind
  * @throws HarnessError if a requested page cannot be written
  */
 export async function writePage(
@@ -38,11 +40,13 @@ export async function writePage(
   if (page === null) return null;
   const path = file ?? join(FOLDER, `${choosePageName(entry.file)}.html`);
   try {
+    requireRoomForPage(path, 'Move it away.');
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, page);
     return path;
   } catch (error) {
     if (!isRequested) return null;
+    if (error instanceof UsageError) throw error;
     throw new HarnessError(`cannot write ${path}: ${messageOf(error)}`);
   }
 }
@@ -52,20 +56,18 @@ async function renderPage(
   isRequested: boolean,
   command: string,
   model?: Model,
-): Promise<string | Buffer | null> {
+): Promise<string | null> {
   const isStuck = 'result' in entry && 'unexplained' in entry.result;
-  if (!isRequested && ('run' in entry || (entry.verdict !== 'violation' && !isStuck))) return null;
+  if (!isRequested && entry.verdict !== 'violation' && !isStuck) return null;
   if ('run' in entry) {
-    // A run has its own page, which shows more than the history.
-    const { writeReport } = await import('../../report/write.ts');
-    return readFileSync(await writeReport(entry.file));
+    // The page in the run's folder shows the same, unless the history was checked in another way.
+    if (!isRequested && entry.chosenCheck === undefined) return null;
+    const { renderFolder } = await import('../../report/write.ts');
+    return await renderFolder(entry.file, entry.run);
   }
   if (!('result' in entry)) return null;
   const { history, result } = entry;
-  if (history === null || 'violation' in result) {
-    if (!isRequested) return null;
-    throw new UsageError('--report needs the whole history; leave out --stream');
-  }
+  if (history === null || 'violation' in result) return null;
   if (history.table.length > MAX_OPERATIONS) {
     if (!isRequested) return null;
     throw new UsageError('--report shows at most 1,000,000 operations; check fewer keys at a time');

@@ -89,3 +89,21 @@ export interface RunEnd {
   readonly stream: StreamRecord | null;
   readonly wallDurationMs: number;
 }
+
+type OfType<T extends RunObservation['type']> = Extract<RunObservation, { readonly type: T }>;
+
+/** The observations of one type, in their order. */
+export function ofType<T extends RunObservation['type']>(
+  observations: readonly RunObservation[],
+  type: T,
+): OfType<T>[] {
+  return observations.filter((one): one is OfType<T> => one.type === type);
+}
+
+/** The latest observation of one type. */
+export function findLast<T extends RunObservation['type']>(
+  observations: readonly RunObservation[],
+  type: T,
+): OfType<T> | undefined {
+  return ofType(observations, type).at(-1);
+}

@@ -27,7 +27,7 @@ type SystemFinder = (config: RunConfig) => System | null;
  * not at hand, what the system found at the end of the run counts.
  *
  * @param given the user's own operations. Default: those of the system
- * @throws UsageError if the folder is not that of a run, or the run had other operations
+ * @throws UsageError if the folder is not that of a run
  */
 export async function readRecords(
   folder: string,
@@ -37,12 +37,10 @@ export async function readRecords(
   const run = readRunFile(folder);
   const system = findSystem(run.config);
   const ownOperations = run.operations && (given ?? system?.ownOperations);
-  requireSameOperations(folder, run, ownOperations);
   const hasTraces = run.config.system.evidence.includes('traces');
   const nodesFolder = join(folder, RUN_FILES.nodes);
-  const [history, observations] = [RUN_FILES.history, RUN_FILES.observations].map((name) =>
-    join(folder, name),
-  ) as [string, string];
+  const history = join(folder, RUN_FILES.history);
+  const observations = join(folder, RUN_FILES.observations);
   return {
     run,
     ownOperations,
@@ -86,7 +84,11 @@ export async function ensureVerdict(
   await concludeFolder(folder, findSystem, own);
 }
 
-/** Finds the verdict of a run that was killed before it had one. */
+/**
+ * Finds the verdict of a run that was killed before it had one.
+ *
+ * @throws UsageError if the run had other operations than `own`
+ */
 export async function concludeFolder(
   folder: string,
   findSystem: SystemFinder,
@@ -94,7 +96,9 @@ export async function concludeFolder(
 ): Promise<VerdictFile> {
   const { runId, config } = readRunFile(folder);
   if (getTraits(config).usesContainers) await saveTraces(runId, join(folder, RUN_FILES.nodes));
-  return writeVerdict(folder, await readRecords(folder, findSystem, own));
+  const records = await readRecords(folder, findSystem, own);
+  requireSameOperations(folder, records.run, records.ownOperations);
+  return writeVerdict(folder, records);
 }
 
 /** Judges the records of a run, and saves the verdict in its folder. */

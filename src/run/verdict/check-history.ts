@@ -1,6 +1,8 @@
-import { chooseCriterion } from '../../../checker/criteria.ts';
+import { chooseCriterion, type Result } from '../../../checker/criteria.ts';
 import { paired } from '../../../checker/history/operations.ts';
 import type { CheckOptions, HistoryEvent } from '../../../checker/index.ts';
+import { HistoryError } from '../../../checker/index.ts';
+import { ModelError } from '../../../checker/models/custom-model.ts';
 import { collectModelWords, type ModelWords } from '../../../checker/models/model-words.ts';
 import { pairLeniently } from '../../../workloads/guarantee.ts';
 import type { WorkloadTraits } from '../../../workloads/own/own.ts';
@@ -11,7 +13,12 @@ import { nodeName } from '../../base/network.ts';
 import { type CheckSummary, summarizeCheck } from '../findings/check-summary.ts';
 import type { RunRecords } from '../records/records.ts';
 
-export type CheckLimits = Pick<CheckOptions, 'timeLimitMs' | 'memoryLimitBytes'>;
+/** How the history of a run is checked. */
+export interface HistoryCheckOptions
+  extends Pick<CheckOptions, 'timeLimitMs' | 'memoryLimitBytes'> {
+  /** The result of a check that the user chose, such as another model. It replaces the run's own. */
+  readonly checked?: Result;
+}
 
 /** What the checker made of a run's history. */
 interface CheckedRun {
@@ -27,9 +34,12 @@ interface CheckedRun {
 export function checkHistory(
   { run, history, ownOperations: own }: RunRecords,
   { guarantee }: WorkloadTraits,
-  limits: CheckLimits,
+  { checked, ...limits }: HistoryCheckOptions,
 ): CheckedRun {
   if (history.every(({ process }) => process === 'nemesis')) return { check: null };
+  const summarize = (result: Result) =>
+    summarizeCheck(result, (operation) => answeredAtNs(history, operation), true);
+  if (checked !== undefined) return { check: summarize(checked) };
   const { consistency, system } = run.config;
   const request = { model: own?.model ?? run.model, initialValue: guarantee?.initialValue };
   const nodeOf = findAnsweringNodes(history, (node) => nodeName(node, system.nodeNames));
@@ -37,14 +47,16 @@ export function checkHistory(
     const criterion = chooseCriterion(consistency ? { consistency } : request);
     const options = { ...limits, nodeOf, stopAtViolation: false };
     const { result } = criterion.check((guarantee ? pairLeniently : paired)(history), options);
-    const summary = summarizeCheck(result, (operation) => answeredAtNs(history, operation), true);
+    const summary = summarize(result);
     if (guarantee === undefined) return { check: summary };
     // A workload has its own words for its guarantee, and counts only the answers. One pass over
     // the history takes no time worth storing.
     const operations = result.results.reduce((sum, { answered }) => sum + answered, 0);
     return { check: { ...summary, guarantee: guarantee.describe, operations, durationMs: 0 } };
   } catch (error) {
-    if (own === undefined) return { check: null, refusal: messageOf(error) };
+    // A HistoryError is the model's objection to an operation. Any other error is a bug of ours.
+    const isFromModel = error instanceof ModelError || error instanceof HistoryError;
+    if (own === undefined || !isFromModel) return { check: null, refusal: messageOf(error) };
     const problem = messageOf(error).replace(/\.$/, '');
     const fix = "Fix the model. An operation with the outcome 'info' has no output.";
     return { check: null, refusal: `${own.file}: ${problem}. ${fix}`, isMistake: true };

@@ -56,7 +56,10 @@ export function findContradiction(
 ): Contradiction {
   const { check, misordered, reads, knowsWrites } = checked;
   // The cycle is the story of transactions.
-  const answers = run.config.consistency ? [] : wrongAnswersOf(history, check, misordered);
+  const answers =
+    (check?.consistency ?? run.config.consistency)
+      ? []
+      : wrongAnswersOf(history, check, misordered);
   const lastNs = answers.at(-1)?.time;
   const alone = knowsWrites ? acknowledgedAlone(history, faults, reads, lastNs) : null;
   const onError = adviseOnError(findDoubtedErrors(history, check), answers);

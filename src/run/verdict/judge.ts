@@ -79,7 +79,8 @@ export interface RunFacts {
 }
 
 type Effects = VerdictFile['effects'];
-type Judgement = Pick<
+/** A verdict with its reasons. */
+export type Judgement = Pick<
   VerdictFile,
   'verdict' | 'sentence' | 'summary' | 'reasons' | 'findings' | 'effects'
 >;

@@ -1,0 +1,264 @@
+import {
+  DEFAULT_CONSISTENCY,
+  isForSingleOperations,
+} from '../../../checker/transactions/consistency.ts';
+import { describeWorkload, type WorkloadTraits } from '../../../workloads/own/own.ts';
+import { NS_PER_MS } from '../../base/time.ts';
+import { getTraits } from '../../contract/runtime.ts';
+import type { Situations } from '../../contract/situations.ts';
+import { brokenAtNs } from '../../contract/trace-check.ts';
+import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import { latestRecords } from '../../nemesis/nemesis.ts';
+import type { CheckSummary } from '../findings/check-summary.ts';
+import { wasIdleEnough } from '../machine-watch.ts';
+import type { RunConfig } from '../plan/config.ts';
+import { needsReads, phasesOf, planPhases } from '../plan/phases.ts';
+import { findLast, ofType, type RunObservation, type RunRecords } from '../records/records.ts';
+import type { Ending, InvariantsRecord, PhaseRecord, RestartRecord } from '../records/results.ts';
+import { findBypass } from './bypass.ts';
+import { checkHistory, type HistoryCheckOptions } from './check-history.ts';
+import { explainDamage, findDamage } from './damage.ts';
+import {
+  type CheckedAnswers,
+  type Contradiction,
+  type Explanation,
+  findContradiction,
+} from './explain.ts';
+import type { RunFacts } from './judge.ts';
+import { logOrderProblems } from './log-order.ts';
+import { explainFailedRestarts, findOtherRestarts } from './restarts.ts';
+import { findCalmEndNs } from './rule-watch.ts';
+import {
+  describeStuckMajority,
+  endlessOutage,
+  findCommonestError,
+  serviceProblems,
+} from './service.ts';
+import { countRounds } from './statistics.ts';
+import { findTimeouts } from './timeouts.ts';
+import { wrongAnswers } from './wrong-answers.ts';
+
+/** What the checks have found in the records of a run. */
+export interface GatheredFacts {
+  /** All that the verdict depends on. */
+  readonly facts: RunFacts;
+  readonly workload: WorkloadTraits;
+  readonly contradiction: Contradiction;
+  readonly traces: ReadTraces;
+  /** The restarts of nodes that no fault caused. */
+  readonly restarts: readonly RestartRecord[];
+  /** What became of the node whose files were damaged; null if there was none. */
+  readonly victim: string | null;
+  /** Whether the user's own code is to blame for `facts.failure`. */
+  readonly isMistake: boolean;
+}
+
+/** Runs every check on the records of a run: of its history, its traces and its service. */
+export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): GatheredFacts {
+  const { run, history, observations } = records;
+  const { config } = run;
+  const { system } = config;
+  const workload = describeWorkload(config.workload, run.operations?.read);
+  const { reads } = workload;
+  const ending = endingOf(records);
+  const hasReads = needsReads(reads, config);
+  const phases = phasesOf(history, reads, hasReads, ending.atNs);
+  const end = findLast(observations, 'end');
+  const convergence = findLast(observations, 'convergence') ?? null;
+
+  const { faults: injected, failedRestarts } = explainFailedRestarts(
+    ofType(observations, 'failed restart'),
+    latestRecords(ofType(observations, 'fault').map(({ fault }) => fault)),
+  );
+  const { check, refusal = null, isMistake } = checkHistory(records, workload, options);
+  const contradiction = findContradiction(
+    records,
+    checkAnswers(records, workload, check),
+    injected,
+  );
+  const traces = readTraces(records, injected, ending, contradiction);
+  const { faults, outcome: victim } = explainDamage(
+    injected,
+    findLast(observations, 'victim'),
+    check?.verdict === 'valid' && !convergence?.diverged && !traces.invariants?.findings.length,
+    system.nodeNames,
+  );
+  const restarts = findOtherRestarts(
+    ofType(observations, 'restart').map(({ type, ...restart }) => restart),
+    faults,
+  );
+
+  const traffic = findLast(observations, 'client traffic');
+  const impossibleErrors = { ...system.impossibleErrors, ...workload.impossibleErrors };
+  const facts: RunFacts = {
+    evidence: system.evidence,
+    nodeNames: system.nodeNames,
+    ending,
+    failure: end?.failure ?? refusal,
+    phases,
+    hasReads,
+    warmUpError: findCommonestError(history, 0, phases[0]?.endNs),
+    check,
+    // The check during the run says nothing about a check for something else.
+    stream: options.checked === undefined ? (end?.stream ?? null) : null,
+    wrongAnswers: [...wrongAnswers(history, impossibleErrors), ...contradiction.misordered],
+    bypass: findBypass(history, traffic, run.operations || workload.guarantee ? null : reads),
+    timeouts: system.canSetTimeouts ? findTimeouts(history) : null,
+    invariants: traces.invariants,
+    convergence,
+    unreadKeys: countUnreadKeys(observations),
+    serviceProblems: findServiceProblems(records, phases, reads, restarts),
+    stuckMajorities: ofType(observations, 'majority')
+      .filter((one) => one.hasServed === false && !traces.invariants?.hasUnknownVoters)
+      .map((one) => describeStuckMajority(one, system.nodeNames)),
+    failedRestarts,
+    uncaught: ofType(observations, 'uncaught exception').map(({ message }) => message),
+    otherRestarts: restarts.length,
+    disturbedNodes: findLast(observations, 'disturbed nodes')?.nodes ?? [],
+    rounds: countRounds(ofType(observations, 'round')),
+    faults,
+    kinds: config.faults,
+    areKindsDrawn: config.drawn?.includes('faults') === true,
+  };
+  return {
+    facts,
+    workload,
+    contradiction,
+    traces,
+    restarts,
+    victim,
+    isMistake: end?.isMistake === true || isMistake === true,
+  };
+}
+
+/** Adds the check of the log positions in answers, where those must follow real time. */
+function checkAnswers(
+  { run, history }: RunRecords,
+  { guarantee, reads }: WorkloadTraits,
+  check: CheckSummary | null,
+): CheckedAnswers {
+  const promised = run.config.consistency;
+  const checked = check === null ? promised : check.consistency;
+  // A user can have the history checked for less than the run has promised.
+  const isWeaker = checked !== undefined && checked !== promised && checked !== DEFAULT_CONSISTENCY;
+  // Nodes that exchange their data later may acknowledge alone, and answer from an old copy.
+  const isLinearizable =
+    (guarantee ?? check?.guarantee) === undefined && !isForSingleOperations(checked) && !isWeaker;
+  // Only the user's model knows what their operations read and write.
+  const knowsWrites = isLinearizable && run.operations === undefined;
+  const misordered = knowsWrites ? logOrderProblems(history, reads) : [];
+  return { check, misordered, reads, knowsWrites };
+}
+
+/** How the store failed to serve after all faults had healed, as far as it is to blame. */
+function findServiceProblems(
+  records: RunRecords,
+  phases: readonly PhaseRecord[],
+  reads: readonly string[],
+  restarts: readonly RestartRecord[],
+): readonly string[] {
+  const { run, history, observations } = records;
+  const { system, durationMs, electionTimeoutMs } = run.config;
+  if (!isJudgedByService(records)) {
+    if (isHarmedByOthers(run.config, restarts)) return [];
+    return endlessOutage({ history, phases }, electionTimeoutMs);
+  }
+  const convergence = findLast(observations, 'convergence') ?? null;
+  return serviceProblems({
+    history,
+    phases,
+    reads,
+    unreadKeys: countUnreadKeys(observations),
+    convergence: system.evidence.includes('state') ? convergence : null,
+    stuck: convergence?.stuck,
+    roles: findLast(observations, 'roles')?.roles ?? [],
+    warmUpMs: planPhases(durationMs).warmUpMs,
+    electionTimeoutMs,
+    nodeNames: system.nodeNames,
+  });
+}
+
+function countUnreadKeys(observations: readonly RunObservation[]): number {
+  return findLast(observations, 'final reads')?.unreadKeys ?? 0;
+}
+
+/**
+ * Whether the store is to blame if it did not serve. In containers, the machine may have been too
+ * slow, and nobody knows how soon a store of your own has to serve.
+ */
+function isJudgedByService({ run, observations }: RunRecords): boolean {
+  if (getTraits(run.config).hasVirtualTime) return true;
+  const { system } = run.config;
+  const machine = findLast(observations, 'machine');
+  return system.evidence.includes('state') && machine !== undefined && wasIdleEnough(machine);
+}
+
+/** Whether faults that are not the run's own may still have been in force at its end. */
+function isHarmedByOthers(config: RunConfig, restarts: readonly RestartRecord[]): boolean {
+  return getTraits(config).isShared && (config.faults.length === 0 || restarts.length > 0);
+}
+
+/** A run without an `end` record was killed. Its last record says how far it got. */
+function endingOf({ run, history, observations }: RunRecords): Ending {
+  const ofNs = run.config.durationMs * NS_PER_MS;
+  const end = findLast(observations, 'end');
+  if (end === undefined) {
+    const times = observations.map((one) => ('atNs' in one ? one.atNs : 0));
+    return { how: 'killed', atNs: Math.max(history.at(-1)?.time ?? 0, times.at(-1) ?? 0), ofNs };
+  }
+  const how = end.failure !== null ? 'failed' : end.isComplete ? 'complete' : 'interrupted';
+  return { how, atNs: end.atNs, ofNs };
+}
+
+/** What the nodes' traces show: broken rules, situations, and the story of a failure. */
+interface ReadTraces extends Explanation {
+  readonly invariants: InvariantsRecord | null;
+  readonly situations?: Situations | undefined;
+}
+
+/** Checks the store's invariants. They are null if the traces have no events. */
+function readTraces(
+  { run, observations, checkTraces }: RunRecords,
+  faults: readonly FaultRecord[],
+  { how }: Ending,
+  { violatedNs, staleRead: read }: Contradiction,
+): ReadTraces {
+  const { nodes } = run.config;
+  const { hasVirtualTime } = getTraits(run.config);
+  const { traceNs, testsReading } = findLast(observations, 'start') ?? {};
+  const hasMoment = violatedNs !== undefined && traceNs !== undefined;
+  const isSkewed = !hasVirtualTime && faults.some(({ kind }) => kind === 'skew');
+  const damage = findDamage(faults);
+  const traced = checkTraces({
+    damage: damage && { ...damage, atNs: isSkewed ? -Infinity : damage.atNs + (traceNs ?? 0) },
+    ...(hasMoment && { violatedNs: violatedNs + traceNs }),
+    ...(hasMoment &&
+      read && {
+        wrongRead: {
+          ...read,
+          calledNs: read.calledNs + traceNs,
+          answeredNs: read.answeredNs + traceNs,
+        },
+      }),
+    ...(testsReading && { calmUntilNs: (traceNs ?? 0) + findCalmEndNs(faults) }),
+    nodes,
+    nodeNames: run.config.system.nodeNames,
+    // In containers, trace times come from wall clocks, which may be skewed.
+    hasTrueTime: hasVirtualTime,
+    // If the harness was killed or failed, some traces may be shorter than others.
+    isComplete: how === 'complete' || how === 'interrupted',
+  });
+  if (traced === null || traced.events === 0)
+    return { invariants: null, story: [], clues: [], advice: null };
+  const findings = traced.findings.map((finding) => {
+    const atNs = traceNs === undefined || isSkewed ? null : brokenAtNs(finding) - traceNs;
+    return { ...finding, atNs };
+  });
+  const { story = [], clues = [], advice = null, situations, ...rest } = traced;
+  const onRunClock = <T extends { readonly time: number }>({ time, ...event }: T) => ({
+    ...event,
+    atNs: time - (traceNs ?? 0),
+  });
+  const told = { story: story.map(onRunClock), clues: clues.map(onRunClock), advice };
+  return { invariants: { ...rest, findings }, situations, ...told };
+}
