@@ -58,10 +58,10 @@ export function withCommonOptions<A extends CommonArguments>(
     listing('Scenarios', describeScenarios()),
     listing('Exit codes', VERDICT_CODES),
   ];
-  const { nodes, ...general } = RUN_OPTIONS;
+  const { nodes, ...settings } = STORE_OPTIONS;
   return yargs
-    .options(describeOptions({ ...own, ...general, ...OUTPUT_OPTIONS }))
-    .options(describeOptions(STORE_OPTIONS, 'Options of the bundled store:'))
+    .options(describeOptions({ ...own, ...RUN_OPTIONS, ...OUTPUT_OPTIONS }))
+    .options(describeOptions(settings, 'Options of the bundled store:'))
     .epilogue(lists.join('\n\n')) as unknown as Argv<A>;
 }
 

@@ -55,6 +55,11 @@ const OPTIONS = {
     describe:
       'After a violation in the simulator, look for the simplest run that fails in the same way; --no-shrink does not',
   },
+  'default-faults': {
+    type: 'string',
+    describe:
+      'Like --faults, but only for the bundled store, and --faults or --scenario replaces it. npm start passes it',
+  },
 } as const;
 
 type RunArguments = CommonArguments & TargetArguments & Flags<typeof OPTIONS>;
@@ -70,7 +75,8 @@ export const runCommand: CommandModule<object, RunArguments> = {
       }),
       { ...TARGET_OPTIONS, ...OPTIONS },
     ),
-  handler: async (args) => {
+  handler: async (given) => {
+    const args = withDefaultFaults(given);
     const seed = seedOf(args);
     const count = checkCount('--seeds', args.seeds, 1, MAX_SEEDS);
     if (count > 1) return await runSeeds(args, seed, count);
@@ -85,6 +91,13 @@ export const runCommand: CommandModule<object, RunArguments> = {
 };
 
 const MAX_SEEDS = 10_000;
+
+/** A script cannot pass `--faults`, because a scenario or another store after it may not allow them. */
+function withDefaultFaults(args: RunArguments): RunArguments {
+  const { faults, scenario, system, node } = args;
+  const isChosen = [faults, scenario, system, node].some((flag) => flag !== undefined);
+  return isChosen ? args : { ...args, faults: args['default-faults'] };
+}
 
 async function runSeeds(args: RunArguments, first: number, count: number): Promise<void> {
   const results: SeedResult[] = [];

@@ -93,7 +93,7 @@ export const RUN_OPTIONS = {
     type: 'boolean',
     default: false,
     describe:
-      'Check while the run goes on, and end it at the first violation; later seeds then run only with --json or --quiet',
+      'Check while the run goes on, and end it at the first violation. This also ends a series of --seeds, unless --json or --quiet is set',
   },
 } as const satisfies OptionTable;
 

@@ -10,17 +10,32 @@ const { path, remove } = temporaryFolder();
 afterAll(remove);
 
 const FIRST_RUN = readDocument('docs/first-run.md');
+/** The arguments that `npm start` gives to the command. */
+const START: readonly string[] = JSON.parse(readDocument('package.json'))
+  .scripts.start.split(' ')
+  .slice(2);
 const TOUR = readDocument('docs/break-a-rule.md');
 /** A run with a mistake, as the documents show it. */
 const MISTAKES = [...new Set(TOUR.match(/run --mistake [^$]*? --seed \d+/g))];
 
 it('the first run in the documents is that of its seed', async () => {
   const seed = /npm start -- --seed (\d+)/.exec(FIRST_RUN)?.[1] ?? 'no such command';
-  const { stdout } = await commandHere('run', '--seed', seed, '--results', path);
+  const { stdout } = await commandHere(...START, '--seed', seed, '--results', path);
   // The last two lines depend on the folder.
   const lines = stdout.split('\n').slice(0, -2);
   expect(lines).toContainEqual(expect.stringMatching(/^valid: /));
   expect(FIRST_RUN).toContain(unbroken(lines.join('\n')));
+});
+
+it.each([
+  ['', 'partition, crash, skew'],
+  ['--faults pause', 'pause'],
+  ['--scenario leader-crash', 'crash'],
+])("'npm start -- %s' injects %s, and its repeat command does the same", async (flags, kinds) => {
+  const words = [...flags.split(' ').filter(Boolean), '--rate', '20', '--seed', '2'];
+  const { stdout } = await commandHere(...START, ...words, '--results', path);
+  expect(stdout).toMatch(new RegExp(`^  faults +${kinds}$`, 'm'));
+  expect(/^ {2}repeat .*/m.exec(stdout)?.[0]).toContain(flags || '--faults partition,crash,skew');
 });
 
 it.each(MISTAKES)("'%s' is a violation, as the documents show it", async (line) => {
