@@ -26,6 +26,8 @@ export type Case = Input & {
   readonly model: string;
   /** The model in `bench/porcupine/models.go`. */
   readonly porcupine: string;
+  /** Whether Porcupine gets a harder problem, so that a ratio would compare no checkers. */
+  readonly isUnequal?: boolean;
   /** For the etcd logs: the row is about the decision only, and more rows follow. */
   readonly hasDetails?: boolean;
   /** `not quick`: without `--quick`; `full`: only with `--full`. */
@@ -63,6 +65,7 @@ function publishedCases(folder: string): Case[] {
     name,
     model: 'porcupine-kv',
     porcupine,
+    isUnequal: porcupine === 'kv-no-partition',
     when: 'always',
     histories: () => read([join(folder, 'porcupine', 'kv', file)]),
   });

@@ -25,6 +25,8 @@ export interface Row {
   readonly ms: number;
   /** Porcupine's milliseconds, or why it has none. */
   readonly peer?: number | string;
+  /** See `Case`. */
+  readonly isUnequal?: boolean;
 }
 
 /** Times both checkers on one case. */
@@ -38,7 +40,13 @@ export async function compare(
     'plan' in one ? sourceOfPlan(one.plan, folder) : sourceOf(await one.histories(), folder);
   const options = one.hasDetails ? { timeLimitMs, minimizingMs: 0 } : { timeLimitMs };
   const { verdicts, engines, ms } = await measure(source, model, options);
-  const row = { name, verdicts, engines, ms: median(ms) };
+  const row = {
+    name,
+    verdicts,
+    engines,
+    ms: median(ms),
+    ...(one.isUnequal && { isUnequal: true }),
+  };
   // Porcupine comes second, because preparing its input leaves garbage.
   const timed = porcupine?.time(one.porcupine, model, await source(), PORCUPINE_LIMITS) ?? NOT_RUN;
   if (typeof timed === 'string') return [{ ...row, peer: timed }];
@@ -75,9 +83,11 @@ function measureFirstPass(): number {
 export function decidingTable(rows: readonly Row[]): string {
   return table(
     ['history', 'verdict', 'engine', 'splitbrain', 'Porcupine', 'ratio'],
-    rows.map(({ name, verdicts = '', engines = '', ms, peer = '' }) => {
+    rows.map(({ name, verdicts = '', engines = '', ms, peer = '', isUnequal }) => {
       const compared =
-        typeof peer === 'string' ? [peer, ''] : [formatMs(peer), formatRatio(peer / ms)];
+        typeof peer === 'string'
+          ? [peer, '']
+          : [formatMs(peer), isUnequal ? '' : formatRatio(peer / ms)];
       return [name, verdicts, engines, formatMs(ms), ...compared];
     }),
   );

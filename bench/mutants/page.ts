@@ -1,5 +1,5 @@
 import { median } from '../checker/measure.ts';
-import { NOT_RUN, table } from '../page.ts';
+import { table } from '../page.ts';
 import { MUTANTS, OMISSIONS, RARE } from './catalogue/index.ts';
 import { GROUPS, type Mutant } from './mutant.ts';
 import type { SearchResult } from './search.ts';
@@ -44,8 +44,8 @@ export function summaryOf({ mutants }: Matrix): string {
   const hits = countHits(rare);
   const minutes = rare.reduce((sum, { cpuSeconds }) => sum + cpuSeconds, 0) / 60;
   return (
-    `${bugs} Of ${rare.length} searches for rare bugs, ${hits} found theirs: **${(hits / minutes).toFixed(1)} in a CPU ` +
-    `minute**. CPU seconds of the median search: **${medianText(rare)}**.`
+    `${bugs} For the rare bugs, ${hits} of ${rare.length} searches succeeded, which is **${(hits / minutes).toFixed(1)} per minute ` +
+    `of CPU time**. The median search took **${medianText(rare)} CPU seconds**.`
   );
 }
 
@@ -76,7 +76,7 @@ function rarePart({ mutants }: Matrix): string {
   });
   return `## Rare bugs
 
-Only these show whether one method is better than another. Each is searched for up to ${FIRST_SEEDS.length} times, with other seeds, while there is time.
+These bugs need the most runs. Each gets up to ${FIRST_SEEDS.length} searches, with other seeds, within the benchmark's time.
 
 ${table(['id', 'bug', 'found by', 'found in', 'median CPU s'], rows)}`;
 }
@@ -96,12 +96,13 @@ function escapedPart({ mutants, reach }: Matrix): string {
   const rows = mutants
     .filter((row) => !isFound(row))
     .map(({ id, group, bug, needs, searches }) => {
-      return [id, group, bug, needs, seedsOf(searches), reach.reached[id] ?? NOT_RUN];
+      return [id, group, bug, needs, seedsOf(searches), reach.reached[id] ?? 'a setting'];
     });
   return `## Not found
 
 The last column shows in how many of ${reach.runs} runs the bug would have changed a decision of a server. 0 means
 that the conditions for it never occurred. Any other number means that they did, but without consequences.
+A bug that is a setting, and no function, makes no decision that could be compared.
 
 ${table(['id', 'group', 'bug', 'a run needs', 'seeds', 'mattered in'], rows)}`;
 }

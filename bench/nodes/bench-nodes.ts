@@ -51,7 +51,7 @@ export async function benchNodes(root: string, folder: string, isQuick: boolean)
     name: 'nodes',
     title: 'How fast do programs run as nodes?',
     command: 'npm run bench -- nodes',
-    other: peer === null ? 'Maelstrom was not installed' : peer.version,
+    other: peer === null ? 'the example raft-go' : peer.version,
     intro: `The small Raft of examples/raft-go with ${NODES} nodes and ${CLIENTS} clients, without faults, for ${seconds} s. Clients
 never wait, except in the last row.`,
     body,

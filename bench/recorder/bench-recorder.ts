@@ -61,4 +61,4 @@ const IDLE = { read: async () => null, write: async () => {} };
 
 const INTRO = `${CLIENTS} clients write and read in turn, without pauses.
 In each round, every way is measured once; the figures are medians of ${WHOLE.rounds} rounds. A share compares two ways in
-the same round, so it says more than the operations per second if other programs use the machine.`;
+the same round, so it is not the ratio of two rows. It says more than that ratio if the machine's speed varies.`;

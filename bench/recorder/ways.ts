@@ -41,7 +41,7 @@ export function tableOf(results: readonly Result[]): string {
     const compared = share === null ? '' : `${percent(share)} of "${comparedWith}"`;
     return [name, perSecond.toFixed(0), compared];
   });
-  return table(['', 'operations per second', 'share'], rows);
+  return table(['', 'operations per second, median', 'share within a round, median'], rows);
 }
 
 function percent(share: number): string {

@@ -75,7 +75,8 @@ export const RUN_FIELDS: Readonly<Record<string, string>> = {
 export const CHECK_FIELDS: Readonly<Record<string, string>> = {
   file: 'The path of the history.',
   files: 'All files of the history, if it has several.',
-  reading: 'Why several files were read as one history, or why this one was read alone.',
+  reading:
+    'Why several files were read as one history, or why this one was read alone, such as without the other records of its run.',
   operationCount: 'The number of checked operations.',
   format: 'The {FormatName} of the file.',
   truncated: 'Whether an incomplete last line was ignored.',
@@ -92,7 +93,7 @@ export const CHECK_FIELDS: Readonly<Record<string, string>> = {
 
 const CHECK_RESULT = [
   'The object has the fields of a {CheckResult} without `results`, and those below. With `--stream`, it is based on a {StreamResult}, and for transactions on a {TransactionResult} without `order`.',
-  'For the folder of a run, it is the {VerdictFile} without `leaders` and `clocks`, with `file` and `operationCount`. If a file cannot be checked, the object has `file`, `problem`, and the `verdict` `refused` (the file is wrong) or `error` (the checker failed).',
+  'For the folder of a run, it is the {VerdictFile} without `leaders` and `clocks`, with `file` and `operationCount`. If a flag such as `--model` chose the check of its history, the fields of a history are added, and replace those of the same name except `verdict`. If a file cannot be checked, the object has `file`, `problem`, and the `verdict` `refused` (the file is wrong) or `error` (the checker failed).',
 ];
 
 /** The types that the page links to. */
