@@ -27,6 +27,8 @@ const STORE = {
     'The path of a module with a generator and a model. Clients then do [your own operations](../own-operations.md), as the workload `own`.',
   timeouts:
     'Durations for some of `operation`, `connect`, `setup`, `start` and `restart`: `{ operation: 5s }`. The [defaults](../drivers.md#timeouts) follow from `electionTimeout`.',
+  outside:
+    'All that a run may reach beyond itself: `[10.0.0.5:443, auth.example.com]`, or `[]` for nothing. `init` writes `[]`. On Kubernetes, it limits only the client. Default: everything but your own copy of the store',
   offers:
     'Only with `command`: the optional requests that it answers, from `setup`, `leads`, `lead`, `status`, `state`, `addMember`, `removeMember` and `connectCluster`.',
 };

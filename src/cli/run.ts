@@ -237,9 +237,6 @@ function printOutcome(done: FinishedRun, isQuiet: boolean, repeat: string): void
   if (isQuiet && (verdict.invariants?.findings.length ?? 0) > 0) printRecognition(planned);
   const expected = expectedIn(run, verdict);
   if (expected !== undefined) print(`  expected    because the run used ${expected.option}`);
-  if (verdict.otherAddresses !== undefined) {
-    print(`  client      also tried ${verdict.otherAddresses.join(', ')}, where no fault applies`);
-  }
   if (verdict.refusals !== undefined) print(`  simulator   ${describeRefusals(verdict.refusals)}`);
   if (!isQuiet) {
     const { ok, fail, info } = verdict.operations;

@@ -1,5 +1,6 @@
 import type { SessionOptions } from '../../workloads/workload.ts';
 import type { NodeFacts } from '../base/diagnosis.ts';
+import type { OutsideConnection } from './outside.ts';
 import type {
   AdminCommand,
   AdminCommandReply,
@@ -89,5 +90,7 @@ export interface ClientFactory {
   order?(control: NodeAddress, order: AdminCommand): Promise<AdminCommandReply | null | undefined>;
   /** For `ClientTraffic`. Only if the client is the user's, which may connect anywhere. */
   listOtherAddresses?(): readonly string[];
+  /** What the user's client has tried to reach besides the nodes, also after `close`. */
+  listOutsideConnections?(): readonly OutsideConnection[];
   close(): Promise<void>;
 }

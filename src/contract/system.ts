@@ -8,6 +8,7 @@ import type { DiskProblem } from '../base/disk-problem.ts';
 import type { ClientHost, Endpoint, Link, NodeId } from '../base/network.ts';
 import type { Random } from '../base/random.ts';
 import type { Roles } from '../base/roles.ts';
+import type { OutsideConnection } from './outside.ts';
 import type { RuntimeName } from './runtime.ts';
 import type { Situations } from './situations.ts';
 import type { TraceCheck, TraceContext } from './trace-check.ts';
@@ -520,6 +521,11 @@ export interface Cluster {
   inspect?(): Promise<readonly NodeFacts[]>;
   /** What the nodes have tried to use, although the simulator does not have it, such as `fetch`. */
   listRefusals?(): readonly string[];
+  /**
+   * What its services and the user's client have tried to reach beyond the run. It also works after
+   * `stop`, and after a start that failed.
+   */
+  listOutsideConnections?(): Promise<readonly OutsideConnection[]>;
   /** Null unless the client is the user's. */
   measureClients?(): Promise<ClientTraffic | null>;
 }

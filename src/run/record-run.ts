@@ -137,6 +137,8 @@ export async function recordRun(
   } catch (error) {
     failure ??= messageOf(error);
   }
+  const connections = (await cluster.listOutsideConnections?.()) ?? [];
+  if (connections.length > 0) recorder.observe({ type: 'outside', connections });
   for (const what of cluster.listRefusals?.() ?? []) recorder.observe({ type: 'refusal', what });
   recorder.observe({
     type: 'end',

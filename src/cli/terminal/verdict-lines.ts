@@ -1,4 +1,5 @@
 import { plural } from '../../../checker/plural.ts';
+import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { quoteLines } from './text.ts';
@@ -20,6 +21,7 @@ export function verdictLines(verdict: VerdictFile): string[] {
       ? [`  and ${plural(hidden, 'more finding')} of the same kinds, listed in the report`]
       : []),
     ...(verdict.victim === undefined ? [] : quoteLines(`  damage      ${verdict.victim}`)),
+    ...describeOutside(listOutside(verdict)).flatMap((one) => quoteLines(`  outside     ${one}`)),
     ...(verdict.assumptions ?? []).flatMap((one) => quoteLines(`  assumed     ${one}`)),
     ...(verdict.invariants?.limits ?? []).flatMap((one) => quoteLines(`  unchecked   ${one}`)),
   ];

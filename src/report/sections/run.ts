@@ -1,4 +1,5 @@
 import { nodeName } from '../../base/network.ts';
+import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { describeLatencies, describeMessages } from '../../run/findings/propagation-wording.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
@@ -135,8 +136,9 @@ function settingsFacts({ settings, system }: RunFile['config']): Fact[] {
   return [...explained, [title, others.map(([name, value]) => `${name}: ${value}`).join(', ')]];
 }
 
-function addressesFact({ otherAddresses }: VerdictFile): Fact[] {
-  return otherAddresses === undefined ? [] : [['Client also tried', otherAddresses.join(', ')]];
+function addressesFact(verdict: VerdictFile): Fact[] {
+  const phrases = describeOutside(listOutside(verdict));
+  return phrases.length === 0 ? [] : [['Outside the run', phrases.join('; ')]];
 }
 
 function shortfallFact({ rateShortfall }: VerdictFile): Fact[] {

@@ -1,6 +1,7 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
+import type { OutsideConnection } from '../../contract/outside.ts';
 import type { Situations } from '../../contract/situations.ts';
 import type { ClientTraffic, RepeatedRequest } from '../../contract/system.ts';
 import type { TraceCheck, TraceContext } from '../../contract/trace-check.ts';
@@ -68,6 +69,8 @@ export type RunObservation =
   | { readonly type: 'messages'; readonly count: number }
   /** Where the requests went. Only for a user's client. */
   | ({ readonly type: 'client traffic' } & ClientTraffic)
+  /** Only if there were any. */
+  | { readonly type: 'outside'; readonly connections: readonly OutsideConnection[] }
   /** Times are on the run's clock. Only if there were any. */
   | { readonly type: 'repeated'; readonly requests: readonly RepeatedRequest[] }
   /** What only the runtime could see. */

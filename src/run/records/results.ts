@@ -1,4 +1,5 @@
 import type { ProcessIdentity } from '../../base/process-identity.ts';
+import type { OutsideConnection } from '../../contract/outside.ts';
 import type { Situations } from '../../contract/situations.ts';
 import type {
   Advice,
@@ -165,6 +166,8 @@ export interface VerdictFile {
   readonly rateShortfall: string | null;
   /** What a JavaScript client tried to connect to besides the nodes. Missing if there is nothing. */
   readonly otherAddresses?: readonly string[];
+  /** The connections that left the run, or tried to. Missing if there were none. */
+  readonly outside?: readonly OutsideConnection[];
   /** What nodes tried to use, although it cannot be simulated. Missing if there is nothing. */
   readonly refusals?: readonly string[];
   /** The phases that the run reached, in order, with the operations that ended in each. */

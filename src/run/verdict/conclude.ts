@@ -32,6 +32,7 @@ function assembleVerdict(
   const { ending, phases, rounds, faults, invariants, convergence, check, stream } = facts;
   const leaders = ofType(observations, 'leader').map(({ type, ...leader }) => leader);
   const otherAddresses = findLast(observations, 'client traffic')?.otherAddresses ?? [];
+  const outside = findLast(observations, 'outside')?.connections;
   const refusals = ofType(observations, 'refusal').map(({ what }) => what);
   const { story, clues, advice } = explain(records, contradiction, traces, { faults, leaders });
   const repeated = ofType(observations, 'repeated').flatMap(({ requests }) => requests);
@@ -49,6 +50,7 @@ function assembleVerdict(
     operations: countsOf(history),
     rateShortfall: rateShortfall(history, phases, config),
     ...(otherAddresses.length === 0 ? {} : { otherAddresses }),
+    ...(outside === undefined ? {} : { outside }),
     ...(refusals.length === 0 ? {} : { refusals }),
     phases,
     rounds,

@@ -9,6 +9,7 @@ import { RealClock } from '../../base/real-clock.ts';
 import { listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { ClientFactory } from '../../contract/client-factory.ts';
+import type { OutsideConnection } from '../../contract/outside.ts';
 import type {
   AdminCommand,
   AdminCommandReply,
@@ -275,6 +276,10 @@ export class ComposeCluster implements Cluster {
 
   async inspect(): Promise<readonly NodeFacts[]> {
     return this.nodes.map(this.#requireRunning().inspect);
+  }
+
+  async listOutsideConnections(): Promise<readonly OutsideConnection[]> {
+    return this.#parts.clients.listOutsideConnections?.() ?? [];
   }
 
   async measureClients(): Promise<ClientTraffic | null> {

@@ -1,5 +1,6 @@
 import type { Roles } from '../../base/roles.ts';
 import type { Timeouts } from '../../contract/client-factory.ts';
+import type { AllowedAddress } from '../../contract/outside.ts';
 
 /** A compose file, some services of which are the nodes of a store. */
 export interface ComposeProject {
@@ -14,6 +15,8 @@ export interface ComposeProject {
   readonly roles?: Roles | undefined;
   /** Missing for a store whose timeouts the user cannot set. */
   readonly timeouts?: Pick<Timeouts, 'startMs' | 'restartMs'>;
+  /** All that its services may reach beyond the run. Missing: everything but the user's own copy. */
+  readonly outside?: readonly AllowedAddress[] | undefined;
   /** The port on which nodes report their status and take orders. Default: `port`. */
   readonly adminPort?: number;
   /** Creates the compose file and its images, if they do not exist before a run. */

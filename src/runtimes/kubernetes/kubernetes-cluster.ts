@@ -9,6 +9,7 @@ import { OfferedRequests } from '../../base/offered-requests.ts';
 import { RealClock } from '../../base/real-clock.ts';
 import { hasClients } from '../../base/roles.ts';
 import type { ClientFactory, NodeAddress } from '../../contract/client-factory.ts';
+import type { OutsideConnection } from '../../contract/outside.ts';
 import type {
   AdminCommand,
   AdminCommandReply,
@@ -207,6 +208,11 @@ export class KubernetesCluster implements Cluster {
       if (this.#getNode(node).state === 'listening') this.#restarting.delete(node);
     }
     return seen;
+  }
+
+  /** The pods are the user's, so only the client's connections are known. */
+  async listOutsideConnections(): Promise<readonly OutsideConnection[]> {
+    return this.#clients.listOutsideConnections?.() ?? [];
   }
 
   async measureClients(): Promise<ClientTraffic | null> {

@@ -4,6 +4,7 @@ import {
 } from '../../../checker/transactions/consistency.ts';
 import type { Roles } from '../../base/roles.ts';
 import type { Timeouts } from '../../contract/client-factory.ts';
+import type { AllowedAddress } from '../../contract/outside.ts';
 
 /**
  * What a client may offer besides operations; see `UserClient`. For a command, these are messages.
@@ -38,6 +39,8 @@ export interface StoreDefinition {
   /** The shortest time after which nodes replace a lost leader. */
   readonly electionTimeoutMs: number;
   readonly timeouts: Timeouts;
+  /** All that a run may reach beyond itself. Missing: everything but the user's own copy. */
+  readonly outside?: readonly AllowedAddress[] | undefined;
   /** Absolute path of the module with the user's own operations. */
   readonly operations?: string | undefined;
   /** If there is one, its clients run transactions. */

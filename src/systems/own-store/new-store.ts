@@ -52,6 +52,9 @@ ${nodesText}
 # The module that reads and writes values.
 client: ${CLIENT_FILE}
 
+# All that a run may reach beyond itself, such as [auth.example.com:443]. Everything else is refused.
+outside: []
+
 # Optional: how long nodes wait before they replace a lost leader. Faults last several times as long.
 # electionTimeout: 1s
 

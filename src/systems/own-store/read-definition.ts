@@ -2,6 +2,7 @@ import { dirname, resolve } from 'node:path';
 import { z } from 'zod';
 import { durationMsOf } from '../../base/duration.ts';
 import type { YamlFile } from '../../base/yaml/yaml-file.ts';
+import { parseAllowedAddress } from '../../contract/outside.ts';
 import { isFile, isPort, type SHARED_FIELDS, textField } from '../definition-file.ts';
 import { OPTIONAL_MESSAGES, type StoreDefinition } from './definition.ts';
 import { defineRoles, ROLES_FIELD } from './roles.ts';
@@ -15,6 +16,8 @@ const EXPECTED = {
   command: 'a command that starts a client, such as: python3 client.py',
   offers: `the optional messages that the command answers, some of [${OPTIONAL_MESSAGES.join(', ')}]`,
   operations: 'the path of a module with a generator and a model, such as operations.mjs',
+  outside:
+    'a list of what a run may reach beyond itself, such as [10.0.0.5:443, auth.example.com], or []',
 } as const;
 
 /** The keys that a store has in containers and on Kubernetes, besides `SHARED_FIELDS`. */
@@ -27,6 +30,12 @@ export const STORE_FIELDS = {
   offers: z.array(z.enum(OPTIONAL_MESSAGES, EXPECTED.offers), EXPECTED.offers).optional(),
   operations: textField(EXPECTED.operations).optional(),
   timeouts: TIMEOUTS_FIELD.optional(),
+  outside: z
+    .array(
+      textField(EXPECTED.outside, (text) => parseAllowedAddress(text) !== null),
+      EXPECTED.outside,
+    )
+    .optional(),
 };
 
 type StoreKeys = z.infer<z.ZodObject<typeof STORE_FIELDS & typeof SHARED_FIELDS>>;
@@ -59,6 +68,7 @@ export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
     port: Number(keys.port),
     roles: keys.roles && defineRoles(yaml, nodes, keys.roles),
     client: clientOf(yaml, folder, keys),
+    outside: keys.outside?.flatMap((text) => parseAllowedAddress(text) ?? []),
     timeouts: deriveTimeouts(electionTimeoutMs, keys.timeouts),
   };
 }

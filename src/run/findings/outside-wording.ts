@@ -1,0 +1,39 @@
+import type { OutsideConnection } from '../../contract/outside.ts';
+import type { VerdictFile } from '../records/results.ts';
+
+const MAX_NAMED = 5;
+
+/** The outside connections of a run. Older runs have stored only those of the client. */
+export function listOutside({
+  outside,
+  otherAddresses = [],
+}: VerdictFile): readonly OutsideConnection[] {
+  return outside ?? otherAddresses.map((address) => ({ from: null, address }));
+}
+
+/** What left a run or tried to, in one phrase for each sender and outcome. Refusals come first. */
+export function describeOutside(connections: readonly OutsideConnection[]): string[] {
+  return (['own copy', 'not listed', undefined] as const).flatMap((refusal) => {
+    const alike = connections.filter((one) => one.refusal === refusal);
+    const senders = new Map<string, string[]>();
+    for (const from of new Set(alike.map((one) => one.from))) {
+      const addresses = alike.filter((one) => one.from === from).map(({ address }) => address);
+      const named = listAddresses([...new Set(addresses)]);
+      senders.set(named, [...(senders.get(named) ?? []), from ?? 'the client']);
+    }
+    return [...senders].map(([addresses, names]) => {
+      const who = names.join(', ');
+      if (refusal === undefined) return `${who} connected to ${addresses}, where no fault applies`;
+      const why =
+        refusal === 'own copy'
+          ? 'your own copy of the store is published there'
+          : "to allow it, list it under 'outside' in splitbrain.yaml";
+      return `${who} tried ${addresses}, which splitbrain refused: ${why}`;
+    });
+  });
+}
+
+function listAddresses(addresses: readonly string[]): string {
+  const more = addresses.length - MAX_NAMED;
+  return `${addresses.slice(0, MAX_NAMED).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+}
