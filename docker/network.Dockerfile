@@ -1,9 +1,10 @@
-# Holds the network of one node of a compose project, with the rules that lead its connections through
-# Toxiproxy. The harness builds it by itself when it is missing.
+# Holds the network of one service of a compose project, with the rules that keep its connections inside
+# the run, and lead those between nodes through Toxiproxy.
+# The harness builds it by itself when it is missing.
 ARG BASE=node:24-bookworm-slim
 FROM ${BASE} AS network
 RUN apt-get update \
- && apt-get install --yes --no-install-recommends nftables \
+ && apt-get install --yes --no-install-recommends nftables iproute2 \
  && rm -rf /var/lib/apt/lists/*
 CMD ["sleep", "infinity"]
 

@@ -1,5 +1,5 @@
-# One node of the bundled store. The harness builds it by itself when its code has changed, from a
-# folder that holds package.json and the part of dist/ that a node needs; by hand:
+# One node of the bundled store. The harness builds it by itself when its code has changed, from an
+# archive that holds package.json and the part of dist/ that a node needs; by hand:
 #
 #   npm run build && docker build --file docker/node.Dockerfile --tag splitbrain-node:manual .
 #

@@ -31,8 +31,8 @@ static struct shared *shared;
 static pid_t go_processes[MAX_GO_PROCESSES];
 static int go_count;
 
-/* Lets the harness explain why a node does not use its clocks: see src/runtimes/containers/clocks.ts. */
-static void note_obstacle(const char *kind, const char *program, const char *error) {
+/* Lets the harness tell why a node has not used its clocks yet: see src/runtimes/containers/clocks.ts. */
+static void write_note(const char *kind, const char *program, const char *error) {
   int file = open(CLOCK_FOLDER "/obstacles", O_WRONLY | O_APPEND | O_CLOEXEC);
   if (file < 0) return;
   if (!shared || !shared->answered_version) dprintf(file, "%s\t%s\t%s\n", kind, program, error);
@@ -51,7 +51,9 @@ static void become_owner(pid_t pid) {
 
 static void forget(pid_t pid) {
   for (int i = 0; i < go_count; i++) {
-    if (go_processes[i] == pid) go_processes[i] = go_processes[--go_count];
+    if (go_processes[i] != pid) continue;
+    go_processes[i] = go_processes[--go_count];
+    write_note("ended", "", "");
   }
 }
 
@@ -62,10 +64,14 @@ static int handle_exec(pid_t pid) {
   become_owner(pid);
   forget(pid);
   enum kind kind = readlink(link, program, sizeof program - 1) < 0 ? OTHER_PROGRAM : classify(link, 0);
-  if (kind == STATIC_PROGRAM) note_obstacle("static", program, "");
+  if (kind == STATIC_PROGRAM) write_note("static", program, "");
   if (kind != GO_PROGRAM) return kind == STATIC_PROGRAM;
-  if (install_vdso(pid)) note_obstacle("forbidden", program, strerror(errno));
-  else if (go_count < MAX_GO_PROCESSES) go_processes[go_count++] = pid;
+  if (install_vdso(pid)) {
+    write_note("forbidden", program, strerror(errno));
+  } else if (go_count < MAX_GO_PROCESSES) {
+    go_processes[go_count++] = pid;
+    write_note("began", program, "");
+  }
   return 1;
 }
 
@@ -181,8 +187,8 @@ int main(int count, char **words) {
   const char *program = has_file ? words[2] : find_program(*command, path);
   if (needs_tracer(program)) {
     shared = map_shared();
-    if (gains_rights(program)) note_obstacle("privileged", program, "");
-    else if ((errno = start_tracer())) note_obstacle("forbidden", program, strerror(errno));
+    if (gains_rights(program)) write_note("privileged", program, "");
+    else if ((errno = start_tracer())) write_note("forbidden", program, strerror(errno));
   }
   if (has_file) execv(program, command);
   else execvp(*command, command);

@@ -29,7 +29,7 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
     'The [events of Raft](../../src/invariants/README.md#the-events) that were observed in your own store.',
   'nodes/<n>-….tar.gz': 'A volume of a node in a container, if the run found a problem.',
   'nodes/<n>-data/': 'The data folder of a node, if the run found a problem.',
-  'docker/': 'The compose file that the run started.',
+  'docker/': 'The compose file that the run started, without the values of variables.',
   'shrunk/':
     'The [simplest run](../read-a-report.md#the-simplest-run-that-fails) that fails in the same way, its `scenario.json`, and `shrunk.json`: {ShrunkFile}',
   'verdict.json': 'The verdict and its evidence: {VerdictFile}',

@@ -14,7 +14,7 @@ const SHARED = {
 
 const STORE = {
   compose:
-    'The path of the compose file. A store on Kubernetes has [`kubernetes`](#kubernetes) instead.',
+    'The path of the compose file, or a list of files that are merged in this order. A store on Kubernetes has [`kubernetes`](#kubernetes) instead.',
   nodes: 'The services or pods under test: `[etcd1, etcd2, etcd3]`.',
   roles:
     'Named groups of `nodes`, which scenarios can use. Each [role](../drivers.md#roles) can have its own `port` (or `none`), `clients: false` and `disk: false`.',

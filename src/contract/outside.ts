@@ -12,10 +12,10 @@ export interface AllowedAddress {
 export interface OutsideConnection {
   /** The service that opened it. Null for the user's client. */
   readonly from: string | null;
-  /** As `host:port`. */
+  /** As `host:port`, or only a name if its lookup was refused. */
   readonly address: string;
   /** Why splitbrain refused it. Missing if it was let through. */
-  readonly refusal?: 'not listed' | 'own copy';
+  readonly refusal?: 'not listed' | 'own copy' | 'internal network';
 }
 
 const NAME = /^(?![\d.]+$)[a-z\d_]([a-z\d_.-]*[a-z\d])?$/;

@@ -2,6 +2,11 @@ import type { OutsideConnection } from '../../contract/outside.ts';
 import type { VerdictFile } from '../records/results.ts';
 
 const MAX_NAMED = 5;
+const REASONS = {
+  'own copy': 'your own copy of the store publishes that port',
+  'not listed': "to allow it, list it under 'outside' in splitbrain.yaml",
+  'internal network': 'its networks are internal, so Compose would refuse it too',
+} as const;
 
 /** The outside connections of a run. Older runs have stored only those of the client. */
 export function listOutside({
@@ -13,7 +18,7 @@ export function listOutside({
 
 /** What left a run or tried to, in one phrase for each sender and outcome. Refusals come first. */
 export function describeOutside(connections: readonly OutsideConnection[]): string[] {
-  return (['own copy', 'not listed', undefined] as const).flatMap((refusal) => {
+  return (['own copy', 'not listed', 'internal network', undefined] as const).flatMap((refusal) => {
     const alike = connections.filter((one) => one.refusal === refusal);
     const senders = new Map<string, string[]>();
     for (const from of new Set(alike.map((one) => one.from))) {
@@ -24,11 +29,7 @@ export function describeOutside(connections: readonly OutsideConnection[]): stri
     return [...senders].map(([addresses, names]) => {
       const who = names.join(', ');
       if (refusal === undefined) return `${who} connected to ${addresses}, where no fault applies`;
-      const why =
-        refusal === 'own copy'
-          ? 'your own copy of the store is published there'
-          : "to allow it, list it under 'outside' in splitbrain.yaml";
-      return `${who} tried ${addresses}, which splitbrain refused: ${why}`;
+      return `${who} tried ${addresses}, which splitbrain refused: ${REASONS[refusal]}`;
     });
   });
 }

@@ -47,12 +47,12 @@ export function skewVariables({ offsetMs, rate }: Skew): Record<string, string> 
 /**
  * What may keep a node from using its clocks, and the fix.
  *
- * @param notes the lines of `note_obstacle` in `docker/clock/launch.c`
+ * @param notes the lines of `write_note` in `docker/clock/launch.c`
  */
 export function explainUnusedClocks(notes: string): string {
-  const obstacles = notes.split('\n').map((line) => line.split('\t'));
+  const obstacles = parseNotes(notes).filter(([kind]) => kind !== 'began' && kind !== 'ended');
   // A server starts after its helpers.
-  const [kind, , error] = obstacles.findLast((fields) => fields.length === 3) ?? [];
+  const [kind, , error] = obstacles.at(-1) ?? [];
   const paths = obstacles.flatMap(([each, path = '']) => (each === kind ? path : []));
   const programs = [...new Set(paths)].join(', ');
   switch (kind) {
@@ -68,6 +68,20 @@ export function explainUnusedClocks(notes: string): string {
     default:
       return 'Keep LD_PRELOAD in the environment of its programs';
   }
+}
+
+/** Whether a Go program runs with the node's clocks, and nothing else lacks them. */
+export function hasSkewedGoProgram(notes: string): boolean {
+  const kinds = parseNotes(notes).map(([kind]) => kind);
+  const count = (kind: string) => kinds.filter((one) => one === kind).length;
+  return count('began') > count('ended') && count('began') + count('ended') === kinds.length;
+}
+
+function parseNotes(notes: string): string[][] {
+  return notes
+    .split('\n')
+    .map((line) => line.split('\t'))
+    .filter((fields) => fields.length === 3);
 }
 
 /** The clocks of the nodes. */
@@ -109,7 +123,10 @@ export class Clocks {
     for (const [node, name] of services) {
       const hasAsked = async () => (await this.#file(node)).hasAsked;
       if (!(await this.#until(FIRST_ANSWER_TIMEOUT_MS, hasAsked))) {
-        const advice = explainUnusedClocks(await this.#holders.run(node, `cat ${OBSTACLES_FILE}`));
+        const notes = await this.#holders.run(node, `cat ${OBSTACLES_FILE}`);
+        // Without timers, it reads no clock until its first request.
+        if (hasSkewedGoProgram(notes)) continue;
+        const advice = explainUnusedClocks(notes);
         throw new UsageError(
           `the clock of ${name} cannot be skewed, because its server does not read the skewed time. ${advice}, or choose other faults.`,
         );

@@ -5,7 +5,6 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Random } from '../../base/random.ts';
 import type { ClusterConfig, Link, NodeId, Observation } from '../../contract/system.ts';
-import { LIST_TRAFFIC, parseTraffic } from '../remote/traffic.ts';
 import { ComposeCluster } from './compose-cluster.ts';
 import { type ComposeTool, compose, findCompose } from './engine/compose-tool.ts';
 import { docker } from './engine/docker-cli.ts';
@@ -70,13 +69,9 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
   test('nodes see each other’s real addresses, although all traffic goes through Toxiproxy', async () => {
     const format = '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}';
     const address = await docker(['inspect', '--format', format, `${PROJECT}-n2-net`]);
-    const strays = async () =>
-      parseTraffic(await docker(['exec', `${PROJECT}-n1-net`, 'sh', '-c', LIST_TRAFFIC])).strays;
-    const straysBefore = await strays();
     const [heard] = await newlyHeard();
     expect(heard?.['request b']).toBeGreaterThan(0);
     expect((await ask(1))?.heard['request b']?.from).toContain(address.trim());
-    expect(await strays()).toBe(straysBefore);
     expect(await statuses()).toMatchObject([
       { node: 1, incarnation: 1, role: 'leader', term: 1 },
       { node: 2, incarnation: 1, role: 'follower', term: 1 },

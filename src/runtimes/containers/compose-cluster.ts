@@ -28,6 +28,7 @@ import { type ContainerState, Containers } from './engine/containers.ts';
 import { proxyName } from './engine/names.ts';
 import { planCluster } from './layout.ts';
 import { cleanRun } from './leftovers/clean.ts';
+import type { Border } from './network/border.ts';
 import { ToxiproxyWatch } from './network/toxiproxy-watch.ts';
 import { type Exit, NodeProcesses } from './node-processes.ts';
 import { Restarts, SIGKILL_EXIT_CODE } from './restarts.ts';
@@ -65,6 +66,9 @@ export class ComposeCluster implements Cluster {
   #running: RunningCluster | null = null;
   #restarts: Restarts | null = null;
   #hasContainers = false;
+  /** Null before the network exists, and once its connections were saved for good. */
+  #border: Border | null = null;
+  #outside: readonly OutsideConnection[] = [];
   readonly #mayDamage: boolean;
   #volumes: ReadonlyMap<NodeId, VolumeFiles> = new Map();
 
@@ -109,6 +113,9 @@ export class ComposeCluster implements Cluster {
         // Images are ready by now.
         createdNs = this.clock.nowNs();
         this.#closers.push(close);
+      },
+      onBorder: (border) => {
+        this.#border = border;
       },
       onDelay: this.#onDelay,
       onFailure: (error) => {
@@ -279,7 +286,8 @@ export class ComposeCluster implements Cluster {
   }
 
   async listOutsideConnections(): Promise<readonly OutsideConnection[]> {
-    return this.#parts.clients.listOutsideConnections?.() ?? [];
+    const ofServices = (await this.#border?.listConnections()) ?? this.#outside;
+    return [...ofServices, ...(this.#parts.clients.listOutsideConnections?.() ?? [])];
   }
 
   async measureClients(): Promise<ClientTraffic | null> {
@@ -329,7 +337,7 @@ export class ComposeCluster implements Cluster {
   }
 
   async #stop(): Promise<void> {
-    const { layout, clients } = this.#parts;
+    const { layout, clients, containers } = this.#parts;
     this.#abort.abort(new HarnessError('the cluster was stopped while it was starting'));
     this.#toxiproxyWatch.stop();
     await this.#starting?.catch(() => null);
@@ -337,8 +345,10 @@ export class ComposeCluster implements Cluster {
     await clients.close();
     if (!this.#hasContainers) return;
     try {
-      await saveNodes(layout, this.#nodesFolder);
+      await saveNodes(layout, this.#nodesFolder, containers.mask);
     } finally {
+      this.#outside = (await this.#border?.listConnections()) ?? this.#outside;
+      this.#border = null;
       await cleanRun(layout.runId);
     }
   }

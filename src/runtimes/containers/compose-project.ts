@@ -8,6 +8,8 @@ export interface ComposeProject {
   readonly name: string;
   /** Absolute path. */
   readonly composeFile: string;
+  /** Further compose files, which are merged into the first in this order. */
+  readonly overrideFiles?: readonly string[];
   /** Services under test; node 1 is the first. */
   readonly nodes: readonly string[];
   /** The port inside the container to which clients connect, unless a role has its own. */
@@ -17,6 +19,11 @@ export interface ComposeProject {
   readonly timeouts?: Pick<Timeouts, 'startMs' | 'restartMs'>;
   /** All that its services may reach beyond the run. Missing: everything but the user's own copy. */
   readonly outside?: readonly AllowedAddress[] | undefined;
+  /**
+   * Ports that get their routes before they listen, so that no connection to them is direct. Until
+   * then, a peer's connection is closed instead of refused.
+   */
+  readonly peerPorts?: readonly number[];
   /** The port on which nodes report their status and take orders. Default: `port`. */
   readonly adminPort?: number;
   /** Creates the compose file and its images, if they do not exist before a run. */

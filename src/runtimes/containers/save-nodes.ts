@@ -1,9 +1,10 @@
 import { spawn } from 'node:child_process';
 import { createWriteStream } from 'node:fs';
-import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { link, mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { constants, createGzip } from 'node:zlib';
+import type { Mask } from '../../base/secrets.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { CLOCK_FOLDER } from './clocks.ts';
 import { docker, tryDocker } from './engine/docker-cli.ts';
@@ -11,6 +12,8 @@ import { networkService, RUN_LABEL } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
 import { copyTrace, saveLog } from './leftovers/collect.ts';
 import { TOXIPROXY_SERVICE } from './project/derive-project.ts';
+import { HOLDER_PREFIX } from './project/hosts.ts';
+import { NAME_SERVICE } from './project/name-server.ts';
 
 /** The limit for one volume or folder, before it is compressed. */
 const MAX_SIZE = 256 * 1024 * 1024;
@@ -18,12 +21,12 @@ const MAX_SIZE = 256 * 1024 * 1024;
 /**
  * Kills all services and saves their logs, and the files of nodes. For node 1, these are
  * `<folder>/1.log`, its trace in `<folder>/1.jsonl` if it writes one, and, for example,
- * `<folder>/1-var-lib-redis.tar.gz` for `/var/lib/redis`. The logs of other services have their
- * names. If a folder is too large, a text file says so instead.
+ * `<folder>/1-var-lib-redis.tar.gz` for `/var/lib/redis`. Each log also has the name of its
+ * service. If a folder is too large, a text file says so instead.
  *
  * @throws HarnessError if the engine fails
  */
-export async function saveNodes(layout: ClusterLayout, folder: string): Promise<void> {
+export async function saveNodes(layout: ClusterLayout, folder: string, mask: Mask): Promise<void> {
   const { trace } = layout;
   const notData = [CLOCK_FOLDER, ...(trace === null ? [] : [posix.dirname(trace.file)])];
   const nodes = new Map([...layout.services].map(([node, name]) => [name, node]));
@@ -35,8 +38,11 @@ export async function saveNodes(layout: ClusterLayout, folder: string): Promise<
   await Promise.all(
     services.map(async ({ service, container }) => {
       const node = nodes.get(service);
-      await saveLog(container, join(folder, `${node ?? service}.log`));
+      const log = join(folder, `${node ?? service}.log`);
+      await saveLog(container, log, mask);
       if (node === undefined) return;
+      // Not every file system has hard links, and the name may be that of another node's log.
+      if (!/^\d+$/.test(service)) await link(log, join(folder, `${service}.log`)).catch(() => {});
       if (trace !== null) await copyTrace(container, trace.file, join(folder, `${node}.jsonl`));
       const paths = (await dataPaths(container)).filter((path) => !notData.includes(path));
       await saveData(node, container, paths, folder);
@@ -66,7 +72,8 @@ async function listContainers({ runId }: ClusterLayout): Promise<readonly Servic
 function isOurs({ nodes }: ClusterLayout, service: string): boolean {
   return (
     service === '' ||
-    service === TOXIPROXY_SERVICE ||
+    [TOXIPROXY_SERVICE, NAME_SERVICE].includes(service) ||
+    service.startsWith(HOLDER_PREFIX) ||
     nodes.some((node) => service === networkService(node))
   );
 }

@@ -7,17 +7,19 @@ import { getPort, hasClients } from '../../base/roles.ts';
 import type { ClientFactory, NodeAddress } from '../../contract/client-factory.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { type NodeProbe, Observer } from '../remote/observer.ts';
-import { Clocks } from './clocks.ts';
+import { CLOCK_FOLDER, Clocks } from './clocks.ts';
 import type { ComposeProject } from './compose-project.ts';
 import type { Disks } from './disks.ts';
 import type { Containers } from './engine/containers.ts';
 import { docker, engineVersion } from './engine/docker-cli.ts';
-import { controlProxyName, networkService, nodeContainer } from './engine/names.ts';
+import { controlProxyName, nodeContainer } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
+import type { Border } from './network/border.ts';
 import { PortWatch } from './network/port-watch.ts';
 import { type Network, startNetwork } from './network/start-network.ts';
 import { type NodeProcesses, watchContainers } from './node-processes.ts';
 import { TOXIPROXY_SERVICE } from './project/derive-project.ts';
+import { NAME_SERVICE } from './project/name-server.ts';
 import { type ProjectParts, prepareProject, startServices } from './project/prepare-project.ts';
 
 /**
@@ -33,6 +35,8 @@ const MIN_START_TIMEOUT_MS = 180_000;
 const LOCAL_PORT_TIMEOUT_MS = 20_000;
 const OTHER_PORT_TIMEOUT_MS = 60_000;
 const POLL_MS = 100;
+/** How a program exits if its libraries cannot be linked. */
+const LOADER_EXIT_CODE = 127;
 /** After this time, the user is told which nodes have not answered yet. */
 const DELAY_MS = 5000;
 
@@ -53,6 +57,8 @@ export interface StartHooks {
   readonly onCreating: () => void;
   /** Called for everything that must be closed at the end, even if the start fails. */
   readonly onOpened: (close: () => void) => void;
+  /** Called before any of the user's services starts. */
+  readonly onBorder: (border: Border) => void;
   /** Called if the cluster breaks later. */
   readonly onFailure: (error: Error) => void;
   /** Called with what a slow start is waiting for. */
@@ -92,14 +98,32 @@ export async function startCluster(
   signal.throwIfAborted();
   const onEnd = () => onFailure(new HarnessError('the Docker engine stopped during the run'));
   onOpened(watchContainers(layout.runId, (event) => processes.handle(event), onEnd));
-  await startServices(project, [TOXIPROXY_SERVICE, ...layout.nodes.map(networkService)], signal);
-  const network = await startNetwork(layout, containers, (holders) =>
-    onOpened(() => holders.close()),
+  containers.mask = project.mask;
+  containers.hooks = new Map(
+    [...layout.services].map(([node, name]) => [node, project.services[name] ?? {}]),
   );
+  const ours = [TOXIPROXY_SERVICE, ...project.hosts.map(({ holder }) => holder)];
+  await startServices(
+    project,
+    project.outside === undefined ? ours : [...ours, NAME_SERVICE],
+    signal,
+  );
+  const network = await startNetwork(layout, containers, project, (holders, border) => {
+    onOpened(() => holders.close());
+    hooks.onBorder(border);
+  });
+  for (const node of layout.nodes) await network.links.openPorts(node, definition.peerPorts ?? []);
   const portWatch = new PortWatch(network.holders, network.links);
   onOpened(() => portWatch.stop());
   portWatch.run().catch((error) => onFailure(new HarnessError(messageOf(error))));
-  await startServices(project, [], signal);
+  await startServices(project, [], signal).catch(async (error) => {
+    // The compose tool may name only a service that waited for the one that died.
+    const dead = layout.nodes.find(
+      (node) => processes.lastExitCode(node) && processes.state(node) === 'down',
+    );
+    if (dead === undefined || signal.aborted) throw error;
+    throw await explainExit({ ...parts, services: layout.services, portWatch }, dead);
+  });
   const control = controlAddresses(layout, network);
   const clocks = layout.hasClocks ? new Clocks(network.holders) : null;
   const probe = makeProbe(parts, network, portWatch, clocks);
@@ -112,7 +136,10 @@ export async function startCluster(
     hasClients(definition, node) ? address : [],
   );
   const inspect = (node: NodeId) => inspectNode(starting, node);
-  const runtime = { published: project.published, inspect: async () => layout.nodes.map(inspect) };
+  const runtime = {
+    published: project.published.tcp,
+    inspect: async () => layout.nodes.map(inspect),
+  };
   await clients.setUpStore?.(served, signal, runtime);
   await waitForNodes(starting, 'isAnswering', hooks);
   // From now on, Docker must not restart nodes: a crashed node stays down until the fault ends.
@@ -210,9 +237,14 @@ async function waitForNodes(
   }
 }
 
+type NodeSources = Pick<
+  StartingNodes,
+  'services' | 'definition' | 'processes' | 'portWatch' | 'containers'
+>;
+
 /** What Docker and the kernel know about a node. */
 function inspectNode(
-  { services, definition, processes, portWatch }: StartingNodes,
+  { services, definition, processes, portWatch }: NodeSources,
   node: NodeId,
 ): NodeFacts {
   const name = services.get(node) ?? '';
@@ -227,13 +259,11 @@ function inspectNode(
 async function checkNode(starting: StartingNodes, node: NodeId, waitedMs: number): Promise<void> {
   const { definition, restarting, processes, containers, clients } = starting;
   const facts = { ...inspectNode(starting, node), error: clients.leadsError };
-  const { name, port, exitCode, ports: { open, local } = { open: [], local: [] } } = facts;
+  const { name, port, ports: { open, local } = { open: [], local: [] } } = facts;
   const advice = advise(facts, 'start');
-  if (processes.state(node) === 'down' && !restarting.has(name)) {
-    const how = exitCode === undefined ? '' : `, with code ${exitCode}`;
-    const log = await containers.describeLog(node);
-    throw new HarnessError(`${name} exited while it was starting${how}.${advice} ${log}`);
-  }
+  if (processes.lastExitCode(node) === LOADER_EXIT_CODE) await refuseOwnLibrary(starting, node);
+  if (processes.state(node) === 'down' && !restarting.has(name))
+    throw await explainExit(starting, node);
   const hasWaited = (leastMs: number) =>
     waitedMs > Math.max(leastMs, definition.timeouts?.startMs ?? 0);
   const problem = `after ${Math.floor(waitedMs / 1000)} s, ${describeSilence(starting, node)}.${advice}`;
@@ -244,6 +274,29 @@ async function checkNode(starting: StartingNodes, node: NodeId, waitedMs: number
   if (hasWaited(MIN_START_TIMEOUT_MS)) {
     throw new HarnessError(`${problem} ${await containers.describeLog(node)}`);
   }
+}
+
+async function explainExit(sources: NodeSources, node: NodeId): Promise<HarnessError> {
+  const facts = inspectNode(sources, node);
+  const how = facts.exitCode === undefined ? '' : `, with code ${facts.exitCode}`;
+  const log = await sources.containers.describeLog(node);
+  return new HarnessError(
+    `${facts.name} exited while it was starting${how}.${advise(facts, 'start')} ${log}`,
+  );
+}
+
+/** No restart helps a node that cannot load our library, and its store is not to blame. */
+async function refuseOwnLibrary(
+  { services, containers }: NodeSources,
+  node: NodeId,
+): Promise<void> {
+  const line = (await containers.readLog(node)).findLast((one) =>
+    one.includes(`${CLOCK_FOLDER}/clock.so`),
+  );
+  if (line === undefined) return;
+  throw new HarnessError(
+    `splitbrain's library for clock skew keeps ${services.get(node)} from starting: ${line}. This is no fault of the store. Choose other faults than skew, and please report it.`,
+  );
 }
 
 function describeSilence(starting: StartingNodes, node: NodeId): string {

@@ -1,6 +1,8 @@
+import { spawn } from 'node:child_process';
+import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
-import { gunzip, gzip } from 'node:zlib';
-import { HarnessError, UsageError } from '../../base/errors.ts';
+import { createGunzip, gzip } from 'node:zlib';
+import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import type { Files, NodeDisk, NodeId } from '../../contract/system.ts';
 import { CLOCK_FOLDER } from './clocks.ts';
 import { docker } from './engine/docker-cli.ts';
@@ -9,6 +11,8 @@ import type { ClusterLayout } from './layout.ts';
 
 /** All files of a node are in memory while one is chosen. */
 const MAX_BYTES = 1 << 30;
+/** Enough to compress that much on a busy machine. */
+const TIMEOUT_MS = 600_000;
 const BLOCK_BYTES = 512;
 /** Where the helper mounts the volumes, each under the path that it has in the node. */
 const ROOT = '/disk';
@@ -69,14 +73,26 @@ export class VolumeFiles implements NodeDisk {
   /** @throws HarnessError if they are too large */
   async readFiles(): Promise<Files> {
     // The exit code of tar is ignored, because a running node may change files meanwhile.
-    const text = await this.#run(`tar --create --format=gnu -C ${ROOT} . | gzip -1 | base64 -w0`);
-    const options = { maxOutputLength: MAX_BYTES };
-    const tar = await promisify(gunzip)(Buffer.from(text, 'base64'), options).catch((cause) => {
-      throw new HarnessError('damage cannot read the files of a node; its limit is 1 GiB', {
-        cause,
-      });
+    const args = this.#makeArgs(`tar --create --format=gnu -C ${ROOT} . | gzip -1`);
+    const helper = spawn('docker', args, {
+      stdio: ['ignore', 'pipe', 'ignore'],
+      detached: true,
+      timeout: TIMEOUT_MS,
     });
-    return readTar(tar);
+    const chunks: Buffer[] = [];
+    let size = 0;
+    const collect = async (tar: AsyncIterable<Buffer>) => {
+      for await (const chunk of tar) {
+        size += chunk.length;
+        if (size > MAX_BYTES) throw new RangeError('too large');
+        chunks.push(chunk);
+      }
+    };
+    await pipeline(helper.stdout, createGunzip({ chunkSize: 1 << 20 }), collect).catch((cause) => {
+      const problem = size > MAX_BYTES ? 'its limit is 1 GiB' : messageOf(cause);
+      throw new HarnessError(`damage cannot read the files of a node; ${problem}`, { cause });
+    });
+    return readTar(Buffer.concat(chunks));
   }
 
   /** In place, so that the file keeps its owner and its mode. */
@@ -92,13 +108,18 @@ export class VolumeFiles implements NodeDisk {
     await this.#run(`while [ $# -gt 0 ]; do ${empty}; sync -f "$1"; shift; done`, folders);
   }
 
-  #run(script: string, args: readonly string[] = [], input?: Uint8Array): Promise<string> {
+  #run(script: string, args: readonly string[], input?: Uint8Array): Promise<string> {
+    return docker([...this.#makeArgs(script), ...args], { input, timeoutMs: TIMEOUT_MS });
+  }
+
+  /** The arguments with which `docker` runs a script beside the volumes. */
+  #makeArgs(script: string): string[] {
     const mounts = this.#volumes.flatMap(({ Name, Destination }) => [
       '--volume',
       `${Name}:${ROOT}${Destination}:nocopy`,
     ]);
     const run = ['run', '--rm', '--interactive', '--network', 'none', '--log-driver', 'none'];
-    return docker([...run, ...mounts, this.#image, 'sh', '-c', script, 'sh', ...args], { input });
+    return [...run, ...mounts, this.#image, 'sh', '-c', script, 'sh'];
   }
 }
 

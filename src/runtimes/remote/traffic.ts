@@ -9,8 +9,6 @@ export interface Traffic {
   readonly links: Readonly<Record<string, TrafficCounters>>;
   /** Requests received, by client host. */
   readonly clients: Readonly<Record<string, number>>;
-  /** Connections to peers that had no route through Toxiproxy, and were refused. */
-  readonly strays: number;
 }
 
 export const LIST_TRAFFIC: string = `nft --json list counters table ${TABLE}`;
@@ -43,6 +41,5 @@ export function parseTraffic(output: string): Traffic {
       ]),
     ),
     clients: Object.fromEntries(endings('client_').map((host) => [host, count(`client_${host}`)])),
-    strays: endings('strays_').reduce((sum, peer) => sum + count(`strays_${peer}`), 0),
   };
 }

@@ -18,23 +18,29 @@ export interface ComposeService {
 }
 
 /**
- * Reads the services of a compose file, in the same order.
+ * Reads the services of compose files, in the same order. The keys of a later file replace others.
  *
  * @returns null if other files or documents add services to it
  * @throws UsageError if the file is not YAML
  */
-export function readServices(composeFile: string): readonly ComposeService[] | null {
-  const yaml = new YamlFile(composeFile, 'other');
-  const { services, include } = asMap(yaml.text);
-  if (include !== undefined || yaml.hasMore) return null;
-  if (Object.keys(asMap(services)).length === 0) {
-    throw yaml.error(['services'], 'the compose file has no services.');
+export function readServices(files: readonly string[]): readonly ComposeService[] | null {
+  const services: Record<string, Record<string, unknown>> = {};
+  for (const [i, file] of files.entries()) {
+    const yaml = new YamlFile(file, 'other');
+    const content = asMap(yaml.text);
+    if (content.include !== undefined || yaml.hasMore) return null;
+    for (const [name, keys] of Object.entries(asMap(content.services))) {
+      services[name] = { ...services[name], ...asMap(keys) };
+    }
+    if (i === files.length - 1 && Object.keys(services).length === 0) {
+      throw yaml.error(['services'], 'the compose file has no services.');
+    }
   }
-  const awaited = Object.values(asMap(services))
+  const awaited = Object.values(services)
     .flatMap((service) => Object.entries(asMap(asMap(service).depends_on)))
     .filter(([, how]) => asMap(how).condition === 'service_completed_successfully')
     .map(([name]) => name);
-  return Object.entries(asMap(services)).map(([name, service]) => {
+  return Object.entries(services).map(([name, service]) => {
     const { image, build, ports, expose, volumes, network_mode: mode = 'bridge' } = asMap(service);
     const needs = asMap(service).depends_on;
     const numbers = [...asList(ports), ...asList(expose)].map(containerPort);
@@ -48,11 +54,6 @@ export function readServices(composeFile: string): readonly ComposeService[] | n
       isAwaited: awaited.includes(name),
     };
   });
-}
-
-/** The names of the services in a compose file; null if other files add services to it. */
-export function serviceNames(composeFile: string): readonly string[] | null {
-  return readServices(composeFile)?.map(({ name }) => name) ?? null;
 }
 
 /** From `127.0.0.1:8080:80/tcp` or `{target: 80}`. NaN if it is neither. */

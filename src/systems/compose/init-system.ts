@@ -1,5 +1,6 @@
 import { relative } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
+import { findOverrideFile } from '../../runtimes/containers/project/published-ports.ts';
 import { inline, type NewStore, writeNewStore } from '../own-store/new-store.ts';
 import { readServices } from './compose-services.ts';
 import { type Guess, guessNodes } from './guess-nodes.ts';
@@ -10,19 +11,30 @@ import { type Guess, guessNodes } from './guess-nodes.ts';
  * @throws UsageError if one of the files exists, or the compose file cannot be read
  */
 export function initSystem(folder: string, composeFile: string): NewStore & Guess {
-  const services = readServices(composeFile);
+  // `docker compose up` merges this file, so the user's store has it.
+  const files = [composeFile, findOverrideFile(composeFile) ?? []].flat();
+  const services = readServices(files);
   if (services === null) {
     throw new UsageError(
       `${composeFile} includes other files. Merge them into one first: docker compose config > all.yaml`,
     );
   }
   const guess = guessNodes(services);
-  return { ...writeNewStore(folder, formatNodes(relative(folder, composeFile), guess)), ...guess };
+  return {
+    ...writeNewStore(
+      folder,
+      formatNodes(
+        files.map((file) => relative(folder, file)),
+        guess,
+      ),
+    ),
+    ...guess,
+  };
 }
 
-function formatNodes(compose: string, { nodes, port, roles }: Guess): string {
+function formatNodes(compose: readonly string[], { nodes, port, roles }: Guess): string {
   return `# Your compose file. It is never changed: each run starts its own containers, networks and volumes.
-compose: ${inline(compose)}
+compose: ${inline(compose.length > 1 ? compose : compose[0])}
 
 # The services under test. All other services start too, but faults do not affect them.
 nodes: ${inline(nodes)}

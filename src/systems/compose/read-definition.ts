@@ -1,4 +1,5 @@
 import { basename, resolve } from 'node:path';
+import { z } from 'zod';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import {
   definitionFile,
@@ -8,14 +9,19 @@ import {
   textField,
 } from '../definition-file.ts';
 import { defineStore, STORE_FIELDS } from '../own-store/read-definition.ts';
-import { serviceNames } from './compose-services.ts';
+import { readServices } from './compose-services.ts';
 import type { SystemDefinition } from './definition.ts';
 
 const { name, ...sharedFields } = SHARED_FIELDS;
 
+const COMPOSE = 'the path of a compose file, such as compose.yaml, or a list of them';
+
 const KEYS = {
   name,
-  compose: textField('the path of a compose file, such as compose.yaml'),
+  compose: z.union(
+    [textField(COMPOSE), z.array(textField(COMPOSE), COMPOSE).min(1, COMPOSE)],
+    COMPOSE,
+  ),
   ...STORE_FIELDS,
   ...sharedFields,
 };
@@ -29,21 +35,25 @@ const KEYS = {
 export function readDefinition(path: string): SystemDefinition {
   const yaml = new YamlFile(definitionFile(path));
   const keys = parseDefinition(yaml, KEYS);
-  const { compose } = keys;
   const store = defineStore(yaml, keys);
-  const composeFile = resolve(store.folder, compose);
-  if (!isFile(composeFile)) throw yaml.error(['compose'], `compose: ${compose} does not exist.`);
-  checkNodes(yaml, store.nodes, composeFile);
-  return { ...store, composeFile };
+  const files = [keys.compose].flat().map((name, i) => {
+    const file = resolve(store.folder, name);
+    if (isFile(file)) return file;
+    throw yaml.error(['compose', i], `compose: ${name} does not exist.`);
+  });
+  checkNodes(yaml, store.nodes, files);
+  const [composeFile = '', ...overrideFiles] = files;
+  return { ...store, composeFile, ...(overrideFiles.length > 0 && { overrideFiles }) };
 }
 
-function checkNodes(yaml: YamlFile, nodes: readonly string[], composeFile: string): void {
-  const services = serviceNames(composeFile);
+function checkNodes(yaml: YamlFile, nodes: readonly string[], files: readonly string[]): void {
+  const services = readServices(files)?.map(({ name }) => name);
   for (const [i, node] of nodes.entries()) {
-    if (services === null || services.includes(node)) continue;
+    if (services === undefined || services.includes(node)) continue;
+    const names = files.map((file) => basename(file)).join(' with ');
     throw yaml.error(
       ['nodes', i],
-      `nodes: ${basename(composeFile)} has no service '${node}'. It has: ${services.join(', ')}`,
+      `nodes: ${names} has no service '${node}'. It has: ${services.join(', ')}`,
     );
   }
 }

@@ -1,5 +1,6 @@
 import { forReader } from '../../../base/command-line.ts';
 import { HarnessError } from '../../../base/errors.ts';
+import type { Mask } from '../../../base/secrets.ts';
 import {
   type CommandOptions,
   type CommandResult,
@@ -7,6 +8,7 @@ import {
   MissingProgramError,
   PrerequisiteError,
   tryCommand,
+  tryDocker,
 } from './docker-cli.ts';
 
 /** Docker's compose plugin, or the older `docker-compose`. */
@@ -16,6 +18,9 @@ export interface ComposeTool {
   readonly version: string;
 }
 
+/** `docker-compose` 1.29 asks the engine for version 1.38 of its API. */
+const OLD_TOOL_API = 38;
+
 const CANDIDATES: readonly { readonly file: string; readonly args: readonly string[] }[] = [
   { file: 'docker', args: ['compose'] },
   { file: 'docker-compose', args: [] },
@@ -24,7 +29,7 @@ const CANDIDATES: readonly { readonly file: string; readonly args: readonly stri
 /**
  * Finds the compose tool of this machine. Prefers the plugin.
  *
- * @throws HarnessError that says how to install one, if there is none
+ * @throws HarnessError that says how to install one, if there is none that the engine accepts
  */
 export async function findCompose(): Promise<ComposeTool> {
   for (const { file, args } of CANDIDATES) {
@@ -35,7 +40,10 @@ export async function findCompose(): Promise<ComposeTool> {
     const version = found?.ok ? found.stdout.trim() : '';
     // Without the plugin, some versions of docker print their help instead of an error.
     // A version need not be a number: a build from source calls itself `dev`.
-    if (/^(v?\d+\.\d|\S+$)/.test(version)) return { file, args, version };
+    if (!/^(v?\d+\.\d|\S+$)/.test(version)) continue;
+    const tool = { file, args, version };
+    if (isOldTool(tool)) await requireOldApi(tool);
+    return tool;
   }
   throw new PrerequisiteError(
     "there is neither 'docker compose' nor 'docker-compose'",
@@ -43,8 +51,26 @@ export async function findCompose(): Promise<ComposeTool> {
   );
 }
 
+/** Whether it is version 1, which was written in Python. */
+export function isOldTool({ version }: ComposeTool): boolean {
+  return /^v?1\./.test(version);
+}
+
+async function requireOldApi({ file, version }: ComposeTool): Promise<void> {
+  if (process.env.COMPOSE_API_VERSION !== undefined) return;
+  const format = ['--format', '{{.Server.MinAPIVersion}}'];
+  const oldest = (await tryDocker(['version', ...format]).catch(() => null))?.stdout.trim() ?? '';
+  if (!(Number(oldest.split('.')[1]) > OLD_TOOL_API)) return;
+  const fix = 'apt-get install docker-compose-plugin';
+  throw new PrerequisiteError(
+    `${file} ${version} is too old for this Docker engine, which needs API ${oldest}`,
+    `install 'docker compose' (with Docker's packages: ${fix})`,
+    fix,
+  );
+}
+
 /**
- * Runs the tool on a compose file.
+ * Runs the tool on a compose file. With `-`, that is `options.input`.
  *
  * @throws HarnessError with the tool's last message, if it fails
  */
@@ -54,6 +80,7 @@ export async function compose(
   file: string,
   args: readonly string[],
   options: CommandOptions = {},
+  mask: Mask = (text) => text,
 ): Promise<void> {
   const all = [...tool.args, '--project-name', project, '--file', file, ...args];
   const result = await tryCommand(tool.file, all, options);
@@ -67,7 +94,7 @@ export async function compose(
         `${forReader.command('clean')}; docker network prune`,
     );
   }
-  throw new HarnessError(`'${tool.file} ${args[0] ?? ''}' failed: ${reason(result)}`);
+  throw new HarnessError(`'${tool.file} ${args[0] ?? ''}' failed: ${mask(reason(result))}`);
 }
 
 /** The last line of docker-compose 1.29 does not say what went wrong, but its `ERROR:` lines do. */

@@ -1,8 +1,10 @@
 import { HarnessError } from '../../../base/errors.ts';
 import type { NodeId } from '../../../base/network.ts';
+import type { Mask } from '../../../base/secrets.ts';
 import { SEARCHED_LINES } from '../../../base/uncaught.ts';
 import { describeLogEnd } from '../../remote/log-end.ts';
 import { docker, lastLine, tryDocker } from './docker-cli.ts';
+import { type Hooks, runHooks } from './hooks.ts';
 import { type Layout, nodeContainer, toxiproxyContainer } from './names.ts';
 
 export type ContainerState = 'running' | 'paused' | 'down';
@@ -29,6 +31,9 @@ const IS_DONE: Readonly<Record<Command, (state: ContainerState) => boolean>> = {
 
 /** The containers of one run, by node. */
 export class Containers {
+  /** Hides secrets in what nodes have printed. */
+  mask: Mask = (text) => text;
+  hooks: ReadonlyMap<NodeId, Hooks> = new Map();
   readonly #layout: Layout;
 
   constructor(layout: Layout) {
@@ -36,7 +41,7 @@ export class Containers {
   }
 
   /**
-   * Runs a Docker command on a node's container. `kill` and `stop` resolve when the process is
+   * Runs a Docker command on a node's container, with its hooks. `kill` and `stop` resolve when the process is
    * gone.
    *
    * @throws HarnessError if the engine fails
@@ -44,10 +49,13 @@ export class Containers {
   async control(node: NodeId, command: Command): Promise<void> {
     const name = nodeContainer(this.#layout, node);
     const options = command === 'stop' ? { timeoutMs: STOP_TIMEOUT_MS } : {};
+    if (command === 'stop') await runHooks(name, this.hooks.get(node)?.pre_stop);
     let result = await tryDocker([command, name], options);
     for (let i = 1; i < PAUSE_ATTEMPTS && result.stderr.includes('unable to freeze'); i++) {
       result = await tryDocker([command, name]);
     }
+    // A hook may wait for other nodes, so the start must not wait for it.
+    if (result.ok && command === 'start') void runHooks(name, this.hooks.get(node)?.post_start);
     if (result.ok) return;
     const state = (await this.states()).get(node);
     if (state !== undefined && IS_DONE[command](state)) return;
@@ -88,7 +96,7 @@ export class Containers {
     // Merges the two streams. The times have a fixed width.
     const lines = stamped.map((line) => ({ time: line.split(' ', 1)[0] ?? '', line }));
     lines.sort((a, b) => Number(a.time > b.time) - Number(a.time < b.time));
-    return lines.map(({ time, line }) => line.slice(time.length + 1));
+    return lines.map(({ time, line }) => this.mask(line.slice(time.length + 1)));
   }
 
   /**

@@ -59,13 +59,14 @@ function buildFix(): string {
 /**
  * Builds one of splitbrain's own images on top of the base image.
  *
+ * @param dockerfile its path in `context`, which `packContext` makes
  * @param target the stage of the Dockerfile. Default: the last one
  * @throws HarnessError if that fails
  */
 export async function buildImage(
   image: string,
   dockerfile: string,
-  context: string,
+  context: Buffer,
   signal: AbortSignal,
   target?: string,
 ): Promise<void> {
@@ -73,9 +74,9 @@ export async function buildImage(
     [
       ...['build', '--quiet', '--file', dockerfile, '--build-arg', `BASE=${baseImage()}`],
       ...(target === undefined ? [] : ['--target', target]),
-      ...['--tag', image, context],
+      ...['--tag', image, '-'],
     ],
-    { timeoutMs: BUILD_TIMEOUT_MS, signal },
+    { timeoutMs: BUILD_TIMEOUT_MS, signal, input: context },
   );
   if (!built.ok) throw new HarnessError(`the image ${image} cannot be built: ${lastLine(built)}`);
 }

@@ -16,6 +16,12 @@ export const FOLDER_LABEL = 'splitbrain.folder';
 /** Labels a node's volume with the path of the trace file in the container. */
 export const TRACE_LABEL = 'splitbrain.trace';
 
+/**
+ * The variable of Toxiproxy's container that lists what logs must not show, so that `clean` knows it
+ * too. A label would not do, because monitoring tools export labels.
+ */
+export const SECRETS_VARIABLE = 'SPLITBRAIN_SECRETS';
+
 export const TOXIPROXY_API_PORT = 8474;
 
 /** The nodes and client hosts of a run, from which all its names in Docker derive. */
@@ -73,6 +79,10 @@ export function toxiproxyContainer({ project }: Layout): string {
   return `${project}-toxiproxy`;
 }
 
+export function nameServerContainer({ project }: Layout): string {
+  return `${project}-names`;
+}
+
 function projectName(runId: string): string {
   return `splitbrain-${runId.toLowerCase().replaceAll(/[^a-z0-9_-]+/g, '-')}`;
 }
@@ -106,4 +116,9 @@ export function makeComposeLabels(owner: RunOwner): Record<string, string> {
 /** Escapes dollar signs, which start a variable in a compose file. */
 export function escapeDollars(text: string): string {
   return text.replaceAll('$', '$$$$');
+}
+
+/** The compose tool prints `$` as `$$`, so that its output is a compose file again. */
+export function unescapeDollars(text: string): string {
+  return text.replaceAll('$$', '$$');
 }

@@ -1,12 +1,13 @@
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync } from 'node:fs';
-import { mkdir, open, rename, rm } from 'node:fs/promises';
+import { createWriteStream, existsSync } from 'node:fs';
+import { mkdir, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
 import { HarnessError, messageOf } from '../../../base/errors.ts';
+import { createMask, type Mask } from '../../../base/secrets.ts';
 import { docker, lastLine, tryDocker } from '../engine/docker-cli.ts';
 import { toxiproxyImage } from '../engine/images.ts';
-import { RUN_LABEL, TRACE_LABEL } from '../engine/names.ts';
+import { RUN_LABEL, SECRETS_VARIABLE, TRACE_LABEL } from '../engine/names.ts';
 import { type EngineRun, findRuns, whyInUse } from './engine-runs.ts';
 
 /** The errors of `docker cp` if the node died before it wrote a trace. */
@@ -36,8 +37,9 @@ export async function collectTraces(run: EngineRun, folder: string): Promise<voi
   if (nodes.length > 0) await tryDocker(['kill', ...nodes]);
   try {
     await mkdir(folder, { recursive: true });
+    const mask = await readMask(run);
     await Promise.all(
-      nodes.map((container) => saveLog(container, join(folder, `${nodeIn(container)}.log`))),
+      nodes.map((container) => saveLog(container, join(folder, `${nodeIn(container)}.log`), mask)),
     );
     const traces = await findTraces(run);
     await Promise.all(traces.map((trace) => saveTrace(run, trace, folder)));
@@ -52,16 +54,35 @@ function nodeIn(name: string): string {
 }
 
 /**
- * Saves a container's output. Each line begins with its time, such as
+ * Saves a container's output, without secrets. Each line begins with its time, such as
  * 2026-01-02T03:04:05.123456789Z.
  */
-export async function saveLog(container: string, file: string): Promise<void> {
-  // Both streams go directly to the file. So they stay in order, and may be larger than this
-  // process's memory.
-  const output = await open(file, 'w');
-  const stdio = ['ignore', output.fd, output.fd] as const;
-  const logs = spawn('docker', ['logs', '--timestamps', container], { stdio: [...stdio] });
-  await once(logs, 'close').finally(() => output.close());
+export async function saveLog(container: string, file: string, mask: Mask): Promise<void> {
+  // Both streams share a pipe, so they stay in order. They may be larger than this process's memory.
+  const command = ['-c', 'exec docker logs --timestamps "$0" 2>&1', container];
+  const logs = spawn('/bin/sh', command, { stdio: ['ignore', 'pipe', 'ignore'] });
+  logs.on('error', (error) => logs.stdout.destroy(error));
+  const maskLines = async function* (chunks: AsyncIterable<string>): AsyncGenerator<string> {
+    let open = '';
+    for await (const chunk of chunks) {
+      const end = chunk.lastIndexOf('\n') + 1;
+      if (end > 0) yield mask(open + chunk.slice(0, end));
+      open = (end > 0 ? '' : open) + chunk.slice(end);
+    }
+    yield mask(open);
+  };
+  await pipeline(logs.stdout.setEncoding('utf8'), maskLines, createWriteStream(file));
+}
+
+/** The mask that a killed run had. */
+async function readMask({ containers }: EngineRun): Promise<Mask> {
+  const toxiproxy = [...containers.keys()].filter((name) => name.endsWith('-toxiproxy'));
+  const { stdout } = await tryDocker(['inspect', '--format', '{{json .Config.Env}}', ...toxiproxy]);
+  const start = `${SECRETS_VARIABLE}=`;
+  const listed = (JSON.parse(stdout.trim() || '[]') as string[] | null)?.find((one) =>
+    one.startsWith(start),
+  );
+  return createMask(JSON.parse(listed?.slice(start.length) ?? '[]'));
 }
 
 /** Where a node's trace is stored in Docker. */

@@ -91,7 +91,7 @@ export class Links {
       for (const stream of streams)
         this.#inForce.set(faultKey(stream, fault.kind), [stream, fault]);
       await this.#options.toxics.inject(findRouteStreams(streams, this.#routes), fault);
-      if (fault.kind === 'block') await this.#setCutRules();
+      await this.#setCutRules();
     });
   }
 
@@ -105,7 +105,7 @@ export class Links {
       if (jitterMs > 0) await this.#delayConnections(streams, jitterMs);
       // The rules go first. They would drop the packets with which Toxiproxy closes the connections
       // of healed links.
-      if (kind === 'block') await this.#setCutRules();
+      await this.#setCutRules();
       await this.#options.toxics.heal(findRouteStreams(streams, this.#routes), kind);
     });
   }
@@ -132,9 +132,7 @@ export class Links {
     for (const [stream, fault] of this.#inForce.values()) {
       await toxics.inject(findRouteStreams([stream], routes), fault);
     }
-    if ([...this.#inForce.values()].some(([, { kind }]) => kind === 'block')) {
-      await this.#setCutRules();
-    }
+    if (this.hasFaults) await this.#setCutRules();
   }
 
   /** Lets each connection on these streams carry data only after a time of its own. */
@@ -166,8 +164,12 @@ export class Links {
 
   async #setCutRules(): Promise<void> {
     const { holders } = this.#options;
+    const listFaults = (from: NodeId, to: NodeId, stream: Stream['stream']) =>
+      (['block', 'hold', 'slow'] as const).filter((kind) =>
+        this.#inForce.has(faultKey({ proxy: proxyName(from, to), stream }, kind)),
+      );
     const isCut = (from: NodeId, to: NodeId, stream: Stream['stream']): boolean =>
-      this.#inForce.has(faultKey({ proxy: proxyName(from, to), stream }, 'block'));
+      listFaults(from, to, stream).includes('block');
     const ports = (from: NodeId, to: NodeId): readonly number[] =>
       this.#routes
         .filter((route) => route.from === from && route.to === to)
@@ -181,6 +183,8 @@ export class Links {
         losesReplies: isCut(node, peer.node, 'downstream'),
         replyPorts: ports(node, peer.node),
         isUnheard: isCut(node, peer.node, 'upstream'),
+        onRequests: listFaults(node, peer.node, 'upstream'),
+        onReplies: listFaults(peer.node, node, 'downstream'),
       }));
       return holders.setRules(node, cutRules(cuts));
     });

@@ -6,7 +6,7 @@ import type { Links } from './links.ts';
 
 /**
  * How often to look for new ports during the start. Until a port is found, its connections are
- * refused.
+ * direct.
  */
 const START_PERIOD_MS = 200;
 const PERIOD_MS = 1000;

@@ -2,6 +2,7 @@ import { hashOf } from '../../../base/random.ts';
 import type { NodeId } from '../../../contract/system.ts';
 import { TABLE } from '../../remote/traffic.ts';
 import type { Route } from '../layout.ts';
+import type { LinkFault } from './toxics.ts';
 
 /**
  * The nftables rules in a node's network. They send its connections to other nodes through
@@ -15,11 +16,13 @@ import type { Route } from '../layout.ts';
 export interface NetworkNode {
   readonly node: NodeId;
   readonly address: string;
+  /** The address by which stores know it. It differs if the compose file has fixed addresses. */
+  readonly knownAddress: string;
 }
 
 /**
- * The rules that a node has before it starts. They refuse connections to peers until `redirectRule`
- * adds a route.
+ * The rules that a node has before it starts. Until `redirectRule` adds a route for a port,
+ * connections to it are *direct*: they do not pass through Toxiproxy.
  */
 export function initialRules(peers: readonly NetworkNode[], fromHarness: readonly Route[]): string {
   return `
@@ -33,6 +36,7 @@ table ${TABLE} {
   chain from_toxiproxy { type nat hook prerouting priority -100; }
   chain as_peers { type nat hook input priority 100; }
   chain sent { type filter hook output priority 0; }
+  chain direct { type filter hook output priority 1; }
   chain received { type filter hook input priority 0; }
 }
 ${peers.map(peerRules).join('')}
@@ -42,21 +46,17 @@ table ${TABLE} {
     tcp flags & psh == psh tcp dport . (tcp sport & ${GROUPS}) @delayed drop
     tcp flags & psh == psh tcp sport . (tcp dport & ${GROUPS}) @delayed drop
   }
-  chain sent {
-    # The network has only IPv4, and IPv6 connections would bypass the rules.
-    meta nfproto ipv6 oifname != "lo" reject
-  }
 }`;
 }
 
 /**
  * The rules for one peer. `opened` matches connections that this node opened to the peer,
- * `accepted` those that the peer opened to this node. If a connection still goes directly to the
- * peer after all redirects, it is a stray and refused.
+ * `accepted` those that the peer opened to this node.
  */
-function peerRules({ node, address }: NetworkNode): string {
-  const opened = `ct original ip daddr ${address}`;
-  const accepted = `ct reply ip daddr ${address}`;
+function peerRules(peer: NetworkNode): string {
+  const { node, address } = peer;
+  const opened = `ct original ip daddr ${anyAddress(peer)}`;
+  const accepted = `ct reply ip daddr ${peer.knownAddress}`;
   const count = (match: string, counter: string): string =>
     `${match} tcp flags & psh == psh counter name ${counter}_${node}`;
   return `
@@ -65,12 +65,10 @@ table ${TABLE} {
   counter requests_received_${node} {}
   counter replies_offered_${node} {}
   counter replies_received_${node} {}
-  counter strays_${node} {}
   chain sent {
     ${count(`ct direction original ${opened}`, 'requests_offered')}
     ${count(`ct direction reply ${accepted}`, 'replies_offered')}
     meta l4proto != tcp ip daddr ${address} counter name requests_offered_${node}
-    meta l4proto tcp ip daddr ${address} ct direction original counter name strays_${node} reject with tcp reset
   }
   chain received {
     ${count(`ct direction original ${accepted}`, 'requests_received')}
@@ -78,6 +76,10 @@ table ${TABLE} {
     meta l4proto != tcp ip saddr ${address} counter name requests_received_${node}
   }
 }`;
+}
+
+function anyAddress({ address, knownAddress }: NetworkNode): string {
+  return address === knownAddress ? address : `{ ${address}, ${knownAddress} }`;
 }
 
 function harnessRules({ from, port, proxyPort }: Route): string {
@@ -123,7 +125,7 @@ export function redirectRule(
   to: NetworkNode,
   toxiproxy: string,
 ): string {
-  return `add rule ${TABLE} to_peers ip daddr ${to.address} tcp dport ${port} dnat ip to ${toxiproxy}:${proxyPort}`;
+  return `add rule ${TABLE} to_peers ip daddr ${anyAddress(to)} tcp dport ${port} dnat ip to ${toxiproxy}:${proxyPort}`;
 }
 
 /**
@@ -133,9 +135,12 @@ export function redirectRule(
 export function acceptRules({ port, proxyPort }: Route, from: NetworkNode): readonly string[] {
   return [
     `add rule ${TABLE} from_toxiproxy tcp dport ${proxyPort} redirect to :${port}`,
-    `add rule ${TABLE} as_peers meta l4proto tcp ct original proto-dst ${proxyPort} snat ip to ${from.address}`,
+    `add rule ${TABLE} as_peers meta l4proto tcp ct original proto-dst ${proxyPort} snat ip to ${from.knownAddress}`,
   ];
 }
+
+/** The headers of IP and TCP, with all options. A longer packet has data. */
+const MAX_ACK_BYTES = 80;
 
 /** What is cut between a node and one of its peers. */
 export interface Cut {
@@ -150,6 +155,9 @@ export interface Cut {
   readonly replyPorts: readonly number[];
   /** Whether the node's own requests do not arrive. */
   readonly isUnheard: boolean;
+  /** The faults on what the node itself sends to the peer. */
+  readonly onRequests: readonly LinkFault['kind'][];
+  readonly onReplies: readonly LinkFault['kind'][];
 }
 
 /**
@@ -163,7 +171,7 @@ export function cutRules(cuts: readonly Cut[]): string {
     // This is done by the sender: if Toxiproxy got the packet, it would accept the connection.
     ...(cut.isUnheard || cut.losesReplies
       ? [
-          `cut_connects ct original ip daddr ${peer.address} tcp flags & (syn | ack) == syn ` +
+          `cut_connects ct original ip daddr ${anyAddress(peer)} tcp flags & (syn | ack) == syn ` +
             `counter name requests_offered_${peer.node} drop`,
         ]
       : []),
@@ -174,11 +182,38 @@ export function cutRules(cuts: readonly Cut[]): string {
         ]
       : []),
     ...(cut.losesReplies ? closes('sport', cut.replyPorts) : []),
+    ...directRules(peer, 'original', cut.onRequests),
+    ...directRules(peer, 'reply', cut.onReplies),
   ]);
   return [
-    ...['cut_connects', 'cut_closes', 'cut_others'].map((chain) => `flush chain ${TABLE} ${chain}`),
+    ...['cut_connects', 'cut_closes', 'cut_others', 'direct'].map(
+      (chain) => `flush chain ${TABLE} ${chain}`,
+    ),
     ...rules.map((rule) => `add rule ${TABLE} ${rule}`),
   ].join('\n');
+}
+
+/**
+ * Does to direct connections what Toxiproxy does to the others. A cut or held link drops all but
+ * acknowledgements, and TCP sends it again later. The kernel cannot delay packets, so a slow link
+ * resets the connection, and the next one takes the route.
+ */
+function directRules(
+  { address }: NetworkNode,
+  direction: 'original' | 'reply',
+  faults: readonly LinkFault['kind'][],
+): readonly string[] {
+  if (faults.length === 0) return [];
+  const match = `direct ip daddr ${address} meta l4proto tcp ct direction ${direction}`;
+  return faults.every((kind) => kind === 'slow')
+    ? [
+        `${match} tcp flags & syn == syn drop`,
+        `${match} tcp flags & rst == 0 reject with tcp reset`,
+      ]
+    : [
+        `${match} tcp flags & (syn | psh | fin | rst) != 0 drop`,
+        `${match} ip length > ${MAX_ACK_BYTES} drop`,
+      ];
 }
 
 /**

@@ -2,8 +2,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError, messageOf } from '../../../base/errors.ts';
 import type { Containers } from '../engine/containers.ts';
 import { docker } from '../engine/docker-cli.ts';
-import { networkContainer, TOXIPROXY_API_PORT, toxiproxyContainer } from '../engine/names.ts';
+import { nameServerContainer, TOXIPROXY_API_PORT, toxiproxyContainer } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
+import { formatRange, type Hosts } from '../project/hosts.ts';
+import { Border, type BorderPolicy, type NameServer, runIn } from './border.ts';
+import { type AttachedHost, type Bridge, takeFixedAddress } from './fixed-addresses.ts';
 import { Holders } from './holders.ts';
 import { Links } from './links.ts';
 import { initialRules } from './rules.ts';
@@ -22,35 +25,44 @@ export interface Network {
 }
 
 /**
- * Routes all connections through Toxiproxy. Its container and the holders must be running, but not
- * the nodes.
+ * Gives all holders their addresses and their border, and routes the connections of nodes through
+ * Toxiproxy. Its container and the holders must be running, but none of the user's services.
  *
- * @param onHolders called as soon as the holders exist. The caller must close them even if this
+ * @param onCreated called as soon as the holders exist. The caller must close them even if this
  * function fails
  * @throws HarnessError if that fails
  */
 export async function startNetwork(
   layout: ClusterLayout,
   containers: Containers,
-  onHolders: (holders: Holders) => void,
+  project: Hosts & BorderPolicy,
+  onCreated: (holders: Holders, border: Border) => void,
 ): Promise<Network> {
-  const names = [
-    toxiproxyContainer(layout),
-    ...layout.nodes.map((node) => networkContainer(layout, node)),
-  ];
-  const format = '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}';
-  const [inspected, published] = await Promise.all([
-    docker(['inspect', '--format', format, ...names]),
+  const [{ bridge, nameServer }, published] = await Promise.all([
+    inspectBridge(layout, project),
     containers.publishedPorts(),
   ]);
-  const [toxiproxyAddress = '', ...addresses] = inspected.trim().split('\n');
-  const nodes = layout.nodes.map((node, i) => ({ node, address: addresses[i] ?? '' }));
+  const nodes = layout.nodes.map((node) => {
+    const host = bridge.hosts.find(({ service }) => service === layout.services.get(node));
+    const { address = '', fixedAddress = address } = host ?? {};
+    return { node, address, knownAddress: fixedAddress };
+  });
   const holders = new Holders(layout, nodes);
-  onHolders(holders);
+  const border = new Border(bridge, project, nameServer);
+  onCreated(holders, border);
   const toxics = new Toxics(`http://127.0.0.1:${published.get(TOXIPROXY_API_PORT)}`);
   await waitForToxiproxy(toxics);
-  await setInitialRules(layout, holders);
-  const links = new Links({ toxics, toxiproxyAddress, holders });
+  const { subnet } = project;
+  await explainRules([
+    ...setInitialRules(layout, holders),
+    border.close().then(async () => {
+      if (subnet === null) return;
+      const take = (host: AttachedHost) =>
+        runIn(host.container, takeFixedAddress(host, bridge, subnet));
+      await Promise.all(bridge.hosts.map(take));
+    }),
+  ]);
+  const links = new Links({ toxics, toxiproxyAddress: bridge.toxiproxy, holders });
   await links.open(layout.published);
   const ports = layout.published.map(({ name, proxyPort }): [string, number] => [
     name,
@@ -59,14 +71,42 @@ export async function startNetwork(
   return { toxics, holders, links, ports: new Map(ports) };
 }
 
-async function setInitialRules(layout: ClusterLayout, holders: Holders): Promise<void> {
-  const setRules = layout.nodes.map((node) => {
+/** Asks Docker which addresses it has chosen. */
+async function inspectBridge(
+  layout: ClusterLayout,
+  { hosts, outside }: Hosts & BorderPolicy,
+): Promise<{ readonly bridge: Bridge; readonly nameServer: NameServer | null }> {
+  const container = nameServerContainer(layout);
+  const names = [toxiproxyContainer(layout), ...hosts.map((host) => host.container)];
+  if (outside !== undefined) names.push(container);
+  const format =
+    '{{range .NetworkSettings.Networks}}{{.IPAddress}} {{.Gateway}} {{.IPPrefixLen}}{{end}}';
+  const lines = (await docker(['inspect', '--format', format, ...names])).trim().split('\n');
+  const [toxiproxy = '', ...addresses] = lines.map((line) => line.split(' ')[0] ?? '');
+  const [, gateway = '', prefixLength] = lines[0]?.split(' ') ?? [];
+  const attached = hosts.map((host, i) => ({ ...host, address: addresses[i] ?? '' }));
+  return {
+    bridge: {
+      range: formatRange(gateway, Number(prefixLength)),
+      gateway,
+      toxiproxy,
+      hosts: attached,
+    },
+    nameServer: outside === undefined ? null : { container, address: addresses.at(-1) ?? '' },
+  };
+}
+
+function setInitialRules(layout: ClusterLayout, holders: Holders): Promise<void>[] {
+  return layout.nodes.map((node) => {
     const peers = holders.nodes.filter((peer) => peer.node !== node);
     const fromHarness = layout.published.filter(({ to }) => to === node);
     return holders.setRules(node, initialRules(peers, fromHarness));
   });
+}
+
+async function explainRules(changes: readonly Promise<void>[]): Promise<void> {
   try {
-    await Promise.all(setRules);
+    await Promise.all(changes);
   } catch (error) {
     throw new HarnessError(
       `cannot route connections through Toxiproxy: ${messageOf(error)}. The Linux kernel under Docker needs ` +

@@ -1,30 +1,39 @@
 import { posix } from 'node:path';
+import type { Secret } from '../../../base/secrets.ts';
 import type { NodeId } from '../../../contract/system.ts';
 import { CLOCK_FOLDER } from '../clocks.ts';
 import {
-  networkContainer,
-  networkService,
+  escapeDollars,
+  nameServerContainer,
   nodeContainer,
+  SECRETS_VARIABLE,
   TOXIPROXY_API_PORT,
   TRACE_LABEL,
   toxiproxyContainer,
 } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
-import { fixedSubnet } from './check-services.ts';
+import { pickKeys } from './compose-keys.ts';
+import type { Host } from './hosts.ts';
 import { type ImageCommand, prefixLauncher } from './launcher.ts';
 import { isStoredElsewhere } from './mounts.ts';
-import { attachments, type Project, restartPolicy, type Service } from './read-project.ts';
+import { NAME_SERVER_ADDRESS, NAME_SERVER_COMMAND, NAME_SERVICE } from './name-server.ts';
+import { type Project, restartPolicy, type Service } from './read-project.ts';
 
 export const TOXIPROXY_SERVICE = 'splitbrain-toxiproxy';
 
 /** The only network of a derived project. */
 const NETWORK = 'splitbrain';
+const PRELOAD = 'LD_PRELOAD=';
 
 /** What the compose project of a run is derived from. */
-interface DerivedInputs {
+export interface DerivedInputs {
   /** The user's project, after it passed all checks. */
   readonly project: Project;
   readonly layout: ClusterLayout;
+  readonly hosts: readonly Host[];
+  /** Whether only listed addresses can be reached. */
+  readonly isSealed: boolean;
+  readonly secrets: readonly Secret[];
   /** For everything that the run creates. */
   readonly labels: Readonly<Record<string, string>>;
   readonly holderImage: string;
@@ -39,7 +48,8 @@ interface DerivedInputs {
 
 /**
  * The compose project of a run: the user's services with new names, volumes and a new network, so
- * that it can run at the same time as the user's own project.
+ * that it can run at the same time as the user's own project. `compose-keys.ts` says what
+ * becomes of each key.
  */
 export function deriveProject(inputs: DerivedInputs): object {
   const { project, layout, labels } = inputs;
@@ -47,21 +57,23 @@ export function deriveProject(inputs: DerivedInputs): object {
 
   const derived: Record<string, object> = {
     [TOXIPROXY_SERVICE]: deriveToxiproxy(inputs),
+    ...(inputs.isSealed && { [NAME_SERVICE]: deriveNameServer(inputs) }),
   };
   const nodes = new Map([...layout.services].map(([node, name]) => [name, node]));
+  for (const host of inputs.hosts) {
+    derived[host.holder] = deriveHolder(inputs, host, nodes.get(host.service));
+  }
   for (const [name, service] of Object.entries(services)) {
     const node = nodes.get(name);
-    if (node === undefined) {
-      derived[name] = deriveOther(inputs, { name, service });
-      continue;
-    }
-    derived[networkService(node)] = deriveHolder(inputs, { name, service, node });
-    derived[name] = deriveNode(inputs, { name, service, node });
+    derived[name] =
+      node === undefined
+        ? deriveService(inputs, { name, service })
+        : deriveNode(inputs, { name, service, node });
   }
   return {
     version,
     services: derived,
-    networks: { [NETWORK]: { labels, ipam: fixedSubnet(project) } },
+    networks: { [NETWORK]: { labels } },
     volumes: volumes(inputs),
     configs,
     secrets,
@@ -86,22 +98,6 @@ function volumes({ project, layout, labels, disks }: DerivedInputs): object {
   ]);
 }
 
-/**
- * Settings of a network namespace. They move from the node to its holder, which owns the namespace.
- */
-const HOLDER_KEYS = ['domainname', 'dns', 'dns_search', 'dns_opt', 'extra_hosts', 'mac_address'];
-
-/** Ports are not published, because the user's own project may use them. Links become aliases. */
-const DROPPED_KEYS = [
-  'container_name',
-  'ports',
-  'links',
-  'external_links',
-  'networks',
-  // See `common`.
-  'label_file',
-];
-
 /** A service of the user's project, with its name. */
 interface NamedService {
   readonly name: string;
@@ -113,11 +109,12 @@ interface NodeService extends NamedService {
   readonly node: NodeId;
 }
 
-function deriveToxiproxy({ layout, labels, toxiproxyImage }: DerivedInputs): object {
+function deriveToxiproxy({ layout, labels, toxiproxyImage, secrets }: DerivedInputs): object {
   const ports = layout.published.map(({ proxyPort }) => proxyPort);
   return {
     image: toxiproxyImage,
     container_name: toxiproxyContainer(layout),
+    environment: { [SECRETS_VARIABLE]: escapeDollars(JSON.stringify(secrets)) },
     labels,
     restart: 'no',
     networks: { [NETWORK]: {} },
@@ -129,47 +126,72 @@ function deriveToxiproxy({ layout, labels, toxiproxyImage }: DerivedInputs): obj
   };
 }
 
-/** Derives a service that is not a node. */
-function deriveOther(inputs: DerivedInputs, named: NamedService): object {
-  const { network_mode: mode = 'bridge', ...service } = named.service;
-  const [node] = [...inputs.layout.services].find(([, name]) => mode === `service:${name}`) ?? [];
-  const sharedMode = node === undefined ? mode : `service:${networkService(node)}`;
+function deriveNameServer({ layout, labels, holderImage }: DerivedInputs): object {
   return {
-    ...omit(service, DROPPED_KEYS),
-    ...common(inputs, named),
-    ...(mode === 'bridge' ? network(inputs, named) : { network_mode: sharedMode }),
+    image: holderImage,
+    command: NAME_SERVER_COMMAND,
+    container_name: nameServerContainer(layout),
+    labels,
+    restart: 'no',
+    cap_drop: ['ALL'],
+    cap_add: ['NET_BIND_SERVICE'],
+    networks: { [NETWORK]: {} },
+  };
+}
+
+/** Derives any service. It uses the network of a holder: its own, or that of the service it names. */
+function deriveService(inputs: DerivedInputs, { name, service }: NamedService): object {
+  const { labels, systemName, hosts } = inputs;
+  const { build, deploy, scale, network_mode: mode = 'bridge' } = service;
+  const owner = mode === 'bridge' ? name : mode.replace(/^service:/, '');
+  const holder = hosts.find((host) => host.service === owner)?.holder;
+  return {
+    ...pickKeys(service, 'service'),
+    ...(holder === undefined ? pickKeys(service, 'holder') : { network_mode: `service:${holder}` }),
+    ...(build !== undefined && {
+      image: deriveImageName(systemName, name, service),
+      build: { ...build, tags: undefined, cache_to: undefined },
+      pull_policy: undefined,
+    }),
+    labels,
+    restart: restartPolicy(service),
+    deploy: deploy && { ...deploy, restart_policy: undefined },
+    scale,
+    logging: { driver: 'json-file' },
   };
 }
 
 function deriveNode(inputs: DerivedInputs, named: NodeService): object {
-  const dropped = [...HOLDER_KEYS, ...DROPPED_KEYS, 'hostname', 'expose', 'scale', 'profiles'];
   return {
-    ...omit(named.service, dropped),
-    ...common(inputs, named),
+    ...deriveService(inputs, named),
     container_name: nodeContainer(inputs.layout, named.node),
-    network_mode: `service:${networkService(named.node)}`,
+    scale: undefined,
+    profiles: undefined,
     ...mounts(inputs, named),
     ...clock(inputs, named),
   };
 }
 
 /**
- * A container that only sleeps. It keeps a node's name, address and rules while the node is down.
+ * A container that only sleeps. It has a service's name, address and rules before the service
+ * starts, and keeps them while it is down.
  */
-function deriveHolder(inputs: DerivedInputs, named: NodeService): object {
-  const { service, name, node } = named;
+function deriveHolder(inputs: DerivedInputs, host: Host, node: NodeId | undefined): object {
+  const { project, layout, isSealed } = inputs;
+  const hasClock = node !== undefined && layout.hasClocks;
   return {
-    ...Object.fromEntries(HOLDER_KEYS.map((key) => [key, service[key]])),
+    hostname: host.service,
+    ...(isSealed && { dns: [NAME_SERVER_ADDRESS] }),
+    ...pickKeys(project.services[host.service] ?? {}, 'holder'),
     image: inputs.holderImage,
     command: ['sleep', 'infinity'],
-    container_name: networkContainer(inputs.layout, node),
-    hostname: service.hostname ?? name,
+    container_name: host.container,
     labels: inputs.labels,
     restart: 'no',
     cap_drop: ['ALL'],
     cap_add: ['NET_ADMIN'],
-    ...(inputs.layout.hasClocks ? { volumes: [`${clockVolume(node)}:${CLOCK_FOLDER}`] } : {}),
-    ...network(inputs, named),
+    ...(hasClock && { volumes: [`${clockVolume(node)}:${CLOCK_FOLDER}`] }),
+    networks: { [NETWORK]: { aliases: host.names } },
   };
 }
 
@@ -198,8 +220,9 @@ function clock({ layout, imageCommands }: DerivedInputs, { name, service }: Node
   if (!layout.hasClocks) return {};
   const imageCommand = imageCommands?.get(name);
   const { environment = {} } = service;
-  const others = environment.LD_PRELOAD;
-  const libraries = [`${CLOCK_FOLDER}/clock.so`, ...(typeof others === 'string' ? [others] : [])];
+  const inImage = imageCommand?.Env?.find((one) => one.startsWith(PRELOAD))?.slice(PRELOAD.length);
+  const others = environment.LD_PRELOAD ?? (inImage && escapeDollars(inImage));
+  const libraries = [`${CLOCK_FOLDER}/clock.so`, ...(others ? [String(others)] : [])];
   return {
     environment: { ...environment, LD_PRELOAD: libraries.join(':') },
     ...(imageCommand && prefixLauncher(service, imageCommand)),
@@ -210,42 +233,4 @@ function clock({ layout, imageCommands }: DerivedInputs, { name, service }: Node
 export function deriveImageName(systemName: string, name: string, service: Service): string {
   const built = `splitbrain-built/${systemName}-${name}`.toLowerCase();
   return service.build === undefined ? (service.image ?? built) : built;
-}
-
-/**
- * Drops the user's labels, because they may make a proxy on the same engine send real traffic to
- * this service.
- */
-function common({ labels, systemName }: DerivedInputs, { name, service }: NamedService): object {
-  const { build, deploy } = service;
-  const image = deriveImageName(systemName, name, service);
-  return {
-    // The tags belong to the user's own images.
-    ...(build === undefined ? {} : { image, build: { ...build, tags: undefined } }),
-    labels,
-    restart: restartPolicy(service),
-    deploy: deploy && { ...deploy, restart_policy: undefined },
-    // Some other drivers send the log to a server, and it cannot be read after the run.
-    logging: { driver: 'json-file' },
-  };
-}
-
-/** Makes a service reachable under all the names that it has in the user's project. */
-function network({ project }: DerivedInputs, { name, service }: NamedService): object {
-  const attached = attachments(service).map(([, attachment]) => attachment);
-  const links = Object.values(project.services).flatMap(({ links = [] }) => links);
-  const aliases = [
-    name,
-    service.container_name ?? name,
-    ...attached.flatMap(({ aliases = [] }) => aliases),
-    ...links
-      .map((link) => link.split(':'))
-      .flatMap(([to, alias = name]) => (to === name ? alias : [])),
-  ];
-  const address = attached.find(({ ipv4_address: fixed }) => fixed !== undefined)?.ipv4_address;
-  return { networks: { [NETWORK]: { aliases: [...new Set(aliases)], ipv4_address: address } } };
-}
-
-function omit(service: Service, keys: readonly string[]): object {
-  return Object.fromEntries(Object.entries(service).filter(([key]) => !keys.includes(key)));
 }

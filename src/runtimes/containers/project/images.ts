@@ -1,7 +1,7 @@
-import { createHash } from 'node:crypto';
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { packageFolder } from '../../../base/package-folder.ts';
+import { hashContext, packContext } from '../engine/build-context.ts';
 import {
   baseImage,
   buildImage,
@@ -13,6 +13,8 @@ import {
 import type { Project } from './read-project.ts';
 
 const HOLDER_REPOSITORY = 'splitbrain-network';
+/** What each stage of `network.Dockerfile` is for. */
+const PURPOSES = { network: 'the network', clock: 'clock skew', disk: 'power cuts' } as const;
 
 /** What decides which images a run needs. */
 export interface ImageNeeds {
@@ -62,20 +64,14 @@ async function pull(
   await ensurePulled(image, signal, options);
 }
 
-/** @param target the stage in `network.Dockerfile` */
-async function ensureOwnImage(
-  target: 'network' | 'clock' | 'disk',
-  needs: ImageNeeds,
-): Promise<string> {
+async function ensureOwnImage(target: keyof typeof PURPOSES, needs: ImageNeeds): Promise<string> {
   const folder = join(packageFolder(), 'docker');
-  const hash = createHash('sha256').update(baseImage());
-  const sources = (await readdir(join(folder, 'clock'))).sort().map((name) => join('clock', name));
-  for (const file of ['network.Dockerfile', ...sources])
-    hash.update(await readFile(join(folder, file)));
-  const image = `${HOLDER_REPOSITORY}:${target}-${hash.digest('hex').slice(0, 12)}`;
+  const sources = (await readdir(join(folder, 'clock'))).sort().map((name) => `clock/${name}`);
+  const context = await packContext(folder, ['network.Dockerfile', ...sources]);
+  const image = `${HOLDER_REPOSITORY}:${target}-${hashContext(context)}`;
   if (await hasImage(image)) return image;
   await pull(baseImage(), needs);
-  needs.onDelay('building an image for the network, which is needed only once');
-  await buildImage(image, join(folder, 'network.Dockerfile'), folder, needs.signal, target);
+  needs.onDelay(`building an image for ${PURPOSES[target]}, which is needed only once`);
+  await buildImage(image, 'network.Dockerfile', context, needs.signal, target);
   return image;
 }

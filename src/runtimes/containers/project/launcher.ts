@@ -7,6 +7,7 @@ import type { Command, Service } from './read-project.ts';
 export interface ImageCommand {
   readonly Entrypoint?: readonly string[] | null;
   readonly Cmd?: readonly string[] | null;
+  readonly Env?: readonly string[] | null;
 }
 
 /**

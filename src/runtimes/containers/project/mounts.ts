@@ -42,7 +42,7 @@ export function checkMounts(project: Project, nodes: readonly string[], file: Co
       const other = owners.get(source);
       if (other !== undefined && other !== node) {
         const shared = `${other} and ${node} share the volume '${source}'`;
-        const message = `${shared}. Give each node its own volume.`;
+        const message = `${shared}. Give each node its own volume. If they only read it, add ':ro' to the mounts.`;
         throw file.error(['services', node, 'volumes'], message);
       }
       owners.set(source, node);

@@ -2,22 +2,26 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { thisProcess } from '../../../base/process-identity.ts';
 import { hasDisk } from '../../../base/roles.ts';
-import { YamlFile } from '../../../base/yaml/yaml-file.ts';
-import type { PublishedPort } from '../../../contract/client-factory.ts';
+import { createMask, type Mask } from '../../../base/secrets.ts';
 import type { Settings } from '../../../contract/system.ts';
 import type { ComposeProject } from '../compose-project.ts';
 import { Disks } from '../disks.ts';
 import { type ComposeTool, compose, findCompose } from '../engine/compose-tool.ts';
 import { makeComposeLabels, makeLabels } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
-import { checkAccess, checkServices } from './check-services.ts';
-import { deriveImageName, deriveProject } from './derive-project.ts';
+import type { BorderPolicy } from '../network/border.ts';
+import { checkServices, openComposeFiles } from './check-services.ts';
+import { checkKeys } from './compose-keys.ts';
+import { type DerivedInputs, deriveImageName, deriveProject } from './derive-project.ts';
 import { toEnvironment } from './environment.ts';
+import { expandServices } from './expand-services.ts';
+import { type Hosts, planHosts } from './hosts.ts';
 import { ensureClusterImages, type ImageNeeds } from './images.ts';
 import { readImageCommands } from './launcher.ts';
 import { checkMounts, findNodeVolumes } from './mounts.ts';
-import { listPublishedPorts } from './published-ports.ts';
+import { findOverrideFile, findRunningCopies, listPublishedPorts } from './published-ports.ts';
 import { type Project, readProject, restartPolicy } from './read-project.ts';
+import { findSecrets, hideSecrets } from './secrets.ts';
 
 /** Long, because a build may compile the store. */
 const BUILD_TIMEOUT_MS = 1_800_000;
@@ -25,35 +29,38 @@ const BUILD_TIMEOUT_MS = 1_800_000;
 const START_TIMEOUT_MS = 300_000;
 
 /** A compose project that is ready to start. */
-export interface PreparedProject {
-  readonly tool: ComposeTool;
-  readonly name: string;
-  readonly file: string;
-  /** Variables that the file can use. */
-  readonly environment: Readonly<Record<string, string>>;
+export interface PreparedProject extends Hosts, BorderPolicy {
+  /** Runs the compose tool on it. */
+  compose(args: readonly string[], timeoutMs: number, signal: AbortSignal): Promise<void>;
   /** Services that Docker restarts when they exit. */
   readonly restarting: ReadonlySet<string>;
   /** Null if the power will not be cut. */
   readonly disks: Disks | null;
-  readonly published: readonly PublishedPort[];
+  readonly services: Project['services'];
+  readonly mask: Mask;
 }
 
 /**
- * Reads the compose file of a system. Nothing is started or changed.
+ * Reads the compose files of a system. Nothing is started or changed.
  *
  * @throws UsageError with line and fix, if the project cannot be tested
  */
 export async function checkProject(
   tool: ComposeTool,
-  { composeFile, nodes }: ComposeProject,
+  definition: ComposeProject,
   settings: Settings,
 ): Promise<Project> {
-  const project = await readProject(tool, composeFile, toEnvironment(settings));
-  const file = new YamlFile(composeFile, 'other');
-  checkServices(project, nodes, file);
-  checkAccess(project, file);
-  checkMounts(project, nodes, file);
-  return project;
+  const files = listFiles(definition);
+  const project = await readProject(tool, files, toEnvironment(settings));
+  const file = openComposeFiles(files);
+  checkServices(project, definition.nodes, file);
+  checkKeys(project, file);
+  checkMounts(project, definition.nodes, file);
+  return expandServices(project);
+}
+
+function listFiles({ composeFile, overrideFiles = [] }: ComposeProject): readonly string[] {
+  return [composeFile, ...overrideFiles];
 }
 
 /** What is needed to write the compose file of a run. */
@@ -66,7 +73,8 @@ export interface ProjectParts {
 }
 
 /**
- * Derives the compose file of a run from the user's, writes it, and pulls or builds missing images.
+ * Derives the compose file of a run from the user's, and pulls or builds missing images. The compose
+ * tool gets it on its standard input. The copy in the results has no values of variables.
  *
  * @throws UsageError if the user's project cannot be tested
  * @throws HarnessError if an image cannot be pulled or built
@@ -78,52 +86,93 @@ export async function prepareProject(
   await definition.prepare?.(signal);
   const found = await findCompose();
   // In this folder, the tool finds the user's `.env`, which may have secrets and choose profiles.
-  const userFolder = ['--project-directory', dirname(definition.composeFile)];
-  const tool = { ...found, args: [...found.args, ...userFolder] };
+  const folder = dirname(definition.composeFile);
+  const tool = { ...found, args: [...found.args, '--project-directory', folder] };
   const environment = toEnvironment(settings);
   const project = await checkProject(tool, definition, settings);
-  const { runId, project: name, hasClocks, hasPowerCuts } = layout;
+  const files = openComposeFiles(listFiles(definition));
+  const secrets = findSecrets(project, files.text, folder, settings);
+  const mask = createMask(secrets);
+  const { hosts, subnet } = planHosts(project, layout);
+
+  const { runId, hasClocks, hasPowerCuts } = layout;
   const withDisks = new Map([...layout.services].filter(([node]) => hasDisk(definition, node)));
-  const volumes = hasPowerCuts
-    ? findNodeVolumes(project, withDisks, new YamlFile(definition.composeFile, 'other'))
-    : [];
+  const volumes = hasPowerCuts ? findNodeVolumes(project, withDisks, files) : [];
   const needs = { hasClocks, hasPowerCuts, signal, onDelay };
   const { diskImage, ...images } = await ensureClusterImages(project, needs);
   const owner = { runId, harness: thisProcess(), runFolder: dirname(workFolder) };
-  const systemName = definition.name;
   const disks =
     diskImage === null
       ? null
       : await Disks.create(layout, volumes, { image: diskImage, labels: makeLabels(owner) });
-  const inputs = {
+
+  let inputs: DerivedInputs = {
     project,
     layout,
+    hosts,
+    secrets,
+    isSealed: definition.outside !== undefined,
     labels: makeComposeLabels(owner),
     ...images,
-    systemName,
+    systemName: definition.name,
     disks: disks?.volumes ?? new Map(),
   };
-  await mkdir(workFolder, { recursive: true });
-  const file = join(workFolder, 'compose.json');
-  const write = (derived: object) => writeFile(file, `${JSON.stringify(derived, null, 2)}\n`);
-  await write(deriveProject(inputs));
+  const run: PreparedProject['compose'] = async (args, timeoutMs, signal) => {
+    const input = Buffer.from(JSON.stringify(deriveProject(inputs)));
+    await compose(tool, layout.project, '-', args, { timeoutMs, signal, environment, input }, mask);
+  };
   const services = Object.entries(project.services);
   if (services.some(([, { build }]) => build !== undefined)) {
     onDelay('building the images of the compose file');
-    const options = { timeoutMs: BUILD_TIMEOUT_MS, signal, environment };
-    await compose(tool, name, file, ['build'], options);
+    await run(['build'], BUILD_TIMEOUT_MS, signal);
   }
   if (hasClocks) {
     // Only now do all images exist.
     const nodeImages = services
       .filter(([service]) => definition.nodes.includes(service))
-      .map((named) => [named[0], deriveImageName(systemName, ...named)] as const);
-    await write(deriveProject({ ...inputs, imageCommands: await readImageCommands(nodeImages) }));
+      .map((named) => [named[0], deriveImageName(definition.name, ...named)] as const);
+    inputs = { ...inputs, imageCommands: await readImageCommands(nodeImages) };
   }
+  const shown = hideSecrets(project, files.text, secrets);
+  await saveProject(workFolder, { ...inputs, project: shown, secrets: [] });
+
   const restarting = services.filter(([, service]) => restartPolicy(service) !== 'no');
-  const names = restarting.map(([service]) => service);
-  const published = listPublishedPorts(project);
-  return { tool, name, file, environment, restarting: new Set(names), disks, published };
+  return {
+    compose: run,
+    hosts,
+    subnet,
+    outside: definition.outside,
+    published: await findOwnPorts(tool, definition, project, environment),
+    restarting: new Set(restarting.map(([service]) => service)),
+    disks,
+    services: project.services,
+    mask,
+  };
+}
+
+async function saveProject(folder: string, inputs: DerivedInputs): Promise<void> {
+  await mkdir(folder, { recursive: true });
+  const text = JSON.stringify(deriveProject(inputs), null, 2);
+  await writeFile(join(folder, 'compose.json'), `${text}\n`);
+}
+
+/** The ports of the user's own copy: by its files, by their override file, and as it runs now. */
+async function findOwnPorts(
+  tool: ComposeTool,
+  definition: ComposeProject,
+  project: Project,
+  environment: Readonly<Record<string, string>>,
+): Promise<BorderPolicy['published']> {
+  const { composeFile } = definition;
+  const override = findOverrideFile(composeFile);
+  // If the tool refuses these files, the user has no such copy.
+  const usual =
+    override === null || listFiles(definition).includes(override)
+      ? []
+      : await readProject(tool, [composeFile, override], environment).catch(() => []);
+  const copies = [project, usual, await findRunningCopies(composeFile, project)].flat();
+  const list = (protocol: string) => copies.flatMap((copy) => listPublishedPorts(copy, protocol));
+  return { tcp: list('tcp'), udp: list('udp') };
 }
 
 /**
@@ -132,10 +181,9 @@ export async function prepareProject(
  * @throws HarnessError if that fails
  */
 export async function startServices(
-  { tool, name, file, environment }: PreparedProject,
+  project: PreparedProject,
   services: readonly string[],
   signal: AbortSignal,
 ): Promise<void> {
-  const args = ['up', '--detach', '--no-build', ...services];
-  await compose(tool, name, file, args, { timeoutMs: START_TIMEOUT_MS, signal, environment });
+  await project.compose(['up', '--detach', '--no-build', ...services], START_TIMEOUT_MS, signal);
 }

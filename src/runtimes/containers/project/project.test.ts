@@ -1,8 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../../base/errors.ts';
 import { planCluster } from '../layout.ts';
-import { type ComposeFile, checkAccess, checkServices } from './check-services.ts';
+import { type ComposeFile, checkServices } from './check-services.ts';
+import { checkKeys } from './compose-keys.ts';
 import { deriveProject } from './derive-project.ts';
+import { expandServices } from './expand-services.ts';
+import { planHosts } from './hosts.ts';
 import { checkMounts, findNodeVolumes } from './mounts.ts';
 import type { Project, Service } from './read-project.ts';
 
@@ -19,7 +22,7 @@ function projectOf(services: Record<string, Service>, rest: Partial<Project> = {
 describe('a project is refused', () => {
   const check = (project: Project) => () => {
     checkServices(project, NODES, FILE);
-    checkAccess(project, FILE);
+    checkKeys(project, FILE);
     checkMounts(project, NODES, FILE);
   };
   const external = { data: { external: true } };
@@ -29,6 +32,16 @@ describe('a project is refused', () => {
       'without the service of a node',
       { services: { db1: {}, web: {} }, volumes: {}, networks: {} },
       "services: there is no service 'db2'. The services are: db1, web.",
+    ],
+    [
+      'with a key that has no treatment',
+      projectOf({ web: { teleport: true, 'x-own': 1 } }),
+      "services.web.teleport: web has 'teleport', and this version of splitbrain does not know",
+    ],
+    [
+      'with such a key in a network',
+      projectOf({}, { networks: { back: { wormhole: 'lan' } } }),
+      "networks.back.wormhole: back has 'wormhole'",
     ],
     [
       'with replicas of a node',
@@ -161,6 +174,13 @@ describe('a project is refused', () => {
     expect(check(project)).toThrow(message);
   });
 
+  test('with a node in a profile that is not active', () => {
+    const file = { ...FILE, find: () => ['store'] };
+    expect(() => checkServices(projectOf({}), ['db3'], file)).toThrow(
+      'services.db3.profiles: db3 is in a profile that is not active. Set COMPOSE_PROFILES=store',
+    );
+  });
+
   test('but not if services only read a mount, or it is empty at the start', () => {
     const read = [
       '/srv/conf:/conf:ro',
@@ -243,12 +263,16 @@ describe('the project of a run', () => {
     readonly volumes: Record<string, unknown>;
     readonly networks: Record<string, unknown>;
   }
-  const derive = (project: Project, layout = plain) =>
+  const derive = (project: Project, layout = plain, imageCommands = new Map()) =>
     JSON.parse(
       JSON.stringify(
         deriveProject({
           project,
           layout,
+          hosts: planHosts(project, layout).hosts,
+          imageCommands,
+          isSealed: false,
+          secrets: [],
           labels,
           holderImage: 'h',
           toxiproxyImage: 't',
@@ -298,7 +322,7 @@ describe('the project of a run', () => {
       command: 'serve',
       container_name: 'splitbrain-r-n1',
       network_mode: 'service:n1-net',
-      restart: 'on-failure',
+      restart: 'unless-stopped',
       labels,
       logging: { driver: 'json-file' },
     });
@@ -314,8 +338,9 @@ describe('the project of a run', () => {
       restart: 'no',
       labels,
       logging: { driver: 'json-file' },
-      networks: { splitbrain: { aliases: ['web'] } },
+      network_mode: 'service:splitbrain-net-web',
     });
+    expect(services['splitbrain-net-web']?.networks).toEqual({ splitbrain: { aliases: ['web'] } });
     const disk = { driver: 'local', driver_opts: { device: '/dev/loop1' }, labels };
     expect(volumes).toEqual({ data: { labels }, disk, only_read: { external: true } });
     expect(networks).toEqual({ splitbrain: { labels } });
@@ -324,7 +349,7 @@ describe('the project of a run', () => {
     );
   });
 
-  test('restarts services as compose does, but not after a restart of the engine', () => {
+  test('restarts services as compose does, also after an exit with code 0', () => {
     const policy = (condition: string, attempts?: number): Service => ({
       restart: 'no',
       deploy: { restart_policy: { condition, max_attempts: attempts }, resources: {} },
@@ -338,28 +363,69 @@ describe('the project of a run', () => {
       }),
     );
     const restarts = ['db1', 'db2', 'web', 'job'].map((name) => services[name]?.restart);
-    expect(restarts).toEqual(['on-failure', 'on-failure:3', 'no', 'on-failure:2']);
+    expect(restarts).toEqual(['unless-stopped', 'on-failure:3', 'no', 'on-failure:2']);
     expect(services.db1?.deploy).toEqual({ resources: {} });
   });
 
-  test('keeps fixed addresses, and sidecars in the network of their node', () => {
+  test('keeps fixed addresses away from Docker, and sidecars in the network of their node', () => {
     const ipam = { config: [{ subnet: '10.9.0.0/24' }] };
-    const { services, networks } = derive(
-      projectOf(
-        {
-          db2: { networks: { back: { ipv4_address: '10.9.0.7' } } },
-          guard: { network_mode: 'service:db2' },
-          tool: { network_mode: 'service:guard' },
-        },
-        { networks: { back: { ipam } } },
-      ),
+    const project = projectOf(
+      {
+        db2: { networks: { back: { ipv4_address: '10.9.0.254' } } },
+        guard: { network_mode: 'service:db2' },
+        tool: { network_mode: 'service:guard' },
+      },
+      { networks: { back: { ipam, driver: 'macvlan' } } },
     );
-    expect(services['n2-net']?.networks).toEqual({
-      splitbrain: { aliases: ['db2'], ipv4_address: '10.9.0.7' },
+    const { services, networks } = derive(project);
+    expect(JSON.stringify([services, networks])).not.toMatch(/10\.9|macvlan/);
+    expect(planHosts(project, plain)).toMatchObject({
+      hosts: [{ fixedAddress: '10.9.0.253' }, { fixedAddress: '10.9.0.254' }],
+      subnet: { gateway: '10.9.0.1', prefixLength: 24, isBridge: false },
     });
-    expect(networks).toEqual({ splitbrain: { labels, ipam } });
     expect(services.guard?.network_mode).toBe('service:n2-net');
     expect(services.tool?.network_mode).toBe('service:guard');
+  });
+
+  test('gives a service no way out only if all its networks are internal', () => {
+    const services = { db1: { networks: ['back'] }, db2: { networks: ['back', 'front'] }, web: {} };
+    const networks = { back: { internal: true }, front: null };
+    const { hosts } = planHosts(projectOf(services, { networks }), plain);
+    expect(hosts.map(({ isInternal }) => isInternal)).toEqual([true, false, false]);
+  });
+
+  test('builds the image of every service that names one which the project builds', () => {
+    const db1 = { image: 'db', build: { context: '/src' } };
+    const db2 = { image: 'db:latest', pull_policy: 'always' };
+    const { services } = derive(expandServices(projectOf({ db1, db2, web: { image: 'db:old' } })));
+    expect(services.db2).toMatchObject({ image: 'splitbrain-built/s-db2', build: db1.build });
+    expect(services.db2).not.toHaveProperty('pull_policy');
+    expect(services.web).toMatchObject({ image: 'db:old' });
+  });
+
+  test('makes each replica a service, which has the name of all and is awaited too', () => {
+    const healthy = { condition: 'service_healthy' };
+    const given = {
+      db1: { depends_on: { web: healthy } },
+      web: { deploy: { replicas: 2 } },
+      off: { scale: 0 },
+    };
+    const { services } = derive(expandServices(projectOf(given)));
+    expect(services.db1?.depends_on).toEqual({ web: healthy, 'web.2': healthy });
+    expect(services['web.2']).toMatchObject({
+      deploy: { replicas: 1 },
+      network_mode: 'service:splitbrain-net-web.2',
+    });
+    expect(services['splitbrain-net-web.2']?.networks).toEqual({
+      splitbrain: { aliases: ['web.2', 'web'] },
+    });
+    expect(services.off?.scale).toBe(0);
+  });
+
+  test("keeps the libraries that a node's image preloads", () => {
+    const imageCommands = new Map([['db1', { Cmd: ['serve'], Env: ['LD_PRELOAD=/jemalloc.so'] }]]);
+    const { services } = derive(projectOf({}), { ...plain, hasClocks: true }, imageCommands);
+    expect(services.db1?.environment).toEqual({ LD_PRELOAD: '/splitbrain/clock.so:/jemalloc.so' });
   });
 
   test('loads clock.so into the nodes if clocks will be skewed, before the user’s own libraries', () => {

@@ -1,23 +1,38 @@
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { HarnessError, messageOf, UsageError } from '../../../base/errors.ts';
-import type { ComposeTool } from '../engine/compose-tool.ts';
+import { type ComposeTool, isOldTool } from '../engine/compose-tool.ts';
 import { tryCommand } from '../engine/docker-cli.ts';
+import type { Hooks } from '../engine/hooks.ts';
 
 /**
  * A compose file after variables, `extends` and `env_file` were resolved. All paths are absolute.
- * Only keys that splitbrain reads or changes have types. All others are passed on unchanged.
+ * Only keys that splitbrain reads or changes have types. `compose-keys.ts` has all of them.
  */
 export interface Project {
   readonly [key: string]: unknown;
   readonly version?: string | undefined;
   readonly services: Readonly<Record<string, Service>>;
   readonly volumes: Readonly<Record<string, Volume | null>>;
-  readonly networks: Readonly<Record<string, { readonly ipam?: unknown } | null>>;
+  readonly networks: Readonly<Record<string, Network | null>>;
+}
+
+/** A network of a compose file. */
+interface Network {
+  readonly [key: string]: unknown;
+  readonly driver?: string | undefined;
+  readonly internal?: boolean | undefined;
+  readonly ipam?: { readonly config?: readonly Subnet[] | undefined } | undefined;
+}
+
+/** A range of addresses of a network. */
+interface Subnet {
+  readonly subnet?: string | undefined;
+  readonly gateway?: string | undefined;
 }
 
 /** A service of a compose file. Only the keys that we read are named. */
-export interface Service {
+export interface Service extends Hooks {
   readonly [key: string]: unknown;
   readonly image?: string | undefined;
   /** For an image of this operating system and processor, such as `linux/arm64`. */
@@ -33,6 +48,7 @@ export interface Service {
   readonly environment?: Readonly<Record<string, unknown>> | undefined;
   readonly ports?: readonly PortMapping[] | undefined;
   readonly links?: readonly string[] | undefined;
+  readonly depends_on?: Readonly<Record<string, unknown>> | undefined;
   readonly restart?: string | undefined;
   readonly scale?: number | undefined;
   readonly deploy?: Deploy | undefined;
@@ -134,7 +150,38 @@ const deploy = z.looseObject({
 
 const command = z.union([z.string(), z.array(z.string())]).nullish();
 
+const hooks = z
+  .array(
+    z.looseObject({
+      command: z.array(z.string()),
+      user: z.string().optional(),
+      privileged: z.boolean().optional(),
+      working_dir: z.string().optional(),
+      environment: z.record(z.string(), z.string().nullable()).optional(),
+    }),
+  )
+  .optional();
+
+/** The old compose tool may write a list of names. */
+const dependencies = z.preprocess(
+  (needs) =>
+    Array.isArray(needs)
+      ? Object.fromEntries(needs.map((name) => [name, { condition: 'service_started' }]))
+      : needs,
+  z.record(z.string(), z.unknown()).optional(),
+);
+
+const subnet = z.looseObject({ subnet: z.string().optional(), gateway: z.string().optional() });
+const network = z.looseObject({
+  driver: z.string().optional(),
+  internal: z.boolean().optional(),
+  ipam: z.looseObject({ config: z.array(subnet).optional() }).optional(),
+});
+
 const service = z.looseObject({
+  post_start: hooks,
+  pre_stop: hooks,
+  depends_on: dependencies.optional(),
   image: z.string().optional(),
   platform: z.string().optional(),
   build: z.looseObject({}).optional(),
@@ -164,23 +211,24 @@ const project: z.ZodType<Project> = z.looseObject({
   version: z.string().optional(),
   services: z.record(z.string(), service),
   volumes: z.record(z.string(), volume.nullable()).default({}),
-  networks: z.record(z.string(), z.looseObject({}).nullable()).default({}),
+  networks: z.record(z.string(), network.nullable()).default({}),
 });
 
 /**
- * Reads the user's file with the compose tool. Nothing is started or changed.
+ * Reads and merges the user's files with the compose tool. Nothing is started or changed.
  *
  * @param environment variables that the file can use
  * @throws UsageError if the tool refuses the file
  */
 export async function readProject(
   tool: ComposeTool,
-  file: string,
+  files: readonly string[],
   environment: Readonly<Record<string, string>>,
 ): Promise<Project> {
-  const isOld = /^v?1\./.test(tool.version);
+  const isOld = isOldTool(tool);
+  const file = files.join(' with ');
   const format = isOld ? [] : ['--format', 'json'];
-  const args = [...tool.args, '--file', file, 'config', ...format];
+  const args = [...tool.args, ...files.flatMap((one) => ['--file', one]), 'config', ...format];
   const { ok, stdout, stderr } = await tryCommand(tool.file, args, { environment });
   if (!ok) {
     const problem = stderr.trim().replaceAll(/\s*\n\s*/g, '; ');
@@ -197,17 +245,19 @@ export async function readProject(
 }
 
 /**
- * When Docker restarts a service during the start of a run, in the format of `restart`. As in
- * compose, `deploy.restart_policy` wins. Instead of `always` and `unless-stopped` this returns
- * `on-failure`, because with those the engine would also start the service again at its own next
- * start.
+ * When Docker restarts a service, in the format of `restart`. As in compose, `deploy.restart_policy`
+ * wins. What a killed run leaves does not start with the engine, because it needs its holder.
  */
 export function restartPolicy({ restart = 'no', deploy }: Service): string {
   const policy = deploy?.restart_policy;
   const condition = policy === undefined ? restart : (policy.condition ?? 'no');
   if (condition === 'no' || condition === 'none') return 'no';
-  if (!condition.startsWith('on-failure')) return 'on-failure';
+  if (!condition.startsWith('on-failure')) return 'unless-stopped';
   return policy?.max_attempts === undefined ? condition : `on-failure:${policy.max_attempts}`;
+}
+
+export function countReplicas({ deploy, scale }: Service): number {
+  return deploy?.replicas ?? scale ?? 1;
 }
 
 /** The networks that a service is in, by name. */

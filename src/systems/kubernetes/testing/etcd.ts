@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { packageFolder } from '../../../base/package-folder.ts';
 import { importImages, type TestNamespace } from '../../../cli/testing/kubernetes.ts';
+import { packContext } from '../../../runtimes/containers/engine/build-context.ts';
 import { buildImage } from '../../../runtimes/containers/engine/images.ts';
 import type { Pod } from '../../../runtimes/kubernetes/api/resources.ts';
 
@@ -18,13 +19,8 @@ export class Etcd {
   }
 
   async deploy(): Promise<void> {
-    const docker = join(packageFolder(), 'docker');
-    await buildImage(
-      AGENT_IMAGE,
-      join(docker, 'agent.Dockerfile'),
-      docker,
-      new AbortController().signal,
-    );
+    const context = await packContext(join(packageFolder(), 'docker'), ['agent.Dockerfile']);
+    await buildImage(AGENT_IMAGE, 'agent.Dockerfile', context, new AbortController().signal);
     const manifest = readFileSync(
       join(packageFolder(), 'examples/etcd-kubernetes/etcd.yaml'),
       'utf8',

@@ -1,9 +1,8 @@
-import { createHash } from 'node:crypto';
-import { cp, mkdir, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { dirname, join, relative } from 'node:path';
+import { readdir } from 'node:fs/promises';
+import { join, relative } from 'node:path';
 import { shellWord } from '../../../base/command-line.ts';
 import { packageFolder } from '../../../base/package-folder.ts';
+import { hashContext, packContext } from '../../../runtimes/containers/engine/build-context.ts';
 import { PrerequisiteError, tryDocker } from '../../../runtimes/containers/engine/docker-cli.ts';
 import {
   baseImage,
@@ -13,6 +12,7 @@ import {
 } from '../../../runtimes/containers/engine/images.ts';
 
 const NODE_REPOSITORY = 'splitbrain-node';
+const DOCKERFILE = 'docker/node.Dockerfile';
 /** Set by docker/node.Dockerfile. */
 const IMAGE_LABEL = 'splitbrain.image=node';
 /** The folders of dist/src/ that a node needs. */
@@ -25,11 +25,13 @@ const PARTS = ['base', 'store', 'node'];
  * @throws HarnessError if that fails, with the fix
  */
 export async function ensureNodeImage(signal: AbortSignal): Promise<string> {
-  const image = await nodeImageName();
+  const context = await packNode();
+  const image = `${NODE_REPOSITORY}:${hashContext(context)}`;
   if (await hasImage(image)) return image;
   await ensurePulled(baseImage(), signal);
-  await buildNodeImage(image, signal);
+  // An image that is built from Docker's cache has an old date, so this must come first.
   await removeOldNodeImages();
+  await buildImage(image, DOCKERFILE, context, signal);
   return image;
 }
 
@@ -40,25 +42,7 @@ export async function ensureNodeImage(signal: AbortSignal): Promise<string> {
  * @throws HarnessError if there is no compiled code
  */
 export async function nodeImageName(): Promise<string> {
-  const hash = createHash('sha256').update(baseImage());
-  for (const file of await contextFiles()) {
-    hash.update(`\0${relative(packageFolder(), file)}\0`).update(await readFile(file));
-  }
-  return `${NODE_REPOSITORY}:${hash.digest('hex').slice(0, 12)}`;
-}
-
-async function buildNodeImage(image: string, signal: AbortSignal): Promise<void> {
-  const context = await mkdtemp(join(tmpdir(), 'splitbrain-image-'));
-  try {
-    for (const file of await contextFiles()) {
-      const target = join(context, relative(packageFolder(), file));
-      await mkdir(dirname(target), { recursive: true });
-      await cp(file, target);
-    }
-    await buildImage(image, join(context, 'docker/node.Dockerfile'), context, signal);
-  } finally {
-    await rm(context, { recursive: true, force: true });
-  }
+  return `${NODE_REPOSITORY}:${hashContext(await packNode())}`;
 }
 
 /**
@@ -71,12 +55,9 @@ async function removeOldNodeImages(): Promise<void> {
 }
 
 /** All files that the image is made from, in a fixed order. */
-async function contextFiles(): Promise<readonly string[]> {
+async function packNode(): Promise<Buffer> {
   const compiled = await Promise.all(PARTS.map((part) => scriptsIn(join('dist/src', part))));
-  return [
-    join(packageFolder(), 'docker/node.Dockerfile'),
-    join(packageFolder(), 'package.json'),
-  ].concat(compiled.flat());
+  return await packContext(packageFolder(), [DOCKERFILE, 'package.json', ...compiled.flat()]);
 }
 
 async function scriptsIn(folder: string): Promise<readonly string[]> {
@@ -89,5 +70,5 @@ async function scriptsIn(folder: string): Promise<readonly string[]> {
       `run: npm --prefix ${shellWord(packageFolder())} run build`,
     );
   }
-  return files.map((entry) => join(entry.parentPath, entry.name)).sort();
+  return files.map((entry) => relative(packageFolder(), join(entry.parentPath, entry.name))).sort();
 }

@@ -1,0 +1,120 @@
+import { HarnessError } from '../../../base/errors.ts';
+import { networkContainer, networkService } from '../engine/names.ts';
+import type { ClusterLayout } from '../layout.ts';
+import { networksWithFixedAddresses } from './check-services.ts';
+import { attachments, type Project, type Service } from './read-project.ts';
+
+/** How the holders of services that are not nodes are named. */
+export const HOLDER_PREFIX = 'splitbrain-net-';
+
+/** A service with a network of its own. Its *holder* is the container that owns that network. */
+export interface Host {
+  readonly service: string;
+  /** The holder's service and container. */
+  readonly holder: string;
+  readonly container: string;
+  /** All names under which the user's project reaches it. */
+  readonly names: readonly string[];
+  /** Whether all its networks are `internal`, so that Compose gives it no way out. */
+  readonly isInternal: boolean;
+  /** Its address in the user's subnet. Missing if the project has no fixed addresses. */
+  readonly fixedAddress?: string | undefined;
+}
+
+/** The user's network in which services have fixed addresses. */
+export interface FixedSubnet {
+  readonly prefixLength: number;
+  readonly gateway: string;
+  /** Whether its gateway is this machine, and no router of a real network. */
+  readonly isBridge: boolean;
+}
+
+/** The members of a run's network. */
+export interface Hosts {
+  readonly hosts: readonly Host[];
+  /** Null if no service has a fixed address. */
+  readonly subnet: FixedSubnet | null;
+}
+
+/**
+ * Decides the holder, the names and the address of each service. If some have fixed addresses, the
+ * others get free ones in the same subnet, because a store may accept only those.
+ */
+export function planHosts(project: Project, layout: ClusterLayout): Hosts {
+  const owners = Object.entries(project.services).filter(
+    ([, { network_mode: mode = 'bridge' }]) => mode === 'bridge',
+  );
+  const { subnet, free } = findSubnet(project);
+  const hosts = owners.map(([service, keys]): Host => {
+    const [node] = [...layout.services].find(([, name]) => name === service) ?? [];
+    const networks = attachments(keys).map(([name]) => name);
+    return {
+      service,
+      holder: node === undefined ? HOLDER_PREFIX + service : networkService(node),
+      container:
+        node === undefined ? `${layout.project}-${service}.net` : networkContainer(layout, node),
+      names: listNames(project, service, keys),
+      isInternal: (networks.length > 0 ? networks : ['default']).every(
+        (name) => project.networks[name]?.internal === true && keys.network_mode === undefined,
+      ),
+      fixedAddress: subnet === null ? undefined : (findFixedAddress(keys) ?? free()),
+    };
+  });
+  return { hosts, subnet };
+}
+
+function listNames({ services }: Project, name: string, service: Service): readonly string[] {
+  const links = Object.values(services).flatMap(({ links = [] }) => links);
+  const names = [
+    name,
+    service.container_name ?? name,
+    ...attachments(service).flatMap(([, { aliases = [] }]) => aliases),
+    ...links
+      .map((link) => link.split(':'))
+      .flatMap(([to, alias = name]) => (to === name ? alias : [])),
+  ];
+  return [...new Set(names)];
+}
+
+function findFixedAddress(service: Service): string | undefined {
+  return attachments(service).flatMap(([, { ipv4_address: address }]) => address ?? [])[0];
+}
+
+/** `free` returns an unused address of the subnet, the highest first. */
+function findSubnet(project: Project): { subnet: FixedSubnet | null; free: () => string } {
+  const [name] = networksWithFixedAddresses(project);
+  if (name === undefined) return { subnet: null, free: () => '' };
+  const { driver = 'bridge', ipam } = project.networks[name] ?? {};
+  const fixed = Object.values(project.services).flatMap((one) => findFixedAddress(one) ?? []);
+  const config = ipam?.config?.find(({ subnet }) => subnet?.includes('.'));
+  // An external network has no subnet in this file.
+  const [base = '', bits = ''] = (config?.subnet ?? `${fixed[0]}/24`).split('/');
+  const size = 2 ** (32 - Number(bits));
+  const first = findFirst(base, Number(bits));
+  const gateway = config?.gateway ?? toAddress(first + 1);
+  let last = first + size - 1;
+  const free = (): string => {
+    last -= 1;
+    if (last <= first)
+      throw new HarnessError(`the network ${name} has too few addresses for all services`);
+    return [gateway, ...fixed].includes(toAddress(last)) ? free() : toAddress(last);
+  };
+  return { subnet: { prefixLength: Number(bits), gateway, isBridge: driver === 'bridge' }, free };
+}
+
+/** The range that an address is in: `172.18.0.1` and 16 give `172.18.0.0/16`. */
+export function formatRange(address: string, prefixLength: number): string {
+  return `${toAddress(findFirst(address, prefixLength))}/${prefixLength}`;
+}
+
+function findFirst(address: string, prefixLength: number): number {
+  return toNumber(address) - (toNumber(address) % 2 ** (32 - prefixLength));
+}
+
+function toNumber(address: string): number {
+  return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
+}
+
+function toAddress(number: number): string {
+  return [24, 16, 8, 0].map((shift) => (number >>> shift) & 255).join('.');
+}

@@ -1,0 +1,60 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test, vi } from 'vitest';
+import type { Project } from './read-project.ts';
+import { findSecrets, hideSecrets } from './secrets.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'test-folder-'));
+afterAll(() => {
+  vi.unstubAllEnvs();
+  rmSync(folder, { recursive: true });
+});
+
+writeFileSync(
+  join(folder, '.env'),
+  'PIN=4711\nUNUSED=never-passed-on\nINCLUDED="of an included file"\n',
+);
+vi.stubEnv('FROM_SHELL', 'typed$in-a-shell');
+vi.stubEnv('BY_SECRET', 'mounted-as-a-file');
+
+const TEXT = `command: [serve, --pin=$PIN, --token=$FROM_SHELL]
+environment: { DATA: /var/lib/store, ROOT_PASSWORD: written-down, READS: $SPLITBRAIN_SET_READS }
+secrets: { key: { environment: BY_SECRET } }`;
+const PROJECT: Project = {
+  services: {
+    db: {
+      command: ['serve', '--pin=4711', '--token=typed$$in-a-shell'],
+      entrypoint: 'start of an included file',
+      environment: {
+        DATA: '/var/lib/store',
+        ROOT_PASSWORD: 'written-down',
+        READS: 'linearizable',
+        IN_FILE: 'x9',
+      },
+    },
+  },
+  volumes: {},
+  networks: {},
+};
+const find = () => findSecrets(PROJECT, TEXT, folder, { reads: 'linearizable' });
+
+test('every value that came from elsewhere is a secret, and so is a password in the file', () => {
+  expect(Object.fromEntries(find())).toEqual({
+    PIN: '4711',
+    INCLUDED: 'of an included file',
+    FROM_SHELL: 'typed$in-a-shell',
+    BY_SECRET: 'mounted-as-a-file',
+    ROOT_PASSWORD: 'written-down',
+    IN_FILE: 'x9',
+  });
+});
+
+test('the saved project has none of them, however short', () => {
+  const name = (variable: string) => `\${${variable}}`;
+  expect(hideSecrets(PROJECT, TEXT, find()).services.db).toEqual({
+    command: ['serve', `--pin=${name('PIN')}`, `--token=${name('FROM_SHELL')}`],
+    entrypoint: `start ${name('INCLUDED')}`,
+    environment: { DATA: null, ROOT_PASSWORD: null, READS: null, IN_FILE: null },
+  });
+});

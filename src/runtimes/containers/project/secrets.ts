@@ -1,0 +1,77 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseEnv } from 'node:util';
+import { createMask, type Secret } from '../../../base/secrets.ts';
+import type { Settings } from '../../../contract/system.ts';
+import { unescapeDollars } from '../engine/names.ts';
+import type { Project } from './read-project.ts';
+
+/** Variables of a compose file whose values are secret even if the file itself has them. */
+const SECRET_NAME = /PASSW|PASS$|PWD|SECRET|TOKEN$|KEY$|CREDENTIAL/i;
+
+/**
+ * The values that `env_file`, `.env` and the environment have put into a project. They are known by
+ * not being in its files, whichever way they took.
+ *
+ * @param text of the compose files, as the user wrote them
+ * @param folder has the `.env`
+ * @param settings are part of the run's records, so they are no secrets
+ */
+export function findSecrets(
+  project: Project,
+  text: string,
+  folder: string,
+  settings: Settings,
+): readonly Secret[] {
+  const resolved = listStrings(project)
+    .map(unescapeDollars)
+    .filter((one) => !text.includes(one));
+  const passed = Object.values(project.services).flatMap(({ environment, build }) =>
+    Object.entries({ ...Object(build?.args), ...environment }).flatMap(([name, value]): Secret[] =>
+      typeof value === 'string' ? [[name, unescapeDollars(value)]] : [],
+    ),
+  );
+  const envFile = join(folder, '.env');
+  const inFile = existsSync(envFile) ? parseEnv(readFileSync(envFile, 'utf8')) : {};
+  const used = [...Object.entries(inFile), ...Object.entries(process.env)].filter(
+    (entry): entry is [string, string] => {
+      const [name, value] = entry;
+      if (typeof value !== 'string' || value === '') return false;
+      if (new RegExp(`(\\$\\{?|environment"?: *["']?)${name.replaceAll(/\W/g, '.')}\\b`).test(text))
+        return true;
+      // An included file may use it. A short value would be found by chance, and so would a folder.
+      return (
+        value.length >= 8 && !value.startsWith('/') && resolved.some((one) => one.includes(value))
+      );
+    },
+  );
+  const isPublic = ([name, value]: Secret) =>
+    ['', ...Object.values(settings).map(String)].includes(value) ||
+    (text.includes(value) && !SECRET_NAME.test(name));
+  const secrets = [...passed, ...used].filter((secret) => !isPublic(secret));
+  return [...new Map(secrets.map((secret) => [secret[1], secret])).values()];
+}
+
+/**
+ * The project as results may have it. Variables have no values. In all other text that the user did
+ * not write, each secret is replaced by its name, however short it is.
+ */
+export function hideSecrets(project: Project, text: string, secrets: readonly Secret[]): Project {
+  const mask = createMask(secrets, 1);
+  const hide = (key: string, value: unknown) => {
+    if (typeof value === 'string')
+      return text.includes(value) ? value : mask(unescapeDollars(value));
+    if ((key !== 'environment' && key !== 'args') || !isMap(value)) return value;
+    return Object.fromEntries(Object.keys(value).map((name) => [name, null]));
+  };
+  return JSON.parse(JSON.stringify(project, hide)) as Project;
+}
+
+function listStrings(value: unknown): string[] {
+  if (typeof value === 'string') return [value];
+  return typeof value === 'object' ? Object.values(value ?? {}).flatMap(listStrings) : [];
+}
+
+function isMap(value: unknown): value is object {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
