@@ -15,10 +15,14 @@ const PORT = 8000;
 const SERVE = `/test/go-clock serve ${PORT}`;
 
 /** Starts the services with `go-clock` in `/test`. `ask` sends a node how long to sleep. */
-async function start(name: string, definitions: Readonly<Record<string, object>>) {
+async function start(
+  name: string,
+  definitions: Readonly<Record<string, object>>,
+  flags: string[] = [],
+) {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-clocks-'));
   chmodSync(folder, 0o755);
-  await buildGoProgram(join(folder, 'go-clock'));
+  await buildGoProgram(join(folder, 'go-clock'), undefined, flags);
   const common = { image: baseImage(), volumes: ['./go-clock:/test/go-clock:ro'] };
   const nodes = Object.keys(definitions);
   const services = Object.fromEntries(
@@ -82,6 +86,13 @@ describe.skipIf(isSkipped)('a Go program in a container', () => {
     await cluster.checkClocks();
     await cluster.skew(1, { rate: 10_000 });
     expect(await ask('db', '1h')).toBe('0 1001');
+  });
+
+  test('may have a loader and no C library', { tags: 'nightly' }, async () => {
+    const { cluster, ask } = await start('go-pie', { db: { command: SERVE } }, ['-buildmode=pie']);
+    await cluster.checkClocks();
+    await cluster.skew(1, { rate: 10_000 });
+    expect(await ask('db', '1h')).toBe('0 0');
   });
 
   test('is refused by name if it would lose its rights', { tags: 'nightly' }, async () => {

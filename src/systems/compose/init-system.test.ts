@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { temporaryFolder } from '../../cli/testing/command.ts';
 import { loadModuleClient } from '../own-store/client/module-client.ts';
 import { initSystem } from './init-system.ts';
@@ -36,7 +36,16 @@ describe('init', () => {
       nodes: ['db1', 'db2'],
       port: 9000,
       client: { module: written.clientFile },
+      outside: [],
     });
+  });
+
+  test('also names the override file, which Compose would merge', () => {
+    const override = join(path, 'compose.override.yaml');
+    writeFileSync(override, 'services: { db3: { image: db:1 } }');
+    onTestFinished(() => rmSync(override));
+    expect(init('merged').nodes).toEqual(['db1', 'db2', 'db3']);
+    expect(readDefinition(join(path, 'merged')).overrideFiles).toEqual([override]);
   });
 
   test.each([

@@ -55,6 +55,28 @@ describe('splitbrain.yaml', () => {
     expect(read(GOOD, file)).toEqual(definition);
   });
 
+  test('can name several compose files, and nodes from any of them', () => {
+    writeFileSync(join(folder, 'more.yaml'), 'services: {db3: {}}');
+    const several = GOOD.replace('compose.yaml', '[compose.yaml, more.yaml]');
+    expect(read(several.replace('db2]', 'db3]'))).toMatchObject({
+      composeFile: join(folder, 'compose.yaml'),
+      overrideFiles: [join(folder, 'more.yaml')],
+    });
+    expect(errorOf(several.replace('more', 'less'))).toContain(
+      ':2: compose: less.yaml does not exist',
+    );
+  });
+
+  test('can seal the run, and list what it may still reach', () => {
+    expect(read(`${GOOD}outside: []`).outside).toEqual([]);
+    expect(read(`${GOOD}outside: [10.0.0.5:443]`).outside).toEqual([
+      { host: '10.0.0.5', port: 443 },
+    ]);
+    expect(errorOf(`${GOOD}outside: [https://a.example]`)).toMatch(
+      /:8: outside.*a list of what a run may reach/,
+    );
+  });
+
   test('can name a command instead of a module', () => {
     const command = 'command: python3 client.py';
     const { client } = read(GOOD.replace('client: client.js', command));

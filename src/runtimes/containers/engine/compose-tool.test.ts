@@ -13,3 +13,17 @@ test.each(['', 'Usage:  docker [OPTIONS] COMMAND'])('the output "%s" is not a ve
     await expect(findCompose()).rejects.toThrow("neither 'docker compose' nor 'docker-compose'");
   }),
 );
+
+test.each([
+  ['1.12', null],
+  ['1.44', 'docker 1.29.2 is too old for this Docker engine, which needs API 1.44'],
+])('Compose 1 and an engine whose oldest API is %s', (api, problem) =>
+  withFakeDocker(`case $1 in compose) echo 1.29.2 ;; version) echo ${api} ;; esac`, async () => {
+    expect(
+      await findCompose().then(
+        () => null,
+        (error) => error.problem,
+      ),
+    ).toBe(problem);
+  }),
+);

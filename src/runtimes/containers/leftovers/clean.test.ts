@@ -9,13 +9,14 @@ const DOCKER = `case "$1" in
   ps)
     echo '["splitbrain-r-toxiproxy","exited","r","{}","'$FOLDER'"]'
     echo '["splitbrain-r-n1","exited","r","{}","'$FOLDER'"]' ;;
-  logs) echo 'out of ideas' ;;
+  logs) echo 'out of ideas with open-sesame' ;;
+  inspect) printf '%s' '${JSON.stringify(['SPLITBRAIN_SECRETS=[["KEY","open-sesame"]]'])}' ;;
 esac`;
 
-test('clean saves the logs of a store that has no volumes', () =>
+test('clean saves the logs of a store that has no volumes, without its secrets', () =>
   withFakeDocker(DOCKER, async (folder) => {
     const { unsaved, removed } = await clean();
     expect(unsaved).toEqual([]);
     expect(removed.containers).toEqual(['splitbrain-r-toxiproxy', 'splitbrain-r-n1']);
-    expect(readFileSync(join(folder, 'nodes/1.log'), 'utf8')).toBe('out of ideas\n');
+    expect(readFileSync(join(folder, 'nodes/1.log'), 'utf8')).toBe(`out of ideas with \${KEY}\n`);
   }));

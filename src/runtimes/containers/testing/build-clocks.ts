@@ -28,10 +28,17 @@ export async function compileC(
 }
 
 /** Builds `go-clock/`: statically, or with its C code and the C library of a compiler. */
-export async function buildGoProgram(program: string, compiler?: string): Promise<void> {
+export async function buildGoProgram(
+  program: string,
+  compiler?: string,
+  more: readonly string[] = [],
+): Promise<void> {
   const env = compiler === undefined ? { CGO_ENABLED: '0' } : { CGO_ENABLED: '1', CC: compiler };
   const files = compiler === undefined ? ['main.go'] : ['main.go', 'wait.go'];
   // With the flags of etcd's image, so that both use the same compiled packages.
   const flags = ['-trimpath', '-ldflags', '-s -w', '-o', program];
-  await execa('go', ['build', ...flags, ...files], { cwd: join(SOURCES, 'go-clock'), env });
+  await execa('go', ['build', ...flags, ...more, ...files], {
+    cwd: join(SOURCES, 'go-clock'),
+    env,
+  });
 }
