@@ -21,7 +21,8 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
   'words.json': 'How the model of that module words each operation, for the report.',
   'nodes/<n>.jsonl':
     'The trace of a node of the bundled store: roles, votes, log entries, commits and state hashes, with the message that caused each (`cause`).',
-  'nodes/<n>.log': 'What a node of your own store printed, if anything.',
+  'nodes/<n>.log':
+    'What a node of your own store printed, if anything. In containers, the same file also has the name of its service.',
   'nodes/kubernetes.json':
     'On Kubernetes: the context, the namespace, and the prefix of all keys of the run.',
   'nodes/messages.jsonl': 'The messages between [programs that run as nodes](../test-a-node.md).',

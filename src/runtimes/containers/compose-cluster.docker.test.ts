@@ -237,7 +237,13 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
       `${node}-name.tar.gz`,
       `${node}.log`,
     ]);
-    expect(readdirSync(nodesFolder).sort()).toEqual([...files, 'dashboard.log']);
+    expect(readdirSync(nodesFolder).sort()).toEqual([
+      ...files,
+      'a.log',
+      'b.log',
+      'c.log',
+      'dashboard.log',
+    ]);
     const tar = [
       '--extract',
       '--gzip',

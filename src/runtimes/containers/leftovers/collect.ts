@@ -59,8 +59,9 @@ function nodeIn(name: string): string {
  */
 export async function saveLog(container: string, file: string, mask: Mask): Promise<void> {
   // Both streams share a pipe, so they stay in order. They may be larger than this process's memory.
-  const command = ['-c', 'exec docker logs --timestamps "$0" 2>&1', container];
-  const logs = spawn('/bin/sh', command, { stdio: ['ignore', 'pipe', 'ignore'] });
+  // The name of a container needs no quotes.
+  const command = `docker logs --timestamps ${container} 2>&1`;
+  const logs = spawn(command, { shell: true, stdio: ['ignore', 'pipe', 'ignore'] });
   logs.on('error', (error) => logs.stdout.destroy(error));
   const maskLines = async function* (chunks: AsyncIterable<string>): AsyncGenerator<string> {
     let open = '';

@@ -119,7 +119,9 @@ export async function prepareProject(
   };
   const run: PreparedProject['compose'] = async (args, timeoutMs, signal) => {
     const input = Buffer.from(JSON.stringify(deriveProject(inputs)));
-    await compose(tool, layout.project, '-', args, { timeoutMs, signal, environment, input }, mask);
+    // With a file on its standard input, the old tool looks for `.env` in its working directory.
+    const options = { timeoutMs, signal, environment, input, cwd: folder };
+    await compose(tool, layout.project, '-', args, options, mask);
   };
   const services = Object.entries(project.services);
   if (services.some(([, { build }]) => build !== undefined)) {
