@@ -11,6 +11,8 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
       'The image of Toxiproxy. Default: `ghcr.io/shopify/toxiproxy:2.12.0`',
     SPLITBRAIN_NODE:
       'The settings of one node of the bundled store, as JSON. Set it only to [start a node by hand](../../docker/README.md#start-the-store-by-hand).',
+    COMPOSE_API_VERSION:
+      'The API that `docker-compose` 1.29 asks the engine for. If it is set, splitbrain does not check that the engine accepts this tool.',
     COLUMNS: 'The width of help pages if standard output is not a terminal.',
     NO_COLOR: 'Turns colours off.',
     FORCE_COLOR: 'Turns colours on, even if standard output is not a terminal.',
@@ -31,6 +33,8 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     SPLITBRAIN_PORT: 'For a client command: the port of its node.',
     SPLITBRAIN_SET_NAME:
       'For compose files, client commands and nodes: the value of each [setting](../test-your-store.md#settings). `--set reads=local` becomes `SPLITBRAIN_SET_READS=local`.',
+    SPLITBRAIN_SECRETS:
+      "Only in the container of Toxiproxy: the [secrets](../test-your-store.md#secrets) that `clean` masks in the logs of a killed run.",
     SPLITBRAIN_VERDICT:
       'For the command of [`nightly --on-failure`](../schedule-nights.md#with-cron): `violation` or `error`.',
     SPLITBRAIN_SENTENCE:
