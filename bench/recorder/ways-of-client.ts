@@ -1,7 +1,10 @@
 import { Recorder } from '../../checker/index.ts';
+import { Random } from '../../src/base/random.ts';
 import type { NodeAddress } from '../../src/contract/client-factory.ts';
-import { ClientSession } from '../../src/systems/own-store/client/session/session.ts';
+import { UserClientFactory } from '../../src/systems/own-store/client/factory.ts';
+import { scopes } from '../../src/systems/own-store/client/guard/scope.ts';
 import type { Connection, UserClient } from '../../src/systems/own-store/client/user-client.ts';
+import { deriveTimeouts } from '../../src/systems/own-store/timeouts.ts';
 import { load, loadInRun } from './load.ts';
 import type { Way } from './ways.ts';
 
@@ -31,17 +34,11 @@ export async function connectTo(client: UserClient, address: NodeAddress): Promi
 export async function waysOf(plan: ClientPlan): Promise<Way[]> {
   const { client, addresses, operations, comparedWith, folder } = plan;
   const connections = await Promise.all(addresses.map((address) => connectTo(client, address)));
-  const sessions = addresses.map(
-    (address) =>
-      new ClientSession({
-        client,
-        addresses: [{ ...address, settings: {} }],
-        home: 1,
-        isPinned: true,
-        timeoutMs: TIMEOUT_MS,
-        onRequest: () => {},
-      }),
-  );
+  // Sessions come from the factory, so they are guarded as in a sealed run.
+  const timeouts = deriveTimeouts(TIMEOUT_MS);
+  const factory = new UserClientFactory(client, {}, { nodes: [], port: 0, timeouts, outside: [] });
+  const options = { home: 1, pinnedTo: 1, timeoutMs: TIMEOUT_MS, random: new Random(1) };
+  const sessions = addresses.map((address) => factory.session([address], options, () => {}));
   const recorded = () => {
     const recorder = new Recorder();
     return connections.map((connection) => recorder.wrap(connection));
@@ -55,7 +52,8 @@ export async function waysOf(plan: ClientPlan): Promise<Way[]> {
     },
     {
       name: IN_RUN,
-      measure: () => loadInRun(sessions, operations, folder),
+      // Scopes slow down every promise of the process, which the other ways must not pay for.
+      measure: () => loadInRun(sessions, operations, folder).finally(() => scopes.disable()),
       comparedWith,
     },
   ];

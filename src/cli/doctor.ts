@@ -1,7 +1,9 @@
 import type { CommandModule } from 'yargs';
 import { UsageError } from '../base/errors.ts';
 import type { Cluster, Settings } from '../contract/system.ts';
+import { describeOutside } from '../run/findings/outside-wording.ts';
 import { checkSystem } from '../systems/load-system.ts';
+import type { ClientFinding } from '../systems/own-store/check-client/check-client.ts';
 import { checkPrerequisites } from '../systems/raft-kv/containers/doctor.ts';
 import { EXIT_CODES } from './process/exit-codes.ts';
 import { stopOnSignal } from './process/interrupt.ts';
@@ -60,18 +62,36 @@ async function reportClient(system: string, settings: Settings, json: boolean): 
   const say = (line: string) => {
     if (!json) tell(line);
   };
+  let started: Cluster | undefined;
   const onCluster = (cluster: Cluster) => {
+    started = cluster;
     stopOnSignal(cluster);
     say('Waiting for the store, which may take a minute.');
   };
-  const findings = await checkSystem(system, settings, onCluster, (reason) => say(`${reason} ...`));
+  const checking = checkSystem(system, settings, onCluster, (reason) => say(`${reason} ...`));
+  const checked = await checking.catch(async (error: unknown) => {
+    // A refused connection may be why the store did not start.
+    const outside = await checkOutside(started);
+    for (const line of outside.flatMap(formatFinding)) tell(line);
+    throw error;
+  });
+  const findings = [...checked, ...(await checkOutside(started))];
   if (json) printJson(findings);
-  else {
-    for (const { name, problem, isWarning, detail } of findings) {
-      const word = problem === null ? 'ok' : isWarning ? 'warning' : 'FAILED';
-      print(`${word.padEnd(7)} ${name}`);
-      for (const line of (problem ?? detail)?.split('\n') ?? []) print(`        ${line}`);
-    }
-  }
+  else for (const line of findings.flatMap(formatFinding)) print(line);
   return findings.every(({ problem, isWarning }) => problem === null || isWarning);
+}
+
+/** A finding with all connections that left the cluster or tried to, if there were any. */
+async function checkOutside(cluster: Cluster | undefined): Promise<readonly ClientFinding[]> {
+  const phrases = describeOutside((await cluster?.listOutsideConnections?.()) ?? []);
+  if (phrases.length === 0) return [];
+  return [
+    { name: 'nothing connects outside the run', problem: phrases.join('\n'), isWarning: true },
+  ];
+}
+
+function formatFinding({ name, problem, isWarning, detail }: ClientFinding): string[] {
+  const word = problem === null ? 'ok' : isWarning ? 'warning' : 'FAILED';
+  const lines = (problem ?? detail)?.split('\n') ?? [];
+  return [`${word.padEnd(7)} ${name}`, ...lines.map((line) => `        ${line}`)];
 }

@@ -2,6 +2,7 @@ import { FileFormatError } from '../../checker/formats/file-format-error.ts';
 import { HistoryError } from '../../checker/history/history-error.ts';
 import { forReader } from '../base/command-line.ts';
 import { HarnessError, messageOf, ProgramError, UsageError } from '../base/errors.ts';
+import { blameClient } from '../systems/own-store/client/guard/stray-errors.ts';
 import { EXIT_CODES, EXIT_USAGE } from './process/exit-codes.ts';
 import { runLastAction } from './process/last-resort.ts';
 import { surviveLostOutput } from './process/lost-output.ts';
@@ -60,9 +61,10 @@ function endSoon(command: number): void {
 
 /**
  * Ends the process after an uncaught error. This must not look like a verdict, so the exit code must not be
- * 1.
+ * 1. An error of the user's client ends only its run.
  */
 function endAfterBug(error: unknown): void {
+  if (blameClient(error)) return;
   const text = error instanceof Error ? error.stack : undefined;
   for (const line of quoteLines(`splitbrain: ${text ?? messageOf(error)}`)) tell(line);
   const report = forReader.command('report');

@@ -1,5 +1,6 @@
 import type { SessionOptions } from '../../workloads/workload.ts';
 import type { NodeFacts } from '../base/diagnosis.ts';
+import type { LinkSharing } from './link-sharing.ts';
 import type { OutsideConnection } from './outside.ts';
 import type {
   AdminCommand,
@@ -92,5 +93,7 @@ export interface ClientFactory {
   listOtherAddresses?(): readonly string[];
   /** What the user's client has tried to reach besides the nodes, also after `close`. */
   listOutsideConnections?(): readonly OutsideConnection[];
+  /** Undefined if each host has kept to its own links, or if that cannot be seen. */
+  readonly linkSharing?: LinkSharing | undefined;
   close(): Promise<void>;
 }

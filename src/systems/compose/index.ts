@@ -5,6 +5,7 @@ import { findCompose } from '../../runtimes/containers/engine/compose-tool.ts';
 import { docker } from '../../runtimes/containers/engine/docker-cli.ts';
 import { ensurePulled } from '../../runtimes/containers/engine/images.ts';
 import { checkProject } from '../../runtimes/containers/project/prepare-project.ts';
+import { listPublishedPorts } from '../../runtimes/containers/project/published-ports.ts';
 import { describeBuilds } from '../describe-code.ts';
 import {
   type ClientFinding,
@@ -13,6 +14,7 @@ import {
 } from '../own-store/check-client/check-system.ts';
 import { requireFirstWrite } from '../own-store/client/first-write.ts';
 import { loadClient, makeClientFactory, type UserClient } from '../own-store/client/index.ts';
+import { chooseSettings } from '../own-store/settings.ts';
 import { type Capabilities, describeStore, saveRaftEvents } from '../own-store/system.ts';
 import type { SystemDefinition } from './definition.ts';
 import { readDefinition } from './read-definition.ts';
@@ -28,7 +30,7 @@ export { initSystem } from './init-system.ts';
  */
 export async function loadComposeSystem(path: string): Promise<System> {
   const definition = readDefinition(path);
-  const client = await loadClient(definition);
+  const client = await loadComposeClient(definition);
   return {
     ...(await describeStore(definition, client, CONTAINER_CAPABILITIES)),
     cluster: 'docker',
@@ -53,10 +55,19 @@ export async function checkComposeSystem(
   check: StoreCheck,
 ): Promise<readonly ClientFinding[]> {
   const definition = readDefinition(path);
-  return await checkStore(definition, await loadClient(definition), check, {
+  return await checkStore(definition, await loadComposeClient(definition), check, {
     makeCluster: (config, clients) => new ComposeCluster(config, definition, clients),
     mayInjectFaults: true,
   });
+}
+
+/** Its module may connect while it is imported, before a cluster has named the published ports. */
+function loadComposeClient(definition: SystemDefinition): Promise<UserClient> {
+  return loadClient(definition, async () =>
+    listPublishedPorts(
+      await checkProject(await findCompose(), definition, chooseSettings(definition, {})),
+    ),
+  );
 }
 
 /** A cluster whose `start` also waits until the user's client can write to it. */
@@ -70,7 +81,7 @@ class WritableCluster extends ComposeCluster {
   constructor(config: ClusterConfig, definition: SystemDefinition, client: UserClient) {
     const clients = makeClientFactory(definition, client, config.settings);
     super(config, definition, clients);
-    this.#refusals = clients.guard.refusals;
+    this.#refusals = clients.guard.addresses.refusals;
     this.#config = config;
     this.#definition = definition;
     this.#client = client;

@@ -28,6 +28,8 @@ export interface ClientFinding {
   readonly isWarning?: boolean;
   /** What else the user should know if the check passed. */
   readonly detail?: string;
+  /** Whether it failed on connections that were disturbed. That presumes that the client uses them. */
+  readonly needsOwnLinks?: boolean;
 }
 
 /**
@@ -60,8 +62,10 @@ export async function checkClient(
     ];
     for (const { name, needsCas, run } of checks) {
       if (needsCas && !hasCas) continue;
+      const { disturbances } = trial;
       const problem = await run(trial, randomUUID()).catch(contractProblem);
-      findings.push({ name, problem });
+      const needsOwnLinks = problem !== null && trial.disturbances > disturbances;
+      findings.push({ name, problem, ...(needsOwnLinks && { needsOwnLinks }) });
       // Without answers, the other checks would all fail.
       if (problem !== null && findings.length === 1) break;
     }

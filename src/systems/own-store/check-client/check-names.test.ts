@@ -1,19 +1,20 @@
 import { connect } from 'node:net';
 import { expect, test } from 'vitest';
-import { AddressGuard } from '../client/address-guard.ts';
+import { ClientGuard } from '../client/guard/client-guard.ts';
 import type { UserClient } from '../client/user-client.ts';
 import { checkAddresses } from './check-names.ts';
 
 /** Judges a client that tries these hosts. Its lookup never answers, so nothing is sent. */
 function judge(hosts: readonly string[], errors: readonly string[], client = {}) {
-  const guard = new AddressGuard(['db1', 'db2']);
+  const store = { nodes: ['db1', 'db2'] };
+  const guard = new ClientGuard('client.js', store);
   const leads = async () => {
     for (const host of hosts) connect({ host, port: 7, lookup: () => {} }).destroy();
     return true;
   };
   const given = { name: 'db1', host: 'given.test', port: 7, settings: {} };
   void guard.protect({ name: 'client.js', close: () => {}, leads }).leads?.(given);
-  return checkAddresses(client as UserClient, ['db1', 'db2'], guard, errors);
+  return checkAddresses(client as UserClient, store, guard.addresses, errors);
 }
 
 test('a driver that tries the name of a node is told how to reach it', () => {

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
-import type { AddressGuard } from '../client/address-guard.ts';
 import { isNameOf } from '../client/driver/names.ts';
+import type { AddressGuard, GuardedStore } from '../client/guard/address-guard.ts';
 import type { UserClient } from '../client/user-client.ts';
 import type { ClientFinding } from './check-client.ts';
 
@@ -18,12 +18,10 @@ const UNKNOWN_NAME =
  */
 export function checkAddresses(
   client: Pick<UserClient, 'connectCluster'>,
-  nodes: readonly string[],
+  { nodes, outside }: GuardedStore,
   { others, refusals }: Pick<AddressGuard, 'others' | 'refusals'>,
   errors: readonly string[],
 ): ClientFinding | null {
-  if (refusals.size > 0)
-    return { name: NAME, problem: `${[...refusals].slice(0, MAX_SHOWN).join('. ')}.` };
   const tried = [...others];
   const isNode = (host: string) => nodes.some((node) => isNameOf(node, host));
   const names = [
@@ -34,7 +32,10 @@ export function checkAddresses(
     const problem = `the driver tried ${list(names)}, which this machine cannot reach. ${suggestFix(client)}`;
     return { name: NAME, problem };
   }
-  if (tried.length === 0) return null;
+  if (refusals.size > 0) {
+    return { name: NAME, problem: `${[...refusals].slice(0, MAX_SHOWN).join('. ')}.` };
+  }
+  if (tried.length === 0 || outside !== undefined) return null;
   const advertised = tried.some(([, host]) => isIP(host)) ? 'IP addresses' : 'other names';
   const problem =
     `the client connected to ${list(tried.map(([address]) => address))}, where no fault applies. If these ` +

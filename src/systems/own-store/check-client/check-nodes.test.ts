@@ -1,8 +1,6 @@
-import { EventEmitter } from 'node:events';
-import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { Connection, ConnectOptions } from '../client/user-client.ts';
-import { catchStrayErrors, checkConnect, checkLeads, checkState } from './check-nodes.ts';
+import { checkConnect, checkLeads, checkState } from './check-nodes.ts';
 
 const NODES = ['a', 'b'].map((name) => ({ name, host: '127.0.0.1', port: 1, settings: {} }));
 const CONNECTION = { read: async () => null, write: async () => {} };
@@ -45,15 +43,6 @@ test('different states and silent nodes are a problem', async () => {
   expect((await askState((name) => (name === 'a' ? 'x' : null)))?.problem).toContain(
     'b: no answer',
   );
-});
-
-test('a socket error without a listener becomes a finding', async () => {
-  const finish = catchStrayErrors();
-  const reset = Object.assign(new Error('read ECONNRESET'), { syscall: 'read' });
-  process.nextTick(() => new EventEmitter().emit('error', reset));
-  await setImmediate();
-  expect(finish().problem).toContain("lets the error 'read ECONNRESET' escape");
-  expect(catchStrayErrors()().problem).toBeNull();
 });
 
 /** @param connect gets the name of the node, and whether it is cut off */

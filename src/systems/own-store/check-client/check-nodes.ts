@@ -1,9 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { messageOf } from '../../../base/errors.ts';
 import { within } from '../../../base/within.ts';
 import type { ClientFactory, NodeAddress } from '../../../contract/client-factory.ts';
 import { errorText } from '../client/session/client-error.ts';
-import { isFromSocket, STRAY_ERROR_FIX } from '../client/stray-errors.ts';
 import type { Connection, ConnectOptions, UserClient } from '../client/user-client.ts';
 import type { ClientFinding } from './check-client.ts';
 
@@ -94,25 +92,4 @@ function toConnectFinding({ name }: ConnectOptions, error: string | null): Clien
       'data there, so such bugs would stay hidden. If connect creates a table or the like, do that in setup. If the ' +
       'store itself refuses to connect, there is nothing to fix.';
   return { name: 'the client connects to a node that is cut off', problem, isWarning: true };
-}
-
-/**
- * Catches socket errors that have no listener. Otherwise they would end the process.
- *
- * @returns a function that stops this and returns the finding
- */
-export function catchStrayErrors(): () => ClientFinding {
-  let first: string | null = null;
-  process.setUncaughtExceptionCaptureCallback((error: unknown) => {
-    if (isFromSocket(error)) first ??= messageOf(error);
-    else process.emit('uncaughtException', error as Error);
-  });
-  return () => {
-    process.setUncaughtExceptionCaptureCallback(null);
-    const problem =
-      first === null
-        ? null
-        : `the client lets the error '${first}' escape, which would end a run. ${STRAY_ERROR_FIX}`;
-    return { name: 'the client handles connection errors', problem };
-  };
 }

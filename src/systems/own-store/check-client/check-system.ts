@@ -32,8 +32,9 @@ import { type StoreDefinition, usesTransactions } from '../definition.ts';
 import { checkOperations } from '../operations/check-operations.ts';
 import { chooseSettings } from '../settings.ts';
 import { type ClientFinding, checkClient, checkRefusals } from './check-client.ts';
+import { addGuardFindings } from './check-guard.ts';
 import { checkAddresses } from './check-names.ts';
-import { catchStrayErrors, checkConnect, checkLeads, checkState } from './check-nodes.ts';
+import { checkConnect, checkLeads, checkState } from './check-nodes.ts';
 
 const LOG_LINES = 5;
 const MAX_LINE_LENGTH = 200;
@@ -91,20 +92,25 @@ export async function checkStore(
   };
   const cluster = runtime.makeCluster(config, finder);
   const judgeNames = (errors: readonly string[]) =>
-    checkAddresses(client, definition.nodes, finder.guard, errors) ?? [];
+    checkAddresses(client, definition, finder.guard.addresses, errors) ?? [];
   try {
     onCluster(cluster);
     const failure = await findStartFailure(cluster, finder, definition);
     if (failure === null) {
       const store = { definition, client: finder.guard.protect(client), settings, cluster, finder };
       const findings = await checkRunningStore(store, runtime.mayInjectFaults);
-      return findings.concat(judgeNames(findings.flatMap(({ problem }) => problem ?? [])));
+      const names = judgeNames(findings.flatMap(({ problem }) => problem ?? []));
+      return addGuardFindings(findings, finder.guard, definition).concat(names);
     }
+    // Without operations, a pass of these would mean nothing.
+    const guarded = addGuardFindings([], finder.guard, definition).filter(
+      (one) => one.problem !== null || one.detail !== undefined,
+    );
     // The cluster saves the logs when it stops.
     await cluster.stop();
     const logs = `${describeLogs(nodesFolder, definition.nodes)}${keepLogs(nodesFolder, '\n')}`;
     const problem = `${failure.problem}${logs}`;
-    return [{ ...failure, problem }, judgeNames([failure.problem])].flat();
+    return [{ ...failure, problem }, guarded, judgeNames([failure.problem])].flat();
   } catch (error) {
     await cluster.stop();
     // A UsageError is printed as one line. Other errors may end with a log.
@@ -155,23 +161,16 @@ async function checkRunningStore(
   const replicas = toOptions(listReplicas(definition, cluster.nodes));
   const leads = await checkLeads(finder, replicas, timeouts.startMs / 2);
   const state = await checkState(finder, replicas, timeouts.startMs / 2);
-  const finishCatching = catchStrayErrors();
-  try {
-    const findings = (await knowsWrites(cluster, definition))
-      ? await checkConnections(store, toOptions(served))
-      : [];
-    const own = await checkOperations(cluster, definition);
-    const cutOff = (i: number) => isolate(cluster, served[i] ?? 1);
-    const connect =
-      mayInjectFaults && client.connect !== undefined
-        ? await checkConnect(client, toOptions(served), cutOff, PATIENCE * timeouts.connectMs)
-        : null;
-    return [...findings, own, connect, finishCatching(), leads, state].filter(
-      (each) => each !== null,
-    );
-  } finally {
-    finishCatching();
-  }
+  const findings = (await knowsWrites(cluster, definition))
+    ? await checkConnections(store, toOptions(served))
+    : [];
+  const own = await checkOperations(cluster, definition);
+  const cutOff = (i: number) => isolate(cluster, served[i] ?? 1);
+  const connect =
+    mayInjectFaults && client.connect !== undefined
+      ? await checkConnect(client, toOptions(served), cutOff, PATIENCE * timeouts.connectMs)
+      : null;
+  return [...findings, own, connect, leads, state].filter((each) => each !== null);
 }
 
 /** Checks each way in which the client connects. */
@@ -215,6 +214,9 @@ class AddressFinder extends UserClientFactory {
       throw error;
     }
   }
+
+  /** The checks go on, and the error becomes a finding. */
+  protected override failAtStrayError(): void {}
 
   override session(
     addresses: readonly NodeAddress[],

@@ -36,6 +36,8 @@ export type Patience = Pick<Timeouts, 'operationMs' | 'connectMs'>;
 
 /** Uses a client over connections that can be disturbed. */
 export class Trial {
+  /** How often it has disturbed its connections. */
+  disturbances = 0;
   readonly #client: UserClient;
   readonly #target: TrialConnection;
   readonly #wire: Wire;
@@ -120,6 +122,7 @@ export class Trial {
   ): Promise<Completion & { readonly wasDisturbed: boolean }> {
     // Most clients connect at their first operation. This one makes sure that they are connected.
     await this.read('splitbrain-check');
+    this.disturbances += 1;
     this.#wire.state = state;
     this.#wire.sparedReplies = sparedReplies;
     this.#wire.losses = 0;
@@ -138,6 +141,7 @@ export class Trial {
    */
   async recover(): Promise<Completion> {
     await this.read('splitbrain-check');
+    this.disturbances += 1;
     this.#wire.endAll();
     const untilMs = performance.now() + RECOVERY_TIMEOUTS * this.#patience.operationMs;
     for (;;) {

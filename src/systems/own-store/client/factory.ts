@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { SessionOptions } from '../../../../workloads/workload.ts';
-import { UsageError } from '../../../base/errors.ts';
+import { HarnessError, UsageError } from '../../../base/errors.ts';
 import { hasClients } from '../../../base/roles.ts';
 import { within } from '../../../base/within.ts';
 import type {
@@ -9,6 +9,8 @@ import type {
   NodeReport,
   RuntimeFacts,
 } from '../../../contract/client-factory.ts';
+import type { LinkSharing } from '../../../contract/link-sharing.ts';
+import type { OutsideConnection } from '../../../contract/outside.ts';
 import type {
   AdminCommand,
   AdminCommandReply,
@@ -16,17 +18,17 @@ import type {
   NodeId,
 } from '../../../contract/system.ts';
 import type { StoreDefinition } from '../definition.ts';
-import { AddressGuard } from './address-guard.ts';
 import { listClusterNodes } from './driver/cluster-nodes.ts';
 import { DriverHost } from './driver/driver-host.ts';
 import { withNames } from './driver/names.ts';
+import { ClientGuard } from './guard/client-guard.ts';
 import { errorText } from './session/client-error.ts';
 import { ClientSession } from './session/session.ts';
 import { setUpStore } from './set-up-store.ts';
-import { explainStrayErrors } from './stray-errors.ts';
 import type { ConnectOptions, UserClient, UserState, UserStatus } from './user-client.ts';
 
-type Store = Pick<StoreDefinition, 'nodes' | 'port' | 'roles' | 'timeouts'>;
+type Store = Pick<StoreDefinition, 'nodes' | 'port' | 'roles' | 'timeouts' | 'outside'> &
+  Partial<Pick<StoreDefinition, 'client'>>;
 
 const position = z.number().int().nonnegative();
 const userStatus: z.ZodType<UserStatus> = z.looseObject({
@@ -50,7 +52,7 @@ const EXPECTED = {
 /** Connects a cluster with the user's client. */
 export class UserClientFactory implements ClientFactory {
   leadsError: string | null = null;
-  readonly guard: AddressGuard;
+  readonly guard: ClientGuard;
   readonly status?: NonNullable<ClientFactory['status']>;
   readonly state?: NonNullable<ClientFactory['state']>;
   readonly #client: UserClient;
@@ -59,12 +61,11 @@ export class UserClientFactory implements ClientFactory {
   readonly #sessions: ClientSession[] = [];
   /** By the addresses through which a host reaches the nodes. */
   readonly #hosts = new Map<string, DriverHost>();
-  readonly #stopExplaining: () => void;
   /** From `setUpStore` until an operation succeeds. Connections may be older than the cluster. */
   #isStarting = false;
 
   constructor(unguarded: UserClient, settings: ConnectOptions['settings'], store: Store) {
-    this.guard = new AddressGuard(store.nodes);
+    this.guard = new ClientGuard(unguarded.name, store);
     const client = this.guard.protect(unguarded);
     this.#client = client;
     this.#store = store;
@@ -82,7 +83,6 @@ export class UserClientFactory implements ClientFactory {
       };
     }
     this.#settings = settings;
-    this.#stopExplaining = explainStrayErrors(client.name);
   }
 
   session(
@@ -90,10 +90,13 @@ export class UserClientFactory implements ClientFactory {
     options: SessionOptions,
     onRequest: (node: NodeId) => void,
   ): ClusterSession {
+    this.guard.addHost(addresses);
     const session = this.#openSession(addresses, options, onRequest);
-    if (!this.#isStarting) return session;
     return {
+      connect: async () => await session.connect?.(),
       invoke: async (operation) => {
+        this.failAtStrayError();
+        if (!this.#isStarting) return await session.invoke(operation);
         const outcome = await session.invoke(operation);
         if (outcome.type === 'ok') this.#isStarting = false;
         else if (this.#isStarting && session instanceof ClientSession) session.close();
@@ -103,7 +106,25 @@ export class UserClientFactory implements ClientFactory {
   }
 
   listOtherAddresses(): readonly string[] {
-    return [...this.guard.others.keys()].sort();
+    return [...this.guard.addresses.others.keys()].sort();
+  }
+
+  listOutsideConnections(): readonly OutsideConnection[] {
+    return this.guard.listOutsideConnections();
+  }
+
+  get linkSharing(): LinkSharing | undefined {
+    return this.guard.sharing;
+  }
+
+  /**
+   * Ends the run: after such an error, nobody knows what state the driver is in.
+   *
+   * @throws HarnessError if an error has escaped from the client
+   */
+  protected failAtStrayError(): void {
+    const problem = this.guard.reportStrayError();
+    if (problem !== null) throw new HarnessError(problem);
   }
 
   #openSession(
@@ -135,13 +156,17 @@ export class UserClientFactory implements ClientFactory {
     signal: AbortSignal,
     { published = [], inspect }: RuntimeFacts = {},
   ): Promise<void> {
-    this.guard.published = published;
+    this.guard.addresses.published = published;
     this.#isStarting = true;
     const nodes = listClusterNodes(this.#store, controls);
     const options = controls.map((control) => ({ ...this.#optionsFor(control), nodes }));
     const setUp = () =>
       setUpStore(this.#client, options, this.#store.timeouts.setupMs, signal, inspect);
-    await (this.#client.connectCluster === undefined ? setUp() : withNames(nodes, setUp));
+    try {
+      await (this.#client.connectCluster === undefined ? setUp() : withNames(nodes, setUp));
+    } catch (error) {
+      throw this.guard.addresses.explain(error);
+    }
   }
 
   /** @throws UsageError if the client answers neither true nor false */
@@ -182,7 +207,7 @@ export class UserClientFactory implements ClientFactory {
     for (const session of this.#sessions) session.close();
     await Promise.all([...this.#hosts.values()].map((host) => host.close()));
     this.#client.close();
-    this.#stopExplaining();
+    this.guard.close();
   }
 
   /** If the client throws or takes too long, the order counts as refused. */

@@ -1,10 +1,13 @@
 import { requireProcessGroups } from '../../../base/process-groups.ts';
+import type { PublishedPort } from '../../../contract/client-factory.ts';
 import type { Settings } from '../../../contract/system.ts';
 import type { StoreDefinition } from '../definition.ts';
 import { chooseSettings } from '../settings.ts';
 import { CommandClient } from './command/command-client.ts';
-import { installTranslation } from './driver/names.ts';
 import { UserClientFactory } from './factory.ts';
+import type { FindPublished } from './guard/address-guard.ts';
+import { guardModule } from './guard/client-guard.ts';
+import { scopes } from './guard/scope.ts';
 import { loadModuleClient } from './module-client.ts';
 import type { UserClient } from './user-client.ts';
 
@@ -14,22 +17,36 @@ export type { UserClient } from './user-client.ts';
 /**
  * Loads the client that a system's definition names.
  *
+ * @param findPublished called only if the module connects somewhere before a cluster has started
  * @throws UsageError if its module cannot be loaded, or this system cannot stop its command
  */
-export async function loadClient({
-  client,
-  folder,
-  timeouts,
-}: StoreDefinition): Promise<UserClient> {
-  if ('module' in client) {
-    installTranslation();
-    return await loadModuleClient(client.module);
-  }
+export async function loadClient(
+  definition: StoreDefinition,
+  findPublished?: FindPublished,
+): Promise<UserClient> {
+  const { client, folder, timeouts } = definition;
+  if ('module' in client) return await loadGuarded(client.module, definition, findPublished);
   requireProcessGroups(
     `the client '${client.command}'`,
     "write the client as a module and name it under 'client'",
   );
   return new CommandClient({ ...client, folder, timeouts });
+}
+
+async function loadGuarded(
+  path: string,
+  definition: StoreDefinition,
+  findPublished: FindPublished | undefined,
+): Promise<UserClient> {
+  let published: Promise<readonly PublishedPort[]> | undefined;
+  // The search runs Compose, which is not the client's doing.
+  const findOnce = findPublished && (() => (published ??= scopes.run(undefined, findPublished)));
+  const guard = guardModule(path, definition, findOnce);
+  try {
+    return await guard.watch(() => loadModuleClient(path));
+  } catch (error) {
+    throw guard.addresses.explain(error);
+  }
 }
 
 /** Connects one cluster with the user's client. */

@@ -132,7 +132,7 @@ test.each([
   await factory.setUpStore(listAddresses(0), signal, { published });
   const refusal = `splitbrain refused 127.0.0.1:${port}, which the compose file publishes for ${reason}`;
   expect((await open().invoke(WRITE)).error).toContain(refusal);
-  expect([...factory.guard.refusals]).toEqual([expect.stringContaining(refusal)]);
+  expect([...factory.guard.addresses.refusals]).toEqual([expect.stringContaining(refusal)]);
   expect(onConnection).not.toHaveBeenCalled();
 });
 

@@ -1,46 +1,48 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
 import { syncBuiltinESMExports } from 'node:module';
-import { Socket, type TcpNetConnectOpts } from 'node:net';
+import { type Route, scopes, type Target } from '../guard/scope.ts';
+import { interceptSockets, systemLookup } from '../guard/sockets.ts';
 import type { ClusterNode } from '../user-client.ts';
+import { type PoolUser, separateAgents, separateFetch } from './pools.ts';
 
 /**
  * Drivers connect to the addresses that nodes advertise, which only the cluster's own network knows.
- * Every driver for Node that is written in JavaScript opens its sockets with
- * `Socket.prototype.connect`, also for TLS. So that is where the addresses are translated.
+ * So these are translated when a socket connects, for each driver to its own links.
  */
 
-/**
- * Decides on a connection that is not for a node's name and port.
- *
- * @param nodes those that the caller may reach; none for a client of one node
- * @returns the node to connect to instead, the reason to refuse, or undefined to let it pass
- */
-export type Router = (
-  host: string,
-  port: number,
-  nodes: readonly ClusterNode[],
-) => ClusterNode | string | undefined;
-
-/** Lookups are answered from a range that leads nowhere (RFC 5737), unlike 127.0.0.0/8. */
-const ANSWER_PREFIX = '192.0.2.';
-
-/** Follows a driver into its timers and callbacks, so that each keeps the links of its host. */
-const reachable = new AsyncLocalStorage<readonly ClusterNode[]>();
-const routers = new AsyncLocalStorage<Router>();
-const { lookup: systemLookup } = dns;
-let isInstalled = false;
-
-/** Lets `action`, and all that it starts, reach these nodes by their advertised names. */
-export function withNames<T>(nodes: readonly ClusterNode[], action: () => T): T {
-  installTranslation();
-  return reachable.run(nodes, action);
+/** The nodes as one driver reaches them. */
+interface Names extends PoolUser {
+  readonly nodes: readonly ClusterNode[];
 }
 
-/** Lets `router` decide on the other connections of `action`, and of all that it starts. */
-export function withRouter<T>(router: Router, action: () => T): T {
+/**
+ * Lookups are answered from a reserved range that leads nowhere (RFC 1112), unlike 127.0.0.0/8. The
+ * last byte is the node. The others differ by driver, because grpc-js pools connections by address.
+ */
+const ANSWER = /^253\.\d+\.\d+\.(\d+)$/;
+
+/** Follows a driver into its timers and callbacks, so that each keeps the links of its host. */
+const reachable = new AsyncLocalStorage<Names>();
+const known = new WeakMap<readonly ClusterNode[], Names>();
+const findNames = () => reachable.getStore();
+let drivers = 0;
+let isInstalled = false;
+
+/**
+ * Lets `action`, and all that it starts, reach these nodes by their advertised names. Only calls
+ * with the same array share pooled connections.
+ */
+export function withNames<T>(nodes: readonly ClusterNode[], action: () => T): T {
   installTranslation();
-  return routers.run(router, action);
+  separateFetch(findNames);
+  const names: Names = known.get(nodes) ?? {
+    nodes,
+    id: ++drivers,
+    run: (inner) => reachable.run(names, inner),
+  };
+  known.set(nodes, names);
+  return names.run(action);
 }
 
 /** Whether a host is this node, alone or with a domain: `mongo-0.mongo.test.svc` is `mongo-0`. */
@@ -52,8 +54,13 @@ export function isNameOf(node: string, host: string): boolean {
 export function installTranslation(): void {
   if (isInstalled) return;
   isInstalled = true;
-  translateConnections();
+  // Node would connect to our answer for the name of a node without asking `route` again.
+  interceptSockets(route, (host, ...rest) =>
+    (findAnswer(host) === undefined ? dns.lookup : systemLookup)(host, ...rest),
+  );
+  separateAgents(findNames);
   answerLookups();
+  syncBuiltinESMExports();
 }
 
 function findByName(nodes: readonly ClusterNode[], host: string): ClusterNode | undefined {
@@ -62,56 +69,34 @@ function findByName(nodes: readonly ClusterNode[], host: string): ClusterNode | 
   return matches.sort((a, b) => b.name.length - a.name.length)[0];
 }
 
-function route(given: string, port: number): ReturnType<Router> {
-  const nodes = reachable.getStore() ?? [];
-  const address = given.replace(/^::ffff:(?=\d+\.)/i, '');
-  const answered = nodes.find((_, i) => address === `${ANSWER_PREFIX}${i + 1}`);
+function route(target: Target): Route | undefined {
+  const scope = scopes.getStore();
+  if (target.protocol !== 'tcp') return scope?.route(target, []);
+  const { port } = target;
+  const nodes = findNames()?.nodes ?? [];
+  const address = target.host.replace(/^::ffff:(?=\d+\.)/i, '');
+  const answered = nodes[Number(ANSWER.exec(address)?.[1]) - 1];
   const host = answered?.name ?? address;
   const onPort = nodes.filter(({ name, advertised }) => advertised === `${name}:${port}`);
-  const found = findByName(onPort, host) ?? routers.getStore()?.(host, port, nodes);
-  if (found !== undefined || answered === undefined) return found;
-  return `splitbrain refused ${host}:${port}: clients can reach only ${answered.advertised}`;
-}
-
-function translateConnections(): void {
-  const { connect } = Socket.prototype;
-  Socket.prototype.connect = function (this: Socket, ...given: unknown[]): Socket {
-    // `net.connect` passes all its arguments as one array.
-    const args: unknown[] = Array.isArray(given[0]) ? given[0] : given;
-    const [first, second] = args;
-    const options = (
-      typeof first === 'object' ? { ...first } : { port: first, host: second }
-    ) as Partial<TcpNetConnectOpts> & { readonly path?: string };
-    const port = Number(options.port);
-    if (options.path || !(port > 0)) return Reflect.apply(connect, this, given);
-    const host = (typeof options.host === 'string' && options.host) || 'localhost';
-    const connectWith = (changes: Partial<TcpNetConnectOpts>): Socket => {
-      const onConnect = args.filter((arg) => typeof arg === 'function');
-      return Reflect.apply(connect, this, [{ ...options, ...changes }, ...onConnect]);
-    };
-    const found = route(host, port);
-    if (typeof found === 'object') return connectWith({ host: found.host, port: found.port });
-    if (found !== undefined) {
-      // With a failed lookup, the socket fails as drivers expect it, and nothing is sent.
-      const error = Object.assign(new Error(found), { code: 'ECONNREFUSED', syscall: 'connect' });
-      const lookup = (_: string, __: unknown, done: () => void) => process.nextTick(done, error);
-      return connectWith({ host: 'refused.invalid', lookup: lookup as never });
-    }
-    // Node would connect to our answer without coming here again.
-    if (findAnswer(host) !== undefined)
-      return connectWith({ lookup: options.lookup ?? systemLookup });
-    return Reflect.apply(connect, this, given);
-  };
+  const node = findByName(onPort, host);
+  if (node !== undefined) return { type: 'link', host: node.host, port: node.port };
+  const found = scope?.route({ ...target, host }, nodes);
+  if (answered === undefined) return found ?? (nodes.length > 0 ? { type: 'outside' } : undefined);
+  if (found?.type === 'link' || found?.type === 'refused') return found;
+  // Only so that the attempt is recorded.
+  if (found?.type === 'undecided') void found.check(async () => []).catch(() => {});
+  const reason = `splitbrain refused ${host}:${port}: clients can reach only ${answered.advertised}`;
+  return { type: 'refused', reason };
 }
 
 function findAnswer(host: unknown, options?: unknown): LookupAddress | LookupAddress[] | undefined {
-  const nodes = reachable.getStore() ?? [];
+  const { nodes = [], id = 0 } = findNames() ?? {};
   const node = typeof host === 'string' ? findByName(nodes, host) : undefined;
   if (node === undefined) return undefined;
   const { family, all } = (
     typeof options === 'number' ? { family: options } : (options ?? {})
   ) as LookupOptions;
-  const address = `${ANSWER_PREFIX}${nodes.indexOf(node) + 1}`;
+  const address = `253.${(id >> 8) & 255}.${id & 255}.${nodes.indexOf(node) + 1}`;
   const isV6 = family === 6 || family === 'IPv6';
   const answer = isV6 ? { address: `::ffff:${address}`, family: 6 } : { address, family: 4 };
   return all ? [answer] : answer;
@@ -138,5 +123,4 @@ function answerLookups(): void {
       return answer ? Promise.resolve(answer) : Reflect.apply(promised, dns.promises, args);
     },
   });
-  syncBuiltinESMExports();
 }

@@ -1,0 +1,76 @@
+import { Agent } from 'node:http';
+
+/**
+ * Pools find a connection by its host and port. Each driver reaches the same names through other
+ * links, so its number must be part of that key.
+ */
+
+/** Whose request this is. */
+export interface PoolUser {
+  readonly id: number;
+  /** Runs `action` as this user. */
+  run<T>(action: () => T): T;
+}
+
+type FindUser = () => PoolUser | undefined;
+
+const USER = Symbol('user');
+type RequestOptions = { readonly [USER]?: PoolUser | undefined };
+
+/** The methods of `http.Agent` that its type leaves out. */
+interface AgentMethods {
+  addRequest(request: unknown, options: RequestOptions, ...rest: unknown[]): unknown;
+  createSocket(request: unknown, options: RequestOptions, ...rest: unknown[]): unknown;
+  getName(options?: RequestOptions): string;
+}
+
+/** Gives each user its own sockets in every agent of `http` and `https`. Call it once. */
+export function separateAgents(findUser: FindUser): void {
+  const agent = Agent.prototype as unknown as AgentMethods;
+  const { addRequest, createSocket, getName } = agent;
+  agent.addRequest = function (request, options, ...rest) {
+    const user = typeof options === 'object' ? findUser() : undefined;
+    return addRequest.call(this, request, user ? { ...options, [USER]: user } : options, ...rest);
+  };
+  // A request that had to wait gets its socket when that of another user closes.
+  agent.createSocket = function (request, options, ...rest) {
+    const create = () => createSocket.call(this, request, options, ...rest);
+    const user = options[USER];
+    return user === undefined ? create() : user.run(create);
+  };
+  agent.getName = function (options) {
+    const user = options?.[USER];
+    return `${getName.call(this, options)}${user === undefined ? '' : `:driver${user.id}`}`;
+  };
+}
+
+/** What `fetch` and the package `undici` send their requests through. */
+interface Dispatcher {
+  dispatch(options: { readonly origin?: unknown }, ...rest: unknown[]): unknown;
+}
+
+const DISPATCHERS = [1, 2].map((version) => Symbol.for(`undici.globalDispatcher.${version}`));
+const separated = new WeakSet<Dispatcher>();
+
+/**
+ * Gives each user its own sockets in the pool of `fetch`. That pool keeps the user name of an origin
+ * in its key, but never sends it. Call this often: a client may replace the pool at any time.
+ */
+export function separateFetch(findUser: FindUser): void {
+  // Node creates the pool when it first needs one of the classes of `fetch`.
+  void globalThis.Headers;
+  for (const key of DISPATCHERS) {
+    const dispatcher: Dispatcher | undefined = Reflect.get(globalThis, key);
+    if (dispatcher === undefined || separated.has(dispatcher)) continue;
+    separated.add(dispatcher);
+    // A proxy would be sent the whole origin.
+    if (/Proxy|Mock/.test(dispatcher.constructor.name)) continue;
+    const { dispatch } = dispatcher;
+    dispatcher.dispatch = function (options, ...rest) {
+      const user = findUser();
+      if (user === undefined || !options?.origin) return dispatch.call(this, options, ...rest);
+      const origin = String(options.origin).replace(/\/\/(?!.*@)/, `//driver${user.id}@`);
+      return dispatch.call(this, { ...options, origin }, ...rest);
+    };
+  }
+}
