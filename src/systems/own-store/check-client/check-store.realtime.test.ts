@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { UsageError } from '../../../base/errors.ts';
 import { RealClock } from '../../../base/real-clock.ts';
+import type { NodeAddress } from '../../../contract/client-factory.ts';
 import type { Cluster } from '../../../contract/system.ts';
 import { type Connection, DefiniteError, type UserClient } from '../client/user-client.ts';
 import { connectToStore, startStore } from '../testing/small-store.ts';
@@ -109,4 +110,17 @@ test('a mistake that ends the start stays on one line, with the folder of the lo
   const [, kept = ''] = /logs are in (.*)\.$/.exec(error.message) ?? [];
   rmSync(kept, { recursive: true });
   expect(error.message).toBe(`db1 does not listen. The nodes' logs are in ${kept}.`);
+});
+
+test('a driver that all clients share is named, and not blamed for its handling of errors', async () => {
+  let first: NodeAddress | undefined;
+  const problems = await check({
+    connectCluster: ({ nodes }) => {
+      first ??= nodes[0];
+      return connectToStore({ ...(first as NodeAddress), settings: {} });
+    },
+  });
+  expect(listProblems(problems)).toEqual([
+    expect.stringMatching(/^Clients used each other's connections.* cannot be checked\.$/),
+  ]);
 });

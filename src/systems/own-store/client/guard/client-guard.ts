@@ -78,7 +78,7 @@ export function guardModule(
  */
 export class ClientGuard {
   readonly addresses: AddressGuard;
-  /** The first way in which a link was used by someone else than its host. */
+  /** How a link was used by someone else than its host. A use that evades all faults comes first. */
   sharing: LinkSharing | undefined;
   readonly #name: string;
   readonly #module: ModuleGuard | undefined;
@@ -204,8 +204,9 @@ export class ClientGuard {
 
   #noteForeignUse(scope: HostScope, destination: Destination): void {
     const { address, isLink } = destination;
+    const isControl = this.#control.links.has(address) && !this.#hosts.has(address);
     if (!isLink) this.#heir.note(destination);
-    else if (this.#control.links.has(address)) this.sharing ??= 'client uses control';
+    else if (isControl) this.sharing = 'client uses control';
     else if (this.addresses.links.has(address)) {
       this.sharing ??= scope === this.#control ? 'control uses client' : 'between clients';
     }

@@ -122,8 +122,7 @@ function interceptDatagrams(route: Router): void {
   const intercept = (method: 'connect' | 'send', findPort: (args: unknown[]) => number) => {
     const original = dgram.Socket.prototype[method];
     const intercepted = function (this: dgram.Socket & { type?: string }, ...args: unknown[]) {
-      const at = findPort(args);
-      const [port, name] = args.slice(at);
+      const [port, name] = args.slice(findPort(args));
       const family = this.type === 'udp6' ? 6 : 4;
       const host = (typeof name === 'string' && name) || (family === 6 ? '::1' : '127.0.0.1');
       const hasPort = typeof port !== 'function' && Number(port) > 0;
@@ -137,9 +136,7 @@ function interceptDatagrams(route: Router): void {
           ? Promise.reject(refuse(found.reason))
           : lookUpChecked(found, host, { family }, systemLookup as LookupFunction);
       checking
-        .then(([address]) =>
-          Reflect.apply(original, this, [...args.slice(0, at + 1), address, done]),
-        )
+        .then(() => Reflect.apply(original, this, args))
         .catch((error) => {
           // As Node reports a failed lookup. The socket may have been closed meanwhile.
           if (done !== undefined) done(error);
