@@ -21,7 +21,7 @@ import {
 import { pageOf, writeIndex } from './page.ts';
 import { nextJob } from './plan.ts';
 import type { Job, NightRecord, RunResult } from './records.ts';
-import { Obstacles } from './runs/obstacles.ts';
+import { isMachineError, Obstacles } from './runs/obstacles.ts';
 import { recoverRuns } from './runs/run-in-folder.ts';
 import { Runner, type RunnerRequest } from './runs/runner.ts';
 import { isNightOf, recordStore, type StoreIdentity } from './store-identity.ts';
@@ -166,7 +166,7 @@ class Night {
       const job = this.#budget.hasTimeFor(cluster) ? this.#next(cluster) : null;
       if (job === null) return;
       const result = await this.#make(job);
-      if (result?.verdict !== 'error') errors = 0;
+      if (!isMachineError(result)) errors = 0;
       else if (job.why !== 'failed before') errors++;
       // Seeds that failed run again at once.
       const isUrgent = result?.verdict === 'violation' || job.why === 'failed before';

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
+import { describeStrayError } from '../../base/stray-error.ts';
+import { makeFindingKey } from '../../run/findings/finding.ts';
 import type { RunResult } from '../records.ts';
 import { VALID } from '../testing/nights.ts';
-import { Obstacles } from './obstacles.ts';
+import { isMachineError, Obstacles } from './obstacles.ts';
 
 const ERROR: RunResult = { ...VALID, verdict: 'error', summary: 'no port.\nlog', run: 'seed1' };
 const MISTAKE: RunResult = { ...ERROR, obstacle: 'mistake' };
@@ -15,6 +17,12 @@ it.each<[string, RunResult[], number]>([
 ])('a night stops %s', (_, results, last) => {
   const obstacles = new Obstacles('night');
   expect(results.findIndex((result) => obstacles.note('a', result) !== null)).toBe(last);
+});
+
+it('errors that escape from the client do not add up to the end of a night', () => {
+  const message = describeStrayError('client.js', 'lost');
+  const escaped = { ...ERROR, what: makeFindingKey({ kind: 'harness failure', message }) };
+  expect([ERROR, escaped, VALID].map(isMachineError)).toEqual([true, false, false]);
 });
 
 it('a night that stops names the claim, the error and the logs', () => {

@@ -1,7 +1,16 @@
 import { join } from 'node:path';
 import { forReader } from '../../base/command-line.ts';
+import { isStrayError } from '../../base/stray-error.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import type { RunResult } from '../records.ts';
+
+/**
+ * Whether a run ended with an error that may be the machine's, so that many in a row end a lane. An
+ * error that escapes from the user's client costs only its run.
+ */
+export function isMachineError(result: RunResult | null): boolean {
+  return result?.verdict === 'error' && !isStrayError(result.what);
+}
 
 /**
  * Decides when more runs of a night would only repeat an error. A mistake in the user's files needs

@@ -1,5 +1,6 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { isStrayError } from '../../base/stray-error.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { countSituations } from '../../contract/situations.ts';
 import type { System } from '../../contract/system.ts';
@@ -35,8 +36,10 @@ export interface WantedRuns {
 }
 
 export function isWanted({ verdicts, known }: WantedRuns, file: VerdictFile): boolean {
-  if (verdicts.includes(file.verdict)) return true;
-  return file.verdict !== 'valid' && !known.includes(readFirstKey(file));
+  const key = readFirstKey(file);
+  // A driver may end every run of a night in the same way, and one report of that is enough.
+  if (verdicts.includes(file.verdict) && !isStrayError(key)) return true;
+  return file.verdict !== 'valid' && !known.includes(key);
 }
 
 /** Runs one seed. Its records stay in the folder of the night if they are wanted. */

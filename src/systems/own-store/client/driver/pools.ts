@@ -57,9 +57,11 @@ const separated = new WeakSet<Dispatcher>();
  * in its key, but never sends it. Call this often: a client may replace the pool at any time.
  */
 export function separateFetch(findUser: FindUser): void {
-  // Node creates the pool when it first needs one of the classes of `fetch`.
+  const chosen = DISPATCHERS.map((key) => Reflect.get(globalThis, key));
+  // Node creates its pools when it first needs a class of `fetch`, and may replace the client's then.
   void globalThis.Headers;
-  for (const key of DISPATCHERS) {
+  for (const [i, key] of DISPATCHERS.entries()) {
+    if (chosen[i] !== undefined) Reflect.set(globalThis, key, chosen[i]);
     const dispatcher: Dispatcher | undefined = Reflect.get(globalThis, key);
     if (dispatcher === undefined || separated.has(dispatcher)) continue;
     separated.add(dispatcher);

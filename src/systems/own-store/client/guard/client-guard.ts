@@ -1,4 +1,5 @@
 import { visible } from '../../../../../checker/history/visible.ts';
+import { describeStrayError } from '../../../../base/stray-error.ts';
 import type { NodeAddress } from '../../../../contract/client-factory.ts';
 import type { LinkSharing } from '../../../../contract/link-sharing.ts';
 import type { OutsideConnection } from '../../../../contract/outside.ts';
@@ -142,7 +143,7 @@ export class ClientGuard {
 
   noteError(error: unknown, isCertain = true): void {
     const who = isCertain ? this.#name : `${this.#name} probably`;
-    this.#strayError ??= `${who} let an error escape: ${errorText(error)}`;
+    this.#strayError ??= describeStrayError(who, errorText(error));
     if (this.#isClosed) this.#printLateError();
   }
 

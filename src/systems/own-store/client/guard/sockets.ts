@@ -2,6 +2,7 @@ import dgram from 'node:dgram';
 import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
 import http2 from 'node:http2';
 import { isIP, type LookupFunction, Socket, type TcpNetConnectOpts } from 'node:net';
+import { RefusedError } from '../session/client-error.ts';
 import { type Destination, formatTarget, type Route, scopes, type Target } from './scope.ts';
 
 /** Decides on a connection. Undefined if it is not one of a user's client. */
@@ -62,7 +63,8 @@ function interceptStreams(route: Router, lookUp: LookupFunction): void {
         return path ? Reflect.apply(connect, this, given) : connectWith({ lookup });
       case 'refused': {
         // With a failed lookup, the socket fails as drivers expect it, and nothing is sent.
-        const fail: LookupFunction = (_, __, done) => process.nextTick(done, refuse(found.reason));
+        const fail: LookupFunction = (_, __, done) =>
+          process.nextTick(done, new RefusedError(found.reason));
         return connectWith({ host: 'refused.invalid', port: target.port, lookup: fail });
       }
       case 'undecided': {
@@ -110,12 +112,8 @@ async function lookUpChecked(
     const [found] = await ask().catch((): Answer => [[]]);
     return typeof found === 'string' ? [found] : found.map(({ address }) => address);
   });
-  if (reason !== null) throw refuse(reason);
+  if (reason !== null) throw new RefusedError(reason);
   return await ask();
-}
-
-function refuse(reason: string): Error {
-  return Object.assign(new Error(reason), { code: 'ECONNREFUSED', syscall: 'connect' });
 }
 
 function interceptDatagrams(route: Router): void {
@@ -133,7 +131,7 @@ function interceptDatagrams(route: Router): void {
       const done = args.find((arg) => typeof arg === 'function');
       const checking =
         found.type === 'refused'
-          ? Promise.reject(refuse(found.reason))
+          ? Promise.reject(new RefusedError(found.reason))
           : lookUpChecked(found, host, { family }, systemLookup as LookupFunction);
       checking
         .then(() => Reflect.apply(original, this, args))

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
-import { errorText } from './client-error.ts';
+import { errorText, RefusedError } from './client-error.ts';
 
 test('an error is one line, with its cause', () => {
   expect(errorText(new Error('first\nsecond'))).toBe('first');
   const cause = Object.assign(new Error('long'), { code: 'ECONNREFUSED' });
   expect(errorText(new TypeError('fetch failed', { cause }))).toBe('fetch failed: ECONNREFUSED');
+  const refused = { cause: new RefusedError('not listed') };
+  expect(errorText(new TypeError('fetch failed', refused))).toBe('fetch failed: not listed');
   expect(errorText(undefined)).toBe('undefined');
   expect(errorText(new Error('')).length).toBeGreaterThan(0);
   expect(errorText(new Error('x'.repeat(1000)))).toHaveLength(200);

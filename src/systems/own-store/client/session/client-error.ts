@@ -2,6 +2,12 @@ import { messageOf } from '../../../../base/errors.ts';
 
 const MAX_LENGTH = 200;
 
+/** A connection that splitbrain has refused. To a driver, it looks like one to a closed port. */
+export class RefusedError extends Error {
+  readonly code = 'ECONNREFUSED';
+  readonly syscall = 'connect';
+}
+
 /** Whether the operation certainly was not done, and will not be. */
 export function isDefinite(error: unknown): boolean {
   return (
@@ -21,7 +27,9 @@ export function errorText(error: unknown): string {
   return `${line || 'unknown error'}${placeOf(error)}`.slice(0, MAX_LENGTH);
 }
 
+/** None for a connection that splitbrain has refused: only its message says why. */
 function codeOf(error: Error): string | undefined {
+  if (error instanceof RefusedError) return undefined;
   return 'code' in error && typeof error.code === 'string' ? error.code : undefined;
 }
 
