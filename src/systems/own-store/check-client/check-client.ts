@@ -28,7 +28,11 @@ export interface ClientFinding {
   readonly isWarning?: boolean;
   /** What else the user should know if the check passed. */
   readonly detail?: string;
-  /** Whether it failed on connections that were disturbed. That presumes that the client uses them. */
+}
+
+/** A finding that may rest on the client using the connections that it was given. */
+export interface TrialFinding extends ClientFinding {
+  /** Whether the check failed while these connections were disturbed. */
   readonly needsOwnLinks?: boolean;
 }
 
@@ -44,11 +48,11 @@ export async function checkClient(
   targets: readonly TrialConnection[],
   patience: Patience,
   transacts = false,
-): Promise<readonly ClientFinding[]> {
+): Promise<readonly TrialFinding[]> {
   const found = await findWritable(client, targets, patience, transacts);
   if (!('trial' in found)) return [{ name: 'a node accepts writes', problem: found.problem }];
   const { trial } = found;
-  const findings: ClientFinding[] = [];
+  const findings: TrialFinding[] = [];
   try {
     const hasCas =
       !transacts &&

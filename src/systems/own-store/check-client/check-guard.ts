@@ -1,7 +1,7 @@
 import { describeSharing } from '../../../contract/link-sharing.ts';
 import type { ClientGuard } from '../client/guard/client-guard.ts';
 import type { StoreDefinition } from '../definition.ts';
-import type { ClientFinding } from './check-client.ts';
+import type { ClientFinding, TrialFinding } from './check-client.ts';
 
 const OWN_LINKS = 'each client uses its own links';
 
@@ -18,7 +18,7 @@ const COMMAND: ClientFinding = {
  * checks that disturbed other connections than it used say nothing, and are left out.
  */
 export function addGuardFindings(
-  checked: readonly ClientFinding[],
+  checked: readonly TrialFinding[],
   guard: Pick<ClientGuard, 'sharing' | 'reportStrayError'>,
   { client }: Pick<StoreDefinition, 'client'>,
 ): readonly ClientFinding[] {

@@ -31,7 +31,12 @@ import type { ConnectOptions, UserClient } from '../client/user-client.ts';
 import { type StoreDefinition, usesTransactions } from '../definition.ts';
 import { checkOperations } from '../operations/check-operations.ts';
 import { chooseSettings } from '../settings.ts';
-import { type ClientFinding, checkClient, checkRefusals } from './check-client.ts';
+import {
+  type ClientFinding,
+  checkClient,
+  checkRefusals,
+  type TrialFinding,
+} from './check-client.ts';
 import { addGuardFindings } from './check-guard.ts';
 import { checkAddresses } from './check-names.ts';
 import { checkConnect, checkLeads, checkState } from './check-nodes.ts';
@@ -152,7 +157,7 @@ interface RunningStore {
 async function checkRunningStore(
   store: RunningStore,
   mayInjectFaults: boolean,
-): Promise<readonly ClientFinding[]> {
+): Promise<readonly TrialFinding[]> {
   const { definition, client, settings, cluster, finder } = store;
   const { timeouts } = definition;
   const toOptions = (ids: readonly NodeId[]) =>
@@ -177,11 +182,11 @@ async function checkRunningStore(
 async function checkConnections(
   { definition, client, settings }: RunningStore,
   nodes: readonly ConnectOptions[],
-): Promise<readonly ClientFinding[]> {
+): Promise<readonly TrialFinding[]> {
   const { operationMs, connectMs } = definition.timeouts;
   const patience = { operationMs: PATIENCE * operationMs, connectMs: PATIENCE * connectMs };
   const transacts = usesTransactions(definition);
-  const findings: ClientFinding[] = [];
+  const findings: TrialFinding[] = [];
   if (client.connect !== undefined) {
     findings.push(...(await checkClient(client, nodes, patience, transacts)));
     // If reads fail everywhere, that has been reported.
