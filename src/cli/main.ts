@@ -2,7 +2,6 @@ import { FileFormatError } from '../../checker/formats/file-format-error.ts';
 import { HistoryError } from '../../checker/history/history-error.ts';
 import { forReader } from '../base/command-line.ts';
 import { HarnessError, messageOf, ProgramError, UsageError } from '../base/errors.ts';
-import { blameClient } from '../systems/own-store/client/guard/stray-errors.ts';
 import { EXIT_CODES, EXIT_USAGE } from './process/exit-codes.ts';
 import { runLastAction } from './process/last-resort.ts';
 import { surviveLostOutput } from './process/lost-output.ts';
@@ -17,6 +16,9 @@ const GRACE_MS = 500;
 /** A program may run one command after another in its process. Only the latest may end it. */
 let latestCommand = 0;
 
+/** `check` has no client, and starts faster without that code. */
+let blameClient = (_error: unknown) => false;
+
 /** The whole life of a process that runs one command. Never throws. */
 export async function main(args: readonly string[]): Promise<void> {
   const command = ++latestCommand;
@@ -26,6 +28,9 @@ export async function main(args: readonly string[]): Promise<void> {
   if (args[0] === 'check' || args[0] === 'report') {
     const { superviseIfNeeded } = await import('./check/heap.ts');
     if (await superviseIfNeeded(args)) return;
+  }
+  if (args[0] !== 'check') {
+    ({ blameClient } = await import('../systems/own-store/client/guard/stray-errors.ts'));
   }
   await execute(args);
   if (args[0] === 'check') return;
