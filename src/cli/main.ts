@@ -16,6 +16,9 @@ const GRACE_MS = 500;
 /** A program may run one command after another in its process. Only the latest may end it. */
 let latestCommand = 0;
 
+/** `check` has no client, and starts faster without that code. */
+let blameClient = (_error: unknown) => false;
+
 /** The whole life of a process that runs one command. Never throws. */
 export async function main(args: readonly string[]): Promise<void> {
   const command = ++latestCommand;
@@ -25,6 +28,9 @@ export async function main(args: readonly string[]): Promise<void> {
   if (args[0] === 'check' || args[0] === 'report') {
     const { superviseIfNeeded } = await import('./check/heap.ts');
     if (await superviseIfNeeded(args)) return;
+  }
+  if (args[0] !== 'check') {
+    ({ blameClient } = await import('../systems/own-store/client/guard/stray-errors.ts'));
   }
   await execute(args);
   if (args[0] === 'check') return;
@@ -60,9 +66,10 @@ function endSoon(command: number): void {
 
 /**
  * Ends the process after an uncaught error. This must not look like a verdict, so the exit code must not be
- * 1.
+ * 1. An error of the user's client ends only its run.
  */
 function endAfterBug(error: unknown): void {
+  if (blameClient(error)) return;
   const text = error instanceof Error ? error.stack : undefined;
   for (const line of quoteLines(`splitbrain: ${text ?? messageOf(error)}`)) tell(line);
   const report = forReader.command('report');

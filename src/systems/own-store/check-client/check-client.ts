@@ -30,6 +30,12 @@ export interface ClientFinding {
   readonly detail?: string;
 }
 
+/** A finding that may rest on the client using the connections that it was given. */
+export interface TrialFinding extends ClientFinding {
+  /** Whether the check failed while these connections were disturbed. */
+  readonly needsOwnLinks?: boolean;
+}
+
 /**
  * Looks for mistakes in a client that would make a correct store look broken. It disturbs only its
  * own connections.
@@ -42,11 +48,11 @@ export async function checkClient(
   targets: readonly TrialConnection[],
   patience: Patience,
   transacts = false,
-): Promise<readonly ClientFinding[]> {
+): Promise<readonly TrialFinding[]> {
   const found = await findWritable(client, targets, patience, transacts);
   if (!('trial' in found)) return [{ name: 'a node accepts writes', problem: found.problem }];
   const { trial } = found;
-  const findings: ClientFinding[] = [];
+  const findings: TrialFinding[] = [];
   try {
     const hasCas =
       !transacts &&
@@ -60,8 +66,10 @@ export async function checkClient(
     ];
     for (const { name, needsCas, run } of checks) {
       if (needsCas && !hasCas) continue;
+      const { disturbances } = trial;
       const problem = await run(trial, randomUUID()).catch(contractProblem);
-      findings.push({ name, problem });
+      const needsOwnLinks = problem !== null && trial.disturbances > disturbances;
+      findings.push({ name, problem, ...(needsOwnLinks && { needsOwnLinks }) });
       // Without answers, the other checks would all fail.
       if (problem !== null && findings.length === 1) break;
     }
