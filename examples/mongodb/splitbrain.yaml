@@ -3,6 +3,7 @@ compose: compose.yaml
 nodes: [mongo1, mongo2, mongo3]
 port: 27017
 client: client.js
+outside: []
 # As in the client's setup. MongoDB's default is 10s.
 electionTimeout: 2s
 settings:

@@ -3,6 +3,7 @@ compose: compose.yaml
 nodes: [n1, n2, n3]
 port: 4222
 client: client.js
+outside: []
 electionTimeout: 4s
 timeouts: { setup: 90s }
 settings:

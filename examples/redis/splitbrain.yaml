@@ -3,6 +3,7 @@ compose: compose.yaml
 nodes: [redis1, redis2, redis3]
 port: 6379
 client: client.js
+outside: []
 
 # Redis with Sentinel is made for availability. `splitbrain nightly --system examples/redis` tests this.
 claims:

@@ -8,6 +8,7 @@ import type { DiskProblem } from '../base/disk-problem.ts';
 import type { ClientHost, Endpoint, Link, NodeId } from '../base/network.ts';
 import type { Random } from '../base/random.ts';
 import type { Roles } from '../base/roles.ts';
+import type { LinkSharing } from './link-sharing.ts';
 import type { OutsideConnection } from './outside.ts';
 import type { RuntimeName } from './runtime.ts';
 import type { Situations } from './situations.ts';
@@ -156,6 +157,8 @@ export interface ClientTraffic {
   readonly requests: number;
   /** What else it tried to connect to, as `host:port`. Known only for JavaScript. */
   readonly otherAddresses: readonly string[];
+  /** Missing if each host has kept to its own links, or if that cannot be seen. */
+  readonly linkSharing?: LinkSharing | undefined;
 }
 
 /**
@@ -526,6 +529,8 @@ export interface Cluster {
    * `stop`, and after a start that failed.
    */
   listOutsideConnections?(): Promise<readonly OutsideConnection[]>;
+  /** Hides the secrets that the store was given, in a message that a run stores. */
+  mask?(text: string): string;
   /** Null unless the client is the user's. */
   measureClients?(): Promise<ClientTraffic | null>;
 }

@@ -144,7 +144,7 @@ export async function recordRun(
     type: 'end',
     atNs,
     isComplete: phases?.isComplete ?? false,
-    failure,
+    failure: failure && (cluster.mask?.(failure) ?? failure),
     ...(mistake !== null && { isMistake: true }),
     stream: streamCheck?.end() ?? null,
     wallDurationMs: Math.round(performance.now() - beganMs),

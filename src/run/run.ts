@@ -9,6 +9,7 @@ import { thisProcess } from '../base/process-identity.ts';
 import type { Cluster } from '../contract/system.ts';
 import type { TraceContext } from '../contract/trace-check.ts';
 import { toScenarioFile } from '../nemesis/scenario/file-schema.ts';
+import { describeOutside, listOutside } from './findings/outside-wording.ts';
 import { clusterOptionsOf, findOwnOperations, type RunOrders, recordRun } from './record-run.ts';
 import { dropNodeData, makeRunFolder, RUN_FILES, writeJson } from './records/folder.ts';
 import { saveModule } from './records/own-records.ts';
@@ -51,6 +52,9 @@ export interface RunOutcome {
 export async function executeRun(request: RunRequest): Promise<RunOutcome> {
   const { refusal, ...outcome } = await attemptRun(request);
   if (refusal === null) return outcome;
+  const refused = describeOutside(listOutside(outcome.verdict).filter((one) => one.refusal));
+  // Not at its end, for the same reason as below.
+  if (refused.length > 0) refusal.message = `${refused.join('; ')}. ${refusal.message}`;
   const logs = describeLogs(outcome.folder);
   if (logs === null) rmSync(outcome.folder, { recursive: true, force: true });
   // Not at its end, where a command to copy or a node's log may be.

@@ -3,6 +3,7 @@ compose: ../compose.yaml
 nodes: [etcd1, etcd2, etcd3]
 port: 2379
 client: client.js
+outside: []
 operations: operations.mjs
 settings:
   reads: [linearizable, serializable]

@@ -7,6 +7,7 @@ roles:
   standbys: { nodes: [standby], clients: false }
   proxies: { nodes: [bouncer], port: 6432, disk: false }
 client: client.js
+outside: []
 settings:
   # The compose file uses both: as the tag of the image, and as synchronous_commit.
   version: ['18.6', '15.18', '15']

@@ -3,6 +3,7 @@ compose: compose.yaml
 nodes: [postgres]
 port: 5432
 client: ../client.js
+outside: []
 consistency: serializable
 settings:
   # The compose file uses it as the tag of the image.

@@ -1,4 +1,5 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { describeSharing } from '../../contract/link-sharing.ts';
 import type { Evidence } from '../../contract/system.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
 import type { PhaseRecord, VerdictFile } from '../records/results.ts';
@@ -36,7 +37,10 @@ function assembleVerdict(
   const refusals = ofType(observations, 'refusal').map(({ what }) => what);
   const { story, clues, advice } = explain(records, contradiction, traces, { faults, leaders });
   const repeated = ofType(observations, 'repeated').flatMap(({ requests }) => requests);
-  const assumptions = listAssumptions(facts, config, repeated);
+  const sharing = findLast(observations, 'client traffic')?.linkSharing;
+  const assumptions = listAssumptions(facts, config, repeated).concat(
+    sharing === undefined ? [] : describeSharing(sharing),
+  );
   const messages = findLast(observations, 'messages')?.count;
   const propagation = measurePropagation(history, workload, messages);
   const knowsLeaders = config.system.evidence.includes('leader');

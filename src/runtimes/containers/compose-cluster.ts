@@ -285,6 +285,10 @@ export class ComposeCluster implements Cluster {
     return this.nodes.map(this.#requireRunning().inspect);
   }
 
+  mask(text: string): string {
+    return this.#parts.containers.mask(text);
+  }
+
   async listOutsideConnections(): Promise<readonly OutsideConnection[]> {
     const ofServices = (await this.#border?.listConnections()) ?? this.#outside;
     return [...ofServices, ...(this.#parts.clients.listOutsideConnections?.() ?? [])];
@@ -299,7 +303,8 @@ export class ComposeCluster implements Cluster {
     const counts = traffic.flatMap((one) =>
       layout.clientHosts.map((host) => one.clients[host] ?? 0),
     );
-    return { requests: counts.reduce((sum, count) => sum + count, 0), otherAddresses };
+    const requests = counts.reduce((sum, count) => sum + count, 0);
+    return { requests, otherAddresses, linkSharing: clients.linkSharing };
   }
 
   #makeRestarts(running: RunningCluster, firstStartMs: number): Restarts {

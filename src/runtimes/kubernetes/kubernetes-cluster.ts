@@ -219,7 +219,8 @@ export class KubernetesCluster implements Cluster {
     const otherAddresses = this.#clients.listOtherAddresses?.();
     if (otherAddresses === undefined) return null;
     const counts = this.nodes.flatMap((node) => Object.values(this.#links.countRequests(node)));
-    return { requests: counts.reduce((sum, count) => sum + count, 0), otherAddresses };
+    const requests = counts.reduce((sum, count) => sum + count, 0);
+    return { requests, otherAddresses, linkSharing: this.#clients.linkSharing };
   }
 
   async #start(): Promise<void> {

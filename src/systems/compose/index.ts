@@ -4,8 +4,7 @@ import { ComposeCluster } from '../../runtimes/containers/compose-cluster.ts';
 import { findCompose } from '../../runtimes/containers/engine/compose-tool.ts';
 import { docker } from '../../runtimes/containers/engine/docker-cli.ts';
 import { ensurePulled } from '../../runtimes/containers/engine/images.ts';
-import { checkProject } from '../../runtimes/containers/project/prepare-project.ts';
-import { listPublishedPorts } from '../../runtimes/containers/project/published-ports.ts';
+import { checkProject, findOwnPorts } from '../../runtimes/containers/project/prepare-project.ts';
 import { describeBuilds } from '../describe-code.ts';
 import {
   type ClientFinding,
@@ -63,11 +62,12 @@ export async function checkComposeSystem(
 
 /** Its module may connect while it is imported, before a cluster has named the published ports. */
 function loadComposeClient(definition: SystemDefinition): Promise<UserClient> {
-  return loadClient(definition, async () =>
-    listPublishedPorts(
-      await checkProject(await findCompose(), definition, chooseSettings(definition, {})),
-    ),
-  );
+  return loadClient(definition, async () => {
+    const tool = await findCompose();
+    const settings = chooseSettings(definition, {});
+    const project = await checkProject(tool, definition, settings);
+    return (await findOwnPorts(tool, definition, project, settings)).tcp;
+  });
 }
 
 /** A cluster whose `start` also waits until the user's client can write to it. */

@@ -140,14 +140,17 @@ ${rules.join('\n')}
   async #listLookups(): Promise<OutsideConnection[]> {
     if (this.#nameServer === null) return [];
     const log = await docker(['logs', this.#nameServer.container]).catch(() => '');
-    return log.split('\n').sort().flatMap((line) => {
-      const [from, name = ''] = line.split(' ');
-      const host = this.#bridge.hosts.find(({ address }) => address === from);
-      // A listed name that this machine cannot resolve is unknown under Compose, too.
-      if (host === undefined || this.#policy.outside?.some((one) => one.host === name)) return [];
-      const refusal = host.isInternal ? 'internal network' : 'not listed';
-      return [{ from: host.service, address: name, refusal }];
-    });
+    return log
+      .split('\n')
+      .sort()
+      .flatMap((line) => {
+        const [from, name = ''] = line.split(' ');
+        const host = this.#bridge.hosts.find(({ address }) => address === from);
+        // A listed name that this machine cannot resolve is unknown under Compose, too.
+        if (host === undefined || this.#policy.outside?.some((one) => one.host === name)) return [];
+        const refusal = host.isInternal ? 'internal network' : 'not listed';
+        return [{ from: host.service, address: name, refusal }];
+      });
   }
 }
 

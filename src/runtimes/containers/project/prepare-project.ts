@@ -144,7 +144,7 @@ export async function prepareProject(
     hosts,
     subnet,
     outside: definition.outside,
-    published: await findOwnPorts(tool, definition, project, environment),
+    published: await findOwnPorts(tool, definition, project, settings),
     restarting: new Set(restarting.map(([service]) => service)),
     disks,
     services: project.services,
@@ -158,12 +158,16 @@ async function saveProject(folder: string, inputs: DerivedInputs): Promise<void>
   await writeFile(join(folder, 'compose.json'), `${text}\n`);
 }
 
-/** The ports of the user's own copy: by its files, by their override file, and as it runs now. */
-async function findOwnPorts(
+/**
+ * The ports of the user's own copy: by its files, by their override file, and as it runs now.
+ *
+ * @throws HarnessError if the engine fails
+ */
+export async function findOwnPorts(
   tool: ComposeTool,
   definition: ComposeProject,
   project: Project,
-  environment: Readonly<Record<string, string>>,
+  settings: Settings,
 ): Promise<BorderPolicy['published']> {
   const { composeFile } = definition;
   const override = findOverrideFile(composeFile);
@@ -171,7 +175,7 @@ async function findOwnPorts(
   const usual =
     override === null || listFiles(definition).includes(override)
       ? []
-      : await readProject(tool, [composeFile, override], environment).catch(() => []);
+      : await readProject(tool, [composeFile, override], toEnvironment(settings)).catch(() => []);
   const copies = [project, usual, await findRunningCopies(composeFile, project)].flat();
   const list = (protocol: string) => copies.flatMap((copy) => listPublishedPorts(copy, protocol));
   return { tcp: list('tcp'), udp: list('udp') };
