@@ -1,4 +1,5 @@
 import { messageOf } from '../base/errors.ts';
+import type { FaultTimes } from '../base/fault-times.ts';
 import { listReplicas } from '../base/roles.ts';
 import { formatSeconds, NS_PER_MS } from '../base/time.ts';
 import type { Link, NodeId } from '../contract/system.ts';
@@ -39,12 +40,11 @@ export class FaultInForce {
   readonly #during: Snapshot[] = [];
   /** Whether some of its links were healed before the others. */
   #isPartial = false;
-  /** When injection began. An order, such as a transfer, may then take seconds. */
-  readonly #startNs: number;
-  #inForceNs = 0;
-  /** When healing began. A node then restarts, and links may heal one after the other. */
-  #healNs = 0;
-  #endNs = 0;
+  /**
+   * Injection takes time, and an order even seconds. So does healing: a node restarts, and links
+   * may heal one after the other.
+   */
+  readonly #times: Record<keyof FaultTimes, number | null>;
   #healing: Promise<void> | null = null;
   #record: FaultRecord | null = null;
 
@@ -53,7 +53,7 @@ export class FaultInForce {
     this.#plan = plan;
     this.#before = before;
     this.#context = context;
-    this.#startNs = this.#nowNs();
+    this.#times = { startNs: this.#nowNs(), inForceNs: null, healingNs: null, endNs: null };
   }
 
   /** Injects a fault now. Null if no node matched its target. */
@@ -110,11 +110,10 @@ export class FaultInForce {
     await this.heal();
     const after = await observeAfter(this.#plan, this.#before, this.#context);
     const seen = { before: this.#before, during: this.#during, after };
-    const lastedNs = this.#healNs - this.#inForceNs;
+    const lastedNs = (this.#times.healingNs ?? 0) - (this.#times.inForceNs ?? 0);
     this.#record = {
       ...measuredRecord(this.#fault, this.#plan, seen, lastedNs, this.#context),
-      startNs: this.#startNs,
-      endNs: this.#endNs,
+      ...this.#times,
     };
     this.#context.record(this.#record);
   }
@@ -131,9 +130,20 @@ export class FaultInForce {
 
   async #apply(): Promise<void> {
     await this.#plan.apply();
-    this.#inForceNs = this.#nowNs();
+    this.#times.inForceNs = this.#nowNs();
     this.#context.note(toNote('start', this.#fault, this.#plan));
-    this.#context.record({ ...unmeasuredRecord(this.#fault, this.#plan), startNs: this.#startNs });
+    this.#recordTimes();
+  }
+
+  #recordTimes(): void {
+    this.#context.record({ ...unmeasuredRecord(this.#fault, this.#plan), ...this.#times });
+  }
+
+  /** Records it first, because a run that is killed while it heals must not claim the fault. */
+  #beginHealing(): void {
+    if (this.#times.healingNs !== null) return;
+    this.#times.healingNs = this.#nowNs();
+    this.#recordTimes();
   }
 
   /** Heals only these links. The fault ends with its last link. */
@@ -146,16 +156,16 @@ export class FaultInForce {
     if (left.length === 0) return await this.heal(true);
     await this.#observeLast(true);
     this.#isPartial = true;
+    this.#beginHealing();
     await this.#context.changes.links.endOn(id, links);
   }
 
   async #heal(isUrgent: boolean): Promise<void> {
     await this.#observeLast(isUrgent);
-    this.#healNs = this.#nowNs();
+    this.#beginHealing();
     await this.#plan.heal();
-    this.#endNs = this.#nowNs();
-    const times = { startNs: this.#startNs, endNs: this.#endNs };
-    this.#context.record({ ...unmeasuredRecord(this.#fault, this.#plan), ...times });
+    this.#times.endNs = this.#nowNs();
+    this.#recordTimes();
     this.#context.note(toNote('end', this.#fault, this.#plan));
   }
 
@@ -173,7 +183,8 @@ export class FaultInForce {
       await work();
     } catch (error) {
       const evidence = `not measured: ${messageOf(error)}`;
-      const times = { startNs: this.#startNs, endNs: this.#nowNs(), evidence };
+      this.#times.healingNs ??= this.#nowNs();
+      const times = { ...this.#times, endNs: this.#nowNs(), evidence };
       this.#context.record({ ...unmeasuredRecord(this.#fault, this.#plan), ...times });
       await this.#plan.heal().catch(() => undefined);
       throw error;
@@ -208,6 +219,7 @@ function unmeasuredRecord(fault: Fault, plan: Plan): FaultRecord {
     what: plan.what,
     nodes: plan.nodes,
     ...(plan.withoutMajority?.length && { withoutMajority: plan.withoutMajority }),
+    ...(plan.cutClients && { cutClients: plan.cutClients }),
     ...(plan.damage && { damage: plan.damage }),
     aimedAtLeader: isAimedAtLeader(fault),
     leaderChangeRequired: false,
@@ -228,16 +240,20 @@ function measuredRecord(
 ): FaultRecord {
   const changed = leaderChanged(seen.before, seen.during);
   const longestElectionNs = 2 * electionTimeoutMs * NS_PER_MS;
+  const replicas = listReplicas({ roles }, cluster.nodes);
   const required =
     plan.unseatsLeader &&
-    canElect(seen.before, listReplicas({ roles }, cluster.nodes), plan.nodes) &&
+    canElect(seen.before, replicas, plan.nodes) &&
     lastedNs >= 3 * longestElectionNs;
+  const effect = plan.effect(seen);
+  const isMissed = required && changed === false;
+  const silent = replicas.filter((node) => seen.during.some((one) => one.status(node) === null));
+  const couldElect = canElect(seen.before, replicas, [...plan.nodes, ...silent]);
   return {
     ...unmeasuredRecord(fault, plan),
     leaderChangeRequired: required,
-    ...(required && changed === false
-      ? withoutElection(plan.effect(seen), lastedNs)
-      : plan.effect(seen)),
+    ...(isMissed ? withoutElection(effect, lastedNs) : effect),
+    ...(isMissed && couldElect && effect.hadEffect === true && { missedTakeover: true }),
     leaderChanged: changed,
   };
 }

@@ -1,4 +1,4 @@
-import type { Link, NodeId } from '../contract/system.ts';
+import type { ClientHost, Link, NodeId } from '../contract/system.ts';
 import type { FaultKind } from './faults/list.ts';
 
 export type { Fault, FaultKind } from './faults/list.ts';
@@ -15,6 +15,8 @@ export interface FaultRecord {
   readonly nodes: readonly NodeId[];
   /** The nodes that it cut off from a majority of the voters. Missing if there are none. */
   readonly withoutMajority?: readonly NodeId[];
+  /** For each client host, the nodes from which it could get no answer. Missing if there are none. */
+  readonly cutClients?: Readonly<Partial<Record<ClientHost, readonly NodeId[]>>>;
   /**
    * Set if it damaged the files of its node. `isDataLost` is false if intact records follow the
    * damage.
@@ -27,8 +29,21 @@ export interface FaultRecord {
    * the longest election timeout.
    */
   readonly leaderChangeRequired: boolean;
-  /** When it began, in ns since the start of the run. Null if it was skipped. */
+  /**
+   * Set if no other node took over, although that was required and a majority kept answering.
+   */
+  readonly missedTakeover?: true;
+  /** Set if the store also took no write meanwhile: for how long. Such a fault does not count. */
+  readonly standstillNs?: number;
+  /** When it was requested, in ns since the start of the run. Null if it was skipped. */
   readonly startNs: number | null;
+  /** From when it was certainly in force. Null if it never was. Missing in runs of older versions. */
+  readonly inForceNs?: number | null;
+  /**
+   * When its healing was requested, so until when it was certainly in force. Null if it never was.
+   * Missing in runs of older versions.
+   */
+  readonly healingNs?: number | null;
   /** When it was fully healed. Null if it was skipped or has not ended. */
   readonly endNs: number | null;
   /** Null if it was not measured, for example because the run was killed or the nodes were down. */

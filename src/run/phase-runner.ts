@@ -1,11 +1,11 @@
 import { isForSingleOperations } from '../../checker/transactions/consistency.ts';
 import type { Workload } from '../../workloads/index.ts';
-import { isDisturbed } from '../base/diagnosis.ts';
 import { Random } from '../base/random.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { Cluster } from '../contract/system.ts';
 import { restoreMembers } from '../nemesis/changes/roster.ts';
+import type { ElectionRun } from '../nemesis/election.ts';
 import { listFaultKinds } from '../nemesis/kinds.ts';
 import { runNemesis } from '../nemesis/nemesis.ts';
 import type { Scenario } from '../nemesis/scenario/scenario.ts';
@@ -304,23 +304,12 @@ export class PhaseRunner {
     const hasMajorities = this.#scenario.majorities !== undefined;
     if (hasMajorities) this.#majoritiesNs = Infinity;
     await runNemesis({
-      cluster: this.#cluster,
-      nodeNames: this.#config.system.nodeNames,
-      roles: this.#config.system.roles,
+      ...this.#describeForFaults(stop),
       scenario: this.#scenario,
       startNs,
       endNs,
-      electionTimeoutMs: this.#config.electionTimeoutMs,
-      runStartNs: this.#startNs,
       seed: this.#config.seed,
       keptValues: KEPT_NUMBERS.map(String),
-      stop,
-      note: ({ f, value }) => {
-        this.#recorder.note(f, value);
-        if (value.phase === 'start') this.#inForce.set(value.id, value.what);
-        else this.#inForce.delete(value.id);
-      },
-      record: (fault) => this.#recorder.observe({ type: 'fault', fault }),
       steerClients: (orders) => this.#steering.steer(orders),
       onRound: (round) => this.#recorder.observe({ type: 'round', ...round }),
       measureService: (sinceNs) => measure(sinceNs, usualGapNs),
@@ -329,12 +318,31 @@ export class PhaseRunner {
     if (hasMajorities) this.#majoritiesNs = Math.max(0, clock.nowNs() - endNs);
   }
 
+  /** What every fault needs to know about the run, and where it is recorded. */
+  #describeForFaults(stop: StopSignal): ElectionRun {
+    return {
+      cluster: this.#cluster,
+      nodeNames: this.#config.system.nodeNames,
+      roles: this.#config.system.roles,
+      electionTimeoutMs: this.#config.electionTimeoutMs,
+      runStartNs: this.#startNs,
+      stop,
+      note: ({ f, value }) => {
+        this.#recorder.note(f, value);
+        if (value.phase === 'start') this.#inForce.set(value.id, value.what);
+        else this.#inForce.delete(value.id);
+      },
+      record: (fault) => this.#recorder.observe({ type: 'fault', fault }),
+    };
+  }
+
   async #finish(stop: StopSignal): Promise<void> {
     const { observations } = this.#recorder;
     const faults = observations.flatMap((one) => (one.type === 'fault' ? one.fault : []));
     const convergence = await doFinalOperations({
       victim: findDamage(faults)?.node,
       onVictim: (victim) => this.#recorder.observe({ type: 'victim', ...victim }),
+      election: this.#describeForFaults(stop),
       ...this.#context,
       system: this.#config.system,
       clients: this.#clients,
@@ -346,8 +354,6 @@ export class PhaseRunner {
     await this.#recordMessages(stop);
     const traffic = this.#cluster.measureClients && (await this.#cluster.measureClients());
     if (traffic) this.#recorder.observe({ type: 'client traffic', ...traffic });
-    const nodes = this.#cluster.inspect && (await this.#cluster.inspect()).filter(isDisturbed);
-    if (nodes?.length) this.#recorder.observe({ type: 'disturbed nodes', nodes });
     this.#isComplete = !stop.stopped;
   }
 

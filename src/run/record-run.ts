@@ -1,6 +1,7 @@
 import type { Workload } from '../../workloads/index.ts';
 import { findWorkload } from '../../workloads/own/own.ts';
 import { OWN_WORKLOAD, type OwnOperations } from '../../workloads/own/own-operations.ts';
+import { isDisturbed, type NodeFacts } from '../base/diagnosis.ts';
 import { messageOf, ProgramError, UsageError } from '../base/errors.ts';
 import { RestartError } from '../base/failed-restart.ts';
 import { NS_PER_MS } from '../base/time.ts';
@@ -130,6 +131,9 @@ export async function recordRun(
     .listRepeatedRequests?.()
     .map((one) => ({ ...one, atNs: one.atNs - startNs }));
   if (requests?.length) recorder.observe({ type: 'repeated', requests });
+  // Also after a violation or a failure has ended the run early, because restarts may be its cause.
+  const nodes = phases !== null && getTraits(config).isShared ? await listDisturbed(cluster) : [];
+  if (nodes.length > 0) recorder.observe({ type: 'disturbed nodes', nodes });
   const situations = cluster.listSituations?.();
   if (situations) recorder.observe({ type: 'situations', situations });
   try {
@@ -152,6 +156,11 @@ export async function recordRun(
   recorder.close();
   const { events, observations } = recorder;
   return { events, observations, refusal: phases === null ? mistake : null };
+}
+
+/** The nodes that something else has restarted, or keeps down. None if nobody can tell any more. */
+async function listDisturbed(cluster: Cluster): Promise<readonly NodeFacts[]> {
+  return (await cluster.inspect?.().catch(() => []))?.filter(isDisturbed) ?? [];
 }
 
 /** The record for an error that is the fault of the store; null for any other. */

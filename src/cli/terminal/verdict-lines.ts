@@ -20,6 +20,9 @@ export function verdictLines(verdict: VerdictFile): string[] {
     ...(hidden > 0
       ? [`  and ${plural(hidden, 'more finding')} of the same kinds, listed in the report`]
       : []),
+    ...(verdict.disturbance === undefined
+      ? []
+      : quoteLines(`  restarts    ${verdict.disturbance}`)),
     ...(verdict.victim === undefined ? [] : quoteLines(`  damage      ${verdict.victim}`)),
     ...describeOutside(listOutside(verdict)).flatMap((one) => quoteLines(`  outside     ${one}`)),
     ...(verdict.assumptions ?? []).flatMap((one) => quoteLines(`  assumed     ${one}`)),

@@ -229,9 +229,14 @@ function checkNodeCount(options: DrawOptions): void {
   for (const kind of options.kinds) {
     const { nodesMin = 1 } = FAULT_TYPES[kind].drawing;
     if (listDrawnNodes(kind, options).length >= nodesMin) continue;
+    const { nodeCount, nameNodes } = options.system ?? {};
+    const fix =
+      nodeCount === undefined || nameNodes !== undefined
+        ? 'Raise --nodes'
+        : "Add some to the store and to 'nodes' in splitbrain.yaml";
     const problem =
       options.nodes.length < nodesMin
-        ? 'nodes. Raise --nodes, or leave it out.'
+        ? `nodes. ${fix}, or leave it out.`
         : 'nodes that have a disk. Leave it out.';
     throw new UsageError(`--faults: '${kind}' needs at least ${nodesMin} ${problem}`);
   }

@@ -6,6 +6,7 @@ import type { Ability, Endpoint, Evidence, Link, NodeId, System } from '../../co
 import type { Changes } from '../changes/changes.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
 import type { Span, Timing } from '../draw/timing.ts';
+import type { CutClients } from '../targets/links.ts';
 import type { Scene, Target } from '../targets/target.ts';
 
 /**
@@ -94,6 +95,7 @@ export interface Plan {
   readonly links?: readonly Link[];
   /** See `FaultRecord`. */
   readonly withoutMajority?: readonly NodeId[];
+  readonly cutClients?: CutClients | undefined;
   readonly damage?: { readonly isDataLost: boolean } | undefined;
   /**
    * Whether the fault stops the current leader from leading, so that another one must be elected.
@@ -136,7 +138,9 @@ export interface FaultSnapshots {
 export type SystemTraits = Pick<
   System,
   | 'name'
+  | 'nodeCount'
   | 'nodeNames'
+  | 'nameNodes'
   | 'hasOnlyDriver'
   | 'roles'
   | 'cluster'

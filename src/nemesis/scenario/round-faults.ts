@@ -119,5 +119,6 @@ function failureIn(record: FaultRecord | null): string | null {
     return `'${kind}' ended as soon as it began. Add a 'wait' before it heals.`;
   }
   const isCertain = hadEffect === false && lastedNs >= CERTAIN_NS;
-  return isCertain ? `'${kind}' had no effect: ${evidence}` : null;
+  const what = record.missedTakeover ? 'led to no new leader' : 'had no effect';
+  return isCertain ? `'${kind}' ${what}: ${evidence}` : null;
 }

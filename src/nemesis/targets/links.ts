@@ -1,5 +1,5 @@
 import { isNode, type NodeNames, nodeName } from '../../base/network.ts';
-import type { Endpoint, Link, NodeId } from '../../contract/system.ts';
+import type { ClientHost, Endpoint, Link, NodeId } from '../../contract/system.ts';
 
 /** The requests or the replies in one direction: the smallest thing that can be cut. */
 export interface Stream extends Link {
@@ -43,6 +43,19 @@ function exists(from: Endpoint, to: Endpoint, carries: Stream['carries']): boole
   if (from === to) return false;
   if (isNode(from)) return isNode(to) || carries === 'replies';
   return isNode(to) && carries === 'requests';
+}
+
+/** For each client host, the nodes from which it can get no answer. */
+export type CutClients = Partial<Record<ClientHost, readonly NodeId[]>>;
+
+/** What it means for clients if nothing passes these links. Undefined if none is theirs. */
+export function findCutClients(links: readonly Link[]): CutClients | undefined {
+  const cut: CutClients = {};
+  for (const { from, to, carries } of listStreams(links)) {
+    const [host, node] = carries === 'requests' ? [from, to] : [to, from];
+    if (!isNode(host) && isNode(node)) cut[host] = [...new Set([...(cut[host] ?? []), node])];
+  }
+  return Object.keys(cut).length === 0 ? undefined : cut;
 }
 
 /** Everything that any of `from` sends to any of `to`. */

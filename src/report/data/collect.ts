@@ -1,4 +1,5 @@
 import { visible } from '../../../checker/history/visible.ts';
+import { type FaultTimes, findCertainSpan } from '../../base/fault-times.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
@@ -39,8 +40,7 @@ function endOf(verdict: Judged, notes: PageData['moments'], ops: readonly Report
 }
 
 /** A fault, or something else that the timeline shows like one. */
-type Span = Pick<Band, 'id' | 'kind' | 'what' | 'hadEffect'> &
-  Pick<VerdictFile['faults'][number], 'startNs' | 'endNs'>;
+type Span = Pick<Band, 'id' | 'kind' | 'what' | 'hadEffect'> & FaultTimes;
 
 function listRestartSpans({ restarts = [] }: Judged, names: NodeNames): readonly Span[] {
   return restarts.map(({ node, ...times }, i) => {
@@ -61,6 +61,9 @@ export function arrangeBands(faults: readonly Span[], endNs: number): Band[] {
     const free = rowsEndNs.findIndex((rowEndNs) => rowEndNs <= span.startNs);
     const row = free === -1 ? rowsEndNs.length : free;
     rowsEndNs[row] = span.endNs;
+    const certain = findCertainSpan(fault);
+    const inForceNs = certain && ([certain.fromNs, Math.min(certain.toNs, span.endNs)] as const);
+    const isWhole = inForceNs?.[0] === span.startNs && inForceNs[1] === span.endNs;
     return {
       id: fault.id,
       kind: fault.kind,
@@ -68,6 +71,7 @@ export function arrangeBands(faults: readonly Span[], endNs: number): Band[] {
       hadEffect: fault.hadEffect,
       row,
       ...span,
+      ...(isWhole ? {} : { inForceNs }),
     };
   });
 }

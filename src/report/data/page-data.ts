@@ -40,8 +40,11 @@ export interface Band {
   readonly what: string;
   /** Null if it was not measured. */
   readonly hadEffect: boolean | null;
+  /** From its request until it was healed. */
   readonly startNs: number;
   readonly endNs: number;
+  /** The part of that time in which it was certainly in force. Default: all of it */
+  readonly inForceNs?: readonly [from: number, to: number] | null;
   /** The names of faults that overlap are on different rows. */
   readonly row: number;
 }

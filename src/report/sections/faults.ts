@@ -1,3 +1,4 @@
+import { findCertainSpan } from '../../base/fault-times.ts';
 import { nodeName } from '../../base/network.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
@@ -11,7 +12,7 @@ type Fault = VerdictFile['faults'][number];
 const COLUMNS = [
   { title: 'Fault' },
   { title: 'What happened' },
-  { title: 'Start', isNumber: true },
+  { title: 'In force from', isNumber: true },
   { title: 'Duration', isNumber: true },
   { title: 'Effect' },
   { title: 'Evidence' },
@@ -19,13 +20,21 @@ const COLUMNS = [
 
 function faultRow(fault: Fault, hasLeaders: boolean) {
   const { id, kind, startNs, endNs } = fault;
+  const { fromNs = null, toNs = Infinity } = findCertainSpan(fault) ?? {};
+  const remark = (word: string, atNs: number | null, certainNs: number | null) =>
+    atNs !== null &&
+    (certainNs === null || moment(atNs) !== moment(certainNs)) &&
+    h('div', { class: 'note' }, `${word} at ${moment(atNs)}`);
   return {
     class: fault.hadEffect ? undefined : 'no-effect',
     cells: [
       h('span', { class: `kind ${kind}` }, `${id} ${kind}`),
       fault.state === 'skipped' ? 'skipped' : fault.what,
-      startNs === null ? '–' : moment(startNs),
-      startNs === null || endNs === null ? '–' : duration(endNs - startNs),
+      [fromNs === null ? '–' : moment(fromNs), remark('requested', startNs, fromNs)],
+      [
+        fromNs === null || toNs === Infinity ? '–' : duration(toNs - fromNs),
+        remark('healed', endNs, fromNs === null ? null : toNs),
+      ],
       yesNo(fault.hadEffect),
       fault.evidence,
       ...(hasLeaders ? [leaderChangedText(fault)] : []),

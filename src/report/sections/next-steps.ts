@@ -1,6 +1,6 @@
 import { nodeName } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
-import { FAILED_RESTART, UNCAUGHT } from '../../run/findings/finding.ts';
+import { FAILED_RESTART, type FindingLabel, UNCAUGHT } from '../../run/findings/finding.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import type { Violation } from '../data/violation.ts';
@@ -42,6 +42,14 @@ function hasNodeEnded(verdict: VerdictFile): boolean {
   return key === FAILED_RESTART || key === UNCAUGHT;
 }
 
+/** For the doubts that no longer run and no other seed removes. */
+const DOUBT_STEPS: Partial<Record<FindingLabel['kind'], string>> = {
+  'fault disproved':
+    'Find out how the client reaches the store without its own links. Look for a pool of connections that it shares, or for a fixed address.',
+  standstill:
+    'Read the logs of the other nodes, in the folder nodes next to this page. If they were only slow to take over, tell splitbrain how long that takes: electionTimeout in splitbrain.yaml.',
+};
+
 function suggestNextStep(verdict: VerdictFile, violation: Violation | null): Html | null {
   switch (verdict.verdict) {
     case 'valid':
@@ -53,9 +61,11 @@ function suggestNextStep(verdict: VerdictFile, violation: Violation | null): Htm
       return suggestTraces(verdict, violation);
     case 'inconclusive':
       if (verdict.ending.how !== 'complete') return 'Let the run finish.';
-      return verdict.check?.exhausted
-        ? 'Give the check more time and memory.'
-        : 'Change the run so that it has what is missing above, for example with a longer --duration, a higher --rate or another --seed.';
+      if (verdict.check?.exhausted) return 'Give the check more time and memory.';
+      return (
+        readFindings(verdict).flatMap(({ kind }) => DOUBT_STEPS[kind] ?? [])[0] ??
+        'Change the run so that it has what is missing above, for example with a longer --duration, a higher --rate or another --seed.'
+      );
     case 'error':
       return 'Fix the cause above. The output of the nodes is in the folder nodes, next to this page.';
   }

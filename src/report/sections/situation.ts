@@ -1,3 +1,4 @@
+import { findCertainSpan } from '../../base/fault-times.ts';
 import { nodeName } from '../../base/network.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import type { Violation } from '../data/violation.ts';
@@ -71,7 +72,16 @@ function faultFacts({ faults }: VerdictFile, { fromNs, toNs }: Span): Fact[] {
     const { id, what, startNs, endNs } = fault;
     if (startNs === null || startNs > toNs) return [];
     // The description says who led when the fault began.
-    return [{ name: `${id} at ${moment(startNs)} ${what}`, agoNs: fromNs - (endNs ?? toNs) }];
+    const certain = findCertainSpan(fault);
+    const agoNs = fromNs - (endNs ?? toNs);
+    if (certain === null || certain.fromNs > toNs) {
+      return [
+        { name: `${id}, requested at ${moment(startNs)} and not yet certain: ${what}`, agoNs },
+      ];
+    }
+    const healing =
+      certain.toNs < toNs && agoNs <= 0 ? `, healing since ${moment(certain.toNs)}` : '';
+    return [{ name: `${id} at ${moment(certain.fromNs)} ${what}${healing}`, agoNs }];
   });
   const active = begun.filter(({ agoNs }) => agoNs <= 0);
   if (active.length === 0) {

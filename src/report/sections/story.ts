@@ -1,3 +1,4 @@
+import { findCertainSpan } from '../../base/fault-times.ts';
 import type { StoryLine, VerdictFile } from '../../run/records/results.ts';
 import { moment } from '../format.ts';
 import { type Html, h } from '../html.ts';
@@ -41,7 +42,7 @@ export function storyTable(
     ...story.map(
       (line): Row => ({ atNs: line.atNs, group: [line], fault: '', stopped: [], back: [] }),
     ),
-    ...chooseFaults(faults, story).flatMap((fault) => listFaultRows(fault, last.atNs)),
+    ...chooseFaults(faults, story).flatMap((fault) => listFaultRows(fault, story, last.atNs)),
   ]);
   const leading = new Set<number>();
   const away = new Set<number>();
@@ -119,14 +120,29 @@ function isSame(group: StoryGroup, next: StoryLine): boolean {
   );
 }
 
-/** The beginning and the end of a fault. */
-function listFaultRows(fault: Fault, untilNs: number): Row[] {
+/**
+ * When a fault was certainly in force, and certainly over. The requests before these moments get a
+ * row only if something happened in between.
+ */
+function listFaultRows(fault: Fault, story: readonly StoryLine[], untilNs: number): Row[] {
   const { what, startNs, endNs, state, kind, nodes } = fault;
   if (state !== 'done') return [];
   const hit = STOPPING.includes(kind) ? nodes : [];
-  const begin = { atNs: startNs, fault: `Fault: ${what}`, stopped: hit, back: [] };
+  const { fromNs = null, toNs = null } = findCertainSpan(fault) ?? {};
+  const request = (atNs: number | null, doneNs: number | null, text: string) => {
+    const isNeeded = story.some(
+      (line) => line.atNs > (atNs ?? Infinity) && line.atNs < (doneNs ?? Infinity),
+    );
+    return { atNs: isNeeded ? atNs : null, fault: `${text}: ${what}`, stopped: [], back: [] };
+  };
+  const begin = { atNs: fromNs, fault: `Fault: ${what}`, stopped: hit, back: [] };
   const end = { atNs: endNs, fault: `End of the fault: ${what}`, stopped: [], back: hit };
-  return [begin, end].flatMap(({ atNs, ...rest }) =>
+  return [
+    request(startNs, fromNs, 'Fault requested'),
+    begin,
+    request(toNs, endNs, 'Healing requested'),
+    end,
+  ].flatMap(({ atNs, ...rest }) =>
     atNs === null || atNs > untilNs ? [] : [{ atNs, group: null, ...rest }],
   );
 }

@@ -103,6 +103,12 @@ export class Client {
     return (await this.#do(operation)).type === 'ok' ? operation.key : undefined;
   }
 
+  /** Does one of the workload's writes. False if it did not succeed. */
+  async write(): Promise<boolean> {
+    this.#obey();
+    return (await this.#do(this.#context.generator.next(this.#process, 'writes'))).type === 'ok';
+  }
+
   /** Writes numbers that nobody overwrites, if the workload can. */
   async keep(numbers: readonly number[], stop: StopSignal): Promise<void> {
     for (const number of numbers) {

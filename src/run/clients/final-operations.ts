@@ -3,12 +3,14 @@ import { nodeName } from '../../base/network.ts';
 import { listNodesWithClients, listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
+import type { ElectionRun } from '../../nemesis/election.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import type { SystemRecord } from '../plan/config.ts';
 import { awaitConvergence, type Convergence } from '../verdict/convergence.ts';
 import type { VictimRecord } from '../verdict/damage.ts';
 import type { Client } from './client.ts';
 import { findLastingError, readThroughEachNode } from './read-each-node.ts';
+import { readOwnCopy } from './read-victim.ts';
 
 /** How long the final reads may take, and then the comparison of the nodes. */
 const FINAL_MS = 30_000;
@@ -30,6 +32,8 @@ export interface FinalOptions {
   /** The node whose files were damaged. It may be silent or behind, but not wrong. */
   readonly victim?: NodeId | undefined;
   readonly onVictim?: (victim: VictimRecord) => void;
+  /** For the partitions that make the victim the leader. */
+  readonly election: ElectionRun;
 }
 
 /** All faults have healed by then, so a node that works answers long before this. */
@@ -58,9 +62,23 @@ export async function doFinalOperations(options: FinalOptions): Promise<Converge
   );
   if (victim === undefined || stop.stopped) return convergence;
   const own = await readVictim(options, victim);
+  const hasServed = own.reached || own.diverged;
+  const isOwnCopy = hasServed && (await checkOwnCopy(options, victim));
   const exit = cluster.describeExit?.(victim) ?? null;
-  options.onVictim?.({ hasServed: own.reached || own.diverged, exit });
+  options.onVictim?.({ hasServed, isOwnCopy, exit });
   return own.diverged ? own : convergence;
+}
+
+/** Whether a victim that serves has shown its own copy: by its state, or by reads as the leader. */
+async function checkOwnCopy(options: FinalOptions, victim: NodeId): Promise<boolean> {
+  const { system, workload, generator } = options;
+  const { guarantee, needs } = workload;
+  if (guarantee !== undefined && needs === undefined) return false;
+  if (system.evidence.includes('state')) return true;
+  // A guarantee judges the last reads, and would miss the writes that come after them.
+  const election = guarantee === undefined ? options.election : null;
+  const reads = generator.finalOperations();
+  return await readOwnCopy(victim, { ...options, election, reads, readMs: ANSWER_MS });
 }
 
 /** Reads every key through the damaged node, also as the leader, and compares its state. */

@@ -139,10 +139,10 @@ async function readThroughEachLeader(client: Client, options: EachNodeOptions): 
 }
 
 /**
- * A key that cannot be read must not take the time of the others. So the node gets some time for
- * each, until it has failed a few.
+ * Reads every key through one node, and returns what went wrong. A key that cannot be read must not
+ * take the time of the others. So the node gets some time for each, until it has failed a few.
  */
-async function readThrough(
+export async function readThrough(
   node: NodeId,
   client: Client,
   { cluster, reads, untilNs, stop, system }: EachNodeOptions,

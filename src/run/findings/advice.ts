@@ -9,6 +9,8 @@ import type { Advice } from '../../contract/trace-check.ts';
 const READ_RULE = 'An answer includes every write that was acknowledged before the question.';
 const OLD_COPY =
   'How does a node make sure that it still leads, and has applied everything, before it answers?';
+const COMPARED =
+  'A cas that fails is a read, and this one missed the value that it expected. So it was probably compared with an old copy.';
 const LOST_WRITE =
   'Did a majority have it on disk when it was acknowledged? Can a node without it become the leader?';
 const TWICE: Advice = {
@@ -62,7 +64,7 @@ export function adviceOnOrder(
   reads: readonly string[],
   nodeNames?: readonly string[],
 ): Advice {
-  if (earlier === undefined || wrong === undefined || !reads.includes(wrong.f)) return TWICE;
+  if (earlier === undefined || wrong === undefined || !isReading(wrong, reads)) return TWICE;
   return { rule: READ_RULE, look: guessWhyOutdated(earlier, wrong, nodeNames) };
 }
 
@@ -107,12 +109,17 @@ export function adviceFor(
 ): Advice | null {
   const wrong = answers.at(-1);
   if (wrong === undefined) return null;
-  if (!reads.includes(wrong.f)) return TWICE;
   const missing = findMissedWrite(answers, reads);
-  if (missing === undefined) return null;
+  if (missing === undefined) {
+    if (reads.includes(wrong.f)) return null;
+    const wasSeen = isMismatch(wrong) && answers.some((one) => hasValue(one, expectedBy(wrong)));
+    return wasSeen ? { rule: READ_RULE, look: `${COMPARED} ${OLD_COPY}` } : TWICE;
+  }
   return {
     rule: READ_RULE,
-    look: whereIs(missing, { history, wrong, reads, ...wording }),
+    look: isMismatch(wrong)
+      ? `${COMPARED} ${OLD_COPY} If the write is missing on all nodes: ${LOST_WRITE}`
+      : whereIs(missing, { history, wrong, reads, ...wording }),
   };
 }
 
@@ -122,10 +129,26 @@ export function findMissedWrite(
   reads: readonly string[],
 ): HistoryEvent | undefined {
   const wrong = answers.at(-1);
-  if (wrong === undefined || !reads.includes(wrong.f)) return undefined;
+  if (wrong === undefined || !isReading(wrong, reads)) return undefined;
+  const isMissed = (value: Json) =>
+    isMismatch(wrong) ? sameJson(value, expectedBy(wrong)) : !hasValue(wrong, value);
   return answers
     .slice(0, -1)
-    .findLast((answer) => !reads.includes(answer.f) && !hasValue(wrong, writtenBy(answer)));
+    .findLast((answer) => !isReading(answer, reads) && isMissed(writtenBy(answer)));
+}
+
+/** A cas whose comparison failed has only read. */
+function isReading(answer: HistoryEvent, reads: readonly string[]): boolean {
+  return reads.includes(answer.f) || isMismatch(answer);
+}
+
+function isMismatch({ f, type, error }: HistoryEvent): boolean {
+  return f === 'cas' && type === 'fail' && error === 'mismatch';
+}
+
+/** The value that a cas compares with. */
+function expectedBy({ value = null }: HistoryEvent): Json {
+  return isList(value) ? (value[0] ?? null) : null;
 }
 
 /** How advice names moments and nodes. */

@@ -88,6 +88,15 @@ type DoubtFinding =
       readonly kind: 'incomplete traces' | 'silent nodes' | 'no convergence' | 'unread nodes';
       readonly detail: string;
     }
+  | DisprovedFault
+  | {
+      readonly kind: 'standstill';
+      /** The fault after which the store stood still for the longest time. */
+      readonly id: string;
+      readonly what: string;
+      readonly lastedNs: number;
+      readonly canSetElectionTimeout: boolean;
+    }
   | { readonly kind: 'fault not injected'; readonly fault: FaultKind }
   | {
       readonly kind: 'fault without effect';
@@ -95,6 +104,14 @@ type DoubtFinding =
       readonly injected: number;
       readonly detail: string;
     };
+
+/** Writes succeeded although a fault had cut their clients off. */
+export interface DisprovedFault {
+  readonly kind: 'fault disproved';
+  readonly id: string;
+  readonly what: string;
+  readonly writes: number;
+}
 
 /** Most operations timed out. `timeout` is the key of `timeouts` that ended most of them. */
 export interface TimeoutsFinding {
@@ -219,6 +236,10 @@ function nameFailure(finding: Finding): string {
       return 'the nodes did not reach the same state';
     case 'unread nodes':
       return 'not all keys were read through every node';
+    case 'fault disproved':
+      return 'writes succeeded across a cut';
+    case 'standstill':
+      return 'the store stood still without its leader';
     case 'fault not injected':
       return `no '${finding.fault}' fault was injected`;
     case 'fault without effect':

@@ -1,5 +1,5 @@
 import { inflect, plural } from '../../../checker/plural.ts';
-import { advise, describeRestarts } from '../../base/diagnosis.ts';
+import { advise, describeRestarts, type NodeFacts } from '../../base/diagnosis.ts';
 import { formatSeconds, NS_PER_S } from '../../base/time.ts';
 import { FAILED_RESTART, type Finding, isInvariant, OUTAGE, UNCAUGHT } from './finding.ts';
 import { describePromise } from './promise.ts';
@@ -95,6 +95,23 @@ export function describeFinding(finding: Finding): string {
       return `the nodes did not reach the same state: ${finding.detail}`;
     case 'unread nodes':
       return `not all keys were read through every node: ${finding.detail}`;
+    case 'fault disproved': {
+      const { id, what, writes } = finding;
+      return (
+        `${plural(writes, 'write')} succeeded across a cut, so fault ${id} (${what}) did not hold; ` +
+        'let each client use only its own connections, to the addresses that it gets (see docs/drivers.md)'
+      );
+    }
+    case 'standstill': {
+      const { id, what, lastedNs, canSetElectionTimeout } = finding;
+      const fix = canSetElectionTimeout
+        ? "; if it needs longer, raise 'electionTimeout' in splitbrain.yaml"
+        : '';
+      return (
+        `the store took no write and showed no new leader for ${formatSeconds(lastedNs, 1)} after fault ${id} ${what}, ` +
+        `although a majority was healthy${fix}; the logs of the other nodes may say what they waited for`
+      );
+    }
     case 'fault not injected':
       return `no '${finding.fault}' fault was injected`;
     case 'fault without effect': {
@@ -114,6 +131,13 @@ function describeEarlyEnd(finding: Extract<Finding, { kind: 'ended early' }>): s
   if (check.verdict !== 'valid') return `${cut}; the check ended early: ${check.exhausted}`;
   const recorded = `the ${plural(check.operations, 'recorded operation')}`;
   return `${cut}; ${describeKept(check.operations, recorded)}`;
+}
+
+/** The restarts that no fault of the run has caused, as a phrase. Null if there were none. */
+export function describeOtherRestarts(count: number, nodes: readonly NodeFacts[]): string | null {
+  if (count === 0) return nodes.length === 0 ? null : describeRestarts(nodes);
+  const why = nodes.length === 0 ? '' : ` (${describeRestarts(nodes)})`;
+  return `something else caused ${plural(count, 'restart')}${why}`;
 }
 
 /** What the simulator did not give the nodes. Any verdict may be due to that. */

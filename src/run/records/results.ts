@@ -186,6 +186,8 @@ export interface VerdictFile {
   readonly faults: readonly FaultRecord[];
   /** Restarts that something else caused, such as an upgrade. Missing if there were none. */
   readonly restarts?: readonly RestartRecord[];
+  /** Such restarts and their cause, as a phrase. Missing if there were none, or `sentence` has them. */
+  readonly disturbance?: string;
   /** What became of the node whose files were damaged, as a phrase. Missing if there is none. */
   readonly victim?: string;
   /** For each kind, how many faults were injected, and how many had an effect. */

@@ -1,5 +1,6 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import type { Evidence } from '../../contract/system.ts';
+import { describeOtherRestarts } from '../findings/wording.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
 import type { PhaseRecord, VerdictFile } from '../records/results.ts';
 import { leaderChanges } from '../watch.ts';
@@ -41,6 +42,11 @@ function assembleVerdict(
   const propagation = measurePropagation(history, workload, messages);
   const knowsLeaders = config.system.evidence.includes('leader');
   const { reads } = workload;
+  const hasToldRestarts =
+    judgement.verdict === 'valid' || judgement.findings?.[0]?.kind === 'disturbed nodes';
+  const disturbance = hasToldRestarts
+    ? null
+    : describeOtherRestarts(restarts.length, facts.disturbedNodes ?? []);
   return {
     format: run.format,
     runId: run.runId,
@@ -56,6 +62,7 @@ function assembleVerdict(
     rounds,
     faults,
     ...(restarts.length === 0 ? {} : { restarts }),
+    ...(disturbance === null ? {} : { disturbance }),
     ...(victim === null ? {} : { victim }),
     leaderChanges: knowsLeaders ? countLeaderChanges(leaders, phases) : null,
     leaders: leadersSeen(leaders, config.system.evidence),

@@ -1,4 +1,5 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { findCertainSpan } from '../../base/fault-times.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import type { Advice, TraceContext } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
@@ -9,6 +10,8 @@ export interface VictimRecord {
   readonly exit: string | null;
   /** Whether it answered the final reads, or had applied as much as the others. */
   readonly hasServed: boolean;
+  /** Whether its own copy was seen: its state, or its answers as the leader. Default: it was not */
+  readonly isOwnCopy?: boolean;
 }
 
 /** The node whose files these faults have damaged, and since when on the run's clock. */
@@ -46,22 +49,28 @@ export function adviseOnDamage(
   { node = 0, time = 0 }: Pick<HistoryEvent, 'node' | 'time'> = {},
   names?: NodeNames,
 ): Advice | null {
-  const damage = findDamage(faults);
-  if (node !== damage?.node || time < damage.atNs) return null;
+  const first = faults.find(({ damage }) => damage !== undefined);
+  const damagedNs = (first && findCertainSpan(first)?.fromNs) ?? Infinity;
+  if (node !== first?.nodes[0] || time < damagedNs) return null;
   return {
     rule: 'A node whose files are damaged repairs them, or refuses to serve.',
     look: `${nodeName(node, names)} gave this answer after its files were damaged. Does it verify a checksum of all that it reads, and get from its peers what it has lost?`,
   };
 }
 
-function describeVictim({ exit, hasServed }: VictimRecord, isRight: boolean): string {
+function describeVictim({ exit, hasServed, isOwnCopy }: VictimRecord, isRight: boolean): string {
   if (!hasServed) {
     return exit === null
       ? 'started with the damaged files, but did not catch up'
       : `refused to run with the damaged files: ${exit}`;
   }
-  const how = isRight
-    ? 'repaired the damage, or does not need those bytes'
-    : 'started with the damaged files, and served';
-  return exit === null ? how : `${how}, after it had first stopped: ${exit}`;
+  const how =
+    isRight && isOwnCopy
+      ? 'repaired the damage, or does not need those bytes'
+      : 'started with the damaged files, and served';
+  const doubt =
+    isRight && !isOwnCopy
+      ? '; nobody knows whether its own copy is right, because it may have forwarded the reads'
+      : '';
+  return `${how}${exit === null ? '' : `, after it had first stopped: ${exit}`}${doubt}`;
 }

@@ -3,6 +3,7 @@ import {
   isForSingleOperations,
 } from '../../../checker/transactions/consistency.ts';
 import { describeWorkload, type WorkloadTraits } from '../../../workloads/own/own.ts';
+import { listNodesWithClients } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Situations } from '../../contract/situations.ts';
@@ -24,6 +25,7 @@ import {
   type Explanation,
   findContradiction,
 } from './explain.ts';
+import { compareWithHistory } from './fault-evidence.ts';
 import type { RunFacts } from './judge.ts';
 import { logOrderProblems } from './log-order.ts';
 import { explainFailedRestarts, findOtherRestarts } from './restarts.ts';
@@ -66,9 +68,19 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
   const end = findLast(observations, 'end');
   const convergence = findLast(observations, 'convergence') ?? null;
 
+  const { faults: measured, disproved } = compareWithHistory(
+    latestRecords(ofType(observations, 'fault').map(({ fault }) => fault)),
+    {
+      history,
+      reads,
+      hasOwnOperations: run.operations !== undefined,
+      concurrency: config.concurrency,
+      nodesWithClients: listNodesWithClients(system, config.nodes),
+    },
+  );
   const { faults: injected, failedRestarts } = explainFailedRestarts(
     ofType(observations, 'failed restart'),
-    latestRecords(ofType(observations, 'fault').map(({ fault }) => fault)),
+    measured,
   );
   const { check, refusal = null, isMistake } = checkHistory(records, workload, options);
   const contradiction = findContradiction(
@@ -117,6 +129,8 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
     disturbedNodes: findLast(observations, 'disturbed nodes')?.nodes ?? [],
     rounds: countRounds(ofType(observations, 'round')),
     faults,
+    disproved,
+    canSetElectionTimeout: !system.evidence.includes('traces'),
     kinds: config.faults,
     areKindsDrawn: config.drawn?.includes('faults') === true,
   };

@@ -1,5 +1,5 @@
 import { plural } from '../../../checker/plural.ts';
-import { describeRestarts, type NodeFacts } from '../../base/diagnosis.ts';
+import type { NodeFacts } from '../../base/diagnosis.ts';
 import { nodeName } from '../../base/network.ts';
 import type { Evidence } from '../../contract/system.ts';
 import type { DiskFailure } from '../../contract/trace-check.ts';
@@ -7,6 +7,7 @@ import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import { getFaultType } from '../../nemesis/faults/list.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import {
+  type DisprovedFault,
   FAILED_RESTART,
   type Finding,
   makeFindingKey,
@@ -16,7 +17,7 @@ import {
   type WrongAnswer,
 } from '../findings/finding.ts';
 import { describePromise } from '../findings/promise.ts';
-import { describeFinding, joinSentence } from '../findings/wording.ts';
+import { describeFinding, describeOtherRestarts, joinSentence } from '../findings/wording.ts';
 import { hasEnoughOperations, MIN_OK } from '../plan/phases.ts';
 import type {
   Ending,
@@ -67,6 +68,10 @@ export interface RunFacts {
   /** The rounds of the scenario. */
   readonly rounds: VerdictFile['rounds'];
   readonly faults: readonly FaultRecord[];
+  /** Default: none was. */
+  readonly disproved?: readonly DisprovedFault[];
+  /** Whether the store has a `splitbrain.yaml` that says how long its elections take. */
+  readonly canSetElectionTimeout?: boolean;
   readonly kinds: readonly FaultKind[];
   /** Whether the seed chose them. Otherwise they were requested, and each must have an effect. */
   readonly areKindsDrawn: boolean;
@@ -104,6 +109,8 @@ const ERROR_CHECKS: readonly RunCheck[] = [
 /** For a run that was completed. */
 const DOUBT_CHECKS: readonly RunCheck[] = [
   findBypass,
+  findDisprovedFaults,
+  findStandstill,
   findUndecidedCheck,
   findWeakPhases,
   findMissedScenario,
@@ -263,6 +270,10 @@ function findBypass({ bypass }: RunFacts): Finding[] {
   return bypass ? [bypass] : [];
 }
 
+function findDisprovedFaults({ disproved = [] }: RunFacts): readonly Finding[] {
+  return disproved;
+}
+
 function findUndecidedCheck({ check }: RunFacts): Finding[] {
   if (check === null || check.operations === 0) return [{ kind: 'no operations' }];
   if (check.verdict !== 'inconclusive') return [];
@@ -312,16 +323,40 @@ function countEffects({ kinds, faults }: RunFacts): Effects {
   return effects;
 }
 
+/** A store that stands still shows an effect, but not how it behaves under a new leader. */
+function hasCounted({ hadEffect, standstillNs }: FaultRecord): boolean {
+  return hadEffect === true && standstillNs === undefined;
+}
+
+/** The kinds of fault that the run needs, and of which none has counted. */
+function listUntestedKinds({ kinds, areKindsDrawn, faults }: RunFacts): readonly FaultKind[] {
+  const counted = faults.filter(hasCounted);
+  if (areKindsDrawn && counted.length > 0) return [];
+  return kinds.filter((kind) => !counted.some((fault) => fault.kind === kind));
+}
+
+/** A standstill is a doubt if it leaves a kind of fault untested, or the scenario undone. */
+function findStandstill(facts: RunFacts): Finding[] {
+  const { faults, canSetElectionTimeout = false } = facts;
+  const kinds = findMissedScenario(facts).length > 0 ? facts.kinds : listUntestedKinds(facts);
+  const [longest] = faults
+    .filter(({ kind, standstillNs }) => standstillNs !== undefined && kinds.includes(kind))
+    .sort((a, b) => (b.standstillNs ?? 0) - (a.standstillNs ?? 0));
+  if (longest === undefined) return [];
+  const { id, what, standstillNs: lastedNs = 0 } = longest;
+  return [{ kind: 'standstill', id, what, lastedNs, canSetElectionTimeout }];
+}
+
 function findMissingEffects(facts: RunFacts): Finding[] {
-  const { areKindsDrawn, faults } = facts;
-  const effects = countEffects(facts);
-  const hadAnyEffect = Object.values(effects).some(({ effective }) => effective > 0);
-  if (areKindsDrawn && hadAnyEffect) return [];
-  return Object.entries(effects).flatMap(([name, { injected, effective }]): Finding[] => {
-    const kind = name as FaultKind;
-    if (effective > 0) return [];
-    if (injected === 0) return [{ kind: 'fault not injected', fault: kind }];
+  const { faults, disproved = [] } = facts;
+  const hadAnyEffect = faults.some(hasCounted);
+  const isExplained = ({ id, standstillNs }: FaultRecord) =>
+    standstillNs !== undefined || disproved.some((one) => one.id === id);
+  return listUntestedKinds(facts).flatMap((kind): Finding[] => {
     const done = faults.filter((fault) => fault.kind === kind && fault.state === 'done');
+    const injected = done.length;
+    if (injected === 0) return [{ kind: 'fault not injected', fault: kind }];
+    if (done.some(isExplained)) return [];
     const without = done.find(({ hadEffect }) => hadEffect === false);
     // The nodes that could have measured it may have been down because of another fault.
     if (without === undefined && hadAnyEffect) return [];
@@ -332,13 +367,10 @@ function findMissingEffects(facts: RunFacts): Finding[] {
 
 function describeValidRun(facts: RunFacts): string {
   const { check, faults, otherRestarts = 0, disturbedNodes = [] } = facts;
-  const why = disturbedNodes.length === 0 ? '' : ` (${describeRestarts(disturbedNodes)})`;
   const effective = faults.filter((fault) => fault.hadEffect).length;
   const events = [
     ...(faults.length === 0 ? [] : [`${plural(effective, 'fault')} hit the cluster`]),
-    ...(otherRestarts === 0
-      ? []
-      : [`something else caused ${plural(otherRestarts, 'restart')}${why}`]),
+    ...[describeOtherRestarts(otherRestarts, disturbedNodes) ?? []].flat(),
   ];
   const under = events.length === 0 ? 'without any fault' : `while ${events.join(', and ')}`;
   const { operations = 0, partitions = 0 } = check ?? {};

@@ -1,4 +1,5 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { findCertainSpan } from '../../base/fault-times.ts';
 import type { Situations } from '../../contract/situations.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import type { LeaderRecord } from '../records/results.ts';
@@ -29,11 +30,13 @@ export function findLeaderSituations(records: LeaderRecords): Situations {
 }
 
 function hasDeposedRead(
-  { kind, nodes, startNs, endNs }: FaultRecord,
+  fault: FaultRecord,
   reigns: readonly LeaderRecord[],
   { history, reads }: LeaderRecords,
 ): boolean {
-  if (!HIDING.includes(kind) || startNs === null || endNs === null) return false;
+  const { kind, nodes, startNs } = fault;
+  const endNs = findCertainSpan(fault)?.toNs ?? Infinity;
+  if (!HIDING.includes(kind) || startNs === null || endNs === Infinity) return false;
   const i = reigns.findLastIndex(({ atNs }) => atNs <= startNs);
   const old = reigns[i]?.node;
   const next = reigns[i + 1];

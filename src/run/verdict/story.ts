@@ -1,6 +1,7 @@
 import { valueText } from '../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { findAnswer, pairEvents } from '../../../workloads/pair-events.ts';
+import { wasInForce } from '../../base/fault-times.ts';
 import { nodeName } from '../../base/network.ts';
 import type { WrongRead } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
@@ -36,11 +37,7 @@ function isCutOff(
   toNs: number,
 ): boolean {
   return faults.some(
-    ({ withoutMajority = [], startNs, endNs }) =>
-      withoutMajority.includes(node) &&
-      startNs !== null &&
-      startNs < fromNs &&
-      toNs < (endNs ?? Number.POSITIVE_INFINITY),
+    (fault) => fault.withoutMajority?.includes(node) && wasInForce(fault, fromNs, toNs),
   );
 }
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { plural } from '../../../../checker/plural.ts';
 import type { Changes } from '../../changes/changes.ts';
-import { listStreams } from '../../targets/links.ts';
+import { findCutClients, listStreams } from '../../targets/links.ts';
 import type { Scene } from '../../targets/target.ts';
 import { drawLeaderOrNode, type FaultType, type Plan, type Timed } from '../fault-type.ts';
 import { type Return, returnFields } from '../fields.ts';
@@ -41,6 +41,7 @@ export const hold: FaultType<HoldFault> = {
     return {
       what: `held messages ${phrase}`,
       nodes,
+      cutClients: findCutClients(links),
       unseatsLeader: silencesLeader(fault),
       apply: () =>
         changes.links.apply(fault.id, links, { kind: 'hold', returnJitterMs: fault.jitter }),

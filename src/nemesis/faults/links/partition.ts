@@ -5,7 +5,14 @@ import type { Random } from '../../../base/random.ts';
 import { listReplicas, type Roles, type WithRoles } from '../../../base/roles.ts';
 import type { Endpoint, Link, NodeId } from '../../../contract/system.ts';
 import { minoritySize } from '../../changes/roster.ts';
-import { between, endpointName, listStreams } from '../../targets/links.ts';
+import {
+  between,
+  endpointName,
+  findCutClients,
+  listStreams,
+  oneWay,
+  streamName,
+} from '../../targets/links.ts';
 import { nodesPhrase, resolve, type Scene } from '../../targets/target.ts';
 import type { FaultType, Timed } from '../fault-type.ts';
 import { endpoint, link, nodeId, type Return, returnFields } from '../fields.ts';
@@ -66,6 +73,7 @@ export const partition: FaultType<PartitionFault> = {
       nodes,
       links,
       withoutMajority: withoutMajority(links, scene.nodes, voters, replicas),
+      cutClients: findCutClients(links),
       // A leader that hears nothing may well continue to lead, because its heartbeats arrive.
       unseatsLeader: fault.split === 'leader-minority' || silencesLeader(fault),
       apply: () =>
@@ -157,13 +165,17 @@ export function withoutMajority(
   voters: readonly NodeId[] = nodes,
   replicas: readonly NodeId[] = nodes,
 ): readonly NodeId[] {
-  const cut = new Set(links.map(({ from, to }) => `${from} ${to}`));
+  const streams = new Set(listStreams(links).map(streamName));
+  // Data can also travel in replies.
+  const isCut = (from: NodeId, to: NodeId) =>
+    listStreams(oneWay([from], [to])).every((stream) => streams.has(streamName(stream)));
+  const open = new Map(nodes.map((from) => [from, nodes.filter((to) => !isCut(from, to))]));
   const reachedFrom = (node: NodeId) => {
     const reached = new Set([node]);
     // The loop also visits the nodes that are added meanwhile.
     for (const from of reached) {
       if (from !== node && !replicas.includes(from)) continue;
-      for (const to of nodes) if (!cut.has(`${from} ${to}`)) reached.add(to);
+      for (const to of open.get(from) ?? []) reached.add(to);
     }
     return reached;
   };

@@ -12,7 +12,7 @@ export interface BandBox {
   readonly x: (ns: number) => number;
 }
 
-/** Marks the start and the end of each fault with a line behind the rows. */
+/** Marks from when and until when each fault was certainly in force, with lines behind the rows. */
 export function paintBandEdges(
   ctx: CanvasRenderingContext2D,
   bands: readonly Band[],
@@ -24,9 +24,11 @@ export function paintBandEdges(
   ctx.clip();
   ctx.globalAlpha = 0.4;
   for (const band of bands) {
+    const { inForceNs = [band.startNs, band.endNs] as const } = band;
+    if (inForceNs === null) continue;
     ctx.fillStyle = color(band.kind);
-    ctx.fillRect(box.x(band.startNs), box.top, 1, box.bottom - box.top);
-    ctx.fillRect(box.x(band.endNs) - 1, box.top, 1, box.bottom - box.top);
+    ctx.fillRect(box.x(inForceNs[0]), box.top, 1, box.bottom - box.top);
+    ctx.fillRect(box.x(inForceNs[1]) - 1, box.top, 1, box.bottom - box.top);
   }
   ctx.restore();
 }
@@ -38,19 +40,23 @@ export function countRows(bands: readonly Band[]): number {
   return Math.min(MAX_ROWS, Math.max(0, ...bands.map(({ row }) => row + 1)));
 }
 
-/** Paints each fault as a stripe, row below row. */
+/** Paints each fault as a stripe, row below row. It is thin while the fault is not certain. */
 export function paintStripes(
   ctx: CanvasRenderingContext2D,
   bands: readonly Band[],
   { left, right, top, x }: Omit<BandBox, 'bottom'>,
   rowHeight: number,
 ): void {
-  for (const { kind, row, startNs, endNs } of bands) {
-    const from = Math.max(left, x(startNs));
-    const to = Math.min(right, x(endNs));
-    if (to < left || from > right || row >= MAX_ROWS) continue;
+  const paint = (row: number, fromNs: number, toNs: number, share: number) => {
+    const from = Math.max(left, x(fromNs));
+    const to = Math.min(right, x(toNs));
+    if (to < left || from > right || row >= MAX_ROWS) return;
+    ctx.fillRect(from, top + row * rowHeight, Math.max(1, to - from), rowHeight * share);
+  };
+  for (const { kind, row, startNs, endNs, inForceNs } of bands) {
     ctx.fillStyle = color(kind);
-    ctx.fillRect(from, top + row * rowHeight, Math.max(1, to - from), rowHeight * 0.7);
+    paint(row, startNs, endNs, inForceNs === undefined ? 0.7 : 0.3);
+    if (inForceNs) paint(row, ...inForceNs, 0.7);
   }
 }
 

@@ -138,10 +138,19 @@ function factsOfBand(band: Band): [string, Fact[]] {
     [
       ['what', band.what],
       ['had an effect', band.hadEffect === null ? 'not measured' : band.hadEffect ? 'yes' : 'no'],
-      ['from', moment(band.startNs)],
-      ['to', `${moment(band.endNs)}, after ${duration(band.endNs - band.startNs)}`],
+      ...listBandTimes(band),
     ],
   ];
+}
+
+function listBandTimes({ startNs, endNs, inForceNs }: Band): Fact[] {
+  const listSpan = (fromNs: number, toNs: number): Fact[] => [
+    ['from', moment(fromNs)],
+    ['to', `${moment(toNs)}, after ${duration(toNs - fromNs)}`],
+  ];
+  if (inForceNs === undefined) return listSpan(startNs, endNs);
+  const certain = inForceNs === null ? [] : listSpan(...inForceNs);
+  return [['requested', moment(startNs)], ...certain, ['over by', moment(endNs)]];
 }
 
 /** Shows facts next to a point, without leaving the timeline. */

@@ -1,0 +1,59 @@
+import { hasClients, listNodesWithClients } from '../../base/roles.ts';
+import { NS_PER_MS } from '../../base/time.ts';
+import type { NodeId } from '../../contract/system.ts';
+import { Snapshot } from '../../nemesis/cluster-snapshot.ts';
+import { type ElectionRun, forceElection } from '../../nemesis/election.ts';
+import { sleepUntil } from '../../nemesis/wait.ts';
+import { type EachNodeOptions, readThrough } from './read-each-node.ts';
+
+/** What is needed to read the own copy of a damaged node. */
+export interface OwnCopyOptions extends Omit<EachNodeOptions, 'untilNs'> {
+  /** Null if the workload allows no more writes. */
+  readonly election: ElectionRun | null;
+  /** How long it may take to read all keys. */
+  readonly readMs: number;
+}
+
+/** One might be a write that changes nothing, and that a store answers without its log. */
+const ENOUGH_WRITES = 3;
+const RETRY_MS = 100;
+
+/**
+ * Reads every key through a damaged node while it leads. A follower may forward reads, so its
+ * answers say nothing about its files. If it does not lead, and the store cannot hand over, this
+ * forces an election.
+ *
+ * @returns whether it has answered all reads as the leader
+ */
+export async function readOwnCopy(victim: NodeId, options: OwnCopyOptions): Promise<boolean> {
+  const { cluster, system, clients, election, readMs, stop } = options;
+  const { clock } = cluster;
+  const [client] = clients;
+  if (client === undefined || !system.evidence.includes('leader')) return false;
+  const [front = 1] = listNodesWithClients(system, cluster.nodes);
+  const findDoor = (node: NodeId) => (hasClients(system, node) ? node : front);
+  const findLeader = async () => (await Snapshot.of(cluster)).leader;
+  let hasAnswered = false;
+  const whileLeading = async () => {
+    const before = await findLeader();
+    if (before?.node !== victim) return;
+    const untilNs = clock.nowNs() + readMs * NS_PER_MS;
+    const problems = await readThrough(findDoor(victim), client, { ...options, untilNs });
+    const after = await findLeader();
+    hasAnswered = problems.length === 0 && after?.node === victim && after.term === before.term;
+  };
+  const write = async (leader: NodeId, untilNs: number) => {
+    client.pinTo(findDoor(leader));
+    let written = 0;
+    while (written < ENOUGH_WRITES && !stop.stopped && clock.nowNs() < untilNs) {
+      if (await client.write()) written += 1;
+      else await sleepUntil(clock, clock.nowNs() + RETRY_MS * NS_PER_MS, stop);
+    }
+    return written === ENOUGH_WRITES;
+  };
+  const mustForce = system.abilities.includes('block') && !system.abilities.includes('transfer');
+  if (election === null || !mustForce) await whileLeading();
+  else await forceElection({ node: victim, write, whileLeading }, election);
+  // A driver may read from any node.
+  return hasAnswered && !system.hasOnlyDriver;
+}
