@@ -41,8 +41,9 @@ const KUBERNETES = {
   connect:
     'How clients reach pods: `forward` uses `kubectl port-forward`, and `direct` their addresses. Default: `forward`',
   crashDespite:
-    'The [hooks and gates](../test-on-kubernetes.md#pods-with-hooks) whose risks you accept: `[etcd/preStop]`. If a pod has any other, `crash` is refused. Default: none',
-  restartDespite: 'The same for `restart`, which lets `preStop` run to its end. Default: none',
+    'The [hooks and gates](../test-on-kubernetes.md#pods-with-hooks) whose risks you accept, and the [files](../test-on-kubernetes.md#where-the-data-is) that may be lost: `[etcd/preStop]`. If a pod has any other, `crash` is refused. Default: none',
+  restartDespite:
+    'The same for `restart`, which lets `preStop` run to its end. Either list also allows the faults that can make a probe restart a container. Default: none',
 };
 
 const PROGRAM = {

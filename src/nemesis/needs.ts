@@ -35,7 +35,7 @@ function possibleWithout(system: SystemTraits, others: ReadonlySet<Ability>): re
 export function possibleFaultsText(system: SystemTraits): string {
   const certain = possibleWithout(system, system.uncertainAbilities ?? new Set());
   const uncertain = possibleFaults(system).filter((kind) => !certain.includes(kind));
-  if (uncertain.length === 0) return certain.join(', ');
+  if (uncertain.length === 0) return certain.join(', ') || 'none';
   return `${certain.join(', ')}, and perhaps ${uncertain.join(', ')} (a run finds out when the nodes have started)`;
 }
 

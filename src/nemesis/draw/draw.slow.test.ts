@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
+import { bundledSystem } from '../../systems/index.ts';
 import { FAULT_TYPES, type Fault, type FaultKind, getFaultType } from '../faults/list.ts';
 import { faultKinds, listFaultKinds, parseKinds } from '../kinds.ts';
 import { checkScenario } from '../scenario/check-scenario.ts';
@@ -340,7 +341,11 @@ describe('drawScenario', () => {
     expect(() => draw(1, { kinds: ['partition'], nodes: [1] })).toThrow(/at least 2 nodes/);
     expect(() => draw(1, { kinds: ['transfer'], nodes: [1] })).toThrow(/at least 2 nodes/);
     expect(() => draw(1, { kinds: ['membership'], nodes: [1, 2] })).toThrow(
-      /needs at least 3 nodes/,
+      /needs at least 3 nodes. Raise --nodes/,
+    );
+    const system = { ...bundledSystem('sim'), nodeCount: 2 };
+    expect(() => draw(1, { kinds: ['damage'], nodes: [1, 2], system })).toThrow(
+      /needs at least 3 nodes. Add some to the store/,
     );
   });
 

@@ -182,7 +182,7 @@ export function verdictSection(
     verdict.refusals &&
       h('p', { class: 'note' }, `The simulator ${describeRefusals(verdict.refusals)}.`),
     verdict.disturbance !== undefined &&
-      h('p', { class: 'note' }, `Restarts that splitbrain did not cause: ${verdict.disturbance}.`),
+      h('p', { class: 'note' }, `Restarts: ${verdict.disturbance}.`),
     verdict.victim !== undefined && h('p', { class: 'note' }, `${verdict.victim}.`),
     expectedViolation(run, verdict),
     simplestRun(simplest),

@@ -99,3 +99,13 @@ test.each([
   const read = { ...answer, f: 'read', logIndex: 6, ...from };
   expect(adviceOnOrder([write, read], ['read']).look).toContain(hint);
 });
+
+test('a cas that missed the value which it expected gets the advice for a stale read', () => {
+  const answer = { index: 0, process: 0, type: 'ok', f: 'write', value: 2 } as const;
+  const cas = { ...answer, f: 'cas', value: [2, 3] };
+  const mismatch = { ...cas, type: 'fail', error: 'mismatch' } as const;
+  for (const earlier of [answer, { ...answer, f: 'read' }]) {
+    expect(adviceFor([], [earlier, mismatch], ['read'])?.look).toContain('with an old copy');
+  }
+  expect(adviceFor([], [answer, cas], ['read'])?.look).toContain('Did two nodes lead');
+});

@@ -17,7 +17,16 @@ test.each([
     true,
     'n2 started with the damaged files, but did not catch up',
   ],
-  [{ exit: null, hasServed: true }, false, 'n2 repaired the damage, or does not need those bytes'],
+  [
+    { exit: null, hasServed: true, isOwnCopy: true },
+    false,
+    'n2 repaired the damage, or does not need those bytes',
+  ],
+  [
+    { exit: null, hasServed: true },
+    false,
+    'n2 started with the damaged files, and served; nobody knows whether its own copy is right, because it may have forwarded the reads',
+  ],
 ])(
   'a flip outside of values had an effect only if the victim shows it: %j',
   (victim, hadEffect, outcome) => {

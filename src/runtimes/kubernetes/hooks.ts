@@ -1,6 +1,6 @@
 import type { Container, Pod, StatefulSet } from './api/resources.ts';
 
-/** Something besides its containers' commands that acts when a pod is deleted and starts again. */
+/** Something that acts, or is lost, when a pod or a container starts again. */
 export interface Hook {
   /** As users list it in `crashDespite` and `restartDespite`, such as `etcd/preStop`. */
   readonly name: string;
@@ -38,6 +38,61 @@ export function listHooks({ metadata, spec }: Pod, set: StatefulSet): readonly H
     ...schedulingGates.map(({ name }) => ({ name: `schedulingGates/${name}`, risk: BLOCKS })),
     ...(metadata.finalizers ?? []).map((name) => ({ name: `finalizers/${name}`, risk: BLOCKS })),
   ];
+}
+
+/** The probe for which the kubelet would restart a container, such as `etcd/livenessProbe`. */
+export function findKillingProbe(container: Container): string | undefined {
+  const probe = (['livenessProbe', 'startupProbe'] as const).find((key) => container[key]);
+  return probe && `${container.name}/${probe}`;
+}
+
+/** The hooks that run if a probe fails, which any fault may cause. */
+export function listProbedHooks({ spec }: Pod): readonly Hook[] {
+  return [...(spec.initContainers ?? []), ...spec.containers].flatMap((container) => {
+    const probe = findKillingProbe(container);
+    return Object.keys((probe && container.lifecycle) || {}).map((key) => ({
+      name: `${container.name}/${key}`,
+      risk: `runs if ${probe} fails, and ${RUNS}`,
+    }));
+  });
+}
+
+/** The names of the hooks that the user has accepted. */
+export interface Consent {
+  readonly crashDespite?: readonly string[] | undefined;
+  readonly restartDespite?: readonly string[] | undefined;
+}
+
+/** Whether a kind of fault deletes pods. Each of these has its own consent. */
+export function isDeletion(kind: string): kind is 'crash' | 'restart' {
+  return kind === 'crash' || kind === 'restart';
+}
+
+/**
+ * Why a kind of fault with these hooks is refused, as a phrase. Null if the user has accepted all.
+ * Faults that only make probes fail can use either list: so can a crash, in the pods that it spares.
+ */
+export function findMissingConsent(
+  kind: string,
+  hooks: readonly Hook[],
+  consent: Consent,
+): string | null {
+  const { crashDespite = [], restartDespite = [] } = consent;
+  const key = kind === 'crash' ? 'crashDespite' : 'restartDespite';
+  const listed = consent[key] ?? [];
+  const allowed = isDeletion(kind) ? listed : [...crashDespite, ...restartDespite];
+  const others = removeRepeats(hooks).filter(({ name }) => !allowed.includes(name));
+  if (others.length === 0) return null;
+  const line = `${key}: [${[...listed, ...others.map(({ name }) => name)].join(', ')}]`;
+  const how = isDeletion(kind)
+    ? 'it deletes a pod, and then'
+    : 'it can make the kubelet restart a container:';
+  return `${how} ${describeHooks(others)}. To accept that, write '${line}' under 'kubernetes' in splitbrain.yaml`;
+}
+
+/** The pods of a StatefulSet have the same hooks. */
+export function removeRepeats(hooks: readonly Hook[]): readonly Hook[] {
+  return hooks.filter(({ name }, i) => hooks.findIndex((hook) => hook.name === name) === i);
 }
 
 export function describeHooks(hooks: readonly Hook[]): string {

@@ -25,6 +25,7 @@ import type {
 import { Observer } from '../remote/observer.ts';
 import { Kubectl } from './api/kubectl.ts';
 import { PodWatch } from './api/pod-watch.ts';
+import { findStoreFiles, requireSafeFiles } from './files/find-files.ts';
 import type { KubernetesStore } from './kubernetes-store.ts';
 import { Links } from './links.ts';
 import { PodNode } from './pod-node.ts';
@@ -91,6 +92,17 @@ export class KubernetesCluster implements Cluster {
   async start(): Promise<void> {
     this.#starting = this.#start();
     await this.#starting;
+  }
+
+  /**
+   * Lets the store take a write, and makes sure that no fault of the run can lose the files that it
+   * writes. Call it before the first fault.
+   *
+   * @throws UsageError if one can
+   */
+  protected async checkFiles(write: () => Promise<void>): Promise<void> {
+    const found = await findStoreFiles(this.#store, this.#faults, write, this.#abort.signal);
+    requireSafeFiles(this.#faults, found, this.#store);
   }
 
   /** Ends all faults. The pods go on running, with the data of the run. */

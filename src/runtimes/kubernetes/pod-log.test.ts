@@ -15,7 +15,7 @@ test('a log that is followed again has each line once, whatever the time zone', 
   kubectl.last.print('2026-03-01T10:00:00.100000000Z voted for a');
   kubectl.last.print('2026-03-01T10:00:00.100000001Z voted for b');
   await kubectl.last.end();
-  log.follow('db');
+  log.follow('db', [['TOKEN', 'made-up-token']]);
   expect(kubectl.streams.map(({ args }) => args[3])).toEqual([
     '--tail=20',
     '--since-time=2026-03-01T10:00:00.100000001Z',
@@ -23,8 +23,11 @@ test('a log that is followed again has each line once, whatever the time zone', 
   kubectl.last.print('2026-03-01T12:00:00.1+02:00 voted for a');
   kubectl.last.print('2026-03-01T12:00:00.100000001+02:00 voted for b');
   kubectl.last.print('unable to retrieve container logs');
-  kubectl.last.print('2026-03-01T12:00:00.100000002+02:00 leads');
+  kubectl.last.print('2026-03-01T12:00:00.100000002+02:00 leads made-up-token');
   await log.close();
-  expect(log.describe()).toBe('The end of its log:\nvoted for a\nvoted for b\nleads');
+  expect(log.describe()).toMatch(
+    /^The end of its log:\nvoted for a\nvoted for b\nleads \$.TOKEN.$/,
+  );
+  expect(readFileSync(join(path, '1.log'), 'utf8')).not.toContain('made-up');
   expect(readFileSync(join(path, '1.log'), 'utf8').trim().split('\n')).toHaveLength(3);
 });

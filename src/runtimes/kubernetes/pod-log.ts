@@ -1,5 +1,6 @@
 import { createWriteStream, type WriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
+import { createMask, type Secret } from '../../base/secrets.ts';
 import { SEARCHED_LINES } from '../../base/uncaught.ts';
 import { describeLogEnd } from '../remote/log-end.ts';
 import type { Kubectl, Stream } from './api/kubectl.ts';
@@ -24,9 +25,14 @@ export class PodLog {
     this.#file = createWriteStream(file, { flags: 'a' }).on('error', () => {});
   }
 
-  /** Continues after the last line, unless it is still following an earlier container. */
-  follow(container: string): void {
+  /**
+   * Continues after the last line, unless it is still following an earlier container.
+   *
+   * @param secrets the values to mask
+   */
+  follow(container: string, secrets: readonly Secret[] = []): void {
     if (this.#stream !== null) return;
+    const mask = createMask(secrets);
     const since = this.#lastTime;
     const first = this.#hasFollowed ? [] : [`--tail=${TAIL_LINES}`];
     const from = since === null ? first : [`--since-time=${since}`];
@@ -39,8 +45,9 @@ export class PodLog {
       const atNs = parseTimeNs(time);
       if (atNs === null || (savedNs !== null && atNs <= savedNs)) return;
       this.#lastTime = time;
-      this.#file.write(`${line}\n`);
-      this.#tail.push(line.slice(time.length + 1));
+      const text = mask(line.slice(time.length + 1));
+      this.#file.write(`${time} ${text}\n`);
+      this.#tail.push(text);
       this.#tail.splice(0, this.#tail.length - SEARCHED_LINES);
     });
     void this.#stream.ended.then(() => {

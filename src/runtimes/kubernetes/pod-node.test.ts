@@ -59,3 +59,22 @@ test('a pod that is deleted does not count as a restart of its container', () =>
   node.update(makePod(running('b'), { uid: 'second' }));
   expect(node.facts.restarts).toBeUndefined();
 });
+
+test("long values of the pod's environment are masked in its log, but not the names of pods", () => {
+  const kubectl = new FakeKubectl();
+  const store = { nodes: ['my-store-0'], port: 80, kubernetes: { connect: 'forward' } };
+  const options = { kubectl, store, node: 1, owner: null, logFile: devNull };
+  const node = new PodNode(options as unknown as PodNodeOptions);
+  onTestFinished(() => node.close());
+  const env = [
+    { name: 'PASSWORD', value: 'made-up-password' },
+    { name: 'CLUSTER', value: 'my-store' },
+    { name: 'FROM_SECRET' },
+  ];
+  node.update({
+    ...makePod(running('a')),
+    spec: { containers: [{ name: 'db', image: 'db', env }] },
+  });
+  kubectl.last.print('2026-03-01T10:00:00Z my-store-0 uses made-up-password');
+  expect(node.log.describe()).toMatch(/my-store-0 uses \$.PASSWORD.$/);
+});

@@ -14,6 +14,7 @@ import {
   findStoreContainer,
   findStoreStatus,
   listAddresses,
+  listVariables,
   type Pod,
 } from './api/resources.ts';
 import { PortForward } from './clients/port-forward.ts';
@@ -134,7 +135,12 @@ export class PodNode {
   /** Must be called regularly, because the API server may end the stream at any time. */
   followLog(): void {
     if (this.#pod === null || !(this.#isRunning || this.hasExited)) return;
-    this.log.follow(findStoreContainer(this.#pod.spec, this.port).name);
+    const { spec } = this.#pod;
+    // The names of the pods are all over the results, and a client may look for them in the log.
+    const secrets = listVariables(spec).filter(
+      ([, value]) => !this.#options.store.nodes.some((name) => name.includes(value)),
+    );
+    this.log.follow(findStoreContainer(spec, this.port).name, secrets);
   }
 
   /** A connection to the store. Null if it is down, or its faults are not in force yet. */

@@ -113,7 +113,10 @@ test.each<[string, Changes]>([
   const restart = expect.stringContaining(`'restartDespite: [${name}]'`);
   const refusal = { crash: expect.stringContaining(`'crashDespite: [${name}]'`), restart };
   expect(await survey(changes)).toEqual(refusal);
-  expect(await survey({ ...changes, crashDespite: ['db', '*'] })).toEqual(refusal);
+  expect(await survey({ ...changes, crashDespite: ['db', '*'] })).toEqual({
+    crash: expect.stringContaining(`[db, *, ${name}]`),
+    restart,
+  });
   expect(await survey({ ...changes, crashDespite: [name] })).toEqual({ restart });
   expect(await survey({ ...changes, crashDespite: [name], restartDespite: [name] })).toEqual({});
   const { kubectl, pod } = makePod(changes);
@@ -125,7 +128,7 @@ test.each<[string, Changes]>([
 test('accepting a native sidecar does not accept its hook, or a pod without a claim', async () => {
   const spec = { initContainers: [{ ...OTHER, lifecycle: { preStop: {} } }] };
   const { crash } = await survey({ spec, crashDespite: ['initContainers/other'] });
-  expect(crash).toMatch(/then other.preStop could [^;]*\[other.preStop, initContainers.other]/);
+  expect(crash).toMatch(/then other.preStop could [^;]*\[initContainers.other, other.preStop]/);
   const crashDespite = ['initContainers/other', 'other/preStop'];
   expect(await survey({ spec: { ...spec, volumes: [] }, crashDespite })).toEqual({
     crash: expect.stringContaining('would lose its data'),
@@ -169,4 +172,26 @@ test('pods of the StatefulSet that are not under test are named', async () => {
   };
   const kubectl = { path: String, find: async <T>() => set as T };
   expect(await listUnlistedPods(kubectl, [pod])).toEqual(['db-1', 'db-3']);
+});
+
+test.each(['livenessProbe', 'startupProbe'])(
+  'a hook that a failed %s runs needs consent for every fault',
+  async (probe) => {
+    const spec = { containers: [{ ...CONTAINER, [probe]: {}, lifecycle: { preStop: {} } }] };
+    const refused = await survey({ spec });
+    expect(Object.keys(refused)).toEqual(['partition', 'crash', 'restart', 'pause', 'transfer']);
+    expect(refused.partition).toMatch(`db/preStop runs if db/${probe} fails`);
+    expect(Object.keys(await survey({ spec, crashDespite: ['db/preStop'] }))).toEqual(['restart']);
+    expect(Object.keys(await survey({ spec, restartDespite: ['db/preStop'] }))).toEqual(['crash']);
+    const { kubectl, pod } = makePod({ spec });
+    expect((await describeRisks(kubectl, [pod], ['pause'])).pause).toContain('db/preStop runs');
+  },
+);
+
+test('the probe of one container does not run the hook of another', async () => {
+  const containers = [
+    { ...CONTAINER, livenessProbe: {} },
+    { ...OTHER, lifecycle: { preStop: {} } },
+  ];
+  expect(Object.keys(await survey({ spec: { containers } }))).toEqual(['crash', 'restart']);
 });

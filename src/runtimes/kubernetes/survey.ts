@@ -3,7 +3,16 @@ import { getPort, hasDisk } from '../../base/roles.ts';
 import { suggest } from '../../base/suggest.ts';
 import { type Kubectl, KubectlError } from './api/kubectl.ts';
 import { findStoreContainer, listPodNames, type Pod, type StatefulSet } from './api/resources.ts';
-import { describeHooks, type Hook, listHooks } from './hooks.ts';
+import {
+  type Consent,
+  describeHooks,
+  findMissingConsent,
+  type Hook,
+  isDeletion,
+  listHooks,
+  listProbedHooks,
+  removeRepeats,
+} from './hooks.ts';
 import type { KubernetesStore } from './kubernetes-store.ts';
 
 /** Finds out what may be done to a store's pods. It changes nothing. */
@@ -13,12 +22,8 @@ const LABEL = { name: 'splitbrain', value: 'allowed' } as const;
 export const POD_FAULTS = ['partition', 'crash', 'restart', 'pause'] as const;
 export type PodFault = (typeof POD_FAULTS)[number];
 
-/** The faults that delete pods. Each needs its own consent, because only a restart lets `preStop` reach the peers. */
-const DELETIONS = ['crash', 'restart'] as const;
-type Deletion = (typeof DELETIONS)[number];
-
 /** For each fault that cannot be injected, why, as a phrase. */
-export type Obstacles = Partial<Record<PodFault, string>>;
+export type Obstacles = Partial<Record<PodFault | 'transfer', string>>;
 
 /**
  * Must pass before each run touches anything.
@@ -93,9 +98,7 @@ export async function findPods(
  */
 export async function findObstacles(
   kubectl: Pick<Kubectl, 'find' | 'path'>,
-  store: Pick<KubernetesStore, 'port' | 'roles'> & {
-    readonly kubernetes: Pick<KubernetesStore['kubernetes'], `${Deletion}Despite`>;
-  },
+  store: Pick<KubernetesStore, 'port' | 'roles'> & { readonly kubernetes: Consent },
   pods: readonly Pod[],
 ): Promise<Obstacles> {
   const onHost = pods.find(({ spec }) => spec.hostNetwork)?.metadata.name;
@@ -107,13 +110,16 @@ export async function findObstacles(
   const unsafe = pods
     .map((pod, i) => whyNotDeleted(pod, sets.get(findOwner(pod)) ?? null, store, i + 1))
     .find((reason) => reason !== null);
-  const [crash, restart] = DELETIONS.map(
-    (kind) =>
-      unsafe ?? whyNotAllowed(kind, collectHooks(pods, sets), store.kubernetes[`${kind}Despite`]),
-  );
   const unshared = pods.find(({ spec }) => !spec.shareProcessNamespace)?.metadata.name;
-  const pause = unshared && `${unshared} needs shareProcessNamespace: true`;
-  return { ...(crash && { crash }), ...(restart && { restart }), ...(pause && { pause }) };
+  const obstacles: Obstacles = {
+    ...(unsafe && { crash: unsafe, restart: unsafe }),
+    ...(unshared && { pause: `${unshared} needs shareProcessNamespace: true` }),
+  };
+  for (const kind of [...POD_FAULTS, 'transfer'] as const) {
+    const refusal = findMissingConsent(kind, collectHooks(kind, pods, sets), store.kubernetes);
+    if (refusal !== null) obstacles[kind] ??= refusal;
+  }
+  return obstacles;
 }
 
 /** What each of these faults does besides stopping the store, as a phrase, if the pods have hooks. */
@@ -122,35 +128,27 @@ export async function describeRisks(
   pods: readonly Pod[],
   faults: readonly PodFault[],
 ): Promise<Readonly<Record<string, string>>> {
-  const kinds = DELETIONS.filter((kind) => faults.includes(kind));
-  const hooks = kinds.length > 0 ? collectHooks(pods, await findStatefulSets(kubectl, pods)) : [];
-  const risks = `accepts these risks: ${describeHooks(hooks)}`;
-  return hooks.length === 0
-    ? {}
-    : Object.fromEntries(kinds.map((kind) => [kind, `'${kind}Despite' ${risks}`]));
+  const sets = faults.some(isDeletion) ? await findStatefulSets(kubectl, pods) : new Map();
+  const risks = faults.flatMap((kind) => {
+    const hooks = collectHooks(kind, pods, sets);
+    const who = isDeletion(kind) ? `'${kind}Despite' accepts` : `for ${kind}, you have accepted`;
+    return hooks.length === 0 ? [] : [[kind, `${who} these risks: ${describeHooks(hooks)}`]];
+  });
+  return Object.fromEntries(risks);
 }
 
-/** The hooks of all pods, each once. */
+/** The hooks that a kind of fault can run in these pods, each once. */
 function collectHooks(
+  kind: keyof Obstacles,
   pods: readonly Pod[],
   sets: ReadonlyMap<string | undefined, StatefulSet | null>,
 ): readonly Hook[] {
   const hooks = pods.flatMap((pod) => {
+    if (!isDeletion(kind)) return listProbedHooks(pod);
     const set = sets.get(findOwner(pod));
     return set ? listHooks(pod, set) : [];
   });
-  return [...new Map(hooks.map((hook) => [hook.name, hook])).values()];
-}
-
-function whyNotAllowed(
-  kind: Deletion,
-  hooks: readonly Hook[],
-  allowed: readonly string[] = [],
-): string | null {
-  const others = hooks.filter(({ name }) => !allowed.includes(name));
-  if (others.length === 0) return null;
-  const line = `${kind}Despite: [${hooks.map(({ name }) => name).join(', ')}]`;
-  return `it deletes a pod, and then ${describeHooks(others)}. To accept that, write '${line}' under 'kubernetes' in splitbrain.yaml`;
+  return removeRepeats(hooks);
 }
 
 /** The names of the other pods that the StatefulSets of these pods have. */
@@ -220,8 +218,7 @@ interface Right {
 
 const always = () => true;
 const forFaults = (_: KubernetesStore, faults: readonly PodFault[]) => faults.length > 0;
-const forDeletions = (_: KubernetesStore, faults: readonly PodFault[]) =>
-  DELETIONS.some((kind) => faults.includes(kind));
+const forDeletions = (_: KubernetesStore, faults: readonly PodFault[]) => faults.some(isDeletion);
 
 const RIGHTS: readonly Right[] = [
   { verb: 'get', resource: 'namespaces', isNeeded: always },

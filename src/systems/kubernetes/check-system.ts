@@ -1,8 +1,19 @@
 import { UsageError } from '../../base/errors.ts';
+import { getPort } from '../../base/roles.ts';
 import { addAgent, ignoreConflict } from '../../runtimes/kubernetes/agent/agent-container.ts';
 import { IDLE_S, LEASE_S } from '../../runtimes/kubernetes/agent/scripts.ts';
 import { Kubectl } from '../../runtimes/kubernetes/api/kubectl.ts';
-import type { Pod } from '../../runtimes/kubernetes/api/resources.ts';
+import { findStoreContainer, type Pod } from '../../runtimes/kubernetes/api/resources.ts';
+import {
+  findFileObstacle,
+  findStoreFiles,
+  SEARCH_CAPABILITIES,
+} from '../../runtimes/kubernetes/files/find-files.ts';
+import {
+  describeFile,
+  listEmptyDirs,
+  type StoreFiles,
+} from '../../runtimes/kubernetes/files/places.ts';
 import { KubernetesCluster } from '../../runtimes/kubernetes/kubernetes-cluster.ts';
 import {
   describeMissingRights,
@@ -11,6 +22,7 @@ import {
   findPods,
   listMissingRights,
   listUnlistedPods,
+  type Obstacles,
   POD_FAULTS,
   type PodFault,
   requireLabel,
@@ -23,7 +35,7 @@ import { type KubernetesDefinition, readKubernetesDefinition } from './read-defi
 
 /**
  * Lists what runs would do to the pods and which rights they lack, and checks the client. It
- * injects no fault, and changes no pod.
+ * injects no fault. To find the store's files, it adds a short-lived container to each pod.
  *
  * @throws UsageError if the file is wrong, or names a pod that does not exist
  */
@@ -43,14 +55,52 @@ export async function checkKubernetesSystem(
   const pods = await findPods(kubectl, definition.nodes);
   const agent = rights.problem === null ? [await checkAgent(kubectl, definition, pods)] : [];
   const others = await checkOtherPods(kubectl, pods);
-  const faults = await checkFaults(kubectl, definition, pods);
-  const findings = [rights, label, ...others, ...agent, ...faults];
-  if (label.problem !== null) return findings;
-  const ofClient = await checkStore(definition, client, check, {
-    makeCluster: (config, clients) => new KubernetesCluster(config, definition, clients),
-    mayInjectFaults: false,
-  });
-  return [...findings, ...ofClient];
+  const obstacles = await findObstacles(kubectl, definition, pods);
+  let ofClient: readonly ClientFinding[] = [];
+  const checkClient = async () => {
+    if (label.problem !== null) return;
+    ofClient = await checkStore(definition, client, check, {
+      makeCluster: (config, clients) => new KubernetesCluster(config, definition, clients),
+      mayInjectFaults: false,
+    });
+  };
+  const maySearch = label.problem === null && agent[0]?.problem === null;
+  const kinds = POD_FAULTS.filter((kind) => maySearch && obstacles[kind] === undefined);
+  const found = await findStoreFiles(definition, kinds, checkClient, new AbortController().signal);
+  for (const kind of kinds) {
+    const obstacle = findFileObstacle(kind, found, definition);
+    if (obstacle !== null) obstacles[kind] = obstacle;
+  }
+  const faults = await checkFaults(kubectl, obstacles, pods);
+  const files = describeFiles(definition, pods, found);
+  return [rights, label, ...others, ...agent, ...files, ...faults, ...ofClient];
+}
+
+/** Where the store was seen to write, and where else it could. The faults say what follows from it. */
+function describeFiles(
+  definition: KubernetesDefinition,
+  pods: readonly Pod[],
+  found: readonly StoreFiles[],
+): readonly ClientFinding[] {
+  const seen = found.flatMap(({ files }) => files);
+  const places = seen.filter(
+    ({ volume }, i) => seen.findIndex((one) => one.volume === volume) === i,
+  );
+  const emptyDirs = pods.flatMap((pod, i) =>
+    listEmptyDirs(pod, findStoreContainer(pod.spec, getPort(definition, i + 1))),
+  );
+  return [
+    ...places.map((file) => ({
+      name: `the store writes ${describeFile(file)}`,
+      problem: file.isClaim ? null : 'That file is lost when its pod is deleted.',
+      isWarning: true,
+    })),
+    ...[...new Set(emptyDirs)].map((one) => ({
+      name: `the store can write to the emptyDir ${one}`,
+      problem: null,
+      detail: 'What it holds is lost when its pod is deleted.',
+    })),
+  ];
 }
 
 /** It is only a warning if runs without faults are possible. */
@@ -96,16 +146,15 @@ async function checkAgent(
     isWarning: true,
     detail:
       `It is an ephemeral container from ${kubernetes.image} with NET_ADMIN and KILL, and exits ${IDLE_S} s after the last run. ` +
-      `If splitbrain dies, faults end within ${LEASE_S} s. Only a run shows whether the cluster can pull this image.`,
+      `If splitbrain dies, faults end within ${LEASE_S} s. Another one, with ${SEARCH_CAPABILITIES.join(' and ')}, looks for the store's files for a moment.`,
   };
 }
 
 async function checkFaults(
   kubectl: Kubectl,
-  definition: KubernetesDefinition,
+  obstacles: Obstacles,
   pods: readonly Pod[],
 ): Promise<readonly ClientFinding[]> {
-  const obstacles = await findObstacles(kubectl, definition, pods);
   const risks = await describeRisks(kubectl, pods, POD_FAULTS);
   const accepted = (kind: PodFault) => (risks[kind] === undefined ? '' : ` ${risks[kind]}.`);
   const frozen =
@@ -116,7 +165,10 @@ async function checkFaults(
     ? frozen
     : 'Without shareProcessNamespace, the store runs until then, and gets SIGTERM before it is killed.';
   const plans: Readonly<Record<PodFault, readonly [name: string, detail?: string]>> = {
-    partition: ['partition drops packets between these pods, and no others'],
+    partition: [
+      'partition drops packets between these pods, and no others',
+      accepted('partition').trim(),
+    ],
     crash: [
       'crash cuts a pod off, and deletes it when the fault ends',
       `${ending} Its PersistentVolumeClaims stay.${accepted('crash')}`,
@@ -125,7 +177,7 @@ async function checkFaults(
       'restart deletes a pod with its grace period, as an update does',
       `Only runs that ask for it do that.${accepted('restart')}`,
     ],
-    pause: ["pause stops the store's processes with SIGSTOP"],
+    pause: ["pause stops the store's processes with SIGSTOP", accepted('pause').trim()],
   };
   return POD_FAULTS.map((kind) => {
     const [name, detail] = plans[kind];

@@ -229,4 +229,26 @@ describe.skipIf(skipsKubernetes('etcd as a StatefulSet'))('etcd as a StatefulSet
     );
     expect((await etcd.getPods())[1]?.spec.ephemeralContainers).toBeUndefined();
   });
+
+  test('no pod is deleted if the store also writes outside of its claim', async () => {
+    const log = { name: 'ETCD_LOG_OUTPUTS', value: '/scratch/log' };
+    const volumeMounts = [{ name: 'scratch', mountPath: '/scratch' }];
+    const spec = {
+      containers: [{ name: 'etcd', env: [log], volumeMounts }],
+      volumes: [{ name: 'scratch', emptyDir: {} }],
+    };
+    const patch = {
+      spec: { updateStrategy: { type: 'OnDelete', rollingUpdate: null }, template: { spec } },
+    };
+    await kubectl(['patch', 'statefulset/etcd', '--patch', JSON.stringify(patch)]);
+    await etcd.replacePods();
+    const listPods = async () => (await etcd.getPods()).map(({ metadata }) => metadata.uid);
+    const before = await listPods();
+    const { exitCode, stderr } = await command(
+      ...runArgs(7, ...writeScenario('crash: all, for: 1s')),
+    );
+    expect(stderr).toContain("writes /scratch/log, in the volume 'scratch', which is no claim");
+    expect(stderr).toContain("'crashDespite: [volumes/scratch]'");
+    expect([exitCode, await listPods()]).toEqual([64, before]);
+  });
 });

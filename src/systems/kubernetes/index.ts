@@ -50,13 +50,16 @@ export async function loadKubernetesSystem(file: string): Promise<System> {
   const possible = POD_FAULTS.filter((kind) => obstacles[kind] === undefined);
   const abilities = new Set(possible.map((kind) => ABILITIES[kind]));
   const store = await describeStore(definition, client, { abilities, evidence: new Set() });
+  const { transfer, ...others } = obstacles;
+  const refused = store.abilities.has('transfer') ? obstacles : others;
   return {
     ...store,
     cluster: 'kubernetes',
-    obstacles: { ...store.obstacles, ...obstacles },
+    abilities: new Set([...store.abilities].filter((one) => !(one === 'transfer' && transfer))),
+    obstacles: { ...store.obstacles, ...refused },
     // A store that is asked to stop may leave its cluster.
     abilitiesOnRequest: new Set(['restart']),
-    remarks: Object.entries(obstacles)
+    remarks: Object.entries(refused)
       .filter(([kind]) => kind !== 'restart')
       .map(([kind, reason]) => `No ${kind}: ${reason}`),
     risks: await describeRisks(kubectl, pods, possible),
@@ -77,7 +80,7 @@ export function drawKeyPrefix(): string {
   return `splitbrain-${randomBytes(5).toString('hex')}-`;
 }
 
-/** A cluster whose `start` also waits until the user's client can write to it. */
+/** A cluster whose `start` also waits until the user's client can write to it, and checks its files. */
 class WritableCluster extends KubernetesCluster {
   readonly #config: ClusterConfig;
   readonly #definition: KubernetesDefinition;
@@ -103,7 +106,7 @@ class WritableCluster extends KubernetesCluster {
     const record = JSON.stringify({ context, namespace, keyPrefix: this.#keyPrefix }, null, 2);
     writeFileSync(join(this.#config.nodesFolder, 'kubernetes.json'), `${record}\n`);
     await super.start();
-    await requireFirstWrite(this, this.#definition, this.#config);
+    await this.checkFiles(() => requireFirstWrite(this, this.#definition, this.#config));
   }
 
   /** Also saves the events of Raft that the client finds in the nodes' logs. */

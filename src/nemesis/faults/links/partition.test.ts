@@ -22,9 +22,10 @@ describe('a partition', () => {
     expect(notes[0]?.links).toHaveLength(8);
   });
 
-  test('is recorded when it starts, when it ends, and when its effect is measured', async () => {
+  test('is recorded when it starts, before and after it heals, and when its effect is measured', async () => {
     const { recorded } = await runFaults([{ ...at(500, 1000), ...isolate(2) }]);
     expect(recorded.map(({ startNs, endNs, hadEffect }) => [startNs, endNs, hadEffect])).toEqual([
+      [500e6, null, null],
       [500e6, null, null],
       [500e6, 1500e6, null],
       [500e6, 1500e6, true],

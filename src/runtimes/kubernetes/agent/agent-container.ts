@@ -5,20 +5,22 @@ import type { Container, ContainerStatus, Pod } from '../api/resources.ts';
 import { WATCHDOG } from './scripts.ts';
 
 const PREFIX = 'splitbrain-';
-const COMMAND = ['sh', '-c', WATCHDOG];
 const POLL_MS = 100;
 /** A container that waits for one of these reasons will not start. A first failed pull is retried. */
 const HOPELESS = /BackOff|NeverPull|InvalidImageName|Error$/;
 const IMAGE_FIX =
   "Set 'kubernetes.image' in splitbrain.yaml to an image that the cluster can pull, with nft, sh, sleep, grep and rm. docker/agent.Dockerfile builds one.";
 
-/** Not privileged: it may change the pod's own network, and signal the pod's own processes. */
-const SECURITY_CONTEXT = {
-  runAsUser: 0,
-  runAsNonRoot: false,
-  allowPrivilegeEscalation: false,
-  capabilities: { drop: ['ALL'], add: ['NET_ADMIN', 'KILL'] },
-};
+/** What an ephemeral container does, and what it needs for that. None is privileged. */
+export interface AgentJob {
+  readonly script: string;
+  readonly capabilities: readonly string[];
+  /** The container whose processes it must see. */
+  readonly target?: string;
+}
+
+/** It may change the pod's own network, and signal the pod's own processes. */
+const FAULTS: AgentJob = { script: WATCHDOG, capabilities: ['NET_ADMIN', 'KILL'] };
 
 /**
  * Adds an agent to a pod, as an ephemeral container.
@@ -31,14 +33,27 @@ export async function addAgent(
   kubectl: Kubectl,
   pod: Pod,
   image: string,
-  { isDryRun }: { readonly isDryRun: boolean },
+  { isDryRun, job = FAULTS }: { readonly isDryRun: boolean; readonly job?: AgentJob },
 ): Promise<string> {
   const { metadata, spec } = pod;
   // The rules of such a pod would be those of its machine.
   if (spec.hostNetwork) throw new UsageError(`${metadata.name} uses the network of its machine.`);
   const existing = spec.ephemeralContainers ?? [];
   const name = `${PREFIX}${existing.length + 1}`;
-  const agent = { name, image, command: COMMAND, securityContext: SECURITY_CONTEXT };
+  const { script, capabilities, target: targetContainerName } = job;
+  const securityContext = {
+    runAsUser: 0,
+    runAsNonRoot: false,
+    allowPrivilegeEscalation: false,
+    capabilities: { drop: ['ALL'], add: capabilities },
+  };
+  const agent = {
+    name,
+    image,
+    command: ['sh', '-c', script],
+    securityContext,
+    targetContainerName,
+  };
   const query = isDryRun ? '?dryRun=All' : '';
   const path = kubectl.path(`pods/${metadata.name}/ephemeralcontainers${query}`);
   const changed = { ...pod, spec: { ...spec, ephemeralContainers: [...existing, agent] } };
@@ -46,7 +61,7 @@ export async function addAgent(
     if (!(error instanceof KubectlError && error.reason === 'Forbidden')) throw error;
     const label = `label namespace ${kubectl.namespace} --overwrite pod-security.kubernetes.io/enforce=privileged`;
     const fix = error.message.includes('PodSecurity')
-      ? `. The agent needs NET_ADMIN. To allow that, run: kubectl --context ${kubectl.context} ${label}`
+      ? `. The agent needs ${capabilities[0]}. To allow that, run: kubectl --context ${kubectl.context} ${label}`
       : '';
     throw new UsageError(`cannot add an agent to ${metadata.name}: ${error.message}${fix}`);
   });
@@ -62,20 +77,21 @@ export async function addAgent(
  */
 export async function startAgent(
   kubectl: Kubectl,
-  getPod: () => Pod,
+  getPod: () => Pod | Promise<Pod>,
   image: string,
   signal: AbortSignal,
+  job: AgentJob = FAULTS,
 ): Promise<string> {
-  const isUsable = (container: Container) =>
+  const isUsable = (pod: Pod, container: Container) =>
     container.image === image &&
-    container.command?.at(-1) === WATCHDOG &&
-    findStatus(getPod(), container.name)?.state?.terminated === undefined;
+    container.command?.at(-1) === job.script &&
+    findStatus(pod, container.name)?.state?.terminated === undefined;
   let added: string | undefined;
   for (; ; await sleep(POLL_MS, null, { signal })) {
-    const pod = getPod();
-    const name = added ?? pod.spec.ephemeralContainers?.findLast(isUsable)?.name;
+    const pod = await getPod();
+    const name = added ?? pod.spec.ephemeralContainers?.findLast((one) => isUsable(pod, one))?.name;
     if (name === undefined) {
-      added = await addAgent(kubectl, pod, image, { isDryRun: false }).catch(ignoreConflict);
+      added = await addAgent(kubectl, pod, image, { isDryRun: false, job }).catch(ignoreConflict);
       continue;
     }
     const { running, waiting, terminated } = findStatus(pod, name)?.state ?? {};

@@ -6,9 +6,16 @@ export interface Container {
   readonly command?: readonly string[];
   readonly ports?: readonly { readonly name?: string; readonly containerPort: number }[];
   readonly lifecycle?: object;
+  readonly livenessProbe?: object;
   readonly startupProbe?: object;
   readonly readinessProbe?: object;
-  readonly volumeMounts?: readonly { readonly name: string }[];
+  readonly volumeMounts?: readonly {
+    readonly name: string;
+    readonly mountPath?: string;
+    readonly readOnly?: boolean;
+  }[];
+  readonly env?: readonly { readonly name: string; readonly value?: string }[];
+  readonly securityContext?: { readonly readOnlyRootFilesystem?: boolean };
 }
 
 /** Whether a container runs, waits or has ended. */
@@ -40,7 +47,11 @@ export interface PodSpec {
   readonly ephemeralContainers?: readonly Container[];
   readonly readinessGates?: readonly { readonly conditionType: string }[];
   readonly schedulingGates?: readonly { readonly name: string }[];
-  readonly volumes?: readonly { readonly name: string; readonly persistentVolumeClaim?: object }[];
+  readonly volumes?: readonly {
+    readonly name: string;
+    readonly persistentVolumeClaim?: object;
+    readonly emptyDir?: object;
+  }[];
   readonly hostNetwork?: boolean;
   readonly shareProcessNamespace?: boolean;
   readonly terminationGracePeriodSeconds?: number;
@@ -100,6 +111,13 @@ export function findStoreStatus(pod: Pod, port: number | null): ContainerStatus 
 export function listAddresses({ status }: Pod): readonly string[] {
   const hasEnded = status.phase === 'Failed' || status.phase === 'Succeeded';
   return hasEnded ? [] : (status.podIPs ?? []).map(({ ip }) => ip);
+}
+
+/** The variables of all containers whose values are in the pod's specification itself. */
+export function listVariables(spec: PodSpec): readonly (readonly [name: string, value: string])[] {
+  return [...(spec.initContainers ?? []), ...spec.containers]
+    .flatMap(({ env = [] }) => env)
+    .flatMap(({ name, value }) => (value === undefined ? [] : [[name, value] as const]));
 }
 
 /** The pods that a StatefulSet keeps running. */
