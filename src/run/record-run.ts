@@ -132,7 +132,7 @@ export async function recordRun(
     .map((one) => ({ ...one, atNs: one.atNs - startNs }));
   if (requests?.length) recorder.observe({ type: 'repeated', requests });
   // Also after a violation or a failure has ended the run early, because restarts may be its cause.
-  const nodes = phases !== null && getTraits(config).isShared ? await listDisturbed(cluster) : [];
+  const nodes = phases === null ? [] : await listDisturbed(cluster);
   if (nodes.length > 0) recorder.observe({ type: 'disturbed nodes', nodes });
   const situations = cluster.listSituations?.();
   if (situations) recorder.observe({ type: 'situations', situations });
@@ -160,7 +160,11 @@ export async function recordRun(
 
 /** The nodes that something else has restarted, or keeps down. None if nobody can tell any more. */
 async function listDisturbed(cluster: Cluster): Promise<readonly NodeFacts[]> {
-  return (await cluster.inspect?.().catch(() => []))?.filter(isDisturbed) ?? [];
+  try {
+    return (await cluster.inspect?.())?.filter(isDisturbed) ?? [];
+  } catch {
+    return [];
+  }
 }
 
 /** The record for an error that is the fault of the store; null for any other. */

@@ -52,3 +52,10 @@ test('an inconclusive run first names the restarts, their state and their probe'
   );
   expect(verdict.reasons.slice(1)).toEqual([expect.stringContaining("in phase 'faults'")]);
 });
+
+test('a violation names them too, also if it ends the run early', async () => {
+  const options = { settings: { reads: 'stale' }, stopOnViolation: true };
+  const { verdict } = await run({ ...SHORT, ...options, system: downAfter(1000) });
+  expect([verdict.verdict, verdict.ending.how]).toEqual(['violation', 'interrupted']);
+  expect(verdict.disturbance).toMatch(/^n2 stopped 5 times.* failed liveness probe$/);
+});
