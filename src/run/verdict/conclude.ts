@@ -1,6 +1,7 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { describeSharing } from '../../contract/link-sharing.ts';
 import type { Evidence } from '../../contract/system.ts';
+import { describeOtherRestarts } from '../findings/wording.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
 import type { PhaseRecord, VerdictFile } from '../records/results.ts';
 import { leaderChanges } from '../watch.ts';
@@ -45,6 +46,11 @@ function assembleVerdict(
   const propagation = measurePropagation(history, workload, messages);
   const knowsLeaders = config.system.evidence.includes('leader');
   const { reads } = workload;
+  const hasToldRestarts =
+    judgement.verdict === 'valid' || judgement.findings?.[0]?.kind === 'disturbed nodes';
+  const disturbance = hasToldRestarts
+    ? null
+    : describeOtherRestarts(restarts.length, facts.disturbedNodes ?? []);
   return {
     format: run.format,
     runId: run.runId,
@@ -60,6 +66,7 @@ function assembleVerdict(
     rounds,
     faults,
     ...(restarts.length === 0 ? {} : { restarts }),
+    ...(disturbance === null ? {} : { disturbance }),
     ...(victim === null ? {} : { victim }),
     leaderChanges: knowsLeaders ? countLeaderChanges(leaders, phases) : null,
     leaders: leadersSeen(leaders, config.system.evidence),
