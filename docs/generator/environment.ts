@@ -34,7 +34,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     SPLITBRAIN_SET_NAME:
       'For compose files, client commands and nodes: the value of each [setting](../test-your-store.md#settings). `--set reads=local` becomes `SPLITBRAIN_SET_READS=local`.',
     SPLITBRAIN_SECRETS:
-      "Only in the container of Toxiproxy: the [secrets](../test-your-store.md#secrets) that `clean` masks in the logs of a killed run.",
+      'Only in the container of Toxiproxy: the [secrets](../test-your-store.md#secrets) that `clean` masks in the logs of a killed run.',
     SPLITBRAIN_VERDICT:
       'For the command of [`nightly --on-failure`](../schedule-nights.md#with-cron): `violation` or `error`.',
     SPLITBRAIN_SENTENCE:

@@ -87,7 +87,9 @@ describe.each(['partition', 'hold'] as const)('a %s between clients and nodes', 
       const stop = cluster[method].bind(cluster);
       cluster[method] = (links) => stop(links.filter(({ from }) => isNode(from) || from !== 'c1'));
     });
-    expect(verdict.sentence).toMatch(/^inconclusive: \d+ writes succeeded across a cut, so fault/);
+    expect(verdict.sentence).toMatch(
+      /^inconclusive: \d+ operations succeeded across a cut, so fault/,
+    );
     expect(verdict.faults.map(({ hadEffect }) => hadEffect)).toEqual([false, false]);
     expect(await readPage(folder)).toContain('without its own links');
   });

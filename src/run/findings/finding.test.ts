@@ -62,7 +62,10 @@ const STORED_KEYS: readonly (readonly [string, Finding])[] = [
   ['not every node answered', { kind: 'silent nodes', detail }],
   ['the nodes did not reach the same state', { kind: 'no convergence', detail }],
   ['not all keys were read through every node', { kind: 'unread nodes', detail }],
-  ['writes succeeded across a cut', { kind: 'fault disproved', id: 'f1', what: detail, writes: 3 }],
+  [
+    'operations succeeded across a cut',
+    { kind: 'fault disproved', id: 'f1', what: detail, operations: 3 },
+  ],
   [
     'the store stood still without its leader',
     { kind: 'standstill', id: 'f1', what: detail, lastedNs: 1, canSetElectionTimeout: true },

@@ -105,12 +105,12 @@ type DoubtFinding =
       readonly detail: string;
     };
 
-/** Writes succeeded although a fault had cut their clients off. */
+/** Operations succeeded although a fault had cut their clients off. */
 export interface DisprovedFault {
   readonly kind: 'fault disproved';
   readonly id: string;
   readonly what: string;
-  readonly writes: number;
+  readonly operations: number;
 }
 
 /** Most operations timed out. `timeout` is the key of `timeouts` that ended most of them. */
@@ -237,7 +237,7 @@ function nameFailure(finding: Finding): string {
     case 'unread nodes':
       return 'not all keys were read through every node';
     case 'fault disproved':
-      return 'writes succeeded across a cut';
+      return 'operations succeeded across a cut';
     case 'standstill':
       return 'the store stood still without its leader';
     case 'fault not injected':

@@ -96,9 +96,9 @@ export function describeFinding(finding: Finding): string {
     case 'unread nodes':
       return `not all keys were read through every node: ${finding.detail}`;
     case 'fault disproved': {
-      const { id, what, writes } = finding;
+      const { id, what, operations } = finding;
       return (
-        `${plural(writes, 'write')} succeeded across a cut, so fault ${id} (${what}) did not hold; ` +
+        `${plural(operations, 'operation')} succeeded across a cut, so fault ${id} (${what}) did not hold; ` +
         'let each client use only its own connections, to the addresses that it gets (see docs/drivers.md)'
       );
     }

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { onlyReads, TXN } from '../../../checker/history/steps.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { plural } from '../../../checker/plural.ts';
@@ -22,23 +23,28 @@ export interface ClientRecords {
 /** A write, or another operation that may change something. */
 type Write = EventPair;
 
+/** Reads that a client may answer with messages that it has fetched ahead. */
+const PREFETCHED = new Set(['dequeue', 'drain', 'poll']);
+
 /**
- * Compares what was measured at the nodes with what clients saw. A write that succeeded across a cut
- * disproves the fault. A store that took no write after it had lost its leader stood still.
+ * Compares what was measured at the nodes with what clients saw. An operation that succeeded across a
+ * cut disproves the fault. A store that took no write after it had lost its leader stood still.
  */
 export function compareWithHistory(
   measured: readonly FaultRecord[],
   clients: ClientRecords,
 ): { readonly faults: readonly FaultRecord[]; readonly disproved: readonly DisprovedFault[] } {
   const isNeeded = measured.some(({ cutClients, missedTakeover }) => cutClients ?? missedTakeover);
-  const writes = isNeeded ? listWrites(clients) : [];
+  const operations = isNeeded ? pairEvents(clients.history) : [];
+  const writes = operations.filter(({ call }) => !isRead(call, clients));
+  const remote = listRemoteOperations(operations, clients);
   const disproved: DisprovedFault[] = [];
   const faults = measured.map((fault): FaultRecord => {
     const { id, what } = fault;
-    const crossed = writes.filter((write) => hasCrossed(write, fault, clients)).length;
+    const crossed = remote.filter((one) => hasCrossed(one, fault, clients)).length;
     if (crossed > 0) {
-      disproved.push({ kind: 'fault disproved', id, what, writes: crossed });
-      const evidence = `${plural(crossed, 'write')} succeeded across the cut`;
+      disproved.push({ kind: 'fault disproved', id, what, operations: crossed });
+      const evidence = `${plural(crossed, 'operation')} succeeded across the cut`;
       return { ...fault, hadEffect: false, evidence };
     }
     const standstillNs = measureStandstill(fault, measured, writes);
@@ -49,18 +55,41 @@ export function compareWithHistory(
   return { faults, disproved };
 }
 
-function listWrites({ history, reads }: ClientRecords): readonly Write[] {
-  return pairEvents(history).filter(
-    ({ call: { f, value = null } }) => !reads.includes(f) && !(f === TXN && onlyReads(value)),
-  );
+function isRead({ f, value = null }: HistoryEvent, { reads }: ClientRecords): boolean {
+  return reads.includes(f) || (f === TXN && onlyReads(value));
 }
 
 /**
- * Whether a write began and succeeded while its client could not reach its node. A driver names no
- * node, so it must have been cut off from all. Reads prove nothing, because a client may have a cache.
+ * The successful operations that needed the store. A read that repeats what its client last read or
+ * wrote for that key is none of them: it may come from a cache.
  */
-function hasCrossed({ call, answer }: Write, fault: FaultRecord, clients: ClientRecords): boolean {
-  if (answer?.type !== 'ok' || clients.hasOwnOperations) return false;
+function listRemoteOperations(
+  operations: readonly EventPair[],
+  clients: ClientRecords,
+): EventPair[] {
+  if (clients.hasOwnOperations) return [];
+  const lastSeen = new Map<string, unknown>();
+  return operations.filter(({ call, answer }) => {
+    if (answer?.type !== 'ok' || PREFETCHED.has(call.f)) return false;
+    const slot = JSON.stringify([Number(call.process) % clients.concurrency, call.key]);
+    const { value = null } = answer;
+    const seen = call.f === 'cas' && Array.isArray(value) ? value[1] : value;
+    const isCached = isRead(call, clients) && isDeepStrictEqual(lastSeen.get(slot), seen);
+    lastSeen.set(slot, seen);
+    return !isCached;
+  });
+}
+
+/**
+ * Whether an operation began and ended while its client could not reach its node. A driver names no
+ * node, so it must have been cut off from all.
+ */
+function hasCrossed(
+  { call, answer }: EventPair,
+  fault: FaultRecord,
+  clients: ClientRecords,
+): boolean {
+  if (answer === null) return false;
   const cut = fault.cutClients?.[clientHostOf(Number(call.process) % clients.concurrency)];
   if (cut === undefined || !wasInForce(fault, call.time ?? 0, answer.time ?? 0)) return false;
   const used = answer.node === undefined ? clients.nodesWithClients : [answer.node];
