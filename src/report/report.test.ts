@@ -26,6 +26,13 @@ describe.each(PAGES)('the report of a run with the verdict %s', (verdict, input)
     expect(html).toContain(`<code>${input.run.command}</code>`);
   });
 
+  test('names the connections that left the run beside the verdict', () => {
+    const outside = [{ from: 'n1', address: 'vault.test:8200' }];
+    const page = renderRun({ ...input, verdict: { ...input.verdict, outside } });
+    const [card] = page.slice(page.indexOf('<header class="verdict')).split('</header>');
+    expect(card).toContain('Outside the run: n1 connected to vault.test:8200');
+  });
+
   test('loads no external resource', () => {
     expectSelfContained(html);
   });

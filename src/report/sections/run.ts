@@ -1,5 +1,4 @@
 import { nodeName } from '../../base/network.ts';
-import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { describeLatencies, describeMessages } from '../../run/findings/propagation-wording.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
@@ -109,7 +108,6 @@ export function runSection(run: RunFile, verdict: VerdictFile, scenario: unknown
         `${countNoun(config.concurrency, 'client')}, up to ${countNoun(config.peakRate ?? config.rate, 'operation')} a second, ${countNoun(config.keys, 'key')} at a time`,
       ],
       ...shortfallFact(verdict),
-      ...addressesFact(verdict),
       ['Operation timeout', durationOfMs(config.operationTimeoutMs)],
       ...(config.system.evidence.includes('leader')
         ? [['Election timeout', durationOfMs(config.electionTimeoutMs)] as const]
@@ -134,11 +132,6 @@ function settingsFacts({ settings, system }: RunFile['config']): Fact[] {
   if (others.length === 0) return explained;
   const title = explained.length === 0 ? 'Settings' : 'Other settings';
   return [...explained, [title, others.map(([name, value]) => `${name}: ${value}`).join(', ')]];
-}
-
-function addressesFact(verdict: VerdictFile): Fact[] {
-  const phrases = describeOutside(listOutside(verdict));
-  return phrases.length === 0 ? [] : [['Outside the run', phrases.join('; ')]];
 }
 
 function shortfallFact({ rateShortfall }: VerdictFile): Fact[] {

@@ -8,6 +8,7 @@ import {
   UNCAUGHT,
   WRONG_ANSWER_KINDS,
 } from '../../run/findings/finding.ts';
+import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import { describeRefusals } from '../../run/findings/wording.ts';
@@ -183,6 +184,9 @@ export function verdictSection(
       h('p', { class: 'note' }, `The simulator ${describeRefusals(verdict.refusals)}.`),
     verdict.disturbance !== undefined &&
       h('p', { class: 'note' }, `Restarts: ${verdict.disturbance}.`),
+    describeOutside(listOutside(verdict)).map((phrase) =>
+      h('p', { class: 'note' }, `Outside the run: ${phrase}.`),
+    ),
     verdict.victim !== undefined && h('p', { class: 'note' }, `${verdict.victim}.`),
     expectedViolation(run, verdict),
     simplestRun(simplest),
