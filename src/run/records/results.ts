@@ -213,7 +213,7 @@ export interface VerdictFile {
    * there is no violation, or if no traces explain it.
    */
   readonly story?: readonly StoryLine[];
-  /** What a violation rests on and the run could not test, each in a sentence. Missing if nothing. */
+  /** What the verdict rests on and the run could not test, each in a sentence. Missing if nothing. */
   readonly assumptions?: readonly string[];
   /** The few events that decide that violation. Missing if no traces show them. */
   readonly clues?: readonly ClueLine[];
