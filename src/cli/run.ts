@@ -23,6 +23,7 @@ import { Interrupt } from './process/interrupt.ts';
 import {
   describePlan,
   describeRemarks,
+  describeRules,
   describeSituations,
   formatSeedTotals,
   groupFailures,
@@ -40,7 +41,7 @@ import {
 } from './run/target.ts';
 import { print, printJson, printLine, tell } from './terminal/print.ts';
 import { progressView } from './terminal/progress.ts';
-import { verdictLines } from './terminal/verdict-lines.ts';
+import { blindLines, verdictLines } from './terminal/verdict-lines.ts';
 import { type Flags, introduce } from './usage/help.ts';
 
 const OPTIONS = {
@@ -137,7 +138,9 @@ async function runSeeds(args: RunArguments, first: number, count: number): Promi
   interrupt?.release();
   if (!args.json) {
     print(args.scenario === undefined ? formatSeedTotals(results) : summarizeScenario(results));
-    for (const line of [...groupFailures(results), ...describeSituations(results)]) print(line);
+    const all = results.map(({ outcome }) => outcome.verdict);
+    const evidence = [...describeSituations(results), ...describeRules(all), ...blindLines(all)];
+    for (const line of [...groupFailures(results), ...evidence]) print(line);
   }
   const verdicts = results.map(({ outcome }) => outcome.verdict.verdict);
   process.exitCode = chooseExitCode(verdicts);
@@ -262,10 +265,7 @@ function printOutcome(done: FinishedRun, isQuiet: boolean, repeat: string): void
         `  leader      seen to change ${plural(total, 'time')}, ${duringFaults} of them during faults`,
       );
     }
-    for (const [source, rules] of Object.entries(verdict.invariants?.rules ?? {})) {
-      const names = rules.length > 0 ? `: ${rules.join(', ')}` : '';
-      print(`  rules       ${rules.length} checked in the ${source}${names}`);
-    }
+    for (const line of describeRules([verdict])) print(line);
     printLine(`  repeat      ${repeat}`);
   }
   printLine(`  report      ${forReader.path(report)}`);

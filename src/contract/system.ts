@@ -292,6 +292,8 @@ export interface System {
   readonly risks?: Readonly<Record<string, string>>;
   /** Which of Raft's rules are checked and why, as a phrase for the user. */
   readonly raft?: string;
+  /** Whether a rule that its messages break is a violation even before the first fault. */
+  readonly isRaftStrict?: boolean;
   /** The files that make its nodes count as durable, if that is a guess. */
   readonly durableFiles?: readonly string[];
   /** How many nodes it has. Missing if a run can choose. */

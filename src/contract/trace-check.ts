@@ -1,4 +1,5 @@
 import type { NodeId, NodeNames } from '../base/network.ts';
+import type { CasesByRule } from './rule-cases.ts';
 import type { Situations } from './situations.ts';
 
 /** What a check of traces needs to know about the run. @internal */
@@ -78,10 +79,14 @@ export interface TraceCheck {
   readonly diskFailures: readonly DiskFailure[];
   /** How often each node started, by node number. */
   readonly starts: Readonly<Record<NodeId, number>>;
-  /** The rules of Raft that the events of each source can decide. Missing for a store's own traces. */
+  /** How often each rule could have failed, for each source. Missing in runs of older versions. */
+  readonly cases?: Readonly<Partial<Record<TraceSource | 'traces', CasesByRule>>>;
+  /** The rules that each source decided in at least one case. Missing for a store's own traces. */
   readonly rules?: Readonly<Partial<Record<TraceSource, readonly string[]>>>;
-  /** Where these rules were not checked in full, each described in a sentence. */
+  /** Why the rules were blind from some moment on, in a sentence. */
   readonly limits?: readonly string[];
+  /** Set if a rule seemed broken, but the messages may have been misread. */
+  readonly doubt?: RuleDoubt;
   /** Set if the events suggest that not every majority of the nodes is a quorum. */
   readonly hasUnknownVoters?: true;
   /** The situations that the traces can show, and whether they do. */
@@ -97,6 +102,17 @@ export interface TraceCheck {
   readonly clues?: readonly Clue[];
   /** The likely cause of that violation. Missing if the traces do not point at one. */
   readonly advice?: Advice;
+}
+
+/** A rule that is broken if the messages of a program mean what they seem to mean. */
+export interface RuleDoubt extends Pick<TraceFinding, 'invariant' | 'message'> {
+  /**
+   * It broke before any fault and no client noticed it, after an entry that may change the voters,
+   * or after a message that may hold anything.
+   */
+  readonly because: 'no fault' | 'voters' | 'opaque message';
+  /** Of that message, if it has one. */
+  readonly type?: string;
 }
 
 /** A node that stopped because its disk was full or failed. */

@@ -1,47 +1,43 @@
 import { nodeName } from '../base/network.ts';
-import { brokenAtNs, type TraceContext } from '../contract/trace-check.ts';
-import { isUnclear, type Line, type TraceLine } from './events.ts';
+import { brokenAtNs, type RuleDoubt, type TraceContext } from '../contract/trace-check.ts';
+import type { Line } from './events.ts';
 import type { BrokenInvariant } from './finding.ts';
 
-/** The findings that do not rest on a doubtful reading of the messages. */
-export interface CertainFindings {
+/** The findings that do not rest on a doubtful reading of the messages, and the first that does. */
+export interface SortedFindings {
   readonly found: readonly BrokenInvariant[];
-  /** What was not checked, and why. */
-  readonly limits: readonly string[];
-  /** Whether no rule of the messages counts. */
-  readonly isInDoubt: boolean;
+  readonly doubt: RuleDoubt | null;
 }
 
 /**
  * Tests the reading of a program's messages against the run. A Raft that serves its clients correctly
- * rarely breaks a rule without any fault. More likely, its messages mean something else.
+ * rarely breaks a rule without any fault. More likely, its messages mean something else. And after
+ * a message that may mean anything, a missing event proves nothing.
  *
  * @param all earliest first
+ * @param lost the event after which any other may be missing
  */
-export function keepCertain(
+export function sortFindings(
   all: readonly BrokenInvariant[],
-  lines: readonly TraceLine[],
-  { calmUntilNs = Number.NEGATIVE_INFINITY, violatedNs, nodeNames }: TraceContext,
-): CertainFindings {
+  lost: Line<'lostTrack'> | undefined,
+  { calmUntilNs = Number.NEGATIVE_INFINITY, violatedNs }: TraceContext,
+): SortedFindings {
   const isRead = ({ events }: BrokenInvariant) => events[0]?.source === 'messages';
-  const lost = lines.find((line) => line.ev === 'lostTrack');
-  const found = all.filter(
-    (one) => !isRead(one) || !lost || brokenAtNs(one) < lost.time || needsNothingElse(one),
-  );
+  const isLate = (one: BrokenInvariant) =>
+    isRead(one) && lost !== undefined && brokenAtNs(one) >= lost.time && !needsNothingElse(one);
+  const found = all.filter((one) => !isLate(one));
   const first = found.find(isRead);
   if (first !== undefined && brokenAtNs(first) < calmUntilNs && violatedNs === undefined) {
-    const doubt = `'${first.invariant}' seemed broken before any fault: ${first.message}. No client noticed it, so the messages may mean something else, and their rules are off in this run. State lines can decide it`;
-    return { found: found.filter((one) => !isRead(one)), limits: [doubt], isInDoubt: true };
+    const { invariant, message } = first;
+    const doubt = { invariant, message, because: 'no fault' } as const;
+    return { found: found.filter((one) => !isRead(one)), doubt };
   }
-  const unclear = lines.flatMap((line) => (isUnclear(line) && line !== lost && line.about) || []);
-  const kinds = [...new Set(unclear)].sort();
-  const examples = `${kinds.slice(0, 3).join('; ')}${kinds.length > 3 ? '; and other kinds' : ''}`;
-  const limits = [
-    unclear.length > 0 &&
-      `some messages were unclear (${examples}). They may hide votes or entries, so some mistakes may be missed`,
-    lost !== undefined && explainLostTrack(lost, nodeName(lost.node, nodeNames)),
-  ];
-  return { found, limits: limits.filter((one) => one !== false), isInDoubt: false };
+  const late = all.find(isLate);
+  if (late === undefined || lost === undefined) return { found, doubt: null };
+  const { invariant, message } = late;
+  const because = lost.about === undefined ? 'voters' : 'opaque message';
+  const type = findType(lost);
+  return { found, doubt: { invariant, message, because, ...(type && { type }) } };
 }
 
 /** Whether two events contradict each other, whatever else happened. */
@@ -50,12 +46,26 @@ function needsNothingElse({ invariant, events }: BrokenInvariant): boolean {
   return invariant === 'terms never decrease' || (invariant === 'election safety' && isRoles);
 }
 
-function explainLostTrack({ about }: Line<'lostTrack'>, sender: string): string {
+function findType({ about }: Line<'lostTrack'>): string | undefined {
+  return about?.split(' ').at(-1);
+}
+
+/** What makes the rules blind after this event, in a few words. */
+export function nameLostTrack({ about }: Line<'lostTrack'>): string {
+  if (about === undefined) return 'an entry that may change the voters';
+  return `${about || 'a message'} without a term`;
+}
+
+/** The same in sentences, with what the user can do. */
+export function explainLostTrack(lost: Line<'lostTrack'>, { nodeNames }: TraceContext): string {
+  const sender = nodeName(lost.node, nodeNames);
   const rest = 'From then on, only terms and the number of leaders were checked';
-  if (about === undefined) return `${sender} sent an entry that may change the voters. ${rest}`;
-  const type = about.split(' ').at(-1);
+  if (lost.about === undefined) {
+    return `${sender} sent an entry that may change the voters. ${rest}. If the voters never change, add 'raft: { strict: true }' to splitbrain.yaml`;
+  }
+  const type = findType(lost);
   const fix = type
     ? `. If it is not part of Raft, add 'raft: { ignore: ${type} }' to splitbrain.yaml`
     : '';
-  return `${sender} sent a message without a term that may hold anything (${about || 'no type'}). ${rest}${fix}`;
+  return `${sender} sent a message without a term that may hold anything (${lost.about || 'no type'}). ${rest}${fix}`;
 }

@@ -1,3 +1,4 @@
+import { type CasesByRule, listCheckedRules } from '../contract/rule-cases.ts';
 import {
   brokenAtNs,
   type DiskFailure,
@@ -5,7 +6,8 @@ import {
   type TraceContext,
   type TraceSource,
 } from '../contract/trace-check.ts';
-import { keepCertain } from './certainty.ts';
+import { CaseCounts } from './case-counts.ts';
+import { explainLostTrack, nameLostTrack, sortFindings } from './certainty.ts';
 import type { TraceLine } from './events.ts';
 import { ClusterFacts } from './facts/cluster-facts.ts';
 import { allVoting } from './facts/configuration-facts.ts';
@@ -14,7 +16,7 @@ import { type BrokenInvariant, Findings, wrongAmong } from './finding.ts';
 import type { NodeTrace } from './read-trace.ts';
 import { NodeReplay } from './replay/node-replay.ts';
 import { ObservedReplay } from './replay/observed-replay.ts';
-import { listDecidableRules, ruleBehind } from './rules.ts';
+import { listDecidableRules, MESSAGE_RULES, ruleBehind, TRACE_RULES } from './rules.ts';
 import { RaftSituations } from './situations.ts';
 import { explainFinding, explainRead } from './story/causes/diagnose.ts';
 import { Records } from './story/causes/records.ts';
@@ -65,6 +67,7 @@ export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext):
     unread,
     diskFailures,
     starts,
+    cases: { traces: findings.cases.list(TRACE_RULES) },
     findings: found,
     situations: situations.list(context.nodes.length, context.hasTrueTime),
     ...told,
@@ -86,9 +89,13 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
     (one) => one !== undefined,
   );
   const rules: Partial<Record<TraceSource, readonly string[]>> = {};
+  const cases: Partial<Record<TraceSource, CasesByRule>> = {};
+  const lost = lines.find((line) => line.ev === 'lostTrack');
   for (const source of sources) {
     const own = lines.filter((line) => line.source === source);
-    rules[source] = listDecidableRules(new Set(own.map(({ ev }) => ev)));
+    findings.cases = new CaseCounts();
+    findings.lostTrack =
+      lost?.source === source ? { ...lost, about: nameLostTrack(lost) } : undefined;
     for (const group of new Set(own.map((line) => line.group))) {
       replayObserved(
         own.filter((line) => line.group === group),
@@ -101,14 +108,18 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
         },
       );
     }
+    const kinds = new Set(own.map(({ ev }) => ev));
+    cases[source] = findings.cases.list(
+      source === 'messages' ? MESSAGE_RULES : listDecidableRules(kinds),
+    );
+    rules[source] = listCheckedRules(cases[source]);
   }
   // If one event breaks several rules, those that follow from the others come last.
   const rank = ({ invariant }: BrokenInvariant) => Number(CONSEQUENCES.includes(invariant));
   const all = findings
     .inOrder()
     .toSorted((a, b) => brokenAtNs(a) - brokenAtNs(b) || rank(a) - rank(b));
-  const { found, limits, isInDoubt } = keepCertain(all, lines, context);
-  if (isInDoubt) rules.messages = [];
+  const { found, doubt } = sortFindings(all, lost, context);
   const { source = sources.find((one) => one === 'state lines') ?? sources[0], group } =
     found[0]?.events[0] ?? {};
   const told = lines.filter((line) => line.source === source && line.group === group);
@@ -123,9 +134,11 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
     unread: [],
     diskFailures: [],
     starts: {},
+    cases,
     rules,
-    ...(limits.length > 0 && { limits }),
-    ...((isInDoubt || lines.some(({ ev }) => ev === 'lostTrack')) && { hasUnknownVoters: true }),
+    ...(lost && { limits: [explainLostTrack(lost, context)] }),
+    ...(doubt && { doubt }),
+    ...((doubt ?? lost) && { hasUnknownVoters: true }),
     findings: found.map(nameGroup),
     ...tellFirst(traces, found, {
       ...context,
@@ -166,7 +179,7 @@ function replayObserved(
     hasTrueTime,
     lineage,
     configuration: allVoting(nodes),
-    gaps: new Map(gaps.toReversed().map(({ term, time }) => [term, time])),
+    gaps: new Map(gaps.toReversed().map((line) => [line.term, line])),
   };
   const replays = new Map(nodes.map((node) => [node, new ObservedReplay(shared)]));
   for (const line of lines) replays.get(line.node)?.next(line);

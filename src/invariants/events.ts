@@ -94,6 +94,8 @@ type CommonEvent =
       readonly heard?: readonly HeardReply[];
       /** For a candidate, the last entry that it names, if it cannot have that entry. */
       readonly lacks?: LogEnd;
+      /** The unclear message that lets it name any such entry. */
+      readonly excuse?: string;
     } & MaybeLogEnd)
   | {
       readonly ev: 'commit';
@@ -121,6 +123,8 @@ type LogEndEvent =
       readonly isHeartbeat?: true;
       /** The entry before those of the request, if the node cannot have it. */
       readonly lacks?: LogEnd;
+      /** The unclear message that lets it accept entries after any such entry. */
+      readonly excuse?: string;
       /** If it lacks that entry by its own word, the term in which it stood with another log. */
       readonly campaignTerm?: number | undefined;
     }
@@ -137,12 +141,22 @@ type LogEndEvent =
     }
   | UnclearEvent;
 
+/** What an unclear message may be. `election` is the first AppendEntries of a leader. */
+export type HiddenRole = 'campaign' | 'vote' | 'election' | 'append' | 'acknowledgement';
+
 /** The node sent a message that was not understood. `about` describes it. */
 type UnclearEvent = {
   readonly about?: string;
 } /** It may have voted in this term, and acknowledged entries up to `index`. */ & (
-  | { readonly ev: 'unclear'; readonly index: number }
-  /** The leader of this term, or some of its votes or acknowledgements, may have no events. */
+  | {
+      readonly ev: 'unclear';
+      readonly index: number;
+      /** Set if it hides no promise to keep these entries, such as the reply to a heartbeat. */
+      readonly bindsNothing?: true;
+    }
+  /** The message may be one of these, so a mistake in it would not be seen. */
+  | { readonly ev: 'unread'; readonly mayBe: readonly HiddenRole[] }
+  /** A leader of this term may have acted before its first event, or have none. */
   | { readonly ev: 'gap' }
   /** From now on, any event may be missing. Without `about`, the voters may have changed. */
   | { readonly ev: 'lostTrack' }
@@ -229,7 +243,13 @@ export type Line<E extends RaftEvent['ev']> = TraceLine & { readonly ev: E };
 
 /** Whether an event only says that others may be missing. */
 export function isUnclear(record: TraceRecord): record is TraceRecord & UnclearEvent {
-  return record.ev === 'unclear' || record.ev === 'gap' || record.ev === 'lostTrack';
+  const { ev } = record;
+  return ev === 'unclear' || ev === 'unread' || ev === 'gap' || ev === 'lostTrack';
+}
+
+/** The message behind such an event. Runs of older versions do not always name it. */
+export function nameUnclear(record: TraceRecord | undefined): string {
+  return (record && isUnclear(record) && record.about) || 'an unclear message';
 }
 
 /** The end of the log that an event shows; null if it shows none. */

@@ -1,32 +1,13 @@
 import { type NodeId, type NodeNames, nodeName } from '../base/network.ts';
+import type { RuleName } from '../contract/rule-cases.ts';
 import { brokenAtNs, type TraceContext } from '../contract/trace-check.ts';
+import { CaseCounts } from './case-counts.ts';
 import { keyOf, type LogEnd, type PromiseName, type TraceLine } from './events.ts';
 
 /** An invariant by its name in the literature, or the way in which a node stopped by itself. */
 export type InvariantName =
   | PromiseName
-  | 'election safety'
-  | 'one vote per term'
-  | 'election restriction'
-  | 'leader append-only'
-  | 'leader commits own term'
-  | 'log matching'
-  | 'terms never decrease'
-  | 'leader completeness'
-  | 'committed entries never change'
-  | 'committed on a majority'
-  | 'state machine safety'
-  | 'monotonic progress'
-  | 'durable entries survive'
-  | 'acknowledged entries stay'
-  | 'new incarnation after a restart'
-  | 'disk not ahead of memory'
-  | 'disjoint leases'
-  | 'configuration follows the log'
-  | 'one change at a time'
-  | 'overlapping majorities'
-  | 'snapshot label equals state'
-  | 'commands applied once'
+  | RuleName
   | 'failed assertion'
   | 'internal error'
   | 'corrupted log';
@@ -54,8 +35,15 @@ export function wrongAmong(events: readonly TraceLine[]): TraceLine | undefined 
 /** One bug can break the same invariant thousands of times. The first few show what is wrong. */
 const MAX_PER_INVARIANT = 5;
 
-/** Collects findings, and keeps the earliest few for each invariant. */
+/**
+ * Collects findings, and keeps the earliest few for each invariant. Each check also counts its
+ * cases here, so that a rule that could not fail is never called checked.
+ */
 export class Findings {
+  /** Of the source whose events are being checked. */
+  cases: CaseCounts = new CaseCounts();
+  /** From this time on, any event of that source may be missing. */
+  lostTrack: { readonly time: number; readonly about: string } | undefined;
   readonly #byInvariant = new Map<InvariantName, BrokenInvariant[]>();
   readonly #counts = new Map<InvariantName, number>();
   readonly #wrong = new Map<InvariantName, Set<string>>();
@@ -66,6 +54,19 @@ export class Findings {
   constructor(nodeNames?: NodeNames, damage?: TraceContext['damage']) {
     this.#nodeNames = nodeNames;
     this.#damage = damage;
+  }
+
+  /**
+   * Counts an event that a rule applies to.
+   *
+   * @param blindBy the unclear evidence that lets anything pass here, if there is any
+   */
+  count(rule: RuleName, line: TraceLine, blindBy?: string): void {
+    // A node that has lost data may contradict itself.
+    if (this.hasForgotten(line)) return;
+    const lost = this.lostTrack;
+    const isLost = lost !== undefined && line.time >= lost.time && rule !== 'terms never decrease';
+    this.cases.add(rule, isLost ? lost.about : blindBy);
   }
 
   /** Whether damage may have taken data from the node before this event. */

@@ -2,9 +2,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { checkObserved } from './check-traces.ts';
 import type { TraceLine } from './events.ts';
-import { MessageReader } from './sources/message-fields.ts';
 import { MessageSource } from './sources/message-source.ts';
-import { findNode, learn, Script } from './testing/conversation.ts';
+import { learn, makeRoster, Script } from './testing/conversation.ts';
 
 const README = readFileSync(new URL('README.md', import.meta.url), 'utf8');
 const TRACE = /```trace\n(.*?)\n```/s.exec(README)?.[1] ?? '';
@@ -23,7 +22,7 @@ test("the messages in README's trace give the events and the finding that it sho
   const { dialect } = learn();
   if (dialect === null) throw new Error('the program was not recognised');
   const lines: TraceLine[] = [];
-  const source = new MessageSource(dialect, new MessageReader({}), findNode, (node, record) => {
+  const source = new MessageSource(dialect, {}, makeRoster(), (node, record) => {
     lines.push({ time: lines.length, node, ...record });
   });
   const nodes = [1, 2, 3];

@@ -1,5 +1,6 @@
+import { RULE_NAMES, type RuleName } from '../contract/rule-cases.ts';
 import type { Advice } from '../contract/trace-check.ts';
-import type { RaftEvent } from './events.ts';
+import type { HiddenRole, RaftEvent } from './events.ts';
 import type { BrokenInvariant, InvariantName } from './finding.ts';
 
 /** The rule that a finding breaks, and what to look at first. */
@@ -21,7 +22,7 @@ export function ruleBehind({ invariant, events }: BrokenInvariant): Advice | und
 const OF_COMMITS = [['commit'], ['role'], ['log', 'acknowledge', 'unclear']] as const;
 
 /** The events that a rule needs. Each inner list has alternatives, of which one is enough. */
-const NEEDS: Readonly<Partial<Record<InvariantName, readonly (readonly RaftEvent['ev'][])[]>>> = {
+const NEEDS: Readonly<Partial<Record<RuleName, readonly (readonly RaftEvent['ev'][])[]>>> = {
   'terms never decrease': [['term']],
   'one vote per term': [['vote']],
   'election safety': [['role']],
@@ -36,14 +37,36 @@ const NEEDS: Readonly<Partial<Record<InvariantName, readonly (readonly RaftEvent
 };
 
 /** The rules that can be decided from observed events of these kinds. */
-export function listDecidableRules(kinds: ReadonlySet<RaftEvent['ev']>): readonly string[] {
-  return Object.entries(NEEDS)
-    .filter(([, needs]) => needs.every((choice) => choice.some((ev) => kinds.has(ev))))
-    .map(([name]) => name);
+export function listDecidableRules(kinds: ReadonlySet<RaftEvent['ev']>): readonly RuleName[] {
+  return RULE_NAMES.filter((rule) =>
+    NEEDS[rule]?.every((choice) => choice.some((ev) => kinds.has(ev))),
+  );
 }
 
 /** Messages do not show the state of a node. */
-export const MESSAGE_RULES: number = Object.keys(NEEDS).length - 1;
+export const MESSAGE_RULES: readonly RuleName[] = listDecidableRules(
+  new Set(['term', 'vote', 'role', 'acknowledge', 'commit']),
+);
+
+/** For a store that traces every entry. `durable entries survive` replaces the rule that is left out. */
+export const TRACE_RULES: readonly RuleName[] = RULE_NAMES.filter(
+  (rule) => rule !== 'acknowledged entries stay',
+);
+
+/** The rules that a message could have broken unseen, by what it may have been. */
+export const HIDDEN_RULES: Readonly<Record<HiddenRole, readonly RuleName[]>> = {
+  campaign: ['terms never decrease', 'election restriction', 'acknowledged entries stay'],
+  vote: ['terms never decrease', 'one vote per term', 'election restriction'],
+  election: ['terms never decrease', 'one vote per term', 'election safety', 'leader completeness'],
+  append: [
+    'log matching',
+    'committed on a majority',
+    'leader commits own term',
+    'leader completeness',
+    'committed entries never change',
+  ],
+  acknowledgement: ['terms never decrease', 'log matching'],
+};
 
 const LAST_ENTRY: Advice = {
   rule: 'A candidate names the index and the term of its last entry (Figure 2, §5.4.1).',

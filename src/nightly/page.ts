@@ -101,6 +101,7 @@ export function claimRow(claim: Claim, nights: readonly StoredNight[], from: str
     timeMs: total.timeMs,
     faults: total.faults,
     situations: total.situations,
+    rules: total.rules,
     href: example === null ? null : pathFrom(from, example.folder, `${example.run}/report.html`),
   };
 }

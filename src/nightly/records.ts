@@ -1,4 +1,5 @@
 import type { ProcessIdentity } from '../base/process-identity.ts';
+import type { CasesByRule } from '../contract/rule-cases.ts';
 import type { SituationCounts } from '../contract/situations.ts';
 import type { RuntimeName } from '../contract/system.ts';
 import type { FaultKind } from '../nemesis/fault-record.ts';
@@ -91,6 +92,8 @@ export interface Tally {
   readonly faults: Readonly<Partial<Record<FaultKind, number>>>;
   /** Missing without a valid run, and in nights of older versions. */
   readonly situations?: SituationCounts | undefined;
+  /** The cases of Raft's rules. Missing in the same nights, and without events of Raft. */
+  readonly rules?: CasesByRule | undefined;
   /** How long no client got an answer, while there were requests. */
   readonly withoutServiceMs: number;
   /** The folders of one valid run and one violation, if they were kept. */
@@ -117,6 +120,7 @@ export interface RunResult {
   readonly timeMs: number;
   readonly faults: Tally['faults'];
   readonly situations?: Tally['situations'];
+  readonly rules?: Tally['rules'];
   readonly withoutServiceMs: number;
   /**
    * An error that does not depend on the seed: a mistake in the user's files, or a cluster that did

@@ -1,3 +1,4 @@
+import { addCases } from '../contract/rule-cases.ts';
 import { getTraits } from '../contract/runtime.ts';
 import { findRecoveryProblem } from '../run/findings/finding.ts';
 import type { Claim } from './claims/claim.ts';
@@ -69,6 +70,7 @@ export function withRun(
   const one: Tally = {
     ...tally,
     situations: undefined,
+    rules: undefined,
     runs: { valid: 0, violation: 0, inconclusive: 0, error: 0, [verdict]: 1 },
     recoveryProblems: recoveryProblemsIn(result),
     inconclusive:
@@ -104,6 +106,7 @@ export function sumOf(tallies: readonly [Tally, ...Tally[]]): Tally {
     ...((sum.situations ?? tally.situations) && {
       situations: addCounts(sum.situations ?? {}, tally.situations ?? {}),
     }),
+    ...((sum.rules ?? tally.rules) && { rules: addCases([sum.rules, tally.rules]) }),
     withoutServiceMs: sum.withoutServiceMs + tally.withoutServiceMs,
     examples: tally.examples,
   }));

@@ -17,6 +17,7 @@ import { footer, masthead } from './sections/frame.ts';
 import { invariantsSection } from './sections/invariants.ts';
 import { section } from './sections/parts.ts';
 import { situationsTable } from './sections/reached.ts';
+import { rulesSection } from './sections/rules.ts';
 import { checkSection, runSection } from './sections/run.ts';
 import type { SimplestRun } from './sections/simplest.ts';
 import { timelineSection } from './sections/timeline.ts';
@@ -64,6 +65,7 @@ export function renderRun(input: ReportInput): string {
         violation: (verdict.check?.counterexamples ?? []).length > 0,
         invariants: (verdict.invariants?.findings ?? []).length > 0,
         situations: verdict.situations !== undefined,
+        rules: verdict.invariants?.cases !== undefined,
         charts: data !== null,
       }),
       h('main', null, [
@@ -75,6 +77,7 @@ export function renderRun(input: ReportInput): string {
           : timelineSection(run, data),
         more(verdict, [
           situationsSection(verdict),
+          rulesSection(verdict),
           faultsSection(run, verdict),
           data !== null && chartsSection(data, operations),
           checkSection(run, verdict, operations),

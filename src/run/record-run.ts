@@ -116,7 +116,8 @@ export async function recordRun(
     // The times in traces come from the wall clock in containers, and from the virtual clock in the
     // simulator.
     const traceNs = getTraits(config).hasVirtualTime ? startNs : Date.now() * NS_PER_MS;
-    recorder.observe({ type: 'start', traceNs, testsReading: true });
+    const testsReading = orders.system.isRaftStrict !== true;
+    recorder.observe({ type: 'start', traceNs, ...(testsReading && { testsReading }) });
     await phases.run(startNs, stop);
   } catch (error) {
     const finding = toFinding(error);

@@ -1,11 +1,15 @@
 import { inflect, plural } from '../../../checker/plural.ts';
 import { describeWorkload } from '../../../workloads/own/own.ts';
 import { forReader } from '../../base/command-line.ts';
+import { addCases, listCheckedRules } from '../../contract/rule-cases.ts';
 import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import { countSituations, SITUATION_NAMES } from '../../contract/situations.ts';
+import type { TraceSource } from '../../contract/trace-check.ts';
+import { describeChecked, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
 import { findFailoverMs, fitElectionTimeoutMs, neededDurationMs } from '../../run/plan/duration.ts';
 import type { PlannedRun } from '../../run/plan/plan.ts';
+import type { VerdictFile } from '../../run/records/results.ts';
 import type { RunOutcome } from '../../run/run.ts';
 import { print, printLine } from '../terminal/print.ts';
 
@@ -129,6 +133,22 @@ export function describeSituations(results: readonly SeedResult[]): readonly str
   return Object.entries(lists).flatMap(([label, names]) =>
     names.length === 0 ? [] : line(label, names.join(', ')),
   );
+}
+
+/** In how many cases these runs decided each rule of an observed Raft, and where they could not. */
+export function describeRules(verdicts: readonly VerdictFile[]): readonly string[] {
+  const observed = verdicts.flatMap(
+    ({ invariants }) => (invariants?.rules && invariants.cases) ?? [],
+  );
+  const sources = [...new Set(observed.flatMap(Object.keys))] as TraceSource[];
+  const checked = sources.map((source) => {
+    const cases = addCases(observed.map((one) => one[source]));
+    const { length } = listCheckedRules(cases);
+    const counts = length === 0 ? '' : `, with their cases: ${describeChecked(cases)}`;
+    return line('rules', `${length} checked in the ${source}${counts}`);
+  });
+  const idle = listRulesWithoutCase(addCases(observed.flatMap(Object.values)));
+  return idle.length === 0 ? checked : [...checked, line('no case', idle.join(', '))];
 }
 
 /** How the runs ended: `3 runs: 2 valid, 1 violation`. */

@@ -1,5 +1,7 @@
 import { plural } from '../../../checker/plural.ts';
+import { addCases } from '../../contract/rule-cases.ts';
 import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
+import { describeBlindness } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { quoteLines } from './text.ts';
@@ -26,6 +28,15 @@ export function verdictLines(verdict: VerdictFile): string[] {
     ...(verdict.victim === undefined ? [] : quoteLines(`  damage      ${verdict.victim}`)),
     ...describeOutside(listOutside(verdict)).flatMap((one) => quoteLines(`  outside     ${one}`)),
     ...(verdict.assumptions ?? []).flatMap((one) => quoteLines(`  assumed     ${one}`)),
+    ...(verdict.verdict === 'violation' ? [] : blindLines([verdict])),
     ...(verdict.invariants?.limits ?? []).flatMap((one) => quoteLines(`  unchecked   ${one}`)),
   ];
+}
+
+/** Where unclear evidence would have let a mistake pass in these runs. */
+export function blindLines(verdicts: readonly VerdictFile[]): readonly string[] {
+  const cases = addCases(
+    verdicts.flatMap(({ invariants }) => Object.values(invariants?.cases ?? {})),
+  );
+  return describeBlindness(cases).flatMap((one) => quoteLines(`  blind       ${one}`));
 }

@@ -3,22 +3,23 @@ import type { TraceContext } from '../../contract/trace-check.ts';
 import type { LogEnd, TraceLine, VoterConfiguration } from '../events.ts';
 import type { Findings } from '../finding.ts';
 import type { TracedEntry } from '../replay/traced-log.ts';
-import { ConfigurationFacts, findHalfWithoutMajority } from './configuration-facts.ts';
+import { ConfigurationFacts, countCopies } from './configuration-facts.ts';
 import { DiskFacts } from './disk-facts.ts';
 import { LeaseFacts } from './lease-facts.ts';
+import { UNKNOWN_LOG } from './lineage.ts';
 import { SnapshotFacts } from './snapshot-facts.ts';
 import { VoteFacts } from './vote-facts.ts';
 
 /** Terms stay below this, so that (index, term) fits into one number. */
 const MAX_TERMS = 2 ** 20;
 
-/** Whether a new leader's log may have this entry. It is true if the events do not show that. */
-type MayHave = (entry: LogEnd) => boolean;
+/** Whether a new leader's log has this entry; undefined if the events do not show that. */
+type Has = (entry: LogEnd) => boolean | undefined;
 
 /** The event in which a node won a term, and what its log may have held then. */
 interface Election {
   readonly line: TraceLine;
-  readonly mayHave: MayHave;
+  readonly has: Has;
 }
 
 /** An entry that a leader has committed, with all that is needed to count its copies. */
@@ -65,6 +66,12 @@ export class ClusterFacts {
     this.snapshots = new SnapshotFacts(findings);
   }
 
+  /** The highest index that was committed so far, and the first event that did it. */
+  get lastCommit(): { readonly index: number; readonly line: TraceLine } | null {
+    const line = this.#committed.at(-1)?.line;
+    return line ? { index: this.#committed.length - 1, line } : null;
+  }
+
   /**
    * The Log Matching property (Figure 3): in all logs, an index and a term identify one command and
    * one preceding entry.
@@ -72,6 +79,7 @@ export class ClusterFacts {
   addEntry(index: number, entry: TracedEntry, prevTerm: number, line: TraceLine): void {
     const key = index * MAX_TERMS + entry.term;
     const known = this.#entries.get(key);
+    if (known !== undefined) this.#findings.count('log matching', line);
     if (known === undefined) {
       this.#entries.set(key, { entry, prevTerm, line });
     } else if (known.entry.hash !== entry.hash || known.prevTerm !== prevTerm) {
@@ -85,10 +93,10 @@ export class ClusterFacts {
     }
   }
 
-  addElection(mayHave: MayHave, line: TraceLine): void {
+  addElection(has: Has, line: TraceLine): void {
     const known = this.#elections.get(line.term);
     if (known === undefined) {
-      this.#elections.set(line.term, { line, mayHave });
+      this.#elections.set(line.term, { line, has });
     } else {
       const did =
         line.source === 'messages' ? 'both acted as the leader of' : 'were both elected in';
@@ -99,6 +107,7 @@ export class ClusterFacts {
 
   addCommit(index: number, entry: TracedEntry, line: TraceLine): void {
     const known = this.#committed[index];
+    if (known !== undefined) this.#findings.count('committed entries never change', line);
     if (known === undefined) {
       this.#committed[index] = { entry, line };
       this.configurations.addCommit(index, entry.configuration, line);
@@ -125,6 +134,7 @@ export class ClusterFacts {
 
   addState(index: number, stateHash: string, line: TraceLine): void {
     const known = this.#applied.get(index);
+    if (known !== undefined) this.#findings.count('state machine safety', line);
     if (known === undefined) {
       this.#applied.set(index, { stateHash, line });
     } else if (known.stateHash !== stateHash) {
@@ -141,6 +151,7 @@ export class ClusterFacts {
     );
     for (const election of this.#elections.values()) this.#checkCompleteness(election, commits);
     const elections = [...this.#elections.values()].map(({ line }) => line);
+    this.#countOwnTerms();
     this.leases.finish(elections, hasTrueTime);
     this.votes.finish();
     this.snapshots.finish(
@@ -148,17 +159,30 @@ export class ClusterFacts {
       (index) => this.#committed[index],
     );
     // In a trace that was cut off, a missing event proves nothing.
-    if (!isComplete) return;
+    if (!isComplete) {
+      for (const line of elections) this.#findings.count('election safety', line);
+      return;
+    }
     this.configurations.finish(hasTrueTime);
     for (const commit of this.#leaderCommits) this.#checkMajority(commit, hasTrueTime);
   }
 
+  /** The first leader has no entries of earlier terms, and after its first commit, no other has any left. */
+  #countOwnTerms(): void {
+    const firstTerm = Math.min(...this.#elections.keys());
+    for (const [i, { line, entryTerm, since }] of this.#leaderCommits.entries()) {
+      const isFirst = this.#leaderCommits[i - 1]?.since !== since && line.term > firstTerm;
+      if (isFirst || entryTerm !== line.term) this.#findings.count('leader commits own term', line);
+    }
+  }
+
   /** Every leader's log has all entries that leaders of earlier terms committed (§5.4). */
-  #checkCompleteness({ line, mayHave }: Election, commits: readonly LeaderCommit[]): void {
-    const missing = commits.find(
-      ({ index, entryTerm: term, line: commit }) =>
-        commit.term < line.term && !mayHave({ index, term }),
-    );
+  #checkCompleteness({ line, has }: Election, commits: readonly LeaderCommit[]): void {
+    const earlier = commits.filter((commit) => commit.line.term < line.term);
+    const answers = earlier.map(({ index, entryTerm: term }) => has({ index, term }));
+    const missing = earlier[answers.indexOf(false)];
+    const blindBy = !missing && answers.includes(undefined) ? UNKNOWN_LOG : undefined;
+    if (earlier.length > 0) this.#findings.count('leader completeness', line, blindBy);
     if (missing === undefined) return;
     const what = `entry ${missing.index}, which ${this.#findings.name(missing.line.node)} had committed in term ${missing.line.term}`;
     const message = `${this.#findings.name(line.node)} became leader of term ${line.term} without ${what}`;
@@ -178,15 +202,16 @@ export class ClusterFacts {
     { line, index, syncTerm, configuration }: LeaderCommit,
     hasTrueTime: boolean,
   ): void {
-    const hasEntry = (node: NodeId) => {
+    const findCopy = (node: NodeId) => {
       const synced = this.disks.findSync(node, syncTerm, index);
-      return synced !== null && (!hasTrueTime || synced.time <= line.time);
+      return synced !== null && (!hasTrueTime || synced.time <= line.time) ? synced : undefined;
     };
-    const half = findHalfWithoutMajority(configuration, hasEntry);
+    const { half, blindBy } = countCopies(configuration, findCopy);
+    this.#findings.count('committed on a majority', line, blindBy);
     if (half === null) return;
     const voters = `${half.count} of ${half.voters.length} voters`;
     const claim = `${this.#findings.name(line.node)} committed entry ${index}`;
-    const missing = half.voters.filter((node) => !hasEntry(node));
+    const missing = half.voters.filter((node) => !findCopy(node));
     if (line.source !== undefined) {
       const lasts = missing.map((node) => this.disks.findLastSync(node, syncTerm, line.time));
       const has = line.source === 'messages' ? 'acknowledged' : 'saved';

@@ -1,14 +1,21 @@
 import type { NodeId } from '../../base/network.ts';
-import type { TraceLine, VoterConfiguration } from '../events.ts';
+import { type Line, nameUnclear, type TraceLine, type VoterConfiguration } from '../events.ts';
 import type { Findings } from '../finding.ts';
 
 type Vote = TraceLine & { readonly ev: 'vote' };
+type UnclearVote = Line<'unclear'>;
 type Install = TraceLine & { readonly ev: 'install' };
 
 /** One half of a configuration in which only `count` voters agreed, so there was no majority. */
 interface HalfWithoutMajority {
   readonly voters: readonly NodeId[];
   readonly count: number;
+}
+
+/** Whether there was a majority, and whether it rests on an unclear message. */
+interface MajorityCount {
+  readonly half: HalfWithoutMajority | null;
+  readonly blindBy?: string;
 }
 
 /** The configuration of a cluster in which all nodes vote. */
@@ -40,6 +47,36 @@ export function findHalfWithoutMajority(
   return null;
 }
 
+/** Like `findHalfWithoutMajority`, if some voters have only sent an unclear message. That counts as a yes. */
+function countMajority(
+  configuration: VoterConfiguration,
+  hasAgreed: (node: NodeId) => boolean,
+  findExcuse: (node: NodeId) => Line<'unclear'> | undefined,
+): MajorityCount {
+  const certain = findHalfWithoutMajority(configuration, hasAgreed);
+  if (certain === null) return { half: null };
+  const mayHaveAgreed = (node: NodeId) => hasAgreed(node) || findExcuse(node) !== undefined;
+  const half = findHalfWithoutMajority(configuration, mayHaveAgreed);
+  if (half !== null) return { half };
+  const [excuse] = certain.voters.flatMap((node) =>
+    hasAgreed(node) ? [] : (findExcuse(node) ?? []),
+  );
+  return { half, blindBy: nameUnclear(excuse) };
+}
+
+/** `countMajority` for an entry, by the first event in which each voter may have had it. */
+export function countCopies(
+  configuration: VoterConfiguration,
+  findCopy: (node: NodeId) => TraceLine | undefined,
+): MajorityCount {
+  const findExcuse = (node: NodeId) => {
+    const copy = findCopy(node);
+    return copy?.ev === 'unclear' ? copy : undefined;
+  };
+  const hasCopy = (node: NodeId) => (findCopy(node)?.ev ?? 'unclear') !== 'unclear';
+  return countMajority(configuration, hasCopy, findExcuse);
+}
+
 /**
  * Whether a majority of one configuration always shares a server with a majority of the next one.
  * That is certain if both need a majority of the same voters, or of voters that differ by one
@@ -65,6 +102,8 @@ export class ConfigurationFacts {
   readonly #findings: Findings;
   /** By term, then by voter. */
   readonly #votes = new Map<number, Map<NodeId, Vote>>();
+  /** The first unclear message that may be a vote, by term and voter. */
+  readonly #unclearVotes = new Map<string, UnclearVote>();
   readonly #elections: { readonly configuration: VoterConfiguration; readonly line: TraceLine }[] =
     [];
   /** Committed configurations by the index of their entry. */
@@ -82,6 +121,12 @@ export class ConfigurationFacts {
     const ofTerm = this.#votes.get(line.voteTerm) ?? new Map<NodeId, Vote>();
     this.#votes.set(line.voteTerm, ofTerm);
     if (!ofTerm.has(line.node)) ofTerm.set(line.node, line);
+  }
+
+  /** It counts for the leader of its term. */
+  addUnclearVote(line: UnclearVote): void {
+    const key = `${line.term} ${line.node}`;
+    if (!this.#unclearVotes.has(key)) this.#unclearVotes.set(key, line);
   }
 
   /** @param configuration the one in the new leader's log */
@@ -124,12 +169,19 @@ export class ConfigurationFacts {
   #checkElections(hasTrueTime: boolean): void {
     for (const { configuration, line } of this.#elections) {
       const votes = this.#votes.get(line.term);
-      const half = findHalfWithoutMajority(configuration, (voter) => {
-        // A candidate without other voters sends no vote, so its trace has none.
-        if (voter === line.node) return true;
-        const vote = votes?.get(voter);
-        return vote?.votedFor === line.node && (!hasTrueTime || vote.time <= line.time);
-      });
+      const isInTime = (vote: TraceLine | undefined) =>
+        vote !== undefined && (!hasTrueTime || vote.time <= line.time);
+      // A candidate without other voters sends no vote, so its trace has none.
+      const hasVoted = (voter: NodeId) =>
+        voter === line.node ||
+        (votes?.get(voter)?.votedFor === line.node && isInTime(votes.get(voter)));
+      const findExcuse = (voter: NodeId) => {
+        const unclear = this.#unclearVotes.get(`${line.term} ${voter}`);
+        const isFree = (votes?.get(voter)?.time ?? Infinity) >= (unclear?.time ?? 0);
+        return isFree && isInTime(unclear) ? unclear : undefined;
+      };
+      const { half, blindBy } = countMajority(configuration, hasVoted, findExcuse);
+      this.#findings.count('election safety', line, blindBy);
       if (half === null) continue;
       const share = `${half.count} of ${half.voters.length} votes`;
       const where =

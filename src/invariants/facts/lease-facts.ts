@@ -40,6 +40,8 @@ export class LeaseFacts {
     if (!hasTrueTime && !isOneKernel) return;
     const isAfter = hasTrueTime ? isAfterByTime : isAfterByUptime;
     for (const use of this.#lastUses.values()) {
+      if (elections.some(({ term }) => term > use.term))
+        this.#findings.count('disjoint leases', use);
       for (const election of elections) {
         if (election.term <= use.term || !isAfter(use, election)) continue;
         const message = `${this.#findings.name(use.node)} used its lease of term ${use.term} after ${this.#findings.name(election.node)} was elected in term ${election.term}`;

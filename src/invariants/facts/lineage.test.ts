@@ -44,7 +44,7 @@ test('the elections alone give the term of each entry, and what two logs share',
     expect(lineage.findShared(toEnd(one), toEnd(other))).toEqual(
       shared.length > 0 ? toEnd(shared) : null,
     );
-    expect(lineage.mayHave(toEnd(other), toEnd(one))).toBe(shared.length === one.length);
+    expect(lineage.has(toEnd(other), toEnd(one)) ?? true).toBe(shared.length === one.length);
   });
   fc.assert(property, { seed: 1, numRuns: 500 });
 });

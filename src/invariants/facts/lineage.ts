@@ -1,5 +1,8 @@
 import { findLogEnd, type Line, type LogEnd } from '../events.ts';
 
+/** Why a rule is blind if the elections do not show the term of an entry. */
+export const UNKNOWN_LOG = 'a leader whose log is unknown';
+
 /** The leader of one term, and the log that it started with. */
 export interface Leader {
   readonly line: Line<'role'>;
@@ -15,6 +18,8 @@ export interface Leader {
 export class Lineage {
   /** By increasing term. */
   readonly leaders: readonly Leader[];
+  /** Whether the elections show the term of every entry. */
+  readonly isComplete: boolean;
   readonly #byTerm = new Map<number, Leader>();
 
   /** @param elections in which nodes became leader, earliest first */
@@ -25,6 +30,9 @@ export class Lineage {
       if (!this.#byTerm.has(line.term)) this.#byTerm.set(line.term, { line, base });
     }
     this.leaders = [...this.#byTerm.values()].sort((a, b) => a.line.term - b.line.term);
+    this.isComplete = this.leaders.every(
+      ({ base }, i) => base !== null && (i === 0 || base.term <= 0 || this.#byTerm.has(base.term)),
+    );
   }
 
   findLeader(term: number): Leader | undefined {
@@ -43,13 +51,13 @@ export class Lineage {
     return undefined;
   }
 
-  /** Whether the log with this end has the entry, or may have it as far as anybody knows. */
-  mayHave(end: LogEnd, entry: LogEnd): boolean {
+  /** Whether the log with this end has the entry; undefined if that is unknown. */
+  has(end: LogEnd, entry: LogEnd): boolean | undefined {
     if (entry.index > end.index) return false;
     // Some programs name the last leader that they followed, and not the term of their last entry.
     const isLast = entry.index === end.index && !this.#byTerm.has(end.term);
     const term = isLast ? end.term : this.termAt(end.term, entry.index);
-    return term === undefined || term === entry.term;
+    return term === undefined ? undefined : term === entry.term;
   }
 
   /** The last entry that two logs share; null if there is none, or if that is unknown. */

@@ -51,6 +51,7 @@ export class SnapshotFacts {
     for (const [index, session, seq] of firsts) {
       const key = `${session} ${seq}`;
       const known = this.#applications.get(key);
+      this.#findings.count('commands applied once', line);
       if (known === undefined) {
         this.#applications.set(key, { index, line });
       } else if (known.index !== index) {
@@ -73,6 +74,7 @@ export class SnapshotFacts {
     const firstStates = new Map<number, SnapshotState>();
     for (const state of this.#states) {
       const known = stateAt(state.index) ?? firstStates.get(state.index);
+      if (known !== undefined) this.#findings.count('snapshot label equals state', state.line);
       if (known === undefined) firstStates.set(state.index, state);
       else if (known.stateHash !== state.stateHash) this.#wrongState(state, known.line);
     }

@@ -16,6 +16,7 @@ export class VoteFacts {
     readonly line: Vote;
     readonly end: LogEnd;
     readonly shown: TraceLine | null;
+    readonly blindBy: string | undefined;
   }[] = [];
 
   constructor(findings: Findings) {
@@ -29,21 +30,25 @@ export class VoteFacts {
   /**
    * @param end of the voter's log when it voted, or an earlier end
    * @param shown the event that showed this log, if a single one did
+   * @param blindBy the unclear evidence by which the log may have been longer
    */
-  addVote(line: Vote, end: LogEnd, shown: TraceLine | null = null): void {
-    if (line.votedFor !== line.node) this.#votes.push({ line, end, shown });
+  addVote(line: Vote, end: LogEnd, shown: TraceLine | null = null, blindBy?: string): void {
+    if (line.votedFor !== line.node) this.#votes.push({ line, end, shown, blindBy });
   }
 
   /** Does the checks that need the traces of all nodes. */
   finish(): void {
-    for (const { line, end, shown } of this.#votes) {
+    for (const { line, end, shown, blindBy } of this.#votes) {
       const candidate = this.#candidates.get(`${line.voteTerm} ${line.votedFor}`);
       if (candidate === undefined) continue;
       // The requests of one campaign may differ, so the one that got this vote counts.
       const { index: lastIndex = candidate.lastIndex, entryTerm: lastTerm = candidate.lastTerm } =
         line.source === 'messages' ? { ...line.cause } : {};
       const offered = findLogEnd({ lastIndex, lastTerm });
-      if (!offered || !isBehind(offered, end)) continue;
+      if (!offered) continue;
+      const isBroken = isBehind(offered, end);
+      this.#findings.count('election restriction', line, isBroken ? undefined : blindBy);
+      if (!isBroken) continue;
       const { node } = candidate;
       const own = line.source === undefined ? 'its own with' : 'its own had';
       const message = `${this.#findings.name(line.node)} voted for ${this.#findings.name(node)} in term ${line.voteTerm}, although that log ended with ${nameEntry(offered)}, and ${own} ${nameEntry(end)}`;

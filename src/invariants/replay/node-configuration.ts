@@ -39,7 +39,9 @@ export class NodeConfiguration {
    * one.
    */
   checkUse(used: VoterConfiguration | undefined, logLine: TraceLine | null, line: TraceLine): void {
-    if (used === undefined || isSameConfiguration(used, this.#current)) return;
+    if (used === undefined) return;
+    this.#findings.count('configuration follows the log', line);
+    if (isSameConfiguration(used, this.#current)) return;
     const message = `${this.#findings.name(line.node)} uses the configuration ${JSON.stringify(used)}, but its log has ${JSON.stringify(this.#current)}`;
     this.#findings.add('configuration follows the log', message, logLine, line);
   }
@@ -71,6 +73,8 @@ export class NodeConfiguration {
     line: TraceLine,
   ): void {
     const before = this.#log.configurationIndex;
+    this.#findings.count('one change at a time', line);
+    this.#findings.count('overlapping majorities', line);
     if (before > committed.index) {
       const message = `${this.#findings.name(line.node)} changed the members in entry ${index}, before it had committed the change in entry ${before}`;
       this.#findings.add('one change at a time', message, committed.line, line);

@@ -139,6 +139,7 @@ export class NodeReplay {
   #recoverDurableEntries(line: TraceLine & { readonly ev: 'start' }): void {
     const { node, lastIndex = 0, lastTerm = 0 } = line;
     const { durableIndex } = this.#log;
+    if (durableIndex > 0) this.#findings.count('durable entries survive', line);
     if (this.#findings.hasForgotten(line)) {
       // Damage may bring back entries that the node had replaced. The replay does not keep those.
       if (!this.#log.restart(lastIndex, lastTerm)) this.#log.install(lastIndex, lastTerm, false);
@@ -161,6 +162,7 @@ export class NodeReplay {
   }
 
   #append(line: TraceLine & { readonly ev: 'append' }): void {
+    if (this.#terms.leadingSince !== null) this.#findings.count('leader append-only', line);
     for (const [index, term, hash, configuration] of line.entries) {
       const prevTerm = this.#log.termAt(index - 1);
       // `addEntry` compares logs entry by entry, which needs logs without gaps.
@@ -189,6 +191,7 @@ export class NodeReplay {
   #truncate(line: TraceLine & { readonly ev: 'truncate' }): void {
     const { leadingSince } = this.#terms;
     if (leadingSince !== null) {
+      this.#findings.count('leader append-only', line);
       const message = `${this.#findings.name(line.node)} removed entry ${line.from} while it was the leader of term ${line.term}`;
       this.#findings.add('leader append-only', message, leadingSince, line);
     }
@@ -203,6 +206,7 @@ export class NodeReplay {
   }
 
   #durable(line: TraceLine & { readonly ev: 'durable' }): void {
+    this.#findings.count('disk not ahead of memory', line);
     if (line.index > this.#log.lastIndex) {
       const message = `${this.#findings.name(line.node)} reported entry ${line.index} as synced, but its log ends at entry ${this.#log.lastIndex}`;
       this.#findings.add('disk not ahead of memory', message, this.#logLine, line);
@@ -223,6 +227,7 @@ export class NodeReplay {
   }
 
   #commit(line: TraceLine & { readonly ev: 'commit' }): void {
+    this.#findings.count('monotonic progress', line);
     if (line.index <= this.#committed.index)
       this.#reportDecrease('commit index', this.#committed, line);
     for (let index = this.#committed.index + 1; index <= line.index; index++) {
@@ -247,6 +252,7 @@ export class NodeReplay {
   }
 
   #apply(line: TraceLine & { readonly ev: 'apply' }): void {
+    this.#findings.count('monotonic progress', line);
     if (line.index <= this.#applied.index)
       this.#reportDecrease('applied index', this.#applied, line);
     if (line.index > this.#committed.index)

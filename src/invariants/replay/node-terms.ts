@@ -35,7 +35,10 @@ export class NodeTerms {
     const known = line.ev === 'start' ? this.#durableTermLine : this.#last;
     const from = line.ev === 'start' ? this.#durableTerm : (this.#last?.term ?? 0);
     this.#last = line;
-    if (known === null || line.term >= from) return;
+    if (known === null) return;
+    if (line.ev === 'start' || line.term !== from)
+      this.#findings.count('terms never decrease', line);
+    if (line.term >= from) return;
     const message = `the term of ${this.#findings.name(line.node)} went from ${from} back to ${line.term}`;
     this.#findings.add('terms never decrease', message, known, line);
   }
@@ -45,8 +48,9 @@ export class NodeTerms {
     this.#isLeader = false;
     this.#checkIncarnation(line);
     const given = this.#votes.get(line.term);
-    if (given === undefined || line.votedFor === undefined || given.votedFor === line.votedFor)
-      return;
+    if (given === undefined || line.votedFor === undefined) return;
+    this.#findings.count('one vote per term', line);
+    if (given.votedFor === line.votedFor) return;
     const message = `${this.#findings.name(line.node)} restarted in term ${line.term} without its vote for ${this.#findings.name(given.votedFor)}`;
     this.#findings.add('one vote per term', message, given, line);
   }
@@ -58,6 +62,7 @@ export class NodeTerms {
   #checkIncarnation(line: Start): void {
     const before = this.#lastStart;
     this.#lastStart = line;
+    if (before !== null) this.#findings.count('new incarnation after a restart', line);
     if (before === null || line.incarnation > before.incarnation) return;
     const message = `${this.#findings.name(line.node)} restarted as incarnation ${line.incarnation} after incarnation ${before.incarnation}`;
     this.#findings.add('new incarnation after a restart', message, before, line);
@@ -66,6 +71,7 @@ export class NodeTerms {
   vote(line: Vote): void {
     const known = this.#votes.get(line.voteTerm);
     this.#votes.set(line.voteTerm, known ?? line);
+    this.#findings.count('one vote per term', line);
     if (known === undefined || known.votedFor === line.votedFor) return;
     const message = `${this.#findings.name(line.node)} voted for both ${this.#findings.name(known.votedFor)} and ${this.#findings.name(line.votedFor)} in term ${line.voteTerm}`;
     this.#findings.add('one vote per term', message, known, line);

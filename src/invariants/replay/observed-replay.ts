@@ -1,17 +1,28 @@
 import type { NodeId } from '../../base/network.ts';
+import type { RuleName } from '../../contract/rule-cases.ts';
+import { nameLostTrack } from '../certainty.ts';
 import {
   findLogEnd,
   type Line,
   type LogEnd,
+  nameUnclear,
   type TraceLine,
   type VoterConfiguration,
 } from '../events.ts';
 import type { ClusterFacts } from '../facts/cluster-facts.ts';
-import { findHalfWithoutMajority } from '../facts/configuration-facts.ts';
-import type { Leader, Lineage } from '../facts/lineage.ts';
+import { countCopies } from '../facts/configuration-facts.ts';
+import { type Leader, type Lineage, UNKNOWN_LOG } from '../facts/lineage.ts';
 import { nameEntry } from '../facts/vote-facts.ts';
-import type { Findings, InvariantName } from '../finding.ts';
+import type { Findings } from '../finding.ts';
+import { HIDDEN_RULES, MESSAGE_RULES } from '../rules.ts';
 import { NodeTerms } from './node-terms.ts';
+
+/** The rules that need the term of a committed entry, besides that of its majority. */
+const OF_TERMS_OF_ENTRIES: readonly RuleName[] = [
+  'leader commits own term',
+  'leader completeness',
+  'committed entries never change',
+];
 
 /** What the replays of all nodes share. */
 export interface Observations {
@@ -19,8 +30,8 @@ export interface Observations {
   readonly facts: ClusterFacts;
   readonly lineage: Lineage;
   readonly configuration: VoterConfiguration;
-  /** The terms of which some events may be missing, each with the time from which that is so. */
-  readonly gaps: ReadonlyMap<number, number>;
+  /** The terms whose leader may have acted unseen, each with the event from which that is so. */
+  readonly gaps: ReadonlyMap<number, TraceLine>;
   /** Whether the times of different nodes give the order of their events. */
   readonly hasTrueTime: boolean;
 }
@@ -31,6 +42,12 @@ interface HeldLog {
   readonly line: Line<'log' | 'acknowledge'>;
 }
 
+/** What the events show in one case, and the unclear evidence that may hide more. */
+interface Shown<T> {
+  readonly value: T;
+  readonly blindBy?: string | undefined;
+}
+
 /**
  * Replays the events of one node whose source shows only where its log ends. Like `NodeReplay`, it
  * checks what concerns this node alone, and passes the rest on to `ClusterFacts`.
@@ -39,6 +56,8 @@ export class ObservedReplay {
   readonly #shared: Observations;
   #terms: NodeTerms;
   #held: HeldLog | null = null;
+  /** An event that may promise more than that: an unclear message, or entries of an unknown log. */
+  #mayHold: Line<'unclear' | 'acknowledge'> | null = null;
   readonly #votedTerms = new Set<number>();
   readonly #campaigns = new Map<number, Line<'role'>>();
   readonly #commits: { readonly line: Line<'commit'>; readonly since: TraceLine }[] = [];
@@ -74,6 +93,20 @@ export class ObservedReplay {
       case 'unclear':
         this.#mayAccept(line);
         break;
+      case 'unread':
+        this.#countBlind(
+          line.mayBe.flatMap((role) => HIDDEN_RULES[role]),
+          line,
+          nameUnclear(line),
+        );
+        break;
+      case 'gap':
+        if (this.#shared.lineage.findLeader(line.term)) break;
+        this.#countBlind(HIDDEN_RULES.election, line, nameUnclear(line));
+        break;
+      case 'lostTrack':
+        this.#countBlind(MESSAGE_RULES, line, nameLostTrack(line));
+        break;
       case 'commit':
         this.#commit(line);
         break;
@@ -85,19 +118,30 @@ export class ObservedReplay {
 
   /** Judges the commits that the node announced as a leader. It needs the events of all nodes. */
   finish(): void {
-    const { facts, lineage, configuration } = this.#shared;
-    for (const { line, since } of this.#commits) {
+    const { facts, findings, lineage, configuration } = this.#shared;
+    for (const [i, { line, since }] of this.#commits.entries()) {
       const { index, term } = line;
       const entryTerm = lineage.termAt(term, index);
-      if (entryTerm === undefined) continue;
+      if (entryTerm === undefined) {
+        findings.count('committed on a majority', line, UNKNOWN_LOG);
+        const isFirst = this.#commits[i - 1]?.since !== since;
+        if (isFirst) this.#countBlind(OF_TERMS_OF_ENTRIES, line, UNKNOWN_LOG);
+        continue;
+      }
       // A leader may repeat what an earlier leader committed.
       const leaders = entryTerm === term ? [lineage.findLeader(term)] : lineage.leaders;
-      const isRepeated = leaders.some(
-        (leader) => leader && this.#couldCommit(leader, entryTerm, line),
-      );
-      if (!isRepeated)
-        facts.addLeaderCommit({ line, index, entryTerm, syncTerm: term, configuration, since });
+      const rights = leaders
+        .flatMap((leader) => (leader ? this.#couldCommit(leader, entryTerm, line) : []))
+        .filter(({ value }) => value);
+      const right = rights.find(({ blindBy }) => blindBy === undefined) ?? rights[0];
+      const rule = entryTerm === term ? 'committed on a majority' : 'leader commits own term';
+      if (right) findings.count(rule, line, right.blindBy);
+      else facts.addLeaderCommit({ line, index, entryTerm, syncTerm: term, configuration, since });
     }
+  }
+
+  #countBlind(rules: readonly RuleName[], line: TraceLine, blindBy: string): void {
+    for (const rule of new Set(rules)) this.#shared.findings.count(rule, line, blindBy);
   }
 
   #start(line: Line<'start'>): void {
@@ -114,34 +158,37 @@ export class ObservedReplay {
   }
 
   #vote(line: Line<'vote'>): void {
-    const { facts, gaps } = this.#shared;
+    const { facts, findings, gaps } = this.#shared;
     facts.configurations.addVote(line);
-    // Many Rafts record the leader of a term as their vote. That elects nobody.
-    const mayLead =
-      (gaps.get(line.voteTerm) ?? line.time) < line.time && line.source === 'messages';
-    const isElected = mayLead || this.#isLeading(line.votedFor, line.voteTerm, line);
-    if (line.votedFor !== line.node && isElected) return;
+    if (line.votedFor !== line.node) {
+      // Many Rafts record the leader of a term as their vote. That elects nobody.
+      if (this.#isLeading(line.votedFor, line.voteTerm, line)) return;
+      const gap = gaps.get(line.voteTerm);
+      if (gap?.ev === 'gap' && gap.time < line.time) {
+        this.#countBlind(HIDDEN_RULES.vote, line, nameUnclear(gap));
+        return;
+      }
+    }
     this.#terms.vote(line);
     // A vote may be repeated when the log has grown.
     const isRepeated = this.#votedTerms.has(line.voteTerm);
     this.#votedTerms.add(line.voteTerm);
-    if (line.isCarried || isRepeated) return;
-    const kept = this.#findKept(line.voteTerm - 1, line);
-    if (kept !== null) facts.votes.addVote(line, kept, this.#held?.line);
+    if (line.isCarried || isRepeated || line.votedFor === line.node) return;
+    const { value: kept, blindBy } = this.#findKept(line.voteTerm - 1, line);
+    if (kept !== null) facts.votes.addVote(line, kept, this.#held?.line, blindBy);
+    else if (blindBy !== undefined) findings.count('election restriction', line, blindBy);
   }
 
   /** It counts for a majority, but binds the node to nothing. */
   #mayAccept(line: Line<'unclear'>): void {
-    const { facts, lineage } = this.#shared;
-    const { term } = line;
-    const votedFor = lineage.findLeader(term)?.line.node;
-    facts.disks.addSync(term, line.index, line);
-    if (votedFor === undefined) return;
-    facts.configurations.addVote({ ...line, ev: 'vote', voteTerm: term, votedFor });
+    const { facts } = this.#shared;
+    facts.disks.addSync(line.term, line.index, line);
+    facts.configurations.addUnclearVote(line);
+    if (line.index > 0 && !line.bindsNothing && isLater(line, this.#mayHold)) this.#mayHold = line;
   }
 
   #role(line: Line<'role'>): void {
-    const { facts, lineage, configuration, gaps } = this.#shared;
+    const { facts, findings, lineage, configuration } = this.#shared;
     this.#terms.role(line);
     if (line.role === 'candidate') {
       // After a crash, a node may stand again in the same term, with another log.
@@ -149,15 +196,24 @@ export class ObservedReplay {
       facts.votes.addCandidate(this.#campaigns.has(line.term) ? withoutLog : line);
       this.#campaigns.set(line.term, line);
       this.#checkAcknowledgedEntriesStay(line, line.term - 1);
-      this.#checkPossible('election restriction', 'stood for election with', line);
+      if (line.lacks ?? line.excuse) {
+        this.#checkPossible('election restriction', 'stood for election with', line);
+      }
     } else if (line.role === 'leader') {
       // A crash may undo an election that a single node had only logged.
       if (line.source === 'logs' && this.#isLeading(line.node, line.term, line)) return;
       const base = findLogEnd(line);
-      facts.addElection((entry) => base === null || lineage.mayHave(base, entry), line);
-      if (!gaps.has(line.term)) facts.configurations.addElection(configuration, line);
+      facts.addElection((entry) => (base === null ? undefined : lineage.has(base, entry)), line);
+      // Without its votes, an election can only show a second leader.
+      if (this.#lacksEvents(line.term)) findings.count('election safety', line);
+      else facts.configurations.addElection(configuration, line);
       facts.disks.addSync(line.term, Number.POSITIVE_INFINITY, line);
     }
+  }
+
+  /** Messages always show a vote or an acknowledgement, if only as unclear. Other sources may not. */
+  #lacksEvents(term: number): boolean {
+    return (this.#shared.gaps.get(term)?.ev ?? 'gap') !== 'gap';
   }
 
   #log(line: Line<'log'>): void {
@@ -171,20 +227,18 @@ export class ObservedReplay {
   }
 
   #acknowledge(line: Line<'acknowledge'>): void {
-    const { facts, lineage } = this.#shared;
+    const { facts, findings, lineage } = this.#shared;
     const { index, term } = line;
     facts.disks.addSync(term, index, line);
+    // The source has compared its term with the node's promises.
+    findings.count('terms never decrease', line);
+    if (line.isHeartbeat) return;
     this.#checkPossible('log matching', 'accepted entries that follow', line);
-    const entryTerm = lineage.termAt(term, index);
-    if (line.isHeartbeat || entryTerm === undefined) return;
     // Threads may send their answers in any order.
-    const held = this.#held;
-    if (
-      held === null ||
-      (term === held.line.term ? index > held.end.index : term > held.line.term)
-    ) {
-      this.#held = { end: { index, term: entryTerm }, line };
-    }
+    if (!isLater(line, this.#held?.line)) return;
+    const entryTerm = lineage.termAt(term, index);
+    if (entryTerm !== undefined) this.#held = { end: { index, term: entryTerm }, line };
+    else if (isLater(line, this.#mayHold)) this.#mayHold = line;
   }
 
   /**
@@ -192,9 +246,10 @@ export class ObservedReplay {
    * The latter keeps the Log Matching property, so it is reported under that name. The property
    * itself needs every entry of every log: see `ClusterFacts.addEntry`.
    */
-  #checkPossible(rule: InvariantName, deed: string, line: Line<'acknowledge' | 'role'>): void {
-    if (line.lacks === undefined) return;
+  #checkPossible(rule: RuleName, deed: string, line: Line<'acknowledge' | 'role'>): void {
     const { findings } = this.#shared;
+    findings.count(rule, line, line.excuse);
+    if (line.lacks === undefined) return;
     const campaign =
       'campaignTerm' in line ? this.#campaigns.get(line.campaignTerm ?? 0) : undefined;
     const claimed = campaign && findLogEnd(campaign);
@@ -212,6 +267,7 @@ export class ObservedReplay {
     const named = nameEntry({ index, term: namedTerm });
     const message = `${findings.name(node)} sent ${findings.name(to)} ${what} ${named}, although that entry of its log must be of term ${entryTerm}`;
     const elections = [entryTerm, line.term].map((term) => lineage.findLeader(term)?.line ?? null);
+    findings.count('log matching', line);
     findings.add('log matching', message, ...elections, line);
   }
 
@@ -226,6 +282,12 @@ export class ObservedReplay {
     const logTerm = isLeading ? line.term : end && index <= end.index ? end.term : undefined;
     const term =
       line.entryTerm ?? (logTerm === undefined ? undefined : lineage.termAt(logTerm, index));
+    // A commit covers all earlier entries, so it must agree with the last one of another leader.
+    const earlier = facts.lastCommit;
+    if (isLeading && earlier && earlier.line.term !== line.term && earlier.index < index) {
+      const own = lineage.termAt(line.term, earlier.index);
+      if (own !== undefined) facts.addCommit(earlier.index, { term: own, hash: '' }, line);
+    }
     if (term !== undefined) facts.addCommit(index, { term, hash: '' }, line);
     if (isLeading) this.#commits.push({ line, since });
   }
@@ -239,38 +301,49 @@ export class ObservedReplay {
     const { lineage, findings } = this.#shared;
     const held = this.#held;
     const shown = findLogEnd(line);
-    if (held === null || shown === null || lineage.mayHave(shown, held.end)) return;
-    const kept = this.#findKept(lastLeaderTerm, line);
-    if (kept === null || lineage.mayHave(shown, kept)) return;
+    if (shown === null) return;
+    const { value: kept, blindBy } = this.#findKept(lastLeaderTerm, line);
+    const isHeld = held !== null && lineage.has(shown, held.end);
+    const isKept = kept === null || isHeld || lineage.has(shown, kept);
+    const isBroken = held !== null && kept !== null && isHeld === false && isKept === false;
+    const cause = blindBy ?? (isKept === true ? undefined : UNKNOWN_LOG);
+    if (kept !== null || cause !== undefined) {
+      findings.count('acknowledged entries stay', line, isBroken ? undefined : cause);
+    }
+    if (!isBroken) return;
     const had = held.line.ev === 'log' ? 'had saved' : 'had acknowledged';
     const when = held.line.incarnation === line.incarnation ? 'later' : 'after a restart';
     const now = shown.index > 0 ? `ends with ${nameEntry(shown)}` : 'is empty';
     const message = `${findings.name(line.node)} ${had} ${nameEntry(kept)}, but ${when} its log ${now}`;
     findings.add('acknowledged entries stay', message, held.line, line);
     this.#held = null;
+    this.#mayHold = null;
   }
 
   /**
-   * The log that the node must still have during an event; null if that is unknown.
+   * The log that the node must still have during an event; null if there is none, or if it is unknown.
    *
    * @param lastLeaderTerm the last term whose leader the node may have followed before the event
    */
-  #findKept(lastLeaderTerm: number, { time }: TraceLine): LogEnd | null {
+  #findKept(lastLeaderTerm: number, { time }: TraceLine): Shown<LogEnd | null> {
     const held = this.#held;
+    const more = this.#mayHold && isLater(this.#mayHold, held?.line) ? this.#mayHold : null;
+    const blindBy = more ? (more.ev === 'unclear' ? nameUnclear(more) : UNKNOWN_LOG) : undefined;
     // A thread may send a vote after another thread has answered a later leader.
     if (held === null || (held.line.ev === 'acknowledge' && held.line.term > lastLeaderTerm))
-      return null;
+      return { value: null, blindBy };
     const { lineage, gaps } = this.#shared;
     const couldReach = (term: number, fromTime: number) =>
       term <= lastLeaderTerm || fromTime < time;
     // A leader without events may have replaced anything.
-    for (const [term, fromTime] of gaps) {
-      if (term > held.end.term && !lineage.findLeader(term) && couldReach(term, fromTime))
-        return null;
+    for (const [term, gap] of gaps) {
+      if (term > held.end.term && !lineage.findLeader(term) && couldReach(term, gap.time))
+        return { value: null, blindBy: gap.ev === 'gap' ? nameUnclear(gap) : UNKNOWN_LOG };
     }
-    return lineage.findKept(held.end, ({ line }) =>
-      couldReach(line.term, Math.min(line.time, gaps.get(line.term) ?? line.time)),
+    const value = lineage.findKept(held.end, ({ line }) =>
+      couldReach(line.term, Math.min(line.time, gaps.get(line.term)?.time ?? line.time)),
     );
+    return { value, blindBy: value === null && !lineage.isComplete ? UNKNOWN_LOG : blindBy };
   }
 
   /** Whether the node was elected in this term before an event. */
@@ -288,19 +361,29 @@ export class ObservedReplay {
     { line: { term }, base }: Leader,
     entryTerm: number,
     commit: Line<'commit'>,
-  ): boolean {
-    const { facts, configuration, gaps, hasTrueTime } = this.#shared;
-    if (term < entryTerm || term > commit.term) return false;
-    if (gaps.has(term) || base === null) return true;
-    if (entryTerm === commit.term) return false;
-    const has = (index: number) => (node: NodeId) => {
+  ): Shown<boolean> {
+    const { facts, configuration, hasTrueTime } = this.#shared;
+    if (term < entryTerm || term > commit.term) return { value: false };
+    if (this.#lacksEvents(term) || base === null) return { value: true, blindBy: UNKNOWN_LOG };
+    if (entryTerm === commit.term) return { value: false };
+    const findCopy = (index: number) => (node: NodeId) => {
       const sync = facts.disks.findSync(node, term, index);
-      return sync !== null && (!hasTrueTime || sync.time <= commit.time);
+      return sync !== null && (!hasTrueTime || sync.time <= commit.time) ? sync : undefined;
     };
     const ownEntry = Math.max(commit.index, base.index + 1);
-    return (
-      findHalfWithoutMajority(configuration, has(ownEntry)) === null ||
-      configuration.voters.every(has(commit.index))
-    );
+    const { half, blindBy } = countCopies(configuration, findCopy(ownEntry));
+    if (half === null) return { value: true, blindBy };
+    const copies = configuration.voters.map(findCopy(commit.index));
+    const unclear = copies.find((copy) => copy?.ev === 'unclear');
+    return { value: !copies.includes(undefined), blindBy: unclear && nameUnclear(unclear) };
   }
+}
+
+/** Whether an answer to a leader is in a later term than another event, or covers more entries. */
+function isLater(
+  { term, index }: Line<'acknowledge' | 'unclear'>,
+  other: Line<'acknowledge' | 'unclear' | 'log'> | null | undefined,
+): boolean {
+  if (!other) return true;
+  return term === other.term ? 'index' in other && index > other.index : term > other.term;
 }

@@ -1,11 +1,13 @@
 import type { NodeId } from '../../base/network.ts';
-import { Form, type NodeFinder, type SentMessage } from './form.ts';
+import { Form, type SentMessage } from './form.ts';
 import {
   type Field,
   getEntries,
   getLastIndex,
   getNumber,
   hasField,
+  isBulky,
+  type MessageReader,
   simplifyName,
 } from './message-fields.ts';
 
@@ -32,6 +34,10 @@ export interface ReplyForm {
   /** Null if the term of a reply, and for entries its index, say what it answers. */
   readonly ids: IdPaths | null;
   readonly index: IndexPath | null;
+  /** The path of the property that says yes, unless its absence does. */
+  readonly flag: string | undefined;
+  /** Whether each example had the term of its request. Many programs reply with an old term, or 0. */
+  readonly repeatsTerm: boolean;
 }
 
 /** How a program counts its entries. */
@@ -44,6 +50,13 @@ export interface LogDialect {
   readonly commitOffset: number | null;
 }
 
+/** A request that changes neither a vote nor a log: a pre-vote, or a heartbeat of its own type. */
+export interface HarmlessCall {
+  readonly request: Form;
+  /** Null if there is none, or if it looks like a vote or an acknowledgement. */
+  readonly reply: Form | null;
+}
+
 /** How one program spells the messages of Figure 2. */
 export interface Dialect {
   readonly vote: Form;
@@ -53,8 +66,11 @@ export interface Dialect {
   readonly ack: ReplyForm | null;
   /** Null if the messages do not show where a log ends. */
   readonly log: LogDialect | null;
-  /** Requests that change neither a vote nor a log: pre-votes, and heartbeats of their own type. */
-  readonly harmless: readonly Form[];
+  readonly harmless: readonly HarmlessCall[];
+  /** The kinds that only replies have. */
+  readonly replyKinds: readonly string[];
+  /** The properties in which an ordinary entry names a node, such as the one that got the request. */
+  readonly origins: readonly string[];
   /** The term whose leader was chosen without an election, if there is one. */
   readonly unelectedTerm: number | null;
 }
@@ -64,7 +80,7 @@ export interface Sample {
   readonly messages: readonly SentMessage[];
   /** How many of them were sent before it lost its leader. */
   readonly calmLength: number;
-  readonly findNode: NodeFinder;
+  readonly reader: MessageReader;
 }
 
 /** A term in which entries were sent. */
@@ -79,6 +95,7 @@ export interface LeaderTerm {
 
 const VOTE: readonly Field[] = ['term', 'lastLogIndex', 'lastLogTerm'];
 const APPEND: readonly Field[] = ['term', 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit'];
+const HEARTBEAT: readonly Field[] = ['prevLogIndex', 'prevLogTerm', 'leaderCommit'];
 
 const getTerm = (message: SentMessage) => getNumber(message, 'term');
 
@@ -112,7 +129,7 @@ export function findLeaderTerms(messages: readonly SentMessage[]): readonly Lead
  * @returns null if the sample has no election with the messages of Figure 2
  */
 export function learnDialect(sample: Sample): Dialect | null {
-  const { messages, findNode } = sample;
+  const { messages, reader } = sample;
   const leaderTerms = findLeaderTerms(messages);
   const [first] = leaderTerms;
   const ballots = leaderTerms.map((leaderTerm) => findBallots(messages, leaderTerm));
@@ -136,22 +153,59 @@ export function learnDialect(sample: Sample): Dialect | null {
   const acks = findAcks(appends, answers.filter(isLikeAck), ids);
   const log = learnLog(sample, [first, ...leaderTerms.slice(1)], votes);
   const index = findIndex(leaderTerms, acks);
-  const toReply = (replies: readonly SentMessage[], own: Omit<ReplyForm, 'form'>) => {
-    return { form: new Form(replies, ['term'], findNode), ...own };
-  };
   // Without its zeros, a request differs from other messages only by its kind.
   const kinds = [votes, appends, grants, acks].map(([one]) => one?.kind);
   const isShared = (kind: string | undefined) => kinds.filter((one) => one === kind).length > 1;
+  const grant = learnReply(votes, grants, byId.length > 0 ? ids : null, null);
+  const hasAck = log !== null && acks.length > 0 && (ids ?? index) !== null;
+  const usual = [grant.form, ...(acks.length > 0 ? [new Form(acks, ['term'])] : [])];
+  const harmless = [findPreVotes(leaderTerms, ballots), findHeartbeats(sample, first)]
+    .filter((requests) => requests.length > 0)
+    .map((requests) => {
+      const replies = findNextReplies(messages, requests, ids);
+      const isOwn =
+        replies.length > 0 && !replies.some((one) => usual.some((form) => form.has(one)));
+      const request = new Form(requests, [...VOTE, ...HEARTBEAT]);
+      return { request, reply: isOwn ? new Form(replies, ['term']) : null };
+    });
+  const requestKinds = [kinds[0], kinds[1], ...harmless.map(({ request }) => request.kind)];
+  // The first entries may list the voters. Those of later terms are writes.
+  const writes = appends
+    .flatMap(getEntries)
+    .filter((one) => (reader.readTerm(one) ?? 0) > first.term);
   return {
-    vote: new Form(votes, VOTE, findNode, isShared(kinds[0]) ? 'lastLogIndex' : 'term'),
-    grant: toReply(grants, { ids: byId.length > 0 ? ids : null, index: null }),
-    append: new Form(appends, APPEND, findNode, isShared(kinds[1]) ? 'prevLogIndex' : 'term'),
-    ack: log && acks.length > 0 && (ids || index) ? toReply(acks, { ids, index }) : null,
+    vote: new Form(votes, VOTE, isShared(kinds[0]) ? 'lastLogIndex' : 'term'),
+    grant,
+    append: new Form(appends, APPEND, isShared(kinds[1]) ? 'prevLogIndex' : 'term'),
+    ack: hasAck ? learnReply(appends, acks, ids, index) : null,
     log,
-    harmless: [findPreVotes(leaderTerms, ballots), findHeartbeats(sample, first)]
-      .filter((examples) => examples.length > 0)
-      .map((examples) => new Form(examples, VOTE, findNode)),
+    harmless,
+    replyKinds: [...usual, ...harmless.flatMap(({ reply }) => reply ?? [])]
+      .map(({ kind }) => kind)
+      .filter((kind) => !requestKinds.includes(kind)),
+    origins: [
+      ...new Set(writes.flatMap((one) => reader.listNamedNodes(one).map(({ path }) => path))),
+    ],
     unelectedTerm: ballots[0]?.length === 0 ? first.term : null,
+  };
+}
+
+function learnReply(
+  requests: readonly SentMessage[],
+  replies: readonly SentMessage[],
+  ids: IdPaths | null,
+  index: IndexPath | null,
+): ReplyForm {
+  const { voteGranted, success } = replies[0]?.paths ?? {};
+  const repeatsTerm = replies.every((reply) =>
+    requests.some((one) => isReply(reply, one, ids) && hasSameTerm(reply, one)),
+  );
+  return {
+    form: new Form(replies, ['term']),
+    ids,
+    index,
+    flag: voteGranted ?? success,
+    repeatsTerm,
   };
 }
 
@@ -205,11 +259,25 @@ function findHeartbeats(sample: Sample, { leader, appends }: LeaderTerm): readon
   const beats = findMostCommon(others, ({ kind }) => kind);
   const hasOneText = (path: string) => new Set(beats.map((one) => one.values.get(path))).size === 1;
   const isPlain = (one: SentMessage) =>
-    !hasField(one, 'prevLogIndex') &&
     [...one.values].every(
       ([path, value]) => typeof value !== 'string' || path in one.ids || hasOneText(path),
     );
   return beats.every(isPlain) ? beats : [];
+}
+
+/** The usual answer to these requests. Without ids, that is the next message in return. */
+function findNextReplies(
+  messages: readonly SentMessage[],
+  requests: readonly SentMessage[],
+  ids: IdPaths | null,
+): readonly SentMessage[] {
+  const replies = requests.flatMap((request) => {
+    const later = messages.slice(messages.indexOf(request));
+    const isBack = (one: SentMessage) => one.from === request.to && one.to === request.from;
+    return later.find((one) => (ids ? isReply(one, request, ids) : isBack(one))) ?? [];
+  });
+  const usual = findMostCommon([...new Set(replies)], label);
+  return 2 * usual.length > requests.length && !usual.some(isBulky) ? usual : [];
 }
 
 /** The messages between the last entries and the loss of the leader. */
@@ -329,20 +397,28 @@ function findAcks(
   return acks.filter((one) => usual !== undefined && label(one) === label(usual));
 }
 
-/** The last yes to each request. An earlier one may be a promise of less. */
+/** The last yes to each request, best in its term. An earlier one may be a promise of less. */
 function findReplies(
   requests: readonly SentMessage[],
   replies: readonly SentMessage[],
   ids: IdPaths | null,
 ): readonly SentMessage[] {
-  return requests.flatMap((one) => replies.findLast((reply) => isReply(reply, one, ids)) ?? []);
+  return requests.flatMap((one) => {
+    const own = replies.filter((reply) => isReply(reply, one, ids));
+    return own.findLast((reply) => hasSameTerm(reply, one)) ?? own.at(-1) ?? [];
+  });
 }
 
+/** The id of a reply says what it answers, whatever its term. But no yes has a later term. */
 function isReply(reply: SentMessage, request: SentMessage, ids: IdPaths | null): boolean {
   if (reply.from !== request.to || reply.to !== request.from) return false;
-  const id = ids && request.ids[ids.request];
-  if (ids !== null && (id === undefined || id !== reply.ids[ids.reply])) return false;
-  return hasField(reply, 'term') ? getTerm(reply) === getTerm(request) : ids !== null;
+  if (ids === null) return hasSameTerm(reply, request);
+  const id = request.ids[ids.request];
+  return id !== undefined && id === reply.ids[ids.reply] && getTerm(reply) <= getTerm(request);
+}
+
+function hasSameTerm(reply: SentMessage, request: SentMessage): boolean {
+  return hasField(reply, 'term') && getTerm(reply) === getTerm(request);
 }
 
 /** The kind of a message, and its flags. A flag may turn a vote into something else. */

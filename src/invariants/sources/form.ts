@@ -1,17 +1,47 @@
 import type { NodeId } from '../../base/network.ts';
-import { type Field, isNested, type ReadMessage, type Value } from './message-fields.ts';
+import {
+  type Field,
+  isNested,
+  listNodeNames,
+  type ReadMessage,
+  type Value,
+} from './message-fields.ts';
+
+/** Finds a node by its name, or by the number in its name. */
+export type NodeFinder = (name: string | number) => NodeId | undefined;
+
+/** The nodes of one cluster. A run may have more than the trial had. */
+export interface Roster {
+  readonly findNode: NodeFinder;
+  readonly nodeCount: number;
+}
 
 /** A message, with who sent it to whom. */
 export interface SentMessage extends ReadMessage {
   readonly from: NodeId;
   readonly to: NodeId;
+  readonly roster: Roster;
 }
 
-/** Finds a node by its name, or by the number in its name. */
-export type NodeFinder = (name: string | number) => NodeId | undefined;
+/** One way to explain the value of a property. A missing property has the value 0. */
+type Meaning = (value: Value, message: SentMessage) => boolean;
 
-/** What a property was in all examples: a node, one value, or any value without a structure. */
-type Expected = 'from' | 'to' | 'any' | { readonly value: Value };
+const isNode = (end: 'from' | 'to'): Meaning => {
+  return (value, message) =>
+    typeof value !== 'boolean' && message.roster.findNode(value) === message[end];
+};
+
+/** What a property can be in a cluster of any size. */
+const ROLES: readonly Meaning[] = [
+  isNode('from'),
+  isNode('to'),
+  (value, { roster }) => value === roster.nodeCount,
+  // All nodes, or all peers of the sender.
+  (value, { roster }) => listNodeNames(value).length >= Math.max(2, roster.nodeCount - 1),
+];
+const NODE_OR_NONE: Meaning = (value, { roster }) =>
+  value === 0 || (typeof value === 'string' && roster.findNode(value) !== undefined);
+const ANY: Meaning = (value) => !isNested(value);
 
 /**
  * What the messages with one role looked like while that role was certain. Only a message that looks
@@ -19,47 +49,30 @@ type Expected = 'from' | 'to' | 'any' | { readonly value: Value };
  */
 export class Form {
   readonly kind: string;
-  readonly #expected = new Map<string, Expected>();
+  /** For each property, the meanings that fit all examples. One of them must fit a message. */
+  readonly #meanings = new Map<string, readonly Meaning[]>();
   readonly #envelopes: ReadonlySet<string>;
   /** The fields that no example left out. */
   readonly #required: readonly Field[];
-  readonly #findNode: NodeFinder;
 
   /**
    * @param examples at least one, all of one kind
    * @param fields those of the role, which may have any value
    * @param needed one of them that every message must have, also if an example left it out
    */
-  constructor(
-    examples: readonly SentMessage[],
-    fields: readonly Field[],
-    findNode: NodeFinder,
-    needed?: Field,
-  ) {
-    this.#findNode = findNode;
+  constructor(examples: readonly SentMessage[], fields: readonly Field[], needed?: Field) {
     this.kind = examples[0]?.kind ?? '';
     this.#envelopes = new Set(['', ...examples.map(({ envelope }) => envelope)]);
     this.#required = fields.filter(
       (field) => field === needed || examples.every((one) => field in one.fields),
     );
     for (const path of new Set(examples.flatMap(({ values }) => [...values.keys()]))) {
-      const values = examples.map((one) => one.values.get(path));
-      const [value = 0] = values;
-      const end = (['from', 'to'] as const).find((one) =>
-        examples.every((example) => this.#fits(one, example, path)),
-      );
-      if (end !== undefined) this.#expected.set(path, end);
-      else if (values.every((one) => one === value)) this.#expected.set(path, { value });
-      else if (!mayHoldData(values)) this.#expected.set(path, 'any');
+      const meanings = findMeanings(examples, path);
+      if (meanings.length > 0) this.#meanings.set(path, meanings);
     }
     for (const path of examples.flatMap(({ paths }) => fields.flatMap((one) => paths[one] ?? []))) {
-      this.#expected.set(path, 'any');
+      this.#meanings.set(path, [ANY]);
     }
-  }
-
-  /** Whether a property had different values. */
-  isFree(path: string): boolean {
-    return this.#expected.get(path) === 'any';
   }
 
   has(message: SentMessage): boolean {
@@ -69,21 +82,29 @@ export class Form {
   /** The name of something that no example had like this; null if there is none. */
   findDifference(message: SentMessage): string | null {
     if (!this.#envelopes.has(message.envelope)) return 'envelope';
-    for (const [path, value] of message.values) {
-      if (!this.#expected.has(path) || (isNested(value) && this.isFree(path))) return path;
+    for (const path of message.values.keys()) {
+      // A term of 0 may be left out, and some replies have that term at first.
+      if (!this.#meanings.has(path) && path !== message.paths.term) return path;
     }
-    for (const [path, expected] of this.#expected) {
-      if (!this.#fits(expected, message, path)) return path;
+    for (const [path, meanings] of this.#meanings) {
+      const value = message.values.get(path) ?? 0;
+      if (!meanings.some((fits) => fits(value, message))) return path;
     }
     return this.#required.find((field) => !(field in message.fields)) ?? null;
   }
+}
 
-  #fits(expected: Expected, message: SentMessage, path: string): boolean {
-    if (expected === 'any') return true;
-    const value = message.values.get(path) ?? 0;
-    if (typeof expected === 'object') return value === expected.value;
-    return typeof value !== 'boolean' && this.#findNode(value) === message[expected];
-  }
+/** Empty if the property may hold data. A node's name is a role in a message, never a constant. */
+function findMeanings(examples: readonly SentMessage[], path: string): readonly Meaning[] {
+  const values = examples.map((one) => one.values.get(path));
+  const [first = 0] = values;
+  const constant: readonly Meaning[] =
+    listNodeNames(first).length === 0 ? [(value) => value === first] : [];
+  const fitsAll = (fits: Meaning) => examples.every((one, i) => fits(values[i] ?? 0, one));
+  const meanings = [...constant, ...ROLES].filter(fitsAll);
+  if (meanings.length > 0) return meanings;
+  if (fitsAll(NODE_OR_NONE)) return [NODE_OR_NONE];
+  return mayHoldData(values) ? [] : [ANY];
 }
 
 /** A list may hold entries or other messages. So may a text that only some messages have. */

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../base/network.ts';
 import type { LogEnd } from '../events.ts';
+import { ANY_INDEX, type LogPart } from './possible-log.ts';
 
 /** The node that leads a term, and the log that it started with. */
 interface Leader {
@@ -36,6 +37,12 @@ export class LeaderLogs extends Map<number, Leader> {
       part = base && base.term < part.term ? base : null;
     }
     return parts;
+  }
+
+  /** All that the leader of a term may have. The oldest known part may have entries of any term. */
+  listParts(term: number): readonly LogPart[] {
+    const parts = this.listLog({ term, index: ANY_INDEX });
+    return [...parts, { term: null, index: parts.at(-1)?.index ?? 0 }];
   }
 
   /** Whether a log that has `later` certainly lacks `entry`. */

@@ -15,7 +15,10 @@ const USUAL_NAMES = {
 export type Field = keyof typeof USUAL_NAMES;
 export const FIELDS = Object.keys(USUAL_NAMES) as readonly Field[];
 
-/** A program's names for some fields. `not reject` names a flag that says the opposite. */
+/**
+ * A program's names for some fields. For a flag, `not reject` names a property that is empty for a
+ * yes, and `status = OK` one that has this value.
+ */
 export type FieldNames = Readonly<Partial<Record<Field, string>>>;
 
 /** What a user has said about a program's messages. */
@@ -24,6 +27,8 @@ export interface RaftNames extends FieldNames {
   readonly group?: string | undefined;
   /** The types of messages that are not part of Raft. */
   readonly ignore?: readonly string[] | undefined;
+  /** Whether the user vouches for the reading, and for fixed voters. */
+  readonly strict?: boolean;
   /** Names that hold in one type of message, by that type. */
   readonly types?: Readonly<Record<string, FieldNames>>;
 }
@@ -57,6 +62,7 @@ const PREFIXES = ['', 'is', 'leader', 'candidate', 'follower'];
 /** Nodes forward the requests of clients, and their answers, in Maelstrom's words. */
 const CLIENT_NAME = /^(key|txn)$/;
 const CLIENT_VALUE = /^(c\d+|read|write|cas|txn|(read|write|cas|txn)_ok|error)$/;
+const NODE_NAME = /^n\d+$/;
 /** More than this is data, such as a snapshot. */
 const MAX_LEAVES = 100;
 const MAX_DEPTH = 6;
@@ -82,6 +88,8 @@ interface Property {
   /** Simplified: its own name, and that name after the name of its owner. */
   readonly name: string;
   readonly longName: string;
+  /** The node whose name is its key or that of an owner. In `path`, that name is `*`. */
+  readonly nodeKey: string | undefined;
   readonly isKind: boolean;
   readonly isId: boolean;
   readonly children: Map<string, Property>;
@@ -89,8 +97,22 @@ interface Property {
 
 type Leaf = readonly [Property, unknown];
 
-/** The fields that each simplified name may stand for. The lowest rank wins. */
-type Glossary = ReadonlyMap<string, readonly { field: Field; rank: number; isNot: boolean }[]>;
+/** A field that a name may stand for. The lowest rank wins. */
+interface Meaning {
+  readonly field: Field;
+  readonly rank: number;
+  readonly isNot: boolean;
+  /** The value that says yes, if the property is a code and no flag. */
+  readonly code: string | undefined;
+}
+
+/** The meanings of names in one type of message. */
+interface Glossary {
+  /** By simplified name. */
+  readonly meanings: ReadonlyMap<string, readonly Meaning[]>;
+  /** The flags that say yes by a value that may be left out, such as `not reject` and `err = 0`. */
+  readonly yesByDefault: readonly Field[];
+}
 
 /** Finds the fields of Figure 2 in the bodies of messages. */
 export class MessageReader {
@@ -104,19 +126,16 @@ export class MessageReader {
   constructor(names: RaftNames) {
     this.#names = names;
     this.#groupName = names.group && simplifyName(names.group);
-    this.#glossary = makeGlossary(names);
+    this.#glossary = makeGlossary(names, {});
     this.#byType = new Map(
-      Object.entries(names.types ?? {}).map(([type, own]) => [
-        type,
-        makeGlossary({ ...names, ...own }),
-      ]),
+      Object.entries(names.types ?? {}).map(([type, own]) => [type, makeGlossary(names, own)]),
     );
   }
 
   /** The messages in a body: several for a batch, and none for the traffic of clients. */
   read(body: unknown, shared: readonly Leaf[] = [], envelope = ''): readonly ReadMessage[] {
-    const leaves = [...this.#listLeaves(body), ...shared];
-    const types = leaves.flatMap(([{ isKind }, value]) => (isKind ? String(value) : []));
+    const leaves = this.#listLeaves(body).concat(shared);
+    const types = leaves.filter(([{ isKind }]) => isKind).map(([, value]) => String(value));
     if (types.some((type) => this.#names.ignore?.includes(type))) return [];
     const message = this.#readLeaves(leaves, types, envelope);
     const { term, success, voteGranted, entries } = message.fields;
@@ -137,14 +156,17 @@ export class MessageReader {
   readTerm(entry: unknown): number | undefined {
     if (!isRecord(entry)) return undefined;
     const isTerm = (key: string) =>
-      this.#glossary.get(this.#getChild(this.#root, key).name)?.[0]?.field === 'term';
+      this.#glossary.meanings.get(this.#getChild(this.#root, key).name)?.[0]?.field === 'term';
     return toNumber(entry[Object.keys(entry).find(isTerm) ?? '']);
   }
 
-  /** The texts and names in an entry; none if it is a client's command. */
-  listWords(entry: unknown): readonly string[] {
+  /** The nodes that an entry names, each with its property; none if it is a client's command. */
+  listNamedNodes(entry: unknown): readonly { readonly path: string; readonly name: string }[] {
     const leaves = this.#listLeaves(entry);
-    return leaves.some(isOfClient) ? [] : (JSON.stringify(entry)?.match(/\w+/g) ?? []);
+    if (leaves.some(isOfClient)) return [];
+    return leaves.flatMap(([{ path, nodeKey }, raw]) =>
+      [nodeKey ?? [], listNodeNames(toValue(raw))].flat().map((name) => ({ path, name })),
+    );
   }
 
   #readLeaves(leaves: readonly Leaf[], types: readonly string[], envelope: string): ReadMessage {
@@ -154,17 +176,18 @@ export class MessageReader {
     const ranks: Partial<Record<Field, number>> = {};
     const kinds: string[] = [...types];
     const terms: number[] = [];
-    // A flag that says the opposite is left out if it is false.
-    for (const [meaning] of glossary.values()) if (meaning?.isNot) fields[meaning.field] = true;
+    const { meanings, yesByDefault } = glossary;
+    for (const field of yesByDefault) fields[field] = true;
     for (const [{ name, longName, path, owner, depth }, raw] of leaves) {
-      for (const { field, rank, isNot } of glossary.get(longName) ?? glossary.get(name) ?? []) {
-        const value = toFieldValue(field, raw);
+      for (const meaning of meanings.get(longName) ?? meanings.get(name) ?? []) {
+        const { field, rank } = meaning;
+        const value = toFieldValue(meaning, raw);
         if (value === undefined) continue;
         if (field === 'term') terms.push(value as number);
         if (field === 'term' && owner !== '') kinds.push(owner);
         if (100 * depth + rank >= (ranks[field] ?? Number.POSITIVE_INFINITY)) continue;
         ranks[field] = 100 * depth + rank;
-        fields[field] = isNot ? !value : value;
+        fields[field] = value;
         paths[field] = path;
       }
     }
@@ -179,12 +202,12 @@ export class MessageReader {
       if (typeof value === 'string' && !isId) terms.push(...findTerms(value, fields.term));
     }
     const isYes = fields.voteGranted === true || fields.success === true;
-    const kind = [...new Set(kinds)].sort().join(' ');
+    const kind = (kinds.length > 1 ? [...new Set(kinds)].sort() : kinds).join(' ');
     return { fields, paths, values, ids, kind, envelope, group, terms, isYes };
   }
 
   /** The values in an object and in the objects in it, also in those that are sent as text. */
-  #listLeaves(body: unknown): readonly Leaf[] {
+  #listLeaves(body: unknown): Leaf[] {
     const leaves: Leaf[] = [];
     const visit = (property: Property, raw: unknown) => {
       const value = parseText(raw);
@@ -207,8 +230,11 @@ export class MessageReader {
 
 function makeProperty(key: string, owner?: Property): Property {
   const name = simplifyName(key);
+  const isNode = NODE_NAME.test(key);
+  const step = isNode ? '*' : key;
   return {
-    path: owner?.path ? `${owner.path}.${key}` : key,
+    path: owner?.path ? `${owner.path}.${step}` : step,
+    nodeKey: isNode ? key : owner?.nodeKey,
     owner: owner?.path ?? '',
     depth: (owner?.depth ?? -1) + 1,
     name,
@@ -219,29 +245,37 @@ function makeProperty(key: string, owner?: Property): Property {
   };
 }
 
-function makeGlossary(own: FieldNames): Glossary {
-  const glossary = new Map<string, NonNullable<ReturnType<Glossary['get']>>>();
+/** @param ofType the names that hold in one type of message */
+function makeGlossary(shared: FieldNames, ofType: FieldNames): Glossary {
+  const own = { ...shared, ...ofType };
+  const meanings = new Map<string, readonly Meaning[]>();
+  const yesByDefault: Field[] = [];
   const taken = FIELDS.map((field) => own[field] && simplifyName(own[field]));
   for (const field of FIELDS) {
-    const [, not, given] = /^(not\s+)?(.+)$/.exec(own[field] ?? '') ?? [];
+    const [, not, given, code] = /^(not\s+)?(.+?)(?:\s*==?\s*(.+))?$/.exec(own[field] ?? '') ?? [];
     const usual = PREFIXES.flatMap((prefix) => USUAL_NAMES[field].map((name) => prefix + name));
-    for (const [rank, name] of (given === undefined ? usual : [given])
-      .map(simplifyName)
-      .entries()) {
+    const names = (given === undefined ? usual : [given]).map(simplifyName);
+    for (const [rank, name] of names.entries()) {
       if (given === undefined && taken.includes(name)) continue;
-      glossary.set(name, [
-        ...(glossary.get(name) ?? []),
-        { field, rank, isNot: not !== undefined },
-      ]);
+      const meaning = { field, rank, isNot: not !== undefined, code };
+      meanings.set(name, [...(meanings.get(name) ?? []), meaning]);
+      if (field in ofType && toFieldValue(meaning, 0) === true) yesByDefault.push(field);
     }
   }
-  return glossary;
+  return { meanings, yesByDefault };
+}
+
+export function isFlag(field: Field): boolean {
+  return field === 'success' || field === 'voteGranted';
 }
 
 /** Undefined if a value of this type cannot be the field. */
-function toFieldValue(field: Field, value: unknown): unknown {
+function toFieldValue({ field, isNot, code }: Meaning, value: unknown): unknown {
   if (field === 'entries') return value === null ? [] : Array.isArray(value) ? value : undefined;
-  if (field !== 'success' && field !== 'voteGranted') return toNumber(value);
+  if (!isFlag(field)) return toNumber(value);
+  if (code !== undefined)
+    return (code === '0' ? !toValue(value) : String(value) === code) !== isNot;
+  if (isNot) return !toValue(value);
   return typeof value === 'boolean' ? value : undefined;
 }
 
@@ -257,7 +291,7 @@ function toValue(raw: unknown): Value {
 }
 
 function parseText(value: unknown): unknown {
-  if (typeof value !== 'string' || !/^[[{]/.test(value)) return value;
+  if (typeof value !== 'string' || (value[0] !== '[' && value[0] !== '{')) return value;
   try {
     return JSON.parse(value);
   } catch {
@@ -279,6 +313,11 @@ function isBatch(value: unknown): boolean {
 
 function isOfClient([{ name }, value]: Leaf): boolean {
   return CLIENT_NAME.test(name) || (typeof value === 'string' && CLIENT_VALUE.test(value));
+}
+
+/** The nodes in a text or a list. An id such as `n2.1` or `n2-17` is not the name of a node. */
+export function listNodeNames(value: Value): readonly string[] {
+  return typeof value === 'string' ? (value.match(/(?<![\w.:/-])n\d+(?![\w./-]|:\d)/g) ?? []) : [];
 }
 
 /** Whether a value is a list or a large object that has objects or lists in it. */
@@ -306,10 +345,16 @@ export function getLastIndex(request: ReadMessage): number {
 
 /** Whether a message has room for entries: a list, or a long text that is no id. */
 export function isBulky({ values, ids, kind }: ReadMessage): boolean {
-  return [...values].some(
-    ([path, value]) =>
-      typeof value === 'string' &&
-      (/^[[{]/.test(value) ||
-        (value.length >= MIN_DATA_LENGTH && !(path in ids) && !kind.includes(value))),
-  );
+  for (const [path, value] of values) {
+    if (typeof value !== 'string') continue;
+    const isLong = value.length >= MIN_DATA_LENGTH && !(path in ids) && !kind.includes(value);
+    // A list of nodes has no room for anything else.
+    if ((isLong || /^[[{]/.test(value)) && !/^\[("n\d+",?)+\]$/.test(value)) return true;
+  }
+  return false;
+}
+
+/** Whether a message may hold entries that it does not show, or other messages. */
+export function mayHoldMore(message: ReadMessage): boolean {
+  return message.terms.length > 1 || isBulky(message);
 }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import {
   checkMessages,
-  findNode,
   learn,
+  makeRoster,
   type Program,
   Script,
   type Spelling,
@@ -277,9 +277,12 @@ test('if replies do not say what they acknowledge, each counts for all requests 
     commit(script);
   };
   expect(checkMessages(inTime, { spell }).findings).toEqual([]);
-  const { findings, rules } = checkMessages(commit, { spell });
-  expect(findings[0]?.invariant).toBe('committed on a majority');
-  expect(rules?.messages).toHaveLength(7);
+  expect(checkMessages(inTime, { spell }).cases?.messages?.['committed on a majority']).toEqual({
+    decided: 0,
+    blind: 2,
+    blindBy: { AppendEntriesReply: 2 },
+  });
+  expect(checkMessages(commit, { spell }).findings[0]?.invariant).toBe('committed on a majority');
 });
 
 test('logs are understood if they begin with an entry, and heartbeats name entry 0', () => {
@@ -377,7 +380,10 @@ describe('with several groups', () => {
       for (const to of [2, 3]) one.append(1, to, 1, [2, 1], [], 2)();
       for (const to of [1, 3]) other.append(2, to, 1, [0, 0], [], 0)();
     }
-    const reading = learnReading({ messages, calmLength: messages.length, findNode }, {});
+    const reading = learnReading(
+      { messages, calmLength: messages.length, roster: makeRoster() },
+      {},
+    );
     expect(reading).toMatchObject({ dialect: null, fix: '{ group: shard }' });
   });
 
@@ -395,5 +401,165 @@ describe('with several groups', () => {
       { spell: (body) => ({ ...body, shard }), names: { group: 'shard' } },
     );
     expect(findings.map(({ invariant }) => invariant)).toEqual(broken);
+  });
+});
+
+describe('in a cluster with more nodes than the trial had', () => {
+  const names = (count: number) => Array.from({ length: count }, (_, i) => `n${i + 1}`);
+  const DECORATIONS: Record<string, (from: number, to: number, count: number) => object> = {
+    'the names of both nodes': (from, to) => ({ leaderId: `n${from}`, dest: `n${to}` }),
+    'the number of the sender': (from) => ({ me: from }),
+    'a third node': (from, _, count) => ({ witness: from === 1 ? null : `n${count}` }),
+    'an address': (from) => ({ address: `n${from}:7000` }),
+    'the size of the cluster': (_, __, count) => ({ size: count }),
+    'a list of all nodes': (_, __, count) => ({ peers: names(count) }),
+    'a map by node': (from) => ({ seen: { [`n${from}`]: 1 } }),
+  };
+
+  test.each(Object.entries(DECORATIONS))('messages with %s are understood', (_, decorate) => {
+    let count = 3;
+    const spell: Spelling = (body, from = 0, to = 0) => ({ ...body, ...decorate(from, to, count) });
+    const { findings, lines } = checkMessages(
+      (script) => {
+        for (const to of [2, 4]) script.askVote(5, to, 2, [0, 0])();
+      },
+      { spell, nodeCount: 5, beforeRun: () => (count = 5) },
+    );
+    expect(lines.filter(({ ev }) => ev === 'unread')).toEqual([]);
+    expect(findings.at(-1)?.invariant).toBe('election restriction');
+  });
+});
+
+test.each<[string, Spelling]>([
+  ['term 0', (body) => ('in_reply_to' in body ? { ...body, term: 0 } : body)],
+  ['no term', ({ term, ...body }) => ('in_reply_to' in body ? body : { ...body, term })],
+  [
+    'an old term',
+    (body) => ('in_reply_to' in body ? { ...body, term: Number(body.term) - 1 } : body),
+  ],
+])('the id of a reply with %s says what it answers', (_, change) => {
+  const withOneId = SPELLINGS['one name for ids'] as Spelling;
+  for (const spell of [change, (body: Parameters<Spelling>[0]) => withOneId(change(body))]) {
+    expect(learn({ spell }).obstacle).toBeNull();
+    for (const [invariant, message, play] of MISTAKES) {
+      expect(checkMessages(play, { spell }).findings[0]).toMatchObject({ invariant, message });
+    }
+    for (const [name, play] of Object.entries(CORRECT)) {
+      expect(checkMessages(play, { spell }).findings, name).toEqual([]);
+    }
+  }
+});
+
+describe('a reply acknowledges no more than its request offered', () => {
+  const commitAlone = (script: Script) => {
+    script.append(1, 2, 1, [2, 1], [1, 1, 1], 2);
+    script.append(1, 2, 1, [5, 1], [], 5);
+  };
+
+  test.each([
+    { type: 'Heartbeat', prevLogIndex: 2 },
+    { type: 'Ping', sentAt: 1e12 },
+    { type: 'InstallSnapshot', lastIncludedIndex: 2, lastIncludedTerm: 1, data: 'x'.repeat(40) },
+    { type: 'MsgSnap', state: 'x'.repeat(40) },
+  ])('%j', (request) => {
+    const { findings } = checkMessages((script) => {
+      script.call(1, 3, { ...request, term: 1 }, { success: true })();
+      commitAlone(script);
+    });
+    expect(findings[0]?.invariant).toBe('committed on a majority');
+  });
+
+  test.each([
+    { type: 'CatchUp', data: 'x'.repeat(40) },
+    { type: 'InstallSnapshot', lastIncludedIndex: 2, data: [1], tail: 'x'.repeat(40) },
+  ])('%j may hold any entry, so the rule is blind', (request) => {
+    const { findings, cases } = checkMessages((script) => {
+      script.call(1, 3, { ...request, term: 1 }, {})();
+      commitAlone(script);
+    });
+    expect(findings).toEqual([]);
+    expect(cases?.messages?.['committed on a majority']).toMatchObject({
+      decided: 1,
+      blindBy: { [`${request.type}Reply`]: 1 },
+    });
+  });
+});
+
+test('a rule is checked only if it had a case', () => {
+  const { rules, cases } = checkMessages(() => {});
+  expect(cases?.messages?.['leader completeness']).toEqual({ decided: 0, blind: 0 });
+  expect(cases?.messages?.['one vote per term']).toEqual({ decided: 3, blind: 0 });
+  expect(rules?.messages).toContain('one vote per term');
+  expect(rules?.messages).not.toContain('leader completeness');
+});
+
+describe('a commit without a majority after an entry', () => {
+  const play = (entry: object) => (script: Script) => {
+    const request = { type: 'AppendEntries', term: 1, prevLogIndex: 2, prevLogTerm: 1 };
+    script.call(1, 2, { ...request, entries: [{ term: 1, ...entry }], leaderCommit: 3 }, {});
+  };
+
+  test.each(['n2.1', 'n2-17', 'n2:5', 'n2_1'])('with the id %s is a violation', (id) => {
+    expect(checkMessages(play({ id })).findings[0]?.invariant).toBe('committed on a majority');
+  });
+
+  test.each([
+    { voters: ['n1', 'n2'] },
+    { remove: 'n3' },
+    { members: { n1: 1, n2: 1 } },
+    { op: 'remove n3' },
+  ])('with %j is in doubt, unless the user says that the voters are fixed', (entry) => {
+    const { findings, doubt, cases } = checkMessages(play(entry));
+    expect(findings).toEqual([]);
+    expect(doubt).toMatchObject({ invariant: 'committed on a majority', because: 'voters' });
+    expect(cases?.messages?.['committed on a majority']?.decided).toBe(1);
+    expect(checkMessages(play(entry), { names: { strict: true } }).findings).toHaveLength(1);
+  });
+
+  test('that names the node which got the request, as writes did in the trial, is a violation', () => {
+    const addOrigin = (entry: object) => ({ ...entry, origin: 'n3' });
+    const spell: Spelling = (body) =>
+      Array.isArray(body.entries) ? { ...body, entries: body.entries.map(addOrigin) } : body;
+    expect(checkMessages(play({}), { spell }).findings).toHaveLength(1);
+  });
+});
+
+describe('an error code in place of a flag', () => {
+  const withCode =
+    (yes: unknown, no: unknown): Spelling =>
+    ({ success, voteGranted, ...body }) =>
+      'in_reply_to' in body ? { ...body, err: (success ?? voteGranted) ? yes : no } : body;
+  const refuse: Play = (script) => {
+    const request = { type: 'AppendEntries', term: 1, prevLogIndex: 2, prevLogTerm: 1 };
+    script.call(
+      1,
+      2,
+      { ...request, entries: [{ term: 1 }], leaderCommit: 2 },
+      { success: false },
+    )();
+    script.append(1, 2, 1, [3, 1], [], 3);
+  };
+  const inReplies = (success: string) => ({
+    types: { AppendEntriesReply: { success }, RequestVoteReply: { success } },
+  });
+
+  test.each([
+    ['OK', 'ErrMismatch', { success: 'err = OK' }],
+    [0, 3, { success: 'err = 0' }],
+    ['', 'stale', { success: 'not err' }],
+    [undefined, 3, inReplies('err = 0')],
+    [undefined, 'stale', inReplies('not err')],
+  ])('%j says yes, and %j no, with %j', (yes, no, names) => {
+    const program = { spell: withCode(yes, no), names };
+    expect(learn(program).obstacle).toBeNull();
+    for (const [invariant, , play] of MISTAKES) {
+      expect(checkMessages(play, program).findings[0]?.invariant).toBe(invariant);
+    }
+    expect(checkMessages(refuse, program).findings[0]?.invariant).toBe('committed on a majority');
+  });
+
+  test('is suggested', () => {
+    const { fix } = learn({ spell: withCode('OK', 'ErrMismatch') });
+    expect(fix).toBe('{ success: err = OK }');
   });
 });

@@ -1,10 +1,16 @@
 import type { NodeId } from '../../base/network.ts';
 import type { Probe } from '../../contract/situations.ts';
-import type { TraceRecord } from '../events.ts';
 import type { Dialect } from './dialect.ts';
-import type { NodeFinder, SentMessage } from './form.ts';
+import type { Roster, SentMessage } from './form.ts';
 import { GroupSource } from './group-source.ts';
-import { getEntries, isBulky, type MessageReader, type ReadMessage } from './message-fields.ts';
+import {
+  getEntries,
+  isBulky,
+  MessageReader,
+  type RaftNames,
+  type ReadMessage,
+} from './message-fields.ts';
+import type { Emit } from './seen-node.ts';
 
 /**
  * Infers Raft's events from the messages between the nodes of an unchanged program. It passes each
@@ -14,21 +20,18 @@ export class MessageSource {
   probe: Probe = () => {};
   readonly #dialect: Dialect;
   readonly #reader: MessageReader;
-  readonly #findNode: NodeFinder;
-  readonly #emit: (node: NodeId, record: TraceRecord) => void;
+  readonly #roster: Roster;
+  readonly #emit: Emit;
+  readonly #isStrict: boolean;
   readonly #groups = new Map<string | undefined, GroupSource>();
   readonly #incarnations = new Map<NodeId, number>();
   #hasLostTrack = false;
 
-  constructor(
-    dialect: Dialect,
-    reader: MessageReader,
-    findNode: NodeFinder,
-    emit: (node: NodeId, record: TraceRecord) => void,
-  ) {
+  constructor(dialect: Dialect, names: RaftNames, roster: Roster, emit: Emit) {
     this.#dialect = dialect;
-    this.#reader = reader;
-    this.#findNode = findNode;
+    this.#reader = new MessageReader(names);
+    this.#isStrict = names.strict === true;
+    this.#roster = roster;
     this.#emit = emit;
   }
 
@@ -41,7 +44,7 @@ export class MessageSource {
   /** @returns what to call each time the message arrives */
   sent(from: NodeId, to: NodeId, body: object): () => void {
     const arrivals = this.#reader.read(body).flatMap((read) => {
-      const message = { from, to, ...read };
+      const message = { from, to, roster: this.#roster, ...read };
       const own = this.#getGroup(message.group);
       this.#keepTrack(message);
       // A bare reply need not name its group.
@@ -58,8 +61,8 @@ export class MessageSource {
     if (this.#hasLostTrack) return;
     const { from, kind } = message;
     const isOpaque = message.terms.length === 0 && this.#mayBeRequest(message);
-    if (!isOpaque && !getEntries(message).some((entry) => this.#namesVoters(entry, message)))
-      return;
+    const entries = this.#isStrict ? [] : getEntries(message);
+    if (!isOpaque && !entries.some((entry) => this.#namesVoters(entry, message))) return;
     this.#hasLostTrack = true;
     const incarnation = this.#incarnations.get(from) ?? 0;
     const why = isOpaque ? { about: kind } : {};
@@ -80,8 +83,13 @@ export class MessageSource {
   /** Whether a leader's own entry names another node, but does not just list all of them. */
   #namesVoters(entry: unknown, { from, terms: [term] }: SentMessage): boolean {
     if ((this.#reader.readTerm(entry) ?? term) !== term) return false;
-    const named = this.#reader.listWords(entry).flatMap((word) => this.#findNode(word) ?? []);
-    const isAll = named.length === this.#incarnations.size && new Set(named).size === named.length;
+    const { findNode, nodeCount } = this.#roster;
+    const named = this.#reader
+      .listNamedNodes(entry)
+      .flatMap(({ path, name }) =>
+        this.#dialect.origins.includes(path) ? [] : (findNode(name) ?? []),
+      );
+    const isAll = named.length === nodeCount && new Set(named).size === nodeCount;
     return !isAll && named.some((node) => node !== from);
   }
 

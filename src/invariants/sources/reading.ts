@@ -7,7 +7,7 @@ import {
   learnDialect,
   type Sample,
 } from './dialect.ts';
-import type { NodeFinder, SentMessage } from './form.ts';
+import type { Roster, SentMessage } from './form.ts';
 import {
   FIELDS,
   type Field,
@@ -15,6 +15,7 @@ import {
   getLastIndex,
   getNumber,
   hasField,
+  isFlag,
   MessageReader,
   type RaftNames,
 } from './message-fields.ts';
@@ -23,7 +24,7 @@ import {
 export interface RawSample {
   readonly messages: readonly (Pick<SentMessage, 'from' | 'to'> & { readonly body: object })[];
   readonly calmLength: number;
-  readonly findNode: NodeFinder;
+  readonly roster: Roster;
 }
 
 /** How the messages of a program are read. */
@@ -37,6 +38,7 @@ export interface Reading {
 }
 
 const RAFT_WORD = /vote|append.?entr|prev.?log|(^|[\s._])term$/i;
+const CODE_NAME = /err|code|status|result|outcome|success|granted|^ok$/i;
 /** More missing fields have too many combinations of names to try. */
 const MAX_GUESSED_FIELDS = 2;
 const MAX_SPARE_NAMES = 12;
@@ -52,7 +54,7 @@ export function learnReading(raw: RawSample, names: RaftNames): Reading {
   const dialect = learnDialect(sample);
   const words = sample.messages.flatMap(({ kind, values }) => [kind, ...values.keys()]);
   const isLikeRaft = dialect !== null || words.some((word) => RAFT_WORD.test(word));
-  if (countRules(dialect) === MESSAGE_RULES || !isLikeRaft) {
+  if (countRules(dialect) === MESSAGE_RULES.length || !isLikeRaft) {
     return { dialect, obstacle: null, fix: null };
   }
   const missing = FIELDS.filter(
@@ -79,13 +81,10 @@ export function countRules(dialect: Dialect | null): number {
 }
 
 /** With several groups, only the one with the most entries is read. */
-export function readSample(
-  { messages, calmLength, findNode }: RawSample,
-  names: RaftNames,
-): Sample {
+export function readSample({ messages, calmLength, roster }: RawSample, names: RaftNames): Sample {
   const reader = new MessageReader(names);
   const read = messages.map(({ from, to, body }) =>
-    reader.read(body).map((message) => ({ ...message, from, to })),
+    reader.read(body).map((message) => ({ ...message, from, to, roster })),
   );
   const { group } =
     read
@@ -95,7 +94,7 @@ export function readSample(
   const own = read.map((parts) =>
     parts.filter((one) => group === undefined || one.group === group),
   );
-  return { messages: own.flat(), calmLength: own.slice(0, calmLength).flat().length, findNode };
+  return { messages: own.flat(), calmLength: own.slice(0, calmLength).flat().length, reader };
 }
 
 function explainLimit(dialect: Dialect | null): string {
@@ -137,7 +136,7 @@ function findGroups(sample: Sample): { readonly path: string | null } | null {
       !fieldPaths.includes(one) &&
       classes.every((members) => members.length > 1 && count(members) === 1) &&
       new Set(votes.map(get)).size > 1 &&
-      !last.every((message) => sample.findNode(String(get(message))) === message.from)
+      !last.every((message) => message.roster.findNode(String(get(message))) === message.from)
     );
   });
   if (path !== undefined) return { path: path.split('.').slice(-2).join('.') };
@@ -157,18 +156,29 @@ function guessNames(
 ): RaftNames {
   const { messages } = readSample(raw, names);
   const known = new Set(messages.flatMap(({ paths }) => Object.values(paths)));
-  const spare = [...new Set(messages.flatMap(({ values }) => [...values.keys()]))]
-    .filter((path) => !known.has(path))
-    .map((path) => path.split('.').at(-1) ?? path);
+  const paths = [...new Set(messages.flatMap(({ values }) => [...values.keys()]))].filter(
+    (path) => !known.has(path),
+  );
+  const getName = (path: string) => path.split('.').at(-1) ?? path;
+  // Nothing is refused in a calm cluster, so the first value of a code means yes.
+  const codes = paths
+    .filter((path) => CODE_NAME.test(getName(path)))
+    .map(
+      (path) =>
+        `${getName(path)} = ${messages.find(({ values }) => values.has(path))?.values.get(path)}`,
+    );
+  const spare = paths.map(getName).slice(0, MAX_SPARE_NAMES);
+  const listNames = (field: Field) => (isFlag(field) ? [...spare, ...codes] : spare);
   const placeholders = Object.fromEntries(missing.map((field) => [field, 'ITS_NAME']));
   if (missing.length > MAX_GUESSED_FIELDS) return placeholders;
-  const guesses = missing.reduce<RaftNames[]>(
-    (all, field) =>
-      all.flatMap((some) =>
-        spare.slice(0, MAX_SPARE_NAMES).map((name) => ({ ...some, [field]: name })),
-      ),
-    [{}],
-  );
+  // Fewer names come first, and the first of the best guesses wins.
+  let guesses: readonly RaftNames[] = [{}];
+  for (const field of missing.toReversed()) {
+    const more = guesses.flatMap((some) =>
+      listNames(field).map((name) => ({ [field]: name, ...some })),
+    );
+    guesses = guesses.concat(more);
+  }
   const counts = guesses.map((guess) =>
     countRules(learnDialect(readSample(raw, { ...names, ...guess }))),
   );

@@ -1,17 +1,24 @@
 import type { LogEnd } from '../events.ts';
-import { isBulky, type ReadMessage, simplifyName } from './message-fields.ts';
+import { isBulky, mayHoldMore, type ReadMessage, simplifyName } from './message-fields.ts';
 
 const SNAPSHOT = /snap|lastinclude/;
 const REPLY_KIND = /(reply|res|resp|response|result|ack|ok|status)\b/;
 const LABEL = /(?:lastincluded?|snap(?:shot)?(?:meta(?:data)?|last))(index|idx|term)$/;
+const TAIL = /entr|log|tail|suffix/;
+
+/** As much of a snapshot's last entry as its message names. */
+export interface Snapshot extends Partial<LogEnd> {
+  /** Whether the message has other data, which may be the entries after the snapshot. */
+  readonly hasTail: boolean;
+}
 
 /**
  * Recognises InstallSnapshot (Figure 13) by its names, because a trial is too short to show one.
  *
  * @param message of a leader
- * @returns as much of the snapshot's last entry as the message names; null if it is no snapshot
+ * @returns null if it is no snapshot
  */
-export function readSnapshot(message: ReadMessage): Partial<LogEnd> | null {
+export function readSnapshot(message: ReadMessage): Snapshot | null {
   const kind = simplifyName(message.kind);
   const values = [...message.values].map(([path, value]) => ({ name: simplifyName(path), value }));
   const isReply =
@@ -23,6 +30,13 @@ export function readSnapshot(message: ReadMessage): Partial<LogEnd> | null {
     return part && typeof value === 'number' ? [[part === 'term' ? part : 'index', value]] : [];
   });
   const label = Object.fromEntries(labels);
+  const hasTail = values.some(({ name, value }) => typeof value === 'string' && TAIL.test(name));
   // With two indexes or two terms, it is unknown which belong together.
-  return Object.keys(label).length === labels.length ? label : {};
+  return Object.keys(label).length === labels.length ? { ...label, hasTail } : { hasTail };
+}
+
+/** Whether its type says that a message answers a snapshot, and it has no room for more. */
+export function isSnapshotReply(message: ReadMessage): boolean {
+  const kind = simplifyName(message.kind);
+  return SNAPSHOT.test(kind) && REPLY_KIND.test(kind) && !mayHoldMore(message);
 }

@@ -27,6 +27,7 @@ export function textOf(line: TraceLine, isNeeded: boolean, names: NodeNames): st
         : null;
     case 'unclear':
       return isNeeded ? `sends an unclear message in term ${line.term}` : null;
+    case 'unread':
     case 'gap':
     case 'lostTrack':
       return null;

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../base/network.ts';
 import { checkObserved, type StoreTraceCheck } from '../check-traces.ts';
 import type { TraceLine } from '../events.ts';
-import type { NodeFinder } from '../sources/form.ts';
-import { MessageReader, type RaftNames } from '../sources/message-fields.ts';
+import type { Roster } from '../sources/form.ts';
+import type { RaftNames } from '../sources/message-fields.ts';
 import { MessageSource } from '../sources/message-source.ts';
 import { learnReading, type RawSample, type Reading } from '../sources/reading.ts';
 
@@ -11,7 +11,7 @@ type End = readonly [index: number, term: number];
 type Send = (from: NodeId, to: NodeId, body: Body) => void;
 
 /** Rewrites a message with the names of Figure 2 and Maelstrom's ids into another form. */
-export type Spelling = (body: Body) => Body;
+export type Spelling = (body: Body, from?: NodeId, to?: NodeId) => Body;
 
 /** Writes the messages of three nodes as a test says, whether Raft allows them or not. */
 export class Script {
@@ -75,25 +75,36 @@ export class Script {
 export interface Program {
   readonly spell?: Spelling;
   readonly names?: RaftNames;
+  /** Of the run. The trial has three. */
+  readonly nodeCount?: number;
+  /** Is called after the trial. */
+  readonly beforeRun?: () => void;
   /** Messages before each election. */
   readonly prelude?: (script: Script, candidate: NodeId, term: number, end: End) => void;
 }
 
 /** The nodes are n1, n2, and so on. */
-export const findNode: NodeFinder = (name) =>
-  Number(/^n([1-5])$/.exec(String(name))?.[1]) || undefined;
+export function makeRoster(nodeCount = 3): Roster {
+  const findNode = (name: string | number) => Number(/^n(\d)$/.exec(String(name))?.[1]);
+  return {
+    nodeCount,
+    findNode: (name) => (findNode(name) <= nodeCount ? findNode(name) : undefined),
+  };
+}
 
 /** Learns a program from two terms. */
 export function learn({ spell = (body) => body, names = {}, prelude }: Program = {}): Reading {
   const messages: RawSample['messages'][number][] = [];
-  const script = new Script((from, to, body) => messages.push({ from, to, body: spell(body) }));
+  const script = new Script((from, to, body) =>
+    messages.push({ from, to, body: spell(body, from, to) }),
+  );
   prelude?.(script, 1, 1, [0, 0]);
   script.begin();
   const calmLength = messages.length;
   prelude?.(script, 2, 2, [2, 1]);
   for (const to of [1, 3]) script.askVote(2, to, 2, [2, 1])();
   for (const to of [1, 3]) script.append(2, to, 2, [2, 1], [2], 2)();
-  return learnReading({ messages, calmLength, findNode }, names);
+  return learnReading({ messages, calmLength, roster: makeRoster() }, names);
 }
 
 /** Checks the messages that `play` adds after those of `Script.begin`. All arrive at once. */
@@ -101,21 +112,22 @@ export function checkMessages(
   play: (script: Script, restart: (node: NodeId, hasLostPower?: boolean) => void) => void,
   program: Program = {},
 ): StoreTraceCheck & { readonly lines: readonly TraceLine[] } {
-  const { spell = (body) => body, names = {} } = program;
+  const { spell = (body) => body, names = {}, nodeCount = 3 } = program;
   const { dialect } = learn(program);
   if (dialect === null) throw new Error('the program was not recognised');
+  program.beforeRun?.();
   const lines: TraceLine[] = [];
-  const source = new MessageSource(dialect, new MessageReader(names), findNode, (node, record) => {
+  const source = new MessageSource(dialect, names, makeRoster(nodeCount), (node, record) => {
     lines.push({ time: lines.length, node, ...record });
   });
-  const nodes = [1, 2, 3];
+  const nodes = Array.from({ length: nodeCount }, (_, i) => i + 1);
   for (const node of nodes) source.started(node);
-  const script = new Script((from, to, body) => source.sent(from, to, spell(body))());
+  const script = new Script((from, to, body) => source.sent(from, to, spell(body, from, to))());
   script.begin();
   play(script, (node, hasLostPower) => source.started(node, hasLostPower));
   const check = checkObserved(lines, {
     nodes,
-    nodeNames: ['a', 'b', 'c'],
+    nodeNames: ['a', 'b', 'c', 'd', 'e'],
     hasTrueTime: true,
     isComplete: true,
   });

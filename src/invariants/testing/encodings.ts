@@ -7,7 +7,9 @@ const mapNames = (body: Body, change: (name: string) => string): Body =>
   Object.fromEntries(Object.entries(body).map(([name, value]) => [change(name), value]));
 
 /** Ways to write a message that keep its meaning. Each applies to the result of those before it. */
-const ENCODINGS: Readonly<Record<string, (body: Body, random: Random) => Body>> = {
+const ENCODINGS: Readonly<Record<string, (body: Body, random: Random, from?: number) => Body>> = {
+  'the name of the sender': (body, _, from) => ({ ...body, senderId: `n${from}` }),
+  'term 0 in a yes': (body) => (body.success || body.voteGranted ? { ...body, term: 0 } : body),
   'no ids': ({ msg_id, in_reply_to, ...body }) => body,
   'the next index': ({ matchIndex, ...body }) =>
     matchIndex === undefined ? body : { ...body, wanted: Number(matchIndex) + 1 },
@@ -49,7 +51,7 @@ export interface Encoding {
   readonly title: string;
   readonly spell: Spelling;
   /** Makes one body of messages that leave together. */
-  readonly pack: (bodies: readonly Body[]) => Body;
+  readonly pack: (bodies: readonly Body[], from: number) => Body;
 }
 
 /** Draws up to three encodings. Each is used always, often or rarely. */
@@ -60,9 +62,9 @@ export function drawEncoding(random: Random): Encoding {
     .filter(([name]) => drawn.includes(name))
     .map(([name, encode]) => ({ name, encode, percent: random.pick([100, 100, 30, 3]) }));
   const [batchName, batch] = random.pick(Object.entries(BATCHES));
-  const spell: Spelling = (body) =>
+  const spell: Spelling = (body, from) =>
     used.reduce(
-      (one, { encode, percent }) => (random.chance(percent) ? encode(one, random) : one),
+      (one, { encode, percent }) => (random.chance(percent) ? encode(one, random, from) : one),
       body,
     );
   return {
@@ -71,7 +73,9 @@ export function drawEncoding(random: Random): Encoding {
       `batches as ${batchName}`,
     ].join(', '),
     spell,
-    pack: ([first = {}, ...others]) =>
-      others.length === 0 ? spell(first) : batch([first, ...others].map(spell)),
+    pack: (bodies, from) => {
+      const parts = bodies.map((body) => spell(body, from));
+      return parts.length === 1 ? (parts[0] ?? {}) : batch(parts);
+    },
   };
 }

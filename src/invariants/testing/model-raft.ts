@@ -35,6 +35,21 @@ const HABITS = [
 /** Ways in which correct Rafts differ. */
 type Habit = (typeof HABITS)[number];
 
+/** Mistakes that people make in a Raft. */
+export const MISTAKES = [
+  'forgets its vote',
+  'votes twice',
+  'compares only the lengths of logs',
+  'needs one vote too few',
+  'obeys an old leader',
+  'does not compare the previous entry',
+  'cuts its log after every request',
+  'loses its last entry in a crash',
+  'needs one copy too few',
+  'commits entries of old terms',
+] as const;
+export type Mistake = (typeof MISTAKES)[number];
+
 /** What a node of the model keeps on its disk. */
 interface Saved {
   readonly term: number;
@@ -43,7 +58,7 @@ interface Saved {
   readonly log: readonly number[];
 }
 
-/** A correct Raft without timers: the caller decides what happens next. */
+/** A Raft without timers: the caller decides what happens next. */
 class ModelNode {
   readonly id: NodeId;
   state: Saved = { term: 0, votedFor: null, log: [0] };
@@ -70,6 +85,10 @@ class ModelNode {
       inbox: [],
       outbox: [],
     });
+    const { log } = this.state;
+    if (this.#has('forgets its vote')) this.state = { ...this.state, votedFor: null };
+    if (this.#has('loses its last entry in a crash') && log.length > 1)
+      this.state = { ...this.state, log: log.slice(0, -1) };
     this.#lastId = 0;
     this.#cluster.watch.started(this.id);
     this.sync();
@@ -97,8 +116,11 @@ class ModelNode {
     for (const { id } of this.#cluster.nodes.filter((node) => node !== this)) {
       this.#call(id, { type: 'RequestVote', term, lastLogIndex, lastLogTerm }, (voter) => {
         const { votedFor, log: own } = voter.state;
-        const isFree = votedFor === null || votedFor === this.id;
-        const isUpToDate = (lastLogTerm - (own.at(-1) ?? 0) || log.length - own.length) >= 0;
+        const isFree = votedFor === null || votedFor === this.id || this.#has('votes twice');
+        const lead = this.#has('compares only the lengths of logs')
+          ? 0
+          : lastLogTerm - (own.at(-1) ?? 0);
+        const isUpToDate = (lead || log.length - own.length) >= 0;
         const voteGranted = voter.state.term === term && isFree && isUpToDate;
         if (voteGranted) voter.state = { ...voter.state, votedFor: this.id };
         return [{ voteGranted }, () => voteGranted && this.#count(id)];
@@ -145,7 +167,7 @@ class ModelNode {
   }
 
   #follow(leader: NodeId, term: number): boolean {
-    if (term < this.state.term) return false;
+    if (term < this.state.term && !this.#has('obeys an old leader')) return false;
     this.role = 'follower';
     if (this.#has('records the leader as its vote'))
       this.state = { ...this.state, votedFor: leader };
@@ -155,17 +177,22 @@ class ModelNode {
   /** @param next the leader's log, up to the last entry of the request */
   #append(next: readonly number[], prev: number): boolean {
     const { log } = this.state;
-    if (log[prev] !== next[prev]) {
+    const isTrusted = this.#has('does not compare the previous entry') && prev < log.length;
+    if (log[prev] !== next[prev] && !isTrusted) {
       if (this.#has('cuts its log at a mismatch'))
         this.state = { ...this.state, log: log.slice(0, prev) };
       return false;
     }
-    if (next.some((term, index) => log[index] !== term)) this.state = { ...this.state, log: next };
+    const isNew = next.some((term, index) => index > prev && log[index] !== term);
+    if (isNew || this.#has('cuts its log after every request'))
+      this.state = { ...this.state, log: [...log.slice(0, prev + 1), ...next.slice(prev + 1)] };
     return true;
   }
 
   #count(voter: NodeId): void {
-    if (this.role !== 'candidate' || !this.#cluster.isMajority(this.#votes.add(voter).size)) return;
+    const extra = Number(this.#has('needs one vote too few'));
+    if (this.role !== 'candidate' || !this.#cluster.isMajority(this.#votes.add(voter).size + extra))
+      return;
     this.role = 'leader';
     this.#match = new Map();
     this.sync();
@@ -179,9 +206,11 @@ class ModelNode {
       (one) => one >= index,
     );
     const isOnAll = copies.length === this.#cluster.nodes.length;
-    const isOwn = this.state.log[index] === this.state.term;
+    const isOwn =
+      this.state.log[index] === this.state.term || this.#has('commits entries of old terms');
     const isSafe = isOwn || (isOnAll && this.#has('commits what all nodes have'));
-    if (isSafe && this.#cluster.isMajority(copies.length)) this.#commit(index);
+    const extra = Number(this.#has('needs one copy too few'));
+    if (isSafe && this.#cluster.isMajority(copies.length + extra)) this.#commit(index);
   }
 
   #commit(index: number): void {
@@ -216,26 +245,27 @@ class ModelNode {
     this.sync();
   }
 
-  #has(habit: Habit): boolean {
+  #has(habit: Habit | Mistake): boolean {
     return this.#cluster.habits.includes(habit);
   }
 }
 
-/** A correct Raft with random habits, on a network that loses, repeats and reorders messages. */
+/** A Raft with random habits, on a network that loses, repeats and reorders messages. */
 export class ModelCluster {
   readonly nodes: readonly ModelNode[];
-  readonly habits: readonly Habit[];
+  readonly habits: readonly (Habit | Mistake)[];
   readonly watch: ModelWatch;
   readonly #random: Random;
   /** How many of 1000 steps are crashes. Elections are three times as frequent. */
   readonly #turmoil: number;
   readonly #network: (() => void)[] = [];
 
-  constructor(count: number, random: Random, watch: ModelWatch) {
+  /** @param mistake without one, the Raft is correct */
+  constructor(count: number, random: Random, watch: ModelWatch, mistake?: Mistake) {
     this.watch = watch;
     this.#random = random;
     this.#turmoil = random.pick([1, 2, 2, 3, 5]);
-    this.habits = HABITS.filter(() => random.chance(50));
+    this.habits = [...HABITS.filter(() => random.chance(50)), ...(mistake ? [mistake] : [])];
     this.nodes = Array.from({ length: count }, (_, i) => new ModelNode(i + 1, this));
     for (const node of this.nodes) node.restart();
   }

@@ -1,4 +1,5 @@
 import type { Consistency } from '../../../checker/transactions/consistency.ts';
+import type { RuleName } from '../../contract/rule-cases.ts';
 import type { SituationCounts } from '../../contract/situations.ts';
 import type { Settings } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
@@ -45,6 +46,8 @@ export interface RequiredEvidence {
   readonly faults: Readonly<Partial<Record<FaultKind, number>>>;
   /** How many runs reached each situation. */
   readonly situations?: SituationCounts;
+  /** In how many cases each rule of Raft was decided. */
+  readonly rules?: { readonly [R in RuleName]?: number };
 }
 
 /** For claims that name none, and for stores without claims. Each store supports these faults. */

@@ -13,7 +13,8 @@ import { suggest } from '../../base/suggest.ts';
 import { asWritten } from '../../base/yaml/as-written.ts';
 import { parseWithSchema } from '../../base/yaml/parse-with-schema.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
-import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
+import { RULE_NAMES } from '../../contract/rule-cases.ts';
+import { SITUATION_NAMES } from '../../contract/situations.ts';
 import type { System } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { parseKinds } from '../../nemesis/kinds.ts';
@@ -48,6 +49,7 @@ const EXPECTED = {
   time: 'a duration, such as 10m',
   counts: 'a number for each kind of fault, such as { partition: 5 }',
   situations: 'a number of runs for each situation, such as { split-vote: 5 }',
+  rules: 'a number of cases for each rule of Raft, such as { election safety: 100 }',
 } as const;
 
 /**
@@ -212,13 +214,9 @@ function evidenceOf(
   { evidence = {}, scenario }: ClaimEntry,
   possible: readonly FaultKind[],
 ): RequiredEvidence {
-  const { operations, time, faults, situations } = evidence;
-  const unknown = Object.keys(situations ?? {}).find((name) => !Object.hasOwn(SITUATIONS, name));
-  if (unknown !== undefined) {
-    throw new UsageError(
-      `there is no situation '${unknown}'.${suggest(unknown, SITUATION_NAMES)} Choose from ${SITUATION_NAMES.join(', ')}.`,
-    );
-  }
+  const { operations, time, faults, situations, rules } = evidence;
+  requireKnown('situation', situations, SITUATION_NAMES);
+  requireKnown('rule', rules, RULE_NAMES);
   const kinds = faults === undefined ? [] : parseKinds(Object.keys(faults).join() || 'none');
   const impossible = kinds.find((kind) => !possible.includes(kind));
   if (impossible !== undefined && scenario === undefined) {
@@ -233,7 +231,16 @@ function evidenceOf(
     timeMs: time === undefined ? DEFAULT_EVIDENCE.timeMs : parseDurationMs(time, 'time'),
     faults: faults ?? Object.fromEntries(byDefault),
     ...(situations && { situations }),
+    ...(rules && { rules }),
   };
+}
+
+function requireKnown(noun: string, counts: object | undefined, names: readonly string[]): void {
+  const unknown = Object.keys(counts ?? {}).find((name) => !names.includes(name));
+  if (unknown === undefined) return;
+  throw new UsageError(
+    `there is no ${noun} '${unknown}'.${suggest(unknown, names)} Choose from ${names.join(', ')}.`,
+  );
 }
 
 const count = (error: string): z.ZodInt => z.int(error).min(0, error);
@@ -243,6 +250,7 @@ const evidence = z.strictObject(
     time: z.string(EXPECTED.time).optional(),
     faults: z.record(z.string(), count(EXPECTED.counts), EXPECTED.counts).optional(),
     situations: z.record(z.string(), count(EXPECTED.situations), EXPECTED.situations).optional(),
+    rules: z.record(z.string(), count(EXPECTED.rules), EXPECTED.rules).optional(),
   },
   EXPECTED.evidence,
 );

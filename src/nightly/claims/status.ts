@@ -1,3 +1,4 @@
+import { RULE_NAMES } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
 import type { StoredNight } from '../night-folder.ts';
 import type { Tally } from '../records.ts';
@@ -66,7 +67,7 @@ export function tallyIn(tallies: readonly Tally[], claim: Claim): Tally | undefi
 /** Each part of the evidence, with how much of it there is. */
 function partsOf(
   { expect, evidence }: Claim,
-  { operations, timeMs, faults, situations }: Tally,
+  { operations, timeMs, faults, situations, rules, runs }: Tally,
 ): readonly [Part, ...Part[]] {
   if (expect === 'violation') return [{ progress: 0, text: 'no violation was found yet' }];
   const minutes = (ms: number) => Math.floor(ms / 60_000);
@@ -83,6 +84,11 @@ function partsOf(
       const isUnseen = situations !== undefined && situations[name] === undefined;
       const noun = `runs with ${name}${isUnseen ? ' (which their records cannot show)' : ''}`;
       return part(situations?.[name] ?? 0, evidence.situations?.[name] ?? 0, noun);
+    }),
+    ...RULE_NAMES.map((rule) => {
+      const isUnseen = runs.valid > 0 && rules?.[rule] === undefined;
+      const noun = `decided cases of '${rule}'${isUnseen ? ' (which the records cannot show)' : ''}`;
+      return part(rules?.[rule]?.decided ?? 0, evidence.rules?.[rule] ?? 0, noun);
     }),
   ];
 }

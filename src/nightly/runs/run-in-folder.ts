@@ -1,6 +1,7 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { isStrayError } from '../../base/stray-error.ts';
+import { addCases } from '../../contract/rule-cases.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { countSituations } from '../../contract/situations.ts';
 import type { System } from '../../contract/system.ts';
@@ -82,6 +83,7 @@ export function summarizeRun(file: VerdictFile, durationMs: number, run: string 
     timeMs: durationMs,
     faults: Object.fromEntries(faults),
     situations: countSituations([file.situations]),
+    ...(file.invariants?.cases && { rules: addCases(Object.values(file.invariants.cases)) }),
   };
 }
 

@@ -1,8 +1,10 @@
 import { SITUATION_NAMES } from '../../contract/situations.ts';
+import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import { count, countNoun, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { details, type Row, table } from '../sections/parts.ts';
 import { situationsTable } from '../sections/reached.ts';
+import { rulesTable } from '../sections/rules.ts';
 import { badge } from '../sections/verdict.ts';
 import type { ClaimRow } from './night-page-data.ts';
 import { describeOtherRuns, promiseIn } from './tally.ts';
@@ -32,7 +34,13 @@ export function claimsTable(claims: readonly ClaimRow[]): Html {
         situationsTable('What the valid runs have reached', situations),
       ),
   );
-  return [evidence, ...reached];
+  const checked = claims.map(
+    ({ name, rules, isViolationExpected }) =>
+      rules !== undefined &&
+      !isViolationExpected &&
+      details(`Rules of Raft: ${name}`, rulesTable('Their cases in the valid runs', rules)),
+  );
+  return [evidence, ...reached, ...checked];
 }
 
 function row(claim: ClaimRow): Row {
@@ -81,12 +89,16 @@ function notesOf(claim: ClaimRow): readonly string[] {
   const isChanged = before !== null && before !== state && !isViolationExpected;
   const others = describeOtherRuns(claim);
   const never = SITUATION_NAMES.filter((name) => claim.situations?.[name] === 0);
+  const { rules = {} } = isViolationExpected ? {} : claim;
+  const idle = listRulesWithoutCase(rules);
   return [
     ...(isChanged ? [`Previous night: ${before}.`] : []),
     ...(state === 'not shown'
       ? [runs === 0 ? 'Not tested yet.' : `So far ${missing}, in ${countNoun(runs, 'run')}.`]
       : []),
     ...(never.length === 0 || isViolationExpected ? [] : [`Never reached: ${never.join(', ')}.`]),
+    ...(idle.length === 0 ? [] : [`Rules without a case: ${idle.join(', ')}.`]),
+    ...describeBlindness(rules).map((phrase) => `Blind: ${phrase}.`),
     ...(others === '' ? [] : [`Runs that do not count: ${others}.`]),
     ...(isViolationExpected
       ? [

@@ -1,4 +1,5 @@
 import type { Consistency } from '../../../checker/index.ts';
+import type { CasesByRule } from '../../contract/rule-cases.ts';
 import type { SituationCounts } from '../../contract/situations.ts';
 import type { RecoveryProblem } from '../../run/findings/finding.ts';
 import type { Verdict } from '../../run/records/results.ts';
@@ -36,6 +37,8 @@ export interface ClaimRow {
   readonly faults: Readonly<Record<string, number>>;
   /** Of its valid runs. Missing in nights of older versions. */
   readonly situations?: SituationCounts | undefined;
+  /** The same, and only if they have events of Raft. */
+  readonly rules?: CasesByRule | undefined;
   /** A run that shows it, relative to the page; null if none was kept. */
   readonly href: string | null;
 }

@@ -143,13 +143,6 @@ function nodeFacts({ config }: RunFile, verdict: VerdictFile): Fact[] {
           ] as const,
         ]
       : []),
-    ...Object.entries(verdict.invariants?.rules ?? {}).map(
-      ([source, rules]): Fact => [
-        `Rules of Raft that were checked in the ${source}`,
-        rules.join(', ') || 'none',
-      ],
-    ),
-    ...(verdict.invariants?.limits ?? []).map((limit): Fact => ['Not checked in full', limit]),
   ];
 }
 

@@ -8,6 +8,7 @@ interface Sections {
   readonly violation: boolean;
   readonly invariants: boolean;
   readonly situations: boolean;
+  readonly rules: boolean;
   readonly charts: boolean;
 }
 
@@ -18,6 +19,7 @@ export function masthead(run: RunFile, has: Sections): Html {
     ...(has.invariants ? ([['invariants', 'Node traces']] as [string, string][]) : []),
     ['timeline', 'Timeline'],
     ...(has.situations ? ([['situations', 'Situations']] as [string, string][]) : []),
+    ...(has.rules ? ([['rules', 'Rules']] as [string, string][]) : []),
     ['faults', 'Faults'],
     ...(has.charts ? ([['charts', 'Charts']] as [string, string][]) : []),
     ['check', 'Check'],

@@ -1,5 +1,6 @@
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import { NS_PER_S } from '../../base/time.ts';
+import type { RuleDoubt } from '../../contract/trace-check.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import type { Promised } from './promise.ts';
 
@@ -89,6 +90,7 @@ type DoubtFinding =
       readonly detail: string;
     }
   | DisprovedFault
+  | ({ readonly kind: 'rule in doubt' } & RuleDoubt)
   | {
       readonly kind: 'standstill';
       /** The fault after which the store stood still for the longest time. */
@@ -238,6 +240,8 @@ function nameFailure(finding: Finding): string {
       return 'not all keys were read through every node';
     case 'fault disproved':
       return 'operations succeeded across a cut';
+    case 'rule in doubt':
+      return `'${finding.invariant}' seemed broken`;
     case 'standstill':
       return 'the store stood still without its leader';
     case 'fault not injected':

@@ -3,6 +3,7 @@ import { advise, describeRestarts, type NodeFacts } from '../../base/diagnosis.t
 import { formatSeconds, NS_PER_S } from '../../base/time.ts';
 import { FAILED_RESTART, type Finding, isInvariant, OUTAGE, UNCAUGHT } from './finding.ts';
 import { describePromise } from './promise.ts';
+import { describeDoubt } from './rule-wording.ts';
 
 const BUG = 'this is a bug in splitbrain';
 
@@ -102,6 +103,8 @@ export function describeFinding(finding: Finding): string {
         'let each client use only its own connections, to the addresses that it gets (see docs/drivers.md)'
       );
     }
+    case 'rule in doubt':
+      return describeDoubt(finding);
     case 'standstill': {
       const { id, what, lastedNs, canSetElectionTimeout } = finding;
       const fix = canSetElectionTimeout

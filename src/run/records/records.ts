@@ -35,8 +35,8 @@ export interface RunRecords {
  */
 export type RunObservation =
   /**
-   * The cluster is up. `traceNs` is this moment on the clock of the nodes' traces. Runs of older
-   * versions lack `testsReading`: there, a rule counts even if it breaks before any fault.
+   * The cluster is up. `traceNs` is this moment on the clock of the nodes' traces. Without
+   * `testsReading`, a rule counts even if it breaks before any fault.
    */
   | { readonly type: 'start'; readonly traceNs: number; readonly testsReading?: true }
   | ({ readonly type: 'leader' } & LeaderRecord)

@@ -108,6 +108,7 @@ const ERROR_CHECKS: readonly RunCheck[] = [
 ];
 /** For a run that was completed. */
 const DOUBT_CHECKS: readonly RunCheck[] = [
+  findDoubtfulRule,
   findBypass,
   findDisprovedFaults,
   findStandstill,
@@ -264,6 +265,10 @@ function compareChecks({ check, stream }: RunFacts): Finding[] {
 function findCause({ disturbedNodes: nodes = [], timeouts }: RunFacts): Finding[] {
   if (nodes.length > 0) return [{ kind: 'disturbed nodes', nodes }];
   return timeouts ? [timeouts] : [];
+}
+
+function findDoubtfulRule({ invariants }: RunFacts): Finding[] {
+  return invariants?.doubt ? [{ kind: 'rule in doubt', ...invariants.doubt }] : [];
 }
 
 function findBypass({ bypass }: RunFacts): Finding[] {

@@ -45,7 +45,7 @@ export class RuleWatch {
         hasTrueTime: true,
         isComplete: true,
         damage: damage && { ...damage, atNs: damage.atNs + start.traceNs },
-        calmUntilNs: start.traceNs + findCalmEndNs(faults),
+        ...(start.testsReading && { calmUntilNs: start.traceNs + findCalmEndNs(faults) }),
       })?.findings ?? [];
     if (broken === undefined || brokenAtNs(broken) - start.traceNs > nowNs - SETTLING_NS) return;
     this.#nextNs = Number.POSITIVE_INFINITY;

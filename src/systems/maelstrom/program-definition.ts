@@ -51,7 +51,7 @@ const EXPECTED = {
   workload: 'what the nodes do, if they are no key-value store, such as broadcast',
   latency: 'the delay of each message between nodes, such as 100ms',
   quorum: 'majority if any majority of the nodes must serve, or other',
-  raft: `off, or the program's names for some of ${FIELDS.join(', ')}, also under a type of message, or group or ignore`,
+  raft: `off, or the program's names for some of ${FIELDS.join(', ')}, also under a type of message, or group, ignore or strict: true`,
 } as const;
 
 const isNodeCount = (text: string): boolean => {
@@ -66,15 +66,22 @@ const raftNames = z
   .object({
     ...fieldNames,
     group: raftText.optional(),
+    strict: textField(EXPECTED.raft, (text) => /^(true|false)$/i.test(text)).optional(),
     ignore: z.union([raftText, z.array(raftText)], EXPECTED.raft).optional(),
   })
   .catchall(z.partialRecord(z.enum(FIELDS), raftText, EXPECTED.raft));
 
 /** Every key that is no field is a type of message. */
-function toRaftNames({ group, ignore = [], ...rest }: z.infer<typeof raftNames>): RaftNames {
+function toRaftNames({
+  group,
+  strict,
+  ignore = [],
+  ...rest
+}: z.infer<typeof raftNames>): RaftNames {
   const pick = (type: string) => Object.entries(rest).filter(([, value]) => typeof value === type);
   const types = Object.fromEntries(pick('object')) as NonNullable<RaftNames['types']>;
-  return { ...Object.fromEntries(pick('string')), group, ignore: [ignore].flat(), types };
+  const settings = { group, ignore: [ignore].flat(), strict: strict?.toLowerCase() === 'true' };
+  return { ...Object.fromEntries(pick('string')), ...settings, types };
 }
 
 const KEYS = {

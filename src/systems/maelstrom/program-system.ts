@@ -7,7 +7,7 @@ import { NS_PER_MS } from '../../base/time.ts';
 import type { Ability, ClusterConfig, Evidence, Latency, System } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
 import { readObservedEvents } from '../../invariants/observed-events.ts';
-import type { NodeFinder } from '../../invariants/sources/form.ts';
+import type { Roster } from '../../invariants/sources/form.ts';
 import { toEnvironment } from '../../runtimes/containers/project/environment.ts';
 import { describeCode } from '../describe-code.ts';
 import { chooseSettings } from '../own-store/settings.ts';
@@ -91,6 +91,7 @@ export async function programSystem(
       ? { durableFiles: capabilities.files ?? [] }
       : { remarks: [IN_MEMORY] }),
     ...(raft && { raft }),
+    ...(definition.raftNames?.strict && { isRaftStrict: true }),
     // As processes, the time differs from one start to the next, and so would the faults of a seed.
     ...(isSimulated && failoverMs !== null && { failoverMs }),
     ...(isSimulated && { messageTypes: weighMessageTypes(capabilities) }),
@@ -167,7 +168,7 @@ function makeCluster(
   const epochNs = Math.round(runtime.timeMs() * NS_PER_MS - runtime.clock.nowNs());
   const nowNs = () => epochNs + runtime.clock.nowNs();
   const watch = isRecognised(raft)
-    ? new RaftWatch(raft, nodesFolder, makeNodeFinder(nodes.length), nowNs)
+    ? new RaftWatch(raft, nodesFolder, makeRoster(nodes.length), nowNs)
     : null;
   return {
     cluster: new ProgramCluster(
@@ -178,10 +179,10 @@ function makeCluster(
   };
 }
 
-function makeNodeFinder(nodeCount: number): NodeFinder {
+function makeRoster(nodeCount: number): Roster {
   const names = listNodeNames(nodeCount);
   const ids = new Map(names.map((name, i) => [name, i + 1]));
-  return (name) => ids.get(typeof name === 'number' ? `n${name}` : name);
+  return { nodeCount, findNode: (name) => ids.get(typeof name === 'number' ? `n${name}` : name) };
 }
 
 /**
@@ -200,7 +201,7 @@ async function probeCapabilities(
   const runtime = makeRuntime({ environment, dataFolder: null });
   const config = { seed: 1, nodes, workload, nodesFolder: null, tellsLeader: false };
   const { raftNames = {} } = definition;
-  const watch = raftNames && new RaftProbe(raftNames, makeNodeFinder(nodes.length));
+  const watch = raftNames && new RaftProbe(raftNames, makeRoster(nodes.length));
   const cluster = new ProgramCluster({ ...config, electionTimeoutMs, watch }, runtime);
   try {
     await cluster.start();

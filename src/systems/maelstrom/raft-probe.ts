@@ -2,7 +2,7 @@ import type { NodeId } from '../../base/network.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { MESSAGE_RULES } from '../../invariants/rules.ts';
 import { findLeaderTerms, isAsking } from '../../invariants/sources/dialect.ts';
-import type { NodeFinder, SentMessage } from '../../invariants/sources/form.ts';
+import type { Roster, SentMessage } from '../../invariants/sources/form.ts';
 import {
   getEntries,
   getLastIndex,
@@ -28,14 +28,14 @@ const MAX_SAMPLE = 5_000;
 /** Watches the first start of a program, to find out whether it is a Raft. */
 export class RaftProbe implements ProgramWatch {
   readonly #names: RaftNames;
-  readonly #findNode: NodeFinder;
+  readonly #roster: Roster;
   readonly #messages: RawSample['messages'][number][] = [];
   #calmLength = MAX_SAMPLE;
   #printsState = false;
 
-  constructor(names: RaftNames, findNode: NodeFinder) {
+  constructor(names: RaftNames, roster: Roster) {
     this.#names = names;
-    this.#findNode = findNode;
+    this.#roster = roster;
   }
 
   started(): void {}
@@ -47,7 +47,7 @@ export class RaftProbe implements ProgramWatch {
   }
 
   printed(_: NodeId, line: string): boolean | string {
-    const state = parseStateLine(line, this.#findNode);
+    const state = parseStateLine(line, this.#roster.findNode);
     this.#printsState ||= state !== null;
     return typeof state === 'string' ? state : state !== null;
   }
@@ -70,7 +70,7 @@ export class RaftProbe implements ProgramWatch {
   }
 
   get #sample(): RawSample {
-    return { messages: this.#messages, calmLength: this.#calmLength, findNode: this.#findNode };
+    return { messages: this.#messages, calmLength: this.#calmLength, roster: this.#roster };
   }
 
   /**
@@ -134,7 +134,7 @@ export function isRecognised(raft: ProbedRaft | null | undefined): raft is Probe
 export function describeRaft({ dialect, printsState, obstacle, fix }: ProbedRaft): string | null {
   const ways = [
     dialect &&
-      `its messages ${dialect.vote.kind} and ${dialect.append.kind}, which show ${countRules(dialect)} of ${MESSAGE_RULES} rules`,
+      `its messages ${dialect.vote.kind} and ${dialect.append.kind}, which have the fields for ${countRules(dialect)} of ${MESSAGE_RULES.length} rules`,
     printsState && 'its state lines',
   ].filter(Boolean);
   const seen = ways.length > 0 ? `recognised by ${ways.join(', and by ')}` : 'no rule is checked';

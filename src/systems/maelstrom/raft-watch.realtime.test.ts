@@ -73,7 +73,7 @@ async function plan(
 test('the state line of the guide shows no mistake in a correct Raft', async () => {
   const planned = await plan([STATE_LINE]);
   expect(planned.system.raft).toMatch(
-    /RequestVote and AppendEntries, which show 10 of 10 rules, and by its state lines/,
+    /RequestVote and AppendEntries, which have the fields for 10 of 10 rules, and by its state lines/,
   );
   const { verdict, invariants } = await simulate(planned);
   expect(verdict).toBe('valid');
@@ -116,11 +116,15 @@ test('a rule that breaks before any fault puts the reading in doubt', async () =
     'entries, leaderCommit } = request',
     'entries, safe: leaderCommit } = request',
   ];
-  const { verdict, invariants } = await simulate(await plan([lastIndex, safe]));
-  expect(verdict).toBe('valid');
-  expect(invariants?.limits?.[0]).toMatch(
-    /'committed on a majority' seemed broken before any fault/,
+  const { sentence } = await simulate(await plan([lastIndex, safe]));
+  expect(sentence).toMatch(
+    /^inconclusive: 'committed on a majority' seemed broken: .* before any fault.*'raft: \{ strict: true \}'.*'raft: off'/,
   );
+  const settle = async (yaml: string) =>
+    (await simulate(await plan([lastIndex, safe], { yaml }))).verdict;
+  expect(await settle('raft: { strict: true }')).toBe('violation');
+  expect(await settle('raft: off')).toBe('valid');
+  expect(await settle('raft: { leaderCommit: safe }')).toBe('valid');
 });
 
 test('a request that took effect twice is shown with the message that was repeated', async () => {

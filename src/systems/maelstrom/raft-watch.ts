@@ -2,8 +2,8 @@ import type { NodeId } from '../../base/network.ts';
 import type { Probe } from '../../contract/situations.ts';
 import { isUnclear, type TraceLine, type TraceRecord } from '../../invariants/events.ts';
 import { ObservedEvents } from '../../invariants/observed-events.ts';
-import type { NodeFinder } from '../../invariants/sources/form.ts';
-import { MessageReader, type RaftNames } from '../../invariants/sources/message-fields.ts';
+import type { Roster } from '../../invariants/sources/form.ts';
+import type { RaftNames } from '../../invariants/sources/message-fields.ts';
 import { MessageSource } from '../../invariants/sources/message-source.ts';
 import type { Reading } from '../../invariants/sources/reading.ts';
 import { parseStateLine, StateSource } from '../../invariants/sources/state-source.ts';
@@ -42,26 +42,19 @@ export class RaftWatch implements ProgramWatch {
   readonly #messages: MessageSource | null;
   readonly #states = new Map<NodeId, StateSource>();
   readonly #terms = new Map<NodeId, number>();
-  readonly #findNode: NodeFinder;
+  readonly #roster: Roster;
   readonly #nowNs: () => number;
   #listener: (node: NodeId, record: TraceRecord) => void = () => {};
 
   /** @param nodesFolder null to keep the events in memory */
-  constructor(
-    raft: ProbedRaft,
-    nodesFolder: string | null,
-    findNode: NodeFinder,
-    nowNs: () => number,
-  ) {
+  constructor(raft: ProbedRaft, nodesFolder: string | null, roster: Roster, nowNs: () => number) {
     const { dialect, names } = raft;
     this.#events = new ObservedEvents(nodesFolder);
-    this.#findNode = findNode;
+    this.#roster = roster;
     this.#nowNs = nowNs;
     this.#messages =
       dialect &&
-      new MessageSource(dialect, new MessageReader(names), findNode, (node, record) =>
-        this.#add(node, record),
-      );
+      new MessageSource(dialect, names, roster, (node, record) => this.#add(node, record));
   }
 
   /** The events so far, if they are kept in memory. */
@@ -82,7 +75,7 @@ export class RaftWatch implements ProgramWatch {
   }
 
   printed(node: NodeId, line: string): boolean | string {
-    const state = parseStateLine(line, this.#findNode);
+    const state = parseStateLine(line, this.#roster.findNode);
     if (state === null || typeof state === 'string') return state ?? false;
     this.#states.get(node)?.report(state);
     return true;

@@ -1,0 +1,54 @@
+import { addCases, type CasesByRule, RULE_NAMES } from '../../contract/rule-cases.ts';
+import { describeBlindness } from '../../run/findings/rule-wording.ts';
+import type { VerdictFile } from '../../run/records/results.ts';
+import { count } from '../format.ts';
+import { type Html, h } from '../html.ts';
+import { section, table, yesNo } from './parts.ts';
+
+const COLUMNS = [
+  { title: 'Checked' },
+  { title: 'Rule' },
+  { title: 'Decided', isNumber: true },
+  { title: 'Blind', isNumber: true },
+  { title: 'Blind because of' },
+];
+
+/** The cases of each rule. Those that were never decided come first. */
+export function rulesTable(caption: string, cases: CasesByRule): Html {
+  const rows = RULE_NAMES.flatMap((rule) => (cases[rule] ? [{ rule, ...cases[rule] }] : []))
+    .sort((a, b) => Math.sign(a.decided) - Math.sign(b.decided))
+    .map(({ rule, decided, blind, blindBy = {} }) => ({
+      cells: [
+        yesNo(decided > 0, blind > 0 ? 'in part' : 'yes', blind > 0 ? 'blind' : 'no case'),
+        rule,
+        count(decided),
+        count(blind),
+        Object.keys(blindBy).join('; '),
+      ],
+    }));
+  return rows.length > 0 && table(caption, COLUMNS, rows);
+}
+
+/** How often each rule of Raft could have failed in a run; nothing if it has no events of Raft. */
+export function rulesSection({ invariants }: VerdictFile): Html {
+  if (invariants?.cases === undefined) return null;
+  return section(
+    'rules',
+    'Rules of Raft',
+    Object.entries(invariants.cases).map(([source, cases]) =>
+      rulesTable(
+        `Cases in the ${source}. A blind one would have passed with a mistake, too.`,
+        cases,
+      ),
+    ),
+    (invariants.limits ?? []).map((limit) => h('p', { class: 'note' }, `${limit}.`)),
+  );
+}
+
+/** A pass must show beside its verdict where it could not see. */
+export function blindNotes({ verdict, invariants }: VerdictFile): Html {
+  if (verdict !== 'valid') return null;
+  return describeBlindness(addCases(Object.values(invariants?.cases ?? {}))).map((phrase) =>
+    h('p', { class: 'note' }, [h('a', { href: '#rules' }, 'Blind rules'), `: ${phrase}.`]),
+  );
+}
