@@ -9,7 +9,7 @@ import { initCronJob } from './init/cronjob/init-cronjob.ts';
 import { initGitHub, type NewWorkflow } from './init/init-github.ts';
 import { buildLab, prepareLab } from './init/init-lab.ts';
 import { BUDGET } from './init/workflow-text.ts';
-import { print } from './terminal/print.ts';
+import { print, tell } from './terminal/print.ts';
 import { describeOptions, type Flags, introduce } from './usage/help.ts';
 
 const OPTIONS = {
@@ -149,7 +149,7 @@ function showStore(
 }
 
 async function initLab(folder: string, lab: string): Promise<void> {
-  const raft = prepareLab(folder, lab);
+  const raft = prepareLab(folder, lab, (warning) => tell(`warning: ${warning}`));
   const program = await buildLab(folder);
   print(`${forReader.path(program)}: the Raft in '${raft}', with a key-value store on top`);
   print(`To test it, run: ${forReader.command('run', '--system', forReader.path(folder))}`);

@@ -1,5 +1,6 @@
-import { appendFileSync, existsSync } from 'node:fs';
+import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { execaSync } from 'execa';
 import { afterAll, describe, expect, test } from 'vitest';
 import { planRun } from '../../run/plan/plan.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
@@ -10,6 +11,19 @@ import { buildLab, prepareLab } from './init-lab.ts';
 
 const { folder, remove } = temporaryFolder();
 afterAll(remove);
+
+const KEEPS_SNAPSHOT = `
+type Persister struct{ state, snapshot []byte }
+
+func (p *Persister) Save(state, snapshot []byte) {
+	p.state = state
+	if snapshot != nil {
+		p.snapshot = snapshot
+	}
+}
+
+func (p *Persister) Describe() string { return string(p.state) + "+" + string(p.snapshot) }
+`;
 
 describe.skipIf(skipsGo('init --lab'))('init --lab', () => {
   const lab = join(folder, 'lab');
@@ -23,6 +37,37 @@ describe.skipIf(skipsGo('init --lab'))('init --lab', () => {
     const { sentence } = await simulate(planRun({ seed: 1, system, ...load }));
     expect(sentence).toMatch(/^valid: /);
   });
+
+  test.each([
+    [2022, 'raft', 'raft'],
+    [2025, 'raft1', 'tester1'],
+  ] as const)(
+    'keeps optional arguments and a changed persister of %i',
+    async (year, raft, owner) => {
+      const own = join(folder, `changed-${year}`);
+      writeLab(own, year);
+      writeFileSync(
+        join(own, 'src', owner, 'persister.go'),
+        `package ${owner.replace('1', '')}\n${KEEPS_SNAPSHOT}`,
+      );
+      const file = join(own, 'src', raft, 'raft.go');
+      const make = `applyCh chan ApplyMsg, options ...func(*Raft)) *Raft {
+	fmt.Println("found", persister.Describe())
+	persister.Save([]byte("first"), []byte("{}"))
+	persister.Save([]byte("second"), nil)`;
+      const text = readFileSync(file, 'utf8').replace(', rf.persister.raftstate', '');
+      writeFileSync(file, text.replace('applyCh chan ApplyMsg) *Raft {', make));
+      prepareLab(node, own);
+      await buildLab(node);
+      const program = join(own, 'node');
+      execaSync('go', ['build', '-buildvcs=false', '-o', program, '.'], {
+        cwd: join(node, 'copy'),
+      });
+      const input = '{"src":"c1","dest":"n1","body":{"node_id":"n1","node_ids":["n1"]}}\n';
+      const start = () => execaSync(program, { input, env: { SPLITBRAIN_DATA: own } }).stderr;
+      expect([start(), start()]).toEqual(['found +', 'found second+{}']);
+    },
+  );
 
   test("names the student's file in an error, and leaves no program", async () => {
     writeLab(join(folder, '2025'), 2025);

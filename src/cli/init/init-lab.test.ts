@@ -1,4 +1,11 @@
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { temporaryFolder } from '../../runtimes/simulator/wasi/testing/go-programs.ts';
@@ -59,4 +66,63 @@ test('refuses a folder without a Raft, and never replaces files of the student',
   expect(() => prepareLab(at('lab'), at('lab'))).toThrow(/has other files/);
   prepareLab(at('node'), at('lab'));
   expect(() => prepareLab(at('node'), at('node/copy'))).toThrow(/is the copy/);
+});
+
+function listWarnings(): readonly string[] {
+  const warnings: string[] = [];
+  prepareLab(at('node'), at('lab'), (warning) => warnings.push(warning));
+  return warnings;
+}
+
+/** A persister with the effects of the course's. Its lines can be replaced. */
+function writePersister(path: string, copy: (name: string) => string, change = ['', '']): void {
+  const method = (head: string, ...lines: readonly string[]) =>
+    `func (d *Persister) ${head} {\r\n\td.lock.Lock() // if {\n\tdefer d.lock.Unlock()\n\t${lines.join('\n\t')}\n}\n`;
+  const both = [`d.raftstate = ${copy('a')}`, `d.snapshot = ${copy('b')}`];
+  const text = [
+    'package raft\n',
+    'type Persister struct {\n\tlock sync.Mutex\n\traftstate []byte\n\tsnapshot  []byte // new\n}\n',
+    'func MakePersister() *Persister {\n\treturn new(Persister)\n}\n',
+    method('Save(a []byte, b []byte)', ...both),
+    method('SaveStateAndSnapshot(a, b []byte)', 'DPrintf("saving")', ...both),
+    method('SaveRaftState(a []byte)', `d.raftstate = ${copy('a')}`),
+    method('ReadSnapshot() []byte', `return ${copy('d.snapshot')}`),
+    method('RaftStateSize() int', 'return len(d.raftstate)'),
+  ].join('\n');
+  writeFileSync(at(`lab/src/${path}`), text.replace(change[0] ?? '', change[1] ?? ''));
+}
+
+const cloned = (name: string) => `clone(${name})`;
+
+test.each([
+  [2018, 'raft/persister.go', String],
+  [2022, 'raft/persister.go', cloned],
+  [2025, 'tester1/persister.go', cloned],
+] as const)('the persister of %i gets no warning unless it is changed', (year, path, copy) => {
+  writeLab(at('lab'), year);
+  writePersister(path, copy);
+  expect(listWarnings()).toEqual([]);
+  writePersister(path, copy, ['d.snapshot = ', 'if b == nil {\n\t\treturn\n\t}\n\td.snapshot = ']);
+  expect(listWarnings()).toEqual([
+    expect.stringMatching(
+      /persister.go differs from that of the course in Save\. The node uses your/,
+    ),
+  ]);
+});
+
+test('says that it replaces a persister whose data it cannot save', () => {
+  writeLab(at('lab'), 2022);
+  const term = 'term int\n}\n\nfunc (d *Persister) Term() int { return d.term }';
+  writePersister('raft/persister.go', cloned, ['// new\n}', `\n\t${term}`]);
+  expect(listWarnings()).toEqual([expect.stringMatching(/in Term\. splitbrain replaces it/)]);
+});
+
+test('names an addition to labrpc only if the Raft uses it', () => {
+  writeLab(at('lab'), 2022);
+  appendFileSync(at('lab/src/labrpc/labrpc.go'), 'func (e *ClientEnd) CallTwice() {}\n');
+  expect(listWarnings()).toEqual([]);
+  appendFileSync(at('lab/src/raft/raft.go'), 'func ask(e *labrpc.ClientEnd) { e.CallTwice() }\n');
+  expect(listWarnings()).toEqual([
+    expect.stringMatching(/^your Raft uses CallTwice of .*labrpc\./),
+  ]);
 });

@@ -16,10 +16,11 @@ const PROGRAM = 'raft.wasm';
  * Copies the Raft of a lab of MIT's course 6.5840 into a folder, with all that makes it a node.
  * The lab is only read. A second call renews the copy, and keeps the `splitbrain.yaml`.
  *
+ * @param warn is told about the solution's changes to files of the course
  * @returns the folder of the lab's Raft
  * @throws UsageError if there is no Raft, or the folder has other files
  */
-export function prepareLab(folder: string, lab: string): string {
+export function prepareLab(folder: string, lab: string, warn?: (warning: string) => void): string {
   const raft = findRaft(lab);
   if (!canPrepare(folder)) {
     throw new UsageError(`'${folder}' has other files. Name a new folder, such as my-raft.`);
@@ -28,7 +29,8 @@ export function prepareLab(folder: string, lab: string): string {
   if (!relative(copy, raft).startsWith('..')) {
     throw new UsageError(`--lab: '${lab}' is the copy. Name the lab itself.`);
   }
-  const files = listLabFiles(raft);
+  const { files, warnings } = listLabFiles(raft);
+  for (const warning of warnings) warn?.(warning);
   rmSync(copy, { recursive: true, force: true });
   mkdirSync(copy, { recursive: true });
   writeFileSync(join(folder, ORIGIN), `${toSlashes(relative(folder, lab))}\n`);

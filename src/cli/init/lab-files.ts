@@ -2,21 +2,22 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { packageFolder } from '../../base/package-folder.ts';
+import {
+  addSaves,
+  findChanges,
+  formatDisk,
+  hasPersister,
+  OPEN,
+  type PersisterChanges,
+  RPC_NAME,
+  stripComments,
+} from './lab-persister.ts';
 
 /** Where the copy of a lab has `examples/raft-go/rpc`. */
 const RPC_FOLDER = 'splitbrain/rpc';
 
-/** The Go files that take the place of whole packages of the course, by the package's folder. */
-const REPLACEMENTS: ReadonlyMap<string, (module: string) => string> = new Map([
-  ['labrpc', (module: string) => formatAlias('labrpc', module, 'ClientEnd')],
-  [
-    'tester1',
-    (module: string) => formatAlias('tester', module, 'Persister') + NEVER_NIL + ANNOTATIONS,
-  ],
-]);
-
 /** Since 2021, the course's persister returns copies. Solutions rely on these never being nil. */
-const NEVER_NIL = '\nfunc init() { splitbrainrpc.NeverNil = true }\n';
+const NEVER_NIL = `\nfunc init() { ${RPC_NAME}.NeverNil = true }\n`;
 
 /** Since 2025, a Raft can add notes to the timeline of the course's tester. */
 const ANNOTATIONS = `
@@ -54,40 +55,95 @@ export function findRaft(lab: string): string {
   );
 }
 
+/** A Go module that runs a lab's Raft as a node. */
+export interface LabFiles {
+  readonly files: Files;
+  /** One for each file of the course that the solution has changed in a way that matters. */
+  readonly warnings: readonly string[];
+}
+
 /**
- * The files of a Go module that runs a lab's Raft as a node: its package, the packages of the lab
- * that it imports, and ours in place of the course's network and persister.
+ * Lists the Raft's package, the packages of the lab that it imports, and ours in place of the
+ * course's network and persister. A persister that the solution has changed is kept if possible.
  */
-export function listLabFiles(raftFolder: string): Files {
+export function listLabFiles(raftFolder: string): LabFiles {
   const raft = resolve(raftFolder);
   const module = findModule(raft);
   const files = new Map([...module.files, ...readRpcPackage()]);
+  const warnings: string[] = [];
   const toPath = (path: string) => toSlashes(relative(module.root, path));
   const toImport = (folder: string) => `${module.name}/${toPath(folder)}`;
-  // The loop also visits the packages that it adds.
+  const write = (file: string, name: string, text: string) =>
+    files.set(toPath(file), formatHeader(name, module.name) + text);
+  // The loop below also visits the packages that this adds.
   const packages = new Set([raft]);
+  const copy = (file: string, text: string) => {
+    const changed = replaceImports(text, (path) => {
+      const imported = findPackage(path, dirname(file), module);
+      if (imported !== null) packages.add(imported);
+      return imported === null ? path : toImport(imported);
+    });
+    // With this line, the compiler and stack traces name the student's file instead of the copy.
+    files.set(toPath(file), `//line ${toSlashes(file)}:1:1\n${changed}`);
+  };
+  let ownPersister: string | null = null;
   for (const folder of packages) {
-    const replacement = REPLACEMENTS.get(basename(folder));
-    if (replacement !== undefined) {
-      files.set(toPath(join(folder, 'adapter.go')), replacement(module.name));
+    if (basename(folder) === 'labrpc') {
+      write(join(folder, 'adapter.go'), 'labrpc', formatAlias('ClientEnd'));
+      warnings.push(...warnOfNetwork(folder, raft));
       continue;
     }
+    const isTester = basename(folder) === 'tester1';
+    if (isTester) write(join(folder, 'adapter.go'), 'tester', NEVER_NIL + ANNOTATIONS);
     for (const [name, text] of readSources(folder)) {
       const file = join(folder, name);
-      if (folder === raft && /^type Persister struct/m.test(text)) {
-        files.set(toPath(file), formatPersister(module.name, text));
+      if (!hasPersister(text) || !(isTester || folder === raft)) {
+        if (!isTester) copy(file, replacePersisterFields(text));
         continue;
       }
-      const changed = replaceImports(replacePersisterFields(text), (path) => {
-        const imported = findPackage(path, folder, module);
-        if (imported !== null) packages.add(imported);
-        return imported === null ? path : toImport(imported);
-      });
-      // With this line, the compiler and stack traces name the student's file instead of the copy.
-      files.set(toPath(file), `//line ${toSlashes(file)}:1:1\n${changed}`);
+      const [, owner = 'raft'] = /^package (\w+)/m.exec(text) ?? [];
+      const neverNil = /^func clone\(/m.test(text) && !isTester ? NEVER_NIL : '';
+      const changes = findChanges(text);
+      const fields = changes.functions.length > 0 ? changes.fields : null;
+      if (changes.functions.length > 0) warnings.push(warnOfPersister(file, changes));
+      if (fields === null) {
+        write(file, owner, formatAlias('Persister') + neverNil);
+        continue;
+      }
+      copy(file, addSaves(text));
+      write(join(folder, 'splitbrain-disk.go'), owner, formatDisk(fields));
+      ownPersister = toImport(folder);
     }
   }
-  return files.set('main.go', formatMain(module.name, toImport(raft)));
+  const isVariadic = /^func Make\([^{]*\.\.\./m.test(readCode(raft));
+  files.set('main.go', formatMain(module.name, toImport(raft), ownPersister, isVariadic));
+  return { files, warnings };
+}
+
+function warnOfPersister(file: string, { functions, fields }: PersisterChanges): string {
+  const difference = `${relative('.', file)} differs from that of the course in ${functions.join(', ')}.`;
+  return fields === null
+    ? `${difference} splitbrain replaces it with one that behaves like the course's, because it can save only a persister that keeps two byte slices in memory. If your Raft relies on your changes, it will not compile, or will get a false violation. Move them into your Raft.`
+    : `${difference} The node uses your version, and saves its data to disk. The course's own tests may replace this file.`;
+}
+
+/** Raft must cope with any network, so a changed `labrpc` matters only if it has more to call. */
+function warnOfNetwork(labrpc: string, raft: string): readonly string[] {
+  const code = readCode(raft);
+  const methods = [...readCode(labrpc).matchAll(/^func \(\w+ \*?ClientEnd\) (\w+)/gm)]
+    .map(([, name = '']) => name)
+    .filter((name) => name !== 'Call' && code.includes(`.${name}(`));
+  const names = [...code.matchAll(/\blabrpc\.(\w+)/g)].map(([, name]) => name);
+  const missing = [...new Set([...methods, ...names])].filter((name) => name !== 'ClientEnd');
+  if (missing.length === 0) return [];
+  return [
+    `your Raft uses ${missing.join(', ')} of ${relative('.', labrpc)}. splitbrain replaces that package with one that has only ClientEnd and its method Call. Move the rest into your Raft.`,
+  ];
+}
+
+/** All code of a package, without comments. */
+function readCode(folder: string): string {
+  return stripComments([...readSources(folder).values()].join('\n'));
 }
 
 /** The Go module that a lab is part of. */
@@ -172,14 +228,6 @@ export function toSlashes(path: string): string {
   return path.replaceAll(sep, '/');
 }
 
-/** Replaces `persister.go`, which is in the package of the Raft before 2025. */
-function formatPersister(module: string, original: string): string {
-  const [, name = 'raft'] = /^package (\w+)/m.exec(original) ?? [];
-  return (
-    formatAlias(name, module, 'Persister') + (/^func clone\(/m.test(original) ? NEVER_NIL : '')
-  );
-}
-
 /** Some solutions read the private fields of the persister, which ours does not have. */
 function replacePersisterFields(text: string): string {
   return text
@@ -187,26 +235,42 @@ function replacePersisterFields(text: string): string {
     .replace(/\.persister\.snapshot\b/g, '.persister.ReadSnapshot()');
 }
 
-function formatMain(module: string, raft: string): string {
+/**
+ * Only type inference can name the type of the messages, so a generic function adapts `Make`.
+ *
+ * @param ownPersister the package with the solution's own persister, if that is kept
+ */
+function formatMain(
+  module: string,
+  raft: string,
+  ownPersister: string | null,
+  isVariadic: boolean,
+): string {
+  const [type, value] =
+    ownPersister === null ? ['rpc.Persister', 'disk'] : ['own.Persister', `own.${OPEN}(disk)`];
   return `//go:build go1.22
 
 package main
 
 import (
 	raft "${raft}"
-	"${module}/${RPC_FOLDER}"
+	"${module}/${RPC_FOLDER}"${ownPersister === null ? '' : `\n\town "${ownPersister}"`}
 )
 
-func main() { rpc.Serve(raft.Make) }
+func main() { serve(raft.Make) }
+
+func serve[R rpc.Raft, M${isVariadic ? ', O' : ''} any](makeRaft func([]*rpc.ClientEnd, int, *${type}, chan M${isVariadic ? ', ...O' : ''}) R) {
+	rpc.Serve(func(peers []*rpc.ClientEnd, me int, disk *rpc.Persister, applyCh chan M) R {
+		return makeRaft(peers, me, ${value}, applyCh)
+	})
+}
 `;
 }
 
-/** The import has an unusual name, because it must differ from all names in the package. */
-function formatAlias(name: string, module: string, type: string): string {
-  return `package ${name}
+function formatHeader(name: string, module: string): string {
+  return `package ${name}\n\nimport ${RPC_NAME} "${module}/${RPC_FOLDER}"\n`;
+}
 
-import splitbrainrpc "${module}/${RPC_FOLDER}"
-
-type ${type} = splitbrainrpc.${type}
-`;
+function formatAlias(type: string): string {
+  return `\ntype ${type} = ${RPC_NAME}.${type}\n`;
 }
