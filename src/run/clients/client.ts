@@ -29,8 +29,11 @@ export interface ClientContext extends WithRoles {
   readonly hasSessions?: boolean | undefined;
 }
 
-/** How long to wait before a failed final read is tried again. */
-const RETRY_MS = 100;
+/**
+ * The longest pause before a final read, or before its next attempt. Pauses are random, because
+ * nodes without a leader can block each other forever if they always start at the same moment.
+ */
+const MAX_PAUSE_MS = 200;
 
 /**
  * One client. An operation that ends in `info` may still take effect later, so the client continues
@@ -42,6 +45,7 @@ export class Client {
   readonly #context: ClientContext;
   readonly #index: number;
   readonly #random: Random;
+  readonly #pauses: Random;
   readonly #home: NodeId;
   #pinnedTo: NodeId | null;
   /** The only node that the scenario allows at the moment. */
@@ -57,6 +61,7 @@ export class Client {
     this.#context = context;
     this.#index = index;
     this.#random = random;
+    this.#pauses = random.fork('pauses');
     this.#home = nodes[(index >> 1) % nodes.length] ?? 1;
     this.#pinnedTo = index % 2 === 1 ? this.#home : null;
     this.#process = index;
@@ -148,9 +153,16 @@ export class Client {
     while (!stop.stopped && clock.nowNs() < untilNs) {
       last = await this.#do(operation);
       if (last.type === 'ok') break;
-      await sleepUntil(clock, clock.nowNs() + RETRY_MS * NS_PER_MS, stop);
+      await this.pause(stop);
     }
     return last;
+  }
+
+  /** Waits for a short random time, to get out of step with the other clients. */
+  async pause(stop: StopSignal): Promise<void> {
+    const { clock } = this.#context.cluster;
+    const pauseMs = this.#pauses.between(1, MAX_PAUSE_MS);
+    await sleepUntil(clock, clock.nowNs() + pauseMs * NS_PER_MS, stop);
   }
 
   async #do(operation: Invocation): Promise<Completion> {

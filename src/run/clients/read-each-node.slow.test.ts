@@ -104,3 +104,27 @@ it.each([
   const { verdict } = await run({ seed: 1, system, faults: [], durationMs: 10_000 });
   expect(verdict.sentence).toMatch(sentence);
 });
+
+it('reads through nodes that block each other when they read a key at the same moment', async () => {
+  const system = plainStore({ abilities: ['block'], evidence: [] }, (cluster) => {
+    const { clock } = cluster;
+    const open = cluster.session.bind(cluster);
+    const readers = new Map<string, number>();
+    cluster.session = (i, options) => {
+      const original = open(i, options);
+      return {
+        invoke: async (operation) => {
+          if (operation.f !== 'read') return await original.invoke(operation);
+          const moment = `${operation.key} ${clock.nowNs()}`;
+          readers.set(moment, (readers.get(moment) ?? 0) + 1);
+          await clock.sleep(1);
+          if (readers.get(moment) === 1) return await original.invoke(operation);
+          await clock.sleep(1000);
+          return { type: 'fail', value: null, error: 'timeout' };
+        },
+      };
+    };
+  });
+  const { verdict } = await run({ seed: 1, system, faults: [], durationMs: 10_000 });
+  expect(verdict.sentence).toMatch(/^valid: /);
+});

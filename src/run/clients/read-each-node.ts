@@ -48,6 +48,7 @@ export async function readThroughEachNode(options: EachNodeOptions): Promise<Con
   const queue = [...listNodesWithClients(system, nodes)];
   const drain = async (client: Client) => {
     for (let node = queue.shift(); node !== undefined; node = queue.shift()) {
+      await client.pause(options.stop);
       if (await refusesReads(node, client, options)) refusing.push(node);
       else problems.push(...(await readThrough(node, client, options)));
     }
