@@ -88,7 +88,13 @@ function guessMiscount(
   const isConstant =
     commits.length <= MISCOUNT.withinCommits && count > MISCOUNT.timesPerLeader * leaders.length;
   const miscount = `its test for a majority of ${nodes.length} is probably off by one: it takes the wrong one of the sorted matchIndex values, or counts itself twice.`;
+  const copies = 1 + new Set(valid.filter(reaches).map(({ from }) => from)).size;
+  const isHalf = 2 * copies === nodes.length;
   return listFitting(
+    [
+      isHalf,
+      `Exactly half of the ${nodes.length} nodes had entry ${index}, and a majority is ${majority}. So ${name} probably takes half for a majority: it needs more than n / 2 copies, and the lower one of the two middle matchIndex values.`,
+    ],
     [
       isLastIndex && isEnough(boasts),
       `A follower answered with matchIndex ${boasts[0]?.matchIndex} to a request that ends at entry ${boasts[0]?.lastIndex}. So followers probably report the end of their own log. Only prevLogIndex plus the number of entries is known to match.`,
@@ -106,7 +112,7 @@ function guessMiscount(
       `Sorted as text, the nodes’ indexes are ${asText.join(', ')}, with ${index} in the middle. So ${name} probably sorts them as strings instead of numbers.`,
     ],
     [
-      isConstant && (isOneShort || valid.length === 0),
+      !isHalf && isConstant && (isOneShort || valid.length === 0),
       `It went wrong at once, and ${count} times in this run. So ${miscount}`,
     ],
     [
@@ -121,6 +127,9 @@ function guessMiscount(
       isEnough(heard.filter((reply) => reply.term === term && reaches(reply))),
       `With the refusals, ${name} would have a majority. So it probably updates matchIndex without looking at success.`,
     ],
-    [isOneShort && !isConstant && valid.length > 0, `${name} lacked just one copy. So ${miscount}`],
+    [
+      !isHalf && isOneShort && !isConstant && valid.length > 0,
+      `${name} lacked just one copy. So ${miscount}`,
+    ],
   );
 }

@@ -81,7 +81,12 @@ function guessMiscount(
   const kept = old.filter(({ inTerm }) => inTerm < term);
   const refusals = heard.filter(({ isYes, inTerm }) => !isYes && inTerm === term);
   const has = `${records.name(node)} had ${plural(count([]), 'vote')} of term ${term}, with its own, and needs ${majority}.`;
+  const isHalf = 2 * count([]) === nodes.length;
   const guesses = listFitting(
+    [
+      isHalf,
+      `That is exactly half of the ${nodes.length} nodes. So it probably takes half for a majority: it needs more than n / 2 votes.`,
+    ],
     [
       count(late) >= majority,
       `A vote for term ${late.at(-1)?.term} arrived during the campaign. So it probably counts a reply without comparing its term with the current one.`,
@@ -99,7 +104,7 @@ function guessMiscount(
       `With the votes of its earlier campaigns, it would have enough. So it probably does not reset its votes when it starts an election.`,
     ],
     [
-      count([]) === majority - 1,
+      !isHalf && count([]) === majority - 1,
       `Its test for a majority of ${nodes.length} is probably off by one, or it counts its own vote twice.`,
     ],
   );
