@@ -375,12 +375,20 @@ describe('what to do next', () => {
   test('looks for mistakes in the client of a store of your own', () => {
     const target = "--system 'my store' --set reads=local";
     const command = `npx splitbrain run --seed 3 ${target} --faults crash`;
-    const html = renderRun({ ...input, run: { ...docker, command } });
+    const config = { ...docker.config, system: { ...docker.config.system, canSetTimeouts: true } };
+    const html = renderRun({ ...input, run: { ...docker, command, config } });
     expect(html).toContain(`<code>npx splitbrain doctor ${target}</code>`);
     expect(html).toContain('<code>definite: true</code>');
     const bundled = renderRun(input);
     expect(bundled).not.toContain('splitbrain doctor');
     expect(bundled).not.toContain('<code>definite: true</code>');
+  });
+
+  test('says nothing about a client for a program, which has none', () => {
+    const command = 'npx splitbrain run --seed 3 --system my-raft';
+    const html = renderRun({ ...input, run: { ...input.run, command } });
+    expect(html).not.toContain('splitbrain doctor');
+    expect(html).not.toContain('<code>definite: true</code>');
   });
 
   test('checks the traces again if only they show the violation', () => {

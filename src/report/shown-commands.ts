@@ -24,10 +24,10 @@ export function recheckCommand(run: RunFile): string {
 }
 
 /**
- * The command that looks for mistakes in the client of the run; null if the run tested the bundled
- * store.
+ * The command that looks for mistakes in the client of the run; null unless the user wrote that
+ * client. Only such a client has timeouts to set.
  */
-export function doctorCommand({ command }: RunFile): string | null {
-  const options = command.match(OWN_STORE);
+export function doctorCommand({ command, config }: RunFile): string | null {
+  const options = config.system.canSetTimeouts ? command.match(OWN_STORE) : null;
   return options === null ? null : `${forFile.command('doctor')}${options.join('')}`;
 }
