@@ -31,6 +31,24 @@ export interface WrongRead {
   readonly answeredNs: number;
   /** The log entry at which it was served, if the answer says so. */
   readonly index?: number;
+  /** Missing if only the traces are known. */
+  readonly facts?: AnswerFacts;
+}
+
+/** What the history and the faults show about a wrong answer. Ages count back from that answer. */
+export interface AnswerFacts {
+  /** Whether it came before any fault, restart or change of leader. */
+  readonly isCalm: boolean;
+  /** Whether it says that the key does not exist. */
+  readonly isKeyLost: boolean;
+  /** Whether the network repeated a request that explains it if it was executed again. */
+  readonly isDeliveredAgain: boolean;
+  /** Whether its node later showed the write that it missed, and so was only behind. */
+  readonly isSeenLater: boolean;
+  /** Of the call of the write that it missed, if there is one. */
+  readonly missedAgeNs?: number;
+  /** Of the call that wrote the value that it shows, if there is one. */
+  readonly oldValueAgeNs?: number;
 }
 
 /** One of the few events that decide a violation. */
@@ -130,6 +148,8 @@ export interface Advice {
   readonly rule: string;
   /** The mistake that the recorded values point at, or else questions that help to find it. */
   readonly look: string;
+  /** For an outage: the exchange that two nodes repeat, and how often, as a sentence. */
+  readonly loop?: string;
   /** Another mistake that fits the same values. */
   readonly alternative?: string;
   /**

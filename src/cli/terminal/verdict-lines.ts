@@ -20,6 +20,9 @@ export function verdictLines(verdict: VerdictFile): string[] {
     ...(hidden > 0
       ? [`  and ${plural(hidden, 'more finding')} of the same kinds, listed in the report`]
       : []),
+    ...(verdict.advice?.loop === undefined
+      ? []
+      : quoteLines(`  stuck       ${verdict.advice.loop}`)),
     ...(verdict.disturbance === undefined
       ? []
       : quoteLines(`  restarts    ${verdict.disturbance}`)),

@@ -6,10 +6,10 @@ import { type Html, h } from '../html.ts';
 /** What to look at first. Only the reader knows the code, so this is a guess. */
 export function advice(given: VerdictFile['advice']): Html {
   if (given === undefined) return null;
-  const { look, alternative, contrast, rule } = given;
+  const { loop, look, alternative, contrast, rule } = given;
   return h('div', { class: 'advice' }, [
     h('h2', null, 'Where to look first'),
-    h('p', { class: 'guess' }, contrast === undefined ? look : `${look} ${contrast}`),
+    h('p', { class: 'guess' }, [loop, look, contrast].filter(Boolean).join(' ')),
     alternative !== undefined && h('p', null, [h('strong', null, 'If not: '), alternative]),
     h('p', null, [h('strong', null, 'The rule: '), rule]),
   ]);

@@ -129,7 +129,13 @@ function formatBugReport(run: RunFile, verdict: VerdictFile, simplest: SimplestR
         ]
       : [],
     formatStory(verdict, config.system.nodeNames),
-    advice === undefined ? [] : [`The rule: ${advice.rule}`, advice.look],
+    advice === undefined
+      ? []
+      : [
+          `The rule: ${advice.rule}`,
+          ...(advice.loop === undefined ? [] : [advice.loop]),
+          advice.look,
+        ],
     ['To repeat it:', `    ${repeatCommand(run)}`],
     [
       `${systemPhrase(run)}, workload ${config.workload}, seed ${config.seed}. splitbrain ${versions.splitbrain}, Node ${versions.node}.`,

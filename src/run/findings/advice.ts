@@ -13,9 +13,10 @@ const COMPARED =
   'A cas that fails is a read, and this one missed the value that it expected. So it was probably compared with an old copy.';
 const LOST_WRITE =
   'Did a majority have it on disk when it was acknowledged? Can a node without it become the leader?';
-const TWICE: Advice = {
+/** For a write that contradicts other writes. */
+export const TWICE: Advice = {
   rule: 'Every command takes effect at one moment, and only once.',
-  look: 'Did two nodes lead at the same time? Was a request applied again because the client had repeated it?',
+  look: 'Did two nodes lead at the same time? Was a request that arrived twice also applied twice?',
 };
 
 /** For a write that was acknowledged by a node that reached no majority. */
@@ -30,10 +31,12 @@ export const ACKNOWLEDGED_ALONE: Advice = {
  *
  * @param errors the answers to such operations
  * @param answers those that contradict each other
+ * @param isCalm whether nothing had happened that makes a node repeat a request
  */
 export function adviseOnError(
   errors: readonly HistoryEvent[],
   answers: readonly HistoryEvent[],
+  isCalm = false,
 ): Advice | null {
   const seen = answers.map((one) =>
     one.f === 'cas' && isList(one.value) ? { ...one, value: one.value[0] ?? null } : one,
@@ -45,9 +48,12 @@ export function adviseOnError(
   if (failed === undefined) return null;
   const { process, f, error } = failed;
   const fact = `Process ${process} was told that its ${f} had failed, but a client saw its value ${valueText(writtenBy(failed))}.`;
+  const afterMismatch = isCalm
+    ? 'No fault had begun, and no change of leader was seen. So the state machine probably writes although the comparison fails, or reports the wrong result.'
+    : 'So it probably ran twice, and the client got the second result. Who repeats or forwards a request, and how is a duplicate recognised?';
   const guess =
     error === 'mismatch'
-      ? 'So it probably ran twice, and the client got the second result. Who repeats or forwards a request, and how is a duplicate recognised?'
+      ? afterMismatch
       : 'So it probably took effect. Does a node or its client refuse requests that are already in a log or on their way, for example after a timeout or a change of leader? Their outcome is unknown: give no answer, or an error that says so (code 0 or 13 in Maelstrom’s protocol).';
   return {
     rule: 'A definite error promises that the operation has not taken effect, and never will.',
@@ -142,12 +148,12 @@ function isReading(answer: HistoryEvent, reads: readonly string[]): boolean {
   return reads.includes(answer.f) || isMismatch(answer);
 }
 
-function isMismatch({ f, type, error }: HistoryEvent): boolean {
+export function isMismatch({ f, type, error }: HistoryEvent): boolean {
   return f === 'cas' && type === 'fail' && error === 'mismatch';
 }
 
 /** The value that a cas compares with. */
-function expectedBy({ value = null }: HistoryEvent): Json {
+export function expectedBy({ value = null }: HistoryEvent): Json {
   return isList(value) ? (value[0] ?? null) : null;
 }
 
@@ -242,7 +248,7 @@ function untilReplaced(
 }
 
 /** The value that an operation writes, appends or adds. */
-function writtenBy({ f, value = null }: HistoryEvent): Json {
+export function writtenBy({ f, value = null }: HistoryEvent): Json {
   if (f === 'delete') return null;
   return f === 'cas' && isList(value) ? (value[1] ?? null) : value;
 }

@@ -26,6 +26,8 @@ export interface RunRecords {
   readonly ownOperations?: OwnOperations | undefined;
   /** Checks the nodes' traces. Null if the system has no traces. */
   readonly checkTraces: (context: TraceContext) => TraceCheck | null;
+  /** The lines of the file with all messages between the nodes. No verdict depends on them. */
+  readonly readMessageLog?: () => Iterable<string>;
 }
 
 /**

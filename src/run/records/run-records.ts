@@ -7,7 +7,7 @@ import { isRunning } from '../../base/process-identity.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { System } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
-import { readObservedEvents } from '../../invariants/observed-events.ts';
+import { readLines, readObservedEvents } from '../../invariants/observed-events.ts';
 import { saveTraces } from '../../runtimes/containers/leftovers/collect.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { wordOperations } from '../verdict/check-history.ts';
@@ -47,6 +47,7 @@ export async function readRecords(
     // A run that was killed before its first event has an empty history, or none.
     history: isEmpty(history) ? [] : (await readHistory(history, { allowTruncated: true })).events,
     observations: isEmpty(observations) ? [] : (readJsonLines(observations) as RunObservation[]),
+    readMessageLog: () => readMessageLog(folder),
     checkTraces: (context) => {
       if (system !== null) return system.checkTraces?.(nodesFolder, context) ?? null;
       if (run.config.system.evidence.includes('raft'))
@@ -54,6 +55,10 @@ export async function readRecords(
       return hasTraces ? (readVerdictFile(folder)?.invariants ?? null) : null;
     },
   };
+}
+
+function readMessageLog(folder: string): Iterable<string> {
+  return readLines(join(folder, RUN_FILES.nodes, 'messages.jsonl'));
 }
 
 function isEmpty(file: string): boolean {
@@ -103,7 +108,7 @@ export async function concludeFolder(
 
 /** Judges the records of a run, and saves the verdict in its folder. */
 export function writeVerdict(folder: string, records: RunRecords): VerdictFile {
-  let verdict = conclude(records);
+  let verdict = conclude({ ...records, readMessageLog: () => readMessageLog(folder) });
   const { history, ownOperations } = records;
   if (ownOperations !== undefined) {
     saveWords(folder, wordOperations(history, verdict.check, ownOperations));

@@ -1,14 +1,30 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { nodeName } from '../../base/network.ts';
 import { listReplicas } from '../../base/roles.ts';
-import type { Advice, WrongRead } from '../../contract/trace-check.ts';
+import type { Advice, AnswerFacts, WrongRead } from '../../contract/trace-check.ts';
+import {
+  guessWrongState,
+  type PastEvent,
+  type StateGuesses,
+} from '../../invariants/story/causes/wrong-state.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
-import { ACKNOWLEDGED_ALONE, adviceFor, adviceOnOrder, adviseOnError } from '../findings/advice.ts';
+import {
+  ACKNOWLEDGED_ALONE,
+  adviceFor,
+  adviceOnOrder,
+  adviseOnError,
+  findMissedWrite,
+  isMismatch,
+  TWICE,
+} from '../findings/advice.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import type { RunRecords } from '../records/records.ts';
 import type { ClueLine, StoryLine, VerdictFile } from '../records/results.ts';
+import { gatherAnswerFacts } from './answer-facts.ts';
 import { wordOperations } from './check-history.ts';
 import { adviseOnDamage } from './damage.ts';
 import type { LogOrderProblem } from './log-order.ts';
+import { explainOutage } from './outage.ts';
 import {
   acknowledgedAlone,
   addNamedAnswers,
@@ -20,6 +36,11 @@ import {
   withRead,
   wrongAnswersOf,
 } from './story.ts';
+
+/** The faults that certainly restart each of their nodes. */
+const RESTARTS: readonly FaultRecord['kind'][] = ['crash', 'power-cut', 'restart'];
+/** Without faults, a replica is not further behind than this. */
+const MAX_LAG_NS = 1e9;
 
 /** What the checks of the history have found, and what they assumed about its operations. */
 export interface CheckedAnswers {
@@ -39,6 +60,8 @@ export interface Contradiction extends CheckedAnswers {
   /** Set if an operation that failed for certain seems to have happened. */
   readonly onError: Advice | null;
   readonly staleRead: WrongRead | null;
+  /** Null without a wrong answer. */
+  readonly facts: AnswerFacts | null;
 }
 
 /** What led to a violation, as far as the records show it. */
@@ -50,10 +73,11 @@ export interface Explanation {
 
 /** Finds the operations that contradict each other, and what happened around them. */
 export function findContradiction(
-  { run, history }: RunRecords,
+  records: RunRecords,
   checked: CheckedAnswers,
   faults: readonly FaultRecord[],
 ): Contradiction {
+  const { run, history } = records;
   const { check, misordered, reads, knowsWrites } = checked;
   // The cycle is the story of transactions.
   const answers =
@@ -62,11 +86,13 @@ export function findContradiction(
       : wrongAnswersOf(history, check, misordered);
   const lastNs = answers.at(-1)?.time;
   const alone = knowsWrites ? acknowledgedAlone(history, faults, reads, lastNs) : null;
-  const onError = adviseOnError(findDoubtedErrors(history, check), answers);
-  const staleRead =
+  const facts = gatherAnswerFacts(records, answers, reads, faults);
+  const onError = adviseOnError(findDoubtedErrors(history, check), answers, facts?.isCalm);
+  const read =
     knowsWrites && (alone ?? onError) === null ? findStaleRead(history, answers, reads) : null;
   const violatedNs = check?.counterexamples[0]?.atNs ?? lastNs;
-  return { ...checked, answers, violatedNs, alone, onError, staleRead };
+  const staleRead = read && facts && { ...read, facts };
+  return { ...checked, answers, violatedNs, alone, onError, staleRead, facts };
 }
 
 /**
@@ -78,9 +104,16 @@ export function explain(
   records: RunRecords,
   contradiction: Contradiction,
   traced: Explanation,
-  { faults, leaders }: Pick<VerdictFile, 'faults' | 'leaders'>,
+  {
+    faults,
+    leaders,
+    phases,
+    findings = [],
+  }: Pick<VerdictFile, 'faults' | 'leaders' | 'phases' | 'findings'>,
 ): Explanation {
-  const { check, answers, alone, staleRead } = contradiction;
+  const { check, answers, alone, staleRead, reads } = contradiction;
+  const outage = explainOutage(records, findings, phases, reads);
+  if (outage !== null) return { story: traced.story, ...outage };
   const last = answers.at(-1);
   const background = traced.story.length > 0 ? traced.story : leadersBefore(leaders, last?.time);
   const named = addNamedAnswers(records.history, check, answers);
@@ -109,7 +142,49 @@ function adviseOnAnswers(
   if (isOrder) return adviceOnOrder(answers, reads, nodeNames);
   const advice = adviceFor(hideProxies(history, config), answers, reads, { nodeNames });
   const look = explainCutOffRead(history, answers, { faults, reads, nodeNames });
-  return advice && { ...advice, ...(look !== null && { look }) };
+  if (advice !== null && look !== null) return { ...advice, look };
+  const hidden = { ...contradiction, answers };
+  const { likely, possible } = guessFromState(hidden, faults, nodeNames);
+  const [guess] = likely;
+  if (guess === undefined) {
+    // A cas depends on the state machine's comparison, whatever the faults were.
+    const alternative = answers.at(-1)?.f === 'cas' ? possible.at(-1) : undefined;
+    return advice && { ...advice, ...(alternative && { alternative }) };
+  }
+  if (advice === null || advice === TWICE) return { rule: TWICE.rule, look: guess };
+  return mayLag(hidden)
+    ? { ...advice, alternative: guess }
+    : { rule: advice.rule, look: guess, alternative: advice.look };
+}
+
+/** Why the state behind a wrong answer was wrong, if the history and the faults point at a cause. */
+function guessFromState(
+  { answers, facts }: Contradiction,
+  faults: readonly FaultRecord[],
+  nodeNames: readonly string[] | undefined,
+): StateGuesses {
+  const { node, f, time = 0 } = answers.at(-1) ?? {};
+  if (facts === null || facts.isSeenLater) return { likely: [], possible: [] };
+  const startNs = faults.findLast(
+    ({ kind, nodes, startNs }) =>
+      RESTARTS.includes(kind) && nodes.some((one) => one === node) && (startNs ?? time) < time,
+  )?.startNs;
+  // Without traces, an old value in a read may as well come from a node that is catching up.
+  const restart: PastEvent | undefined =
+    (facts.isKeyLost || f === 'cas') && node !== undefined && typeof startNs === 'number'
+      ? { name: nodeName(node, nodeNames), ageNs: time - startNs }
+      : undefined;
+  return guessWrongState(facts, { restart });
+}
+
+/** Whether a read missed a write that another node had just acknowledged, without any fault. */
+function mayLag({ answers, reads, facts }: Contradiction): boolean {
+  const wrong = answers.at(-1);
+  const write = findMissedWrite(answers, reads);
+  if (!facts?.isCalm || wrong === undefined || write === undefined || isMismatch(wrong))
+    return false;
+  const isSameNode = wrong.node !== undefined && wrong.node === write.node;
+  return !isSameNode && (wrong.time ?? 0) - (write.time ?? 0) < MAX_LAG_NS;
 }
 
 /** Words an answer as the user's own model does. */

@@ -71,7 +71,7 @@ interface CutOffContext {
   readonly nodeNames: readonly string[] | undefined;
 }
 
-/** Besides the wrong one. An explanation lists as many, and more would hide what matters. */
+/** Besides the wrong one. More would hide what matters, which is in the latest ones. */
 const MAX_ANSWERS = 7;
 const MAX_CLUE_ANSWERS = 3;
 
@@ -88,7 +88,7 @@ export function wrongAnswersOf(
   if (first === undefined) return misordered?.answers ?? [];
   const { violatingOperation, conflictingOperations = [] } = first;
   const others = conflictingOperations.filter((call) => call !== violatingOperation);
-  return findAnswers(history, [...others.slice(0, MAX_ANSWERS), violatingOperation]);
+  return findAnswers(history, [...others.slice(-MAX_ANSWERS), violatingOperation]);
 }
 
 /** The errors of operations that would explain the first violation if they took effect. */

@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest';
+import type { AnswerFacts } from '../../../contract/trace-check.ts';
 import { checkObserved } from '../../check-traces.ts';
 import type { RaftEvent, TraceLine } from '../../events.ts';
+import type { BrokenInvariant } from '../../finding.ts';
 import { checkMessages, type Script } from '../../testing/conversation.ts';
+import { diagnoseEarlyCommit } from './commits.ts';
+import { diagnoseElection } from './elections.ts';
+import { Records } from './records.ts';
 
 type Play = Parameters<typeof checkMessages>[0];
 
@@ -273,14 +278,67 @@ test.each([
   expect(advice?.look).toContain(guess);
 });
 
-test('a wrong read that waited for new entries points at the state', () => {
+const FAULTY = { isCalm: false, isKeyLost: false, isDeliveredAgain: false, isSeenLater: false };
+
+/** The advice on a read from node 2 that waited for an entry, after this event. */
+function adviseOnState(facts: Partial<AnswerFacts>, event: Partial<TraceLine> = {}) {
   const lines = listStateLines(
     [1, 1, { ev: 'role', role: 'leader' }],
-    [2, 1, { ev: 'acknowledge', index: 1 }],
-  );
-  const wrongRead = { node: 2, calledNs: 1, answeredNs: 2 };
-  const { advice } = checkObserved(lines, { ...CONTEXT, violatedNs: 2, wrongRead });
-  expect(advice?.look).toContain('executed twice');
+    [2, 1, { ev: 'term' }],
+    [2, event.term ?? 1, { ev: 'acknowledge', index: 1 }],
+  ).map((line, i) => (i === 1 ? ({ ...line, ...event } as TraceLine) : line));
+  const wrongRead = { node: 2, calledNs: 2, answeredNs: 3, facts: { ...FAULTY, ...facts } };
+  return checkObserved(lines, { ...CONTEXT, violatedNs: 3, wrongRead }).advice;
+}
+
+const TAKEOVER = { node: 3, term: 2, ev: 'role', role: 'leader' } as const;
+
+test.each([
+  ['executed twice', { isDeliveredAgain: true }, {}],
+  ['executed twice', { oldValueAgeNs: 3 }, TAKEOVER],
+])('a wrong read that waited for new entries points at the state: %s', (guess, facts, event) => {
+  expect(adviseOnState(facts, event)?.look).toContain(guess);
+});
+
+test.each([
+  ['the state machine itself', { isCalm: true, oldValueAgeNs: 3 }, {}],
+  ['how the state machine executes', { oldValueAgeNs: 3 }, {}],
+  ['commit beyond the last entry', { oldValueAgeNs: 1 }, TAKEOVER],
+  [
+    'n2 restarted, and afterwards the key was gone',
+    { isKeyLost: true, missedAgeNs: 3 },
+    { ev: 'start', incarnation: 2 } as const,
+  ],
+  ['n2 was sent a snapshot', { missedAgeNs: 3 }, { ev: 'snapshotSent', node: 1, to: 2 } as const],
+  ['before it has applied everything', { isCalm: true, isSeenLater: true }, {}],
+])('no request is blamed that nothing has repeated: %s', (guess, facts, event) => {
+  const advice = adviseOnState(facts, event);
+  expect(advice?.look).toContain(guess);
+  expect(JSON.stringify(advice)).not.toContain('twice');
+});
+
+test('exactly half of the copies or votes points at the size of the majority first', () => {
+  const nodes = [1, 2, 3, 4];
+  const heard = [
+    { from: 2, term: 1, inTerm: 1, isYes: true, lastIndex: 2 },
+    { from: 3, term: 1, inTerm: 1, isYes: true, lastIndex: 1 },
+  ];
+  const base = { time: 1, node: 1, term: 1, incarnation: 1, source: 'messages' } as const;
+  const commit: TraceLine = { ...base, ev: 'commit', index: 2, heard };
+  const campaign: TraceLine = { ...base, time: 0, ev: 'role', role: 'candidate' };
+  const twice = heard.map((reply) => ({ ...reply, from: 2 }));
+  const leader: TraceLine = { ...base, ev: 'role', role: 'leader', heard: twice };
+  const traces = [{ node: 1, unread: null, lines: [campaign] }];
+  const records = new Records(traces, [], 1, { ...CONTEXT, nodes });
+  const find = (event: TraceLine) => ({ events: [event] }) as unknown as BrokenInvariant;
+  expect(diagnoseEarlyCommit(find(commit), records)?.guesses).toEqual([
+    expect.stringContaining('takes half for a majority'),
+    expect.stringContaining('sets matchIndex to what it has sent'),
+  ]);
+  expect(diagnoseElection(find(leader), records)?.guesses).toEqual([
+    expect.stringContaining('takes half for a majority'),
+    expect.stringContaining('counts replies instead of voters'),
+  ]);
 });
 
 test('a broken rule is told, even if clients saw a violation earlier', () => {

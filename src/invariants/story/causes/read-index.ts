@@ -5,7 +5,7 @@ import { type Diagnosis, listFitting, type Records, withReason } from './records
 
 /** A leader confirmed reads, by a round of heartbeats or by its lease. */
 type Confirmation = Line<'read' | 'lease'>;
-type IndexedRead = Required<WrongRead>;
+type IndexedRead = WrongRead & { readonly index: number };
 
 /**
  * For a stale read from a store that traces how it confirms reads: where the read's index came from.

@@ -1,11 +1,20 @@
 import { plural } from '../../../../checker/plural.ts';
-import type { WrongRead } from '../../../contract/trace-check.ts';
-import type { Line } from '../../events.ts';
+import type { NodeId } from '../../../base/network.ts';
+import type { AnswerFacts, WrongRead } from '../../../contract/trace-check.ts';
+import type { Line, TraceLine } from '../../events.ts';
 import { diagnoseReadIndex } from './read-index.ts';
 import { type Diagnosis, listFitting, type Records } from './records.ts';
+import { guessWrongState, type StateEvents } from './wrong-state.ts';
 
-const WRONG_STATE =
-  'New entries were acknowledged between the call and the answer, and no rule of Raft was seen to break. So the read may have gone through the log, and the state is wrong: a request that the network or a client repeated is probably executed twice (§8), or a follower commits beyond the last entry of a request.';
+const THROUGH_LOG =
+  'The read itself may have gone through the log: new entries were acknowledged between the call and the answer.';
+
+const NO_FACTS: AnswerFacts = {
+  isCalm: false,
+  isKeyLost: false,
+  isDeliveredAgain: false,
+  isSeenLater: false,
+};
 
 /** For a read that missed a write although no rule was broken: what its node knew meanwhile. */
 export function diagnoseRead(read: WrongRead, records: Records): Diagnosis | null {
@@ -24,18 +33,70 @@ export function diagnoseRead(read: WrongRead, records: Records): Diagnosis | nul
   const { clues, guesses } = led
     ? diagnoseLeader(read, led, latest, records)
     : diagnoseFollower(read, latest, records);
+  // A former leader may also have got the read back as an entry of its successor.
   const replicated = records
     .list('acknowledge', led ? null : node, answeredNs)
-    .find(
-      ({ time, term, isHeartbeat }) =>
-        time >= read.calledNs && !isHeartbeat && term === (led ?? latest).term,
-    );
-  if (replicated === undefined) return { clues, guesses };
-  return { clues: [...clues, ...records.tell(replicated)], guesses: [WRONG_STATE, ...guesses] };
+    .filter(({ time, isHeartbeat }) => time >= read.calledNs && !isHeartbeat)
+    .find((line) => line.term === (led ?? latest).term || (led && line.node === node));
+  const { facts = NO_FACTS } = read;
+  const { lines, events } = findStateEvents(read, led ?? latest, records);
+  const { likely, possible } = guessWrongState(facts, events);
+  // A state that is only behind is not wrong.
+  if (facts.isSeenLater && guesses.length > 0) return { clues, guesses };
+  const causes = likely.length > 0 && !facts.isDeliveredAgain ? records.tell(...lines) : [];
+  if (replicated === undefined) {
+    // A follower that heard from its leader meanwhile may have waited for a read index.
+    const isExcused = !led && hasHeardLeader(read, records);
+    const all = isExcused ? [...likely, ...guesses] : [...guesses, ...likely];
+    return { clues: [...clues, ...causes], guesses: all };
+  }
+  const [first = '', ...others] = [...likely, ...possible];
+  return {
+    clues: [...clues, ...causes, ...records.tell(replicated)],
+    guesses: [
+      `${first} ${THROUGH_LOG}`,
+      ...(led ? [...guesses, ...others] : [...others, ...guesses]),
+    ],
+  };
+}
+
+/** What last changed the state behind an answer: on its node, or else on a leader that it may ask. */
+function findStateEvents(
+  { node, answeredNs, facts }: WrongRead,
+  leader: Line<'role'>,
+  records: Records,
+): { readonly events: StateEvents; readonly lines: readonly (TraceLine | undefined)[] } {
+  const isRecent = ({ time }: TraceLine) => answeredNs - time < (facts?.missedAgeNs ?? 0);
+  const choose = <L extends TraceLine>(findLast: (node: NodeId) => L | undefined) => {
+    const found = [node, leader.node].flatMap((one) => findLast(one) ?? []);
+    return found.find(isRecent) ?? found[0];
+  };
+  const restart = choose((one) =>
+    records.list('start', one, answeredNs).findLast(({ incarnation }) => incarnation > 1),
+  );
+  const sent = records.list('snapshotSent', null, answeredNs);
+  const snapshot = choose((one) => sent.findLast(({ to }) => to === one));
+  const [, ...takeovers] = records
+    .list('role', null, answeredNs)
+    .filter(({ role }) => role === 'leader');
+  const describe = (line: TraceLine | undefined, of = line?.node ?? node) =>
+    line && { name: records.name(of), ageNs: answeredNs - line.time };
+  return {
+    lines: [restart, snapshot].filter((line) => line !== undefined && isRecent(line)),
+    events: {
+      restart: describe(restart),
+      snapshot: describe(snapshot, snapshot?.to),
+      takeover: describe(takeovers.at(-1)),
+    },
+  };
+}
+
+function hasHeardLeader({ node, calledNs, answeredNs }: WrongRead, records: Records): boolean {
+  return records.list('acknowledge', node, answeredNs).some(({ time }) => time >= calledNs);
 }
 
 function diagnoseFollower(
-  { node, calledNs, answeredNs }: WrongRead,
+  { node, calledNs, answeredNs, facts }: WrongRead,
   leader: Line<'role'>,
   records: Records,
 ): Diagnosis {
@@ -45,6 +106,9 @@ function diagnoseFollower(
   const restart = records
     .list('start', node, answeredNs)
     .findLast(({ time }) => time > leader.time);
+  const wrongState = facts?.isCalm
+    ? ''
+    : ', or its state may differ from the leader’s, for example because it commits beyond the last entry of a request';
   const isUntouched = last !== undefined && last.time < calledNs;
   return {
     clues: records.tell(leader, restart, last ?? records.list('commit', node, answeredNs).at(-1)),
@@ -55,7 +119,7 @@ function diagnoseFollower(
       ],
       [
         !isUntouched,
-        `${reason}. So it may answer reads before it has applied everything that the leader had committed, or its state may differ from the leader’s, for example because it commits beyond the last entry of a request.`,
+        `${reason}. So it may answer reads before it has applied everything that the leader had committed${wrongState}.`,
       ],
     ),
   };

@@ -1,0 +1,144 @@
+import type { Json } from '../../../checker/history/event.ts';
+import { sameJson } from '../../../checker/history/json.ts';
+import type { HistoryEvent } from '../../../checker/index.ts';
+import { pairEvents } from '../../../workloads/pair-events.ts';
+import type { RepeatedRequest } from '../../contract/system.ts';
+import type { AnswerFacts } from '../../contract/trace-check.ts';
+import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import { expectedBy, findMissedWrite, isMismatch, writtenBy } from '../findings/advice.ts';
+import { ofType, type RunRecords } from '../records/records.ts';
+import { leaderChanges } from '../watch.ts';
+
+type Records = Pick<RunRecords, 'history' | 'observations'>;
+
+/** An operation that may have changed the key of a wrong answer. */
+interface Write {
+  readonly call: HistoryEvent;
+  readonly value: Json;
+  readonly isCertain: boolean;
+}
+
+/** The names and values in the text of a message, which may be cut off. */
+const PROPERTY = /"(\w+)":("[^"]*"|[^,{}[\]"]+)/g;
+const NOT_WRITTEN = /id$|^(key|from|term|in_reply_to)$/i;
+
+/**
+ * Collects what tells the possible causes of a wrong answer apart.
+ *
+ * @param answers those that contradict each other. The last one is wrong
+ * @returns null if there are none
+ */
+export function gatherAnswerFacts(
+  records: Records,
+  answers: readonly HistoryEvent[],
+  reads: readonly string[],
+  faults: readonly FaultRecord[],
+): AnswerFacts | null {
+  const wrong = answers.at(-1);
+  if (wrong === undefined) return null;
+  const { time: answeredNs = 0 } = wrong;
+  const writes = listWrites(records.history, wrong, reads);
+  const earlier = writes.filter(({ call }) => call.index < wrong.index);
+  const seen = findSeenValue(wrong, reads);
+  const isKeyLost = seen === null;
+  const answer = findMissedWrite(answers, reads);
+  const missed = earlier.findLast(({ call, value }) =>
+    isMismatch(wrong)
+      ? sameJson(value, expectedBy(wrong))
+      : call.process === answer?.process && call.index < answer.index,
+  );
+  // Without the key, a node also refuses every later cas. So any write of it may be the lost one.
+  const lost = isKeyLost ? earlier.find(({ isCertain }) => isCertain) : missed;
+  const old = earlier.findLast(({ value }) => !isKeyLost && sameJson(value, seen ?? null));
+  const overwrittenNs = missed?.call.time ?? 0;
+  return {
+    isCalm: isCalmUntil(records, faults, answeredNs),
+    isKeyLost,
+    isDeliveredAgain: listSuspectRepeats(records, answers, reads).some(
+      ({ key, atNs }) => isKeyOf(wrong, key) && overwrittenNs <= atNs && atNs <= answeredNs,
+    ),
+    isSeenLater: missed !== undefined && isReadLater(records.history, wrong, missed, writes, reads),
+    ...(lost && { missedAgeNs: answeredNs - (lost.call.time ?? 0) }),
+    ...(old && { oldValueAgeNs: answeredNs - (old.call.time ?? 0) }),
+  };
+}
+
+/** The requests that the network delivered again, except those that cannot explain the answer. */
+export function listSuspectRepeats(
+  { history, observations }: Records,
+  answers: readonly HistoryEvent[],
+  reads: readonly string[],
+): readonly RepeatedRequest[] {
+  const repeats = ofType(observations, 'repeated').flatMap(({ requests }) => requests);
+  const wrong = answers.at(-1);
+  const seen = wrong && findSeenValue(wrong, reads);
+  if (wrong === undefined || seen === undefined) return repeats;
+  // No request of a program removes a key.
+  if (seen === null) return [];
+  if (typeof seen === 'object') return repeats;
+  // A cas with an unknown outcome may have turned the repeated value into the one that was seen.
+  const sources = listWrites(history, wrong, reads)
+    .filter(({ call, value, isCertain }) => call.f === 'cas' && !isCertain && value === seen)
+    .map(({ call }) => expectedBy(call));
+  const texts = [seen, ...sources].map((value) => JSON.stringify(value));
+  return repeats.filter(({ text }) =>
+    [...text.matchAll(PROPERTY)].some(
+      ([, name = '', value = '']) => !NOT_WRITTEN.test(name) && texts.includes(value.trim()),
+    ),
+  );
+}
+
+/** The value that the key had according to an answer. Undefined if the answer does not say. */
+function findSeenValue(answer: HistoryEvent, reads: readonly string[]): Json | undefined {
+  if (answer.type !== 'ok') return undefined;
+  if (reads.includes(answer.f)) return answer.value ?? null;
+  return answer.f === 'cas' ? expectedBy(answer) : undefined;
+}
+
+function listWrites(
+  history: readonly HistoryEvent[],
+  { key }: HistoryEvent,
+  reads: readonly string[],
+): readonly Write[] {
+  return pairEvents(history.filter((event) => event.key === key && !reads.includes(event.f)))
+    .filter(({ answer }) => answer?.type !== 'fail')
+    .map(({ call, answer }) => ({
+      call,
+      value: writtenBy(call),
+      isCertain: answer?.type === 'ok',
+    }));
+}
+
+/** Whether the node of the wrong answer later showed the value that only the missed write wrote. */
+function isReadLater(
+  history: readonly HistoryEvent[],
+  wrong: HistoryEvent,
+  missed: Write,
+  writes: readonly Write[],
+  reads: readonly string[],
+): boolean {
+  // A comparison can fail although the node has the value.
+  if (isMismatch(wrong)) return false;
+  if (writes.some((one) => one !== missed && sameJson(one.value, missed.value))) return false;
+  return history.some((one) => {
+    const isLater = one.index > wrong.index && one.key === wrong.key && one.node === wrong.node;
+    const seen = isLater ? findSeenValue(one, reads) : undefined;
+    return seen !== undefined && sameJson(seen, missed.value);
+  });
+}
+
+function isKeyOf({ key }: HistoryEvent, sent: string): boolean {
+  return sent === key || sent === String(key).replace(/^[a-z]+/, '');
+}
+
+function isCalmUntil(
+  { observations }: Records,
+  faults: readonly FaultRecord[],
+  untilNs: number,
+): boolean {
+  const starts = [...faults, ...ofType(observations, 'restart')].map(({ startNs }) => startNs);
+  return (
+    starts.every((startNs) => startNs === null || startNs > untilNs) &&
+    leaderChanges(ofType(observations, 'leader'), (atNs) => atNs <= untilNs) === 0
+  );
+}

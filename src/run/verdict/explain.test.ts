@@ -1,0 +1,111 @@
+import { expect, test } from 'vitest';
+import type { HistoryEvent } from '../../../checker/index.ts';
+import { historyOf } from '../../../checker/testing/histories/history-of.ts';
+import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import { bundledSystem } from '../../systems/index.ts';
+import { planRun } from '../plan/plan.ts';
+import type { RunObservation, RunRecords } from '../records/records.ts';
+import { runFileOf } from '../run.ts';
+import { conclude } from './conclude.ts';
+
+const MS = 1e6;
+
+function concludeWith(records: Pick<RunRecords, 'history' | 'observations' | 'readMessageLog'>) {
+  const { config } = planRun({ system: bundledSystem('sim'), seed: 1, workload: 'register' });
+  const system = { name: 'program', abilities: [], evidence: [] };
+  const run = runFileOf({ runId: '', config: { ...config, system }, command: '', startedAt: '' });
+  return conclude({ ...records, run, checkTraces: () => null });
+}
+
+/** Odd processes use n2, and the others n1. */
+function explainHistory(text: string, ...observations: readonly RunObservation[]) {
+  const history = historyOf(text).map((one) => ({ ...one, node: 1 + (Number(one.process) % 2) }));
+  const { advice, assumptions = [] } = concludeWith({ history, observations });
+  return { ...advice, assumptions };
+}
+
+function fault(kind: FaultRecord['kind'], node: number, atMs: number): RunObservation {
+  const times = { startNs: atMs * MS, endNs: atMs * MS + 1 };
+  const leader = { aimedAtLeader: false, leaderChangeRequired: false, leaderChanged: null };
+  const done = { state: 'done', what: '', hadEffect: true, evidence: '' } as const;
+  return { type: 'fault', fault: { id: 'f1', kind, nodes: [node], ...times, ...leader, ...done } };
+}
+
+function repeat(value: number, atMs: number): RunObservation {
+  const text = JSON.stringify({ id: 1, key: 'x', value });
+  return { type: 'repeated', requests: [{ atNs: atMs * MS, from: 1, to: 2, key: 'x', text }] };
+}
+
+const STALE = '0 1 2 write 1 \n 0 3 4 write 2 \n 1 8 9 read 1';
+const MISMATCH = '0 1 2 write 1 \n 1 8 9 cas 1 2 mismatch';
+const LOSSY = fault('lossy', 1, 0);
+
+test('a repeated request is blamed, and quoted, only if it has the value that came back', () => {
+  const blamed = explainHistory(STALE, LOSSY, repeat(1, 5));
+  expect(blamed.look).toContain('executed twice');
+  expect(blamed.assumptions).toEqual([expect.stringContaining('"value":1')]);
+  expect(JSON.stringify(explainHistory(STALE, LOSSY, repeat(2, 5)))).not.toContain('twice');
+  expect(explainHistory(STALE, LOSSY, repeat(1, 2)).look).not.toContain('twice');
+});
+
+test('a key that is gone after a restart of its node points at how the state is rebuilt', () => {
+  const lost = '0 1 2 write 1 \n 1 8 9 read null';
+  const told = explainHistory(lost, fault('crash', 2, 4), repeat(1, 5));
+  expect(told.look).toMatch(/^n2 restarted, and afterwards the key was gone/);
+  expect(told.assumptions).toEqual([]);
+  expect(explainHistory(MISMATCH, fault('crash', 2, 4)).look).toMatch(/^n2 restarted/);
+  expect(explainHistory(lost, fault('crash', 2, 0)).look).not.toContain('restarted');
+  expect(explainHistory(lost, fault('crash', 3, 4)).look).not.toContain('restarted');
+});
+
+test.each([MISMATCH, '0 1 2 write 1 \n 1 3 4 cas 1 2 \n 0 5 6 cas 1 3', '0 1 2 read 7'])(
+  'without a fault, the state machine comes first: %j',
+  (text) => {
+    const told = explainHistory(text, fault('crash', 1, 20));
+    expect(told.look).toContain('the state machine itself');
+    expect(JSON.stringify(told)).not.toContain('twice');
+    expect(explainHistory(text, LOSSY).look ?? '').not.toContain('the state machine itself');
+  },
+);
+
+test('a read that misses what another node has just acknowledged points at an old copy', () => {
+  const { look, alternative } = explainHistory(STALE);
+  expect(look).toContain('old copy');
+  expect(alternative).toContain('the state machine itself');
+});
+
+test('an outage names the exchange that repeats, and a run that serves does not', () => {
+  const line = (time: number, from: string, to: string, body: object) =>
+    JSON.stringify({ time, from, to, body });
+  const log = Array.from({ length: 30 }, (_, i) => [
+    line((25 + i) * 1e9, 'n1', 'n2', { type: 'AppendEntries', prevLogIndex: 9, msg_id: i }),
+    line((25 + i) * 1e9, 'n2', 'n1', { success: false, in_reply_to: i }),
+  ]).flat();
+  const serveUntil = (lastSecond: number) => {
+    const phases: Record<number, string> = {
+      0: 'warm-up',
+      10: 'faults',
+      20: 'healed',
+      50: 'final',
+    };
+    const events = Array.from({ length: 60 }, (_, second) => {
+      const [time, value] = [second * 1e9, phases[second]];
+      const write = { process: 0, f: 'write', key: 'x', value: second, time };
+      return [
+        ...(value ? [{ process: 'nemesis', type: 'info', f: 'phase', value, time }] : []),
+        { ...write, type: 'invoke' },
+        { ...write, type: second <= lastSecond ? 'ok' : 'fail' },
+      ];
+    });
+    const history = events.flat().map((event, index) => ({ ...event, index }) as HistoryEvent);
+    const end = { atNs: 60e9, isComplete: true, failure: null, stream: null, wallDurationMs: 1 };
+    const readMessageLog = () => [...log, '{"time":59000000000,"fr'];
+    return concludeWith({ history, observations: [{ type: 'end', ...end }], readMessageLog });
+  };
+  const { advice, clues } = serveUntil(15);
+  expect(advice?.loop).toBe(
+    'n1 sent n2 the same AppendEntries, and n2 refused it 30 times, between 25.0 s and 54.0 s.',
+  );
+  expect(clues?.map(({ node }) => node)).toEqual([1, 2]);
+  expect(serveUntil(60).advice).toBeUndefined();
+});

@@ -1,0 +1,147 @@
+/**
+ * Finds the exchange that two nodes repeat without progress. It reads the messages of any program,
+ * also of one that is not recognised as a Raft, so it relies only on the usual words in them.
+ */
+
+/** A line of `nodes/messages.jsonl`, on the run's clock. */
+export interface LoggedMessage {
+  readonly atNs: number;
+  readonly from: string;
+  readonly to: string;
+  readonly body: unknown;
+}
+
+/** What repeats, in the order of preference: a snapshot in vain often comes with refusals. */
+const KINDS = ['snapshot', 'refused request', 'same refusal', 'entries'] as const;
+
+/** An exchange that repeats. */
+export interface Loop {
+  readonly kind: (typeof KINDS)[number];
+  readonly type: string;
+  readonly isVote: boolean;
+  readonly count: number;
+  readonly firstNs: number;
+  /** The last time that it happened. The reply is missing if none was seen. */
+  readonly request: LoggedMessage;
+  readonly reply: LoggedMessage | undefined;
+}
+
+/** A store that works gets past a refusal sooner. */
+const MIN_COUNT = 10;
+const MIN_LASTED_NS = 2e9;
+const MAX_DEPTH = 4;
+
+/** The names of what changes from one attempt to the next, even if nothing moves. */
+const VOLATILE = /id$|^inreplyto$|seq|nonce|round|time|commit|^(current|leader|candidate)?term$/;
+const YES = /success|^(is)?(ok|yes)$|granted|accepted/;
+const NO = /reject|refuse|nack|^error$/;
+const SNAPSHOT = /snap|lastincluded/;
+/** A forwarded request of a client fails because of an outage, and does not cause it. */
+const OF_CLIENT = /^(read|write|cas|txn)$|forward|proxy/i;
+
+/** The parts of a message that matter here. */
+interface Reading {
+  readonly message: LoggedMessage;
+  readonly type: string;
+  readonly values: ReadonlyMap<string, unknown>;
+  /** Its numbers and flags, as far as they show progress. */
+  readonly position: string;
+  readonly isYes: boolean | undefined;
+}
+
+/**
+ * The exchange that repeats most often; null if none does.
+ *
+ * @param healedNs from when no fault can explain that a request has no reply
+ */
+export function findLoop(messages: Iterable<LoggedMessage>, healedNs: number): Loop | null {
+  const loops = new Map<string, Loop>();
+  /** For each link, what was last accepted, and how often that changed. Progress ends a loop. */
+  const progress = new Map<string, { readonly position: string; readonly steps: number }>();
+  for (const [request, reply] of pairMessages(messages)) {
+    const { message, type, position } = request;
+    if (OF_CLIENT.test(type) || (reply === undefined && message.atNs < healedNs)) continue;
+    const link = `${message.from} ${message.to}`;
+    const kinds = listKinds(request, reply);
+    const last = progress.get(link);
+    if (reply?.isYes && hasEntries(request) && last?.position !== position) {
+      progress.set(link, { position, steps: (last?.steps ?? 0) + 1 });
+    }
+    for (const kind of kinds) {
+      const same = kind === 'same refusal' ? reply?.position : position;
+      const key = `${link} ${progress.get(link)?.steps} ${kind} ${type} ${same}`;
+      const { count = 0, firstNs = message.atNs } = loops.get(key) ?? {};
+      const facts = { kind, type, isVote: /vote/i.test(type), count: count + 1, firstNs };
+      loops.set(key, { ...facts, request: message, reply: reply?.message });
+    }
+  }
+  const long = [...loops.values()]
+    .filter(({ count }) => count >= MIN_COUNT)
+    .filter(({ firstNs, request }) => request.atNs - firstNs >= MIN_LASTED_NS)
+    .sort((a, b) => b.count - a.count);
+  const most = long[0]?.count ?? 0;
+  const isFrequent = ({ kind, count }: Loop) => kind === 'snapshot' || 2 * count >= most;
+  const frequent = long.filter(isFrequent);
+  return KINDS.flatMap((kind) => frequent.find((loop) => loop.kind === kind) ?? [])[0] ?? null;
+}
+
+function listKinds(request: Reading, reply: Reading | undefined): readonly Loop['kind'][] {
+  const isSnapshot = ([name, value]: readonly [string, unknown]) =>
+    SNAPSHOT.test(name) && typeof value === 'string' && value !== '';
+  if (SNAPSHOT.test(request.type.toLowerCase()) || [...request.values].some(isSnapshot)) {
+    return ['snapshot'];
+  }
+  if (reply?.isYes === false) return ['refused request', 'same refusal'];
+  return hasEntries(request) ? ['entries'] : [];
+}
+
+function hasEntries({ values }: Reading): boolean {
+  return [...values].some(
+    ([name, value]) => /entries|log/.test(name) && Array.isArray(value) && value.length > 0,
+  );
+}
+
+/** Each request in the order of sending, with its reply. Without ids, that answers the last one. */
+function pairMessages(messages: Iterable<LoggedMessage>): readonly [Reading, Reading?][] {
+  const pairs: [Reading, Reading?][] = [];
+  const open = new Map<string, [Reading, Reading?]>();
+  for (const message of messages) {
+    const reading = readMessage(message);
+    const { from, to } = message;
+    const { type, values, isYes } = reading;
+    const id = values.get('inreplyto');
+    if (id !== undefined || isYes !== undefined || /re(ply|sp|s$|sult)|_ok$/i.test(type)) {
+      const pair = open.get(`${to} ${from} ${id ?? ''}`);
+      if (pair !== undefined) pair[1] ??= reading;
+    } else {
+      const pair: [Reading, Reading?] = [reading];
+      pairs.push(pair);
+      open.set(`${from} ${to} `, pair).set(`${from} ${to} ${values.get('msgid') ?? ''}`, pair);
+    }
+  }
+  return pairs;
+}
+
+function readMessage(message: LoggedMessage): Reading {
+  const leaves = listLeaves(message.body, '', 0);
+  const type = leaves.flatMap(([name, value]) =>
+    /^(type|method|rpc)$/.test(name) && typeof value === 'string' ? value : [],
+  )[0];
+  const flags = leaves.flatMap(([name, value]) => {
+    if (typeof value !== 'boolean') return [];
+    return YES.test(name) ? value : NO.test(name) ? !value : [];
+  });
+  const position = leaves
+    .filter(([name, value]) => ['number', 'boolean'].includes(typeof value) && !VOLATILE.test(name))
+    .join(' ');
+  const isYes = NO.test(type?.toLowerCase() ?? '') ? false : flags[0];
+  return { message, type: type ?? 'request', values: new Map(leaves), position, isYes };
+}
+
+/** The values in nested objects, by their names in lower case and without separators. */
+function listLeaves(value: unknown, name: string, depth: number): (readonly [string, unknown])[] {
+  if (typeof value !== 'object' || value === null || Array.isArray(value) || depth === MAX_DEPTH) {
+    return [[name.toLowerCase().replaceAll(/[-_]/g, ''), value]];
+  }
+  return Object.entries(value).flatMap(([key, inner]) => listLeaves(inner, key, depth + 1));
+}
