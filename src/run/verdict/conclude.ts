@@ -5,6 +5,7 @@ import { describeOtherRestarts } from '../findings/wording.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
 import type { PhaseRecord, VerdictFile } from '../records/results.ts';
 import { leaderChanges } from '../watch.ts';
+import { listSuspectRepeats } from './answer-facts.ts';
 import { listAssumptions } from './assumptions.ts';
 import type { HistoryCheckOptions } from './check-history.ts';
 import { explain } from './explain.ts';
@@ -36,8 +37,13 @@ function assembleVerdict(
   const otherAddresses = findLast(observations, 'client traffic')?.otherAddresses ?? [];
   const outside = findLast(observations, 'outside')?.connections;
   const refusals = ofType(observations, 'refusal').map(({ what }) => what);
-  const { story, clues, advice } = explain(records, contradiction, traces, { faults, leaders });
-  const repeated = ofType(observations, 'repeated').flatMap(({ requests }) => requests);
+  const { story, clues, advice } = explain(records, contradiction, traces, {
+    ...judgement,
+    faults,
+    leaders,
+    phases,
+  });
+  const repeated = listSuspectRepeats(records, contradiction.answers, workload.reads);
   const sharing = findLast(observations, 'client traffic')?.linkSharing;
   const assumptions = listAssumptions(facts, config, repeated).concat(
     sharing === undefined ? [] : describeSharing(sharing),
