@@ -4,7 +4,7 @@ import { type StopSignal, sleepUntil } from '../nemesis/wait.ts';
 import type { RunObservation } from './records/records.ts';
 import type { LeaderRecord } from './records/results.ts';
 
-const INTERVAL_MS = 250;
+export const WATCH_INTERVAL_MS = 250;
 const CLOCK_INTERVAL_NS = 1_000_000_000;
 
 /**
@@ -44,7 +44,7 @@ export class Watch {
     while (!stop.stopped) {
       this.#note(await this.#cluster.observe());
       onLook();
-      await sleepUntil(clock, clock.nowNs() + INTERVAL_MS * NS_PER_MS, stop);
+      await sleepUntil(clock, clock.nowNs() + WATCH_INTERVAL_MS * NS_PER_MS, stop);
     }
   }
 

@@ -171,7 +171,6 @@ async function askEachNode(options: AskOptions): Promise<Convergence> {
   const queue = [...listNodesWithClients(system, nodes)];
   const drain = async (client: Client) => {
     for (let node = queue.shift(); node !== undefined; node = queue.shift()) {
-      await client.pause(stop);
       client.pinTo(node);
       for (const operation of operations) {
         const untilNs = cluster.clock.nowNs() + ANSWER_MS * NS_PER_MS;

@@ -4,6 +4,7 @@ import type { NodeId } from '../../contract/system.ts';
 import { Snapshot } from '../../nemesis/cluster-snapshot.ts';
 import { type ElectionRun, forceElection } from '../../nemesis/election.ts';
 import { sleepUntil } from '../../nemesis/wait.ts';
+import { WATCH_INTERVAL_MS } from '../watch.ts';
 import { type EachNodeOptions, readThrough } from './read-each-node.ts';
 
 /** What is needed to read the own copy of a damaged node. */
@@ -37,8 +38,11 @@ export async function readOwnCopy(victim: NodeId, options: OwnCopyOptions): Prom
   const whileLeading = async () => {
     const before = await findLeader();
     if (before?.node !== victim) return;
-    const untilNs = clock.nowNs() + readMs * NS_PER_MS;
+    const ledNs = clock.nowNs();
+    const untilNs = ledNs + readMs * NS_PER_MS;
     const problems = await readThrough(findDoor(victim), client, { ...options, untilNs });
+    // The run may end right after these reads, and its records must show who led.
+    await sleepUntil(clock, ledNs + WATCH_INTERVAL_MS * NS_PER_MS, stop);
     const after = await findLeader();
     hasAnswered = problems.length === 0 && after?.node === victim && after.term === before.term;
   };
