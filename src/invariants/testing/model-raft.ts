@@ -278,6 +278,8 @@ export class ModelCluster {
     const random = this.#random;
     const node = random.pick(this.nodes);
     const draw = random.int(1000);
+    // An election takes more steps in a larger cluster.
+    if (draw < 4 * this.#turmoil && random.int(this.nodes.length ** 2) >= 9) return;
     if (draw < this.#turmoil) node.restart();
     else if (draw < 4 * this.#turmoil) node.campaign();
     else if (draw < 40) node.sync();
