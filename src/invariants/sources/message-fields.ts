@@ -58,7 +58,7 @@ export interface ReadMessage {
 const KIND = /^(type|kind|method|rpc|(msg|message|rpc)type|phase|mode|stage)$/;
 const ID = /^inreplyto$|(id|seq|nonce)$/;
 /** `LeaderTerm` and `IsSuccess` mean the same as `Term` and `Success`. */
-const PREFIXES = ['', 'is', 'leader', 'candidate', 'follower'];
+const PREFIXES = ['', 'is', 'leader', 'candidate', 'follower', 'reply', 'response'];
 /** Nodes forward the requests of clients, and their answers, in Maelstrom's words. */
 const CLIENT_NAME = /^(key|txn)$/;
 const CLIENT_VALUE = /^(c\d+|read|write|cas|txn|(read|write|cas|txn)_ok|error)$/;

@@ -339,6 +339,12 @@ test('a missing name is found by trying the other properties', () => {
   expect(learn({ spell })).toMatchObject({ dialect: null, fix: '{ prevLogIndex: after }' });
 });
 
+test('of several names that fit, the most similar one is suggested, and never an id', () => {
+  const misspell = rename((name) => (name === 'prevLogTerm' ? 'prevLogTrem' : name));
+  const spell: Spelling = (body) => ({ attempt: 1, ...misspell(body) });
+  expect(learn({ spell }).fix).toBe('{ prevLogTerm: prevLogTrem }');
+});
+
 test('a field can have another name in each type of message', () => {
   const short = rename((name) => name.replace(/^(last|prev)Log/, 'log'));
   const spell: Spelling = ({ success, ...body }) =>

@@ -1,3 +1,4 @@
+import { distance } from 'fastest-levenshtein';
 import { listDecidableRules, MESSAGE_RULES } from '../rules.ts';
 import {
   type Dialect,
@@ -18,6 +19,7 @@ import {
   isFlag,
   MessageReader,
   type RaftNames,
+  simplifyName,
 } from './message-fields.ts';
 
 /** The messages of a new cluster, as they were sent. See `Sample`. */
@@ -38,7 +40,8 @@ export interface Reading {
 }
 
 const RAFT_WORD = /vote|append.?entr|prev.?log|(^|[\s._])term$/i;
-const CODE_NAME = /err|code|status|result|outcome|success|granted|^ok$/i;
+/** Another constant of the replies would make every refusal a yes. */
+const CODE_NAME = /err|code|status|result|outcome|reason|info|success|granted|^ok$/i;
 /** More missing fields have too many combinations of names to try. */
 const MAX_GUESSED_FIELDS = 2;
 const MAX_SPARE_NAMES = 12;
@@ -155,27 +158,13 @@ function guessNames(
   dialect: Dialect | null,
 ): RaftNames {
   const { messages } = readSample(raw, names);
-  const known = new Set(messages.flatMap(({ paths }) => Object.values(paths)));
-  const paths = [...new Set(messages.flatMap(({ values }) => [...values.keys()]))].filter(
-    (path) => !known.has(path),
-  );
-  const getName = (path: string) => path.split('.').at(-1) ?? path;
-  // Nothing is refused in a calm cluster, so the first value of a code means yes.
-  const codes = paths
-    .filter((path) => CODE_NAME.test(getName(path)))
-    .map(
-      (path) =>
-        `${getName(path)} = ${messages.find(({ values }) => values.has(path))?.values.get(path)}`,
-    );
-  const spare = paths.map(getName).slice(0, MAX_SPARE_NAMES);
-  const listNames = (field: Field) => (isFlag(field) ? [...spare, ...codes] : spare);
   const placeholders = Object.fromEntries(missing.map((field) => [field, 'ITS_NAME']));
   if (missing.length > MAX_GUESSED_FIELDS) return placeholders;
   // Fewer names come first, and the first of the best guesses wins.
   let guesses: readonly RaftNames[] = [{}];
   for (const field of missing.toReversed()) {
     const more = guesses.flatMap((some) =>
-      listNames(field).map((name) => ({ [field]: name, ...some })),
+      listCandidates(field, messages).map((name) => ({ [field]: name, ...some })),
     );
     guesses = guesses.concat(more);
   }
@@ -184,6 +173,28 @@ function guessNames(
   );
   const best = Math.max(...counts);
   return (best > countRules(dialect) && guesses[counts.indexOf(best)]) || placeholders;
+}
+
+/** What a program may call a field, the most similar name first. */
+function listCandidates(field: Field, messages: readonly SentMessage[]): readonly string[] {
+  const taken = new Set(
+    messages.flatMap(({ paths, ids }) => [...Object.values(paths), ...Object.keys(ids)]),
+  );
+  const candidates = messages.flatMap(({ values }) =>
+    [...values].flatMap(([path, value]) => {
+      const name = path.split('.').at(-1) ?? path;
+      if (taken.has(path)) return [];
+      if (!isFlag(field) || value === true) return name;
+      return CODE_NAME.test(name) && /^[^\s:,#{}[\]][^:,#{}[\]]*$/.test(String(value))
+        ? `${name} = ${value}`
+        : [];
+    }),
+  );
+  const measure = (name: string) =>
+    distance(simplifyName(name.split(' ')[0] ?? ''), simplifyName(field));
+  // Of two codes, the first is that of a vote.
+  const inOrder = [...new Set(field === 'success' ? candidates.toReversed() : candidates)];
+  return inOrder.sort((a, b) => measure(a) - measure(b)).slice(0, MAX_SPARE_NAMES);
 }
 
 function formatNames(names: RaftNames): string {
