@@ -8,6 +8,7 @@ import {
   hasField,
   isBulky,
   type MessageReader,
+  mayHoldMore,
   simplifyName,
 } from './message-fields.ts';
 
@@ -52,9 +53,9 @@ export interface LogDialect {
 
 /** A request that changes neither a vote nor a log: a pre-vote, or a heartbeat of its own type. */
 export interface HarmlessCall {
-  readonly request: Form;
+  readonly request: Pick<Form, 'kind' | 'has'>;
   /** Null if there is none, or if it looks like a vote or an acknowledgement. */
-  readonly reply: Form | null;
+  readonly reply: Pick<Form, 'kind' | 'has'> | null;
 }
 
 /** How one program spells the messages of Figure 2. */
@@ -69,6 +70,8 @@ export interface Dialect {
   readonly harmless: readonly HarmlessCall[];
   /** The kinds that only replies have. */
   readonly replyKinds: readonly string[];
+  /** Whether the entries of a log show their terms. */
+  readonly hasEntryTerms: boolean;
   /** The properties in which an ordinary entry names a node, such as the one that got the request. */
   readonly origins: readonly string[];
   /** The term whose leader was chosen without an election, if there is one. */
@@ -165,8 +168,8 @@ export function learnDialect(sample: Sample): Dialect | null {
       const replies = findNextReplies(messages, requests, ids);
       const isOwn =
         replies.length > 0 && !replies.some((one) => usual.some((form) => form.has(one)));
-      const request = new Form(requests, [...VOTE, ...HEARTBEAT]);
-      return { request, reply: isOwn ? new Form(replies, ['term']) : null };
+      const request = learnHarmless(requests, kinds);
+      return { request, reply: isOwn ? learnHarmless(replies, [...kinds, request.kind]) : null };
     });
   const requestKinds = [kinds[0], kinds[1], ...harmless.map(({ request }) => request.kind)];
   // The first entries may list the voters. Those of later terms are writes.
@@ -183,11 +186,24 @@ export function learnDialect(sample: Sample): Dialect | null {
     replyKinds: [...usual, ...harmless.flatMap(({ reply }) => reply ?? [])]
       .map(({ kind }) => kind)
       .filter((kind) => !requestKinds.includes(kind)),
+    hasEntryTerms: writes.length > 0,
     origins: [
       ...new Set(writes.flatMap((one) => reader.listNamedNodes(one).map(({ path }) => path))),
     ],
     unelectedTerm: ballots[0]?.length === 0 ? first.term : null,
   };
+}
+
+/** With a kind of its own, such a message stays harmless unless it gets room for entries. */
+function learnHarmless(
+  examples: readonly SentMessage[],
+  otherKinds: readonly (string | undefined)[],
+): HarmlessCall['request'] {
+  const form = new Form(examples, [...VOTE, ...HEARTBEAT]);
+  const { kind } = form;
+  if (otherKinds.includes(kind)) return form;
+  const isSmall = (one: SentMessage) => getEntries(one).length === 0 && !mayHoldMore(one);
+  return { kind, has: (one) => one.kind === kind && (isSmall(one) || form.has(one)) };
 }
 
 function learnReply(

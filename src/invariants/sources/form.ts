@@ -26,15 +26,16 @@ export interface SentMessage extends ReadMessage {
 /** One way to explain the value of a property. A missing property has the value 0. */
 type Meaning = (value: Value, message: SentMessage) => boolean;
 
-const isNode = (end: 'from' | 'to'): Meaning => {
+/** @param first the number that a program has for n0 */
+const isNode = (end: 'from' | 'to', first: number): Meaning => {
   return (value, message) =>
-    typeof value !== 'boolean' && message.roster.findNode(value) === message[end];
+    typeof value !== 'boolean' &&
+    message.roster.findNode(typeof value === 'number' ? value - first : value) === message[end];
 };
 
 /** What a property can be in a cluster of any size. */
 const ROLES: readonly Meaning[] = [
-  isNode('from'),
-  isNode('to'),
+  ...[0, 1].flatMap((first) => [isNode('from', first), isNode('to', first)]),
   (value, { roster }) => value === roster.nodeCount,
   // All nodes, or all peers of the sender.
   (value, { roster }) => listNodeNames(value).length >= Math.max(2, roster.nodeCount - 1),

@@ -491,6 +491,26 @@ describe('a reply acknowledges no more than its request offered', () => {
   });
 });
 
+test('heartbeats of their own type, and forwarded proposals, make no rule blind', () => {
+  const beat = (script: Script, from: number, to: number, term: number, extra = {}) =>
+    script.call(from, to, { type: 'Beat', term, me: from + 1, commit: 2, ...extra }, extra)();
+  const rest = (script: Script) => {
+    for (const to of [2, 3, 2, 3, 2, 3]) beat(script, 1, to, 1);
+  };
+  const { cases, lines } = checkMessages(
+    (script) => {
+      script.askVote(2, 3, 2, [2, 1])();
+      beat(script, 2, 3, 2, { commit: 1, readHint: 2 ** 50 });
+      script.append(2, 3, 2, [2, 1], [2], 2)();
+      script.call(3, 2, { type: 'Propose', term: 0, entries: [{ term: 0, data: 'AA==' }] }, {});
+      script.append(2, 3, 2, [3, 2], [], 3)();
+    },
+    { rest },
+  );
+  expect(lines.filter(({ ev }) => ev === 'unread')).toEqual([]);
+  expect(Object.values(cases?.messages ?? {}).map(({ blind }) => blind)).toEqual(Array(10).fill(0));
+});
+
 test('a rule is checked only if it had a case', () => {
   const { rules, cases } = checkMessages(() => {});
   expect(cases?.messages?.['leader completeness']).toEqual({ decided: 0, blind: 0 });

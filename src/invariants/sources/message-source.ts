@@ -7,6 +7,7 @@ import {
   getEntries,
   isBulky,
   MessageReader,
+  mayHoldMore,
   type RaftNames,
   type ReadMessage,
 } from './message-fields.ts';
@@ -45,6 +46,7 @@ export class MessageSource {
   sent(from: NodeId, to: NodeId, body: object): () => void {
     const arrivals = this.#reader.read(body).flatMap((read) => {
       const message = { from, to, roster: this.#roster, ...read };
+      if (this.#isProposal(message)) return [];
       const own = this.#getGroup(message.group);
       this.#keepTrack(message);
       // A bare reply need not name its group.
@@ -54,6 +56,14 @@ export class MessageSource {
     return () => {
       for (const arrive of arrivals) arrive();
     };
+  }
+
+  /** Some programs forward the requests of clients as entries that have no term yet. */
+  #isProposal(message: ReadMessage): boolean {
+    const { append, hasEntryTerms } = this.#dialect;
+    const entries = getEntries(message);
+    if (!hasEntryTerms || message.kind === append.kind || entries.length === 0) return false;
+    return entries.every((entry) => !this.#reader.readTerm(entry)) && !mayHoldMore(message);
   }
 
   /** After a message that may mean anything, or a change of the voters, nothing missing counts. */

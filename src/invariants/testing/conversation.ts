@@ -79,6 +79,8 @@ export interface Program {
   readonly nodeCount?: number;
   /** Is called after the trial. */
   readonly beforeRun?: () => void;
+  /** Messages while nothing happens in the first term. */
+  readonly rest?: (script: Script) => void;
   /** Messages before each election. */
   readonly prelude?: (script: Script, candidate: NodeId, term: number, end: End) => void;
 }
@@ -93,13 +95,19 @@ export function makeRoster(nodeCount = 3): Roster {
 }
 
 /** Learns a program from two terms. */
-export function learn({ spell = (body) => body, names = {}, prelude }: Program = {}): Reading {
+export function learn({
+  spell = (body) => body,
+  names = {},
+  prelude,
+  rest,
+}: Program = {}): Reading {
   const messages: RawSample['messages'][number][] = [];
   const script = new Script((from, to, body) =>
     messages.push({ from, to, body: spell(body, from, to) }),
   );
   prelude?.(script, 1, 1, [0, 0]);
   script.begin();
+  rest?.(script);
   const calmLength = messages.length;
   prelude?.(script, 2, 2, [2, 1]);
   for (const to of [1, 3]) script.askVote(2, to, 2, [2, 1])();
