@@ -50,6 +50,7 @@ const ANY: Meaning = (value) => !isNested(value);
  */
 export class Form {
   readonly kind: string;
+  readonly title: string;
   /** For each property, the meanings that fit all examples. One of them must fit a message. */
   readonly #meanings = new Map<string, readonly Meaning[]>();
   readonly #envelopes: ReadonlySet<string>;
@@ -63,6 +64,7 @@ export class Form {
    */
   constructor(examples: readonly SentMessage[], fields: readonly Field[], needed?: Field) {
     this.kind = examples[0]?.kind ?? '';
+    this.title = examples[0]?.title ?? '';
     this.#envelopes = new Set(['', ...examples.map(({ envelope }) => envelope)]);
     this.#required = fields.filter(
       (field) => field === needed || examples.every((one) => field in one.fields),

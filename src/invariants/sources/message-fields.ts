@@ -46,6 +46,8 @@ export interface ReadMessage {
   readonly ids: Readonly<Record<string, string>>;
   /** Its types, and the objects in which it has a term. */
   readonly kind: string;
+  /** What to call its kind: only the types that are words, if it has any. */
+  readonly title: string;
   /** Describes the batch that it came in; empty if it came alone. */
   readonly envelope: string;
   readonly group: string | undefined;
@@ -182,7 +184,7 @@ export class MessageReader {
       for (const meaning of meanings.get(longName) ?? meanings.get(name) ?? []) {
         const { field, rank } = meaning;
         const value = toFieldValue(meaning, raw);
-        if (value === undefined) continue;
+        if (value === undefined || (value === 0 && isEmpty(owner, leaves))) continue;
         if (field === 'term') terms.push(value as number);
         if (field === 'term' && owner !== '') kinds.push(owner);
         if (100 * depth + rank >= (ranks[field] ?? Number.POSITIVE_INFINITY)) continue;
@@ -203,7 +205,8 @@ export class MessageReader {
     }
     const isYes = fields.voteGranted === true || fields.success === true;
     const kind = (kinds.length > 1 ? [...new Set(kinds)].sort() : kinds).join(' ');
-    return { fields, paths, values, ids, kind, envelope, group, terms, isYes };
+    const title = types.filter((type) => /\D/.test(type)).join(' ') || kind;
+    return { fields, paths, values, ids, kind, title, envelope, group, terms, isYes };
   }
 
   /** The values in an object and in the objects in it, also in those that are sent as text. */
@@ -305,6 +308,13 @@ function findTerms(text: string, own: unknown = -1): readonly number[] {
   const terms = [...new Set(text.match(/(?<=term\\*":\\*"?)\d+/gi))].map(Number);
   const hasMessages = /prev|last|success|grant|vote|entries/i.test(text);
   return terms.filter((term) => hasMessages || term > Number(own));
+}
+
+/** If all messages have all fields, most have an empty snapshot. Its term is not one of theirs. */
+function isEmpty(owner: string, leaves: readonly Leaf[]): boolean {
+  return (
+    owner !== '' && !leaves.some(([{ path }, raw]) => path.startsWith(`${owner}.`) && toValue(raw))
+  );
 }
 
 function isBatch(value: unknown): boolean {

@@ -505,7 +505,7 @@ test('heartbeats of their own type, and forwarded proposals, make no rule blind'
       script.call(3, 2, { type: 'Propose', term: 0, entries: [{ term: 0, data: 'AA==' }] }, {});
       script.append(2, 3, 2, [3, 2], [], 3)();
     },
-    { rest },
+    { rest, spell: (body) => ({ ...body, snapshot: { index: 0, term: 0, data: null } }) },
   );
   expect(lines.filter(({ ev }) => ev === 'unread')).toEqual([]);
   expect(Object.values(cases?.messages ?? {}).map(({ blind }) => blind)).toEqual(Array(10).fill(0));

@@ -69,13 +69,13 @@ export class MessageSource {
   /** After a message that may mean anything, or a change of the voters, nothing missing counts. */
   #keepTrack(message: SentMessage): void {
     if (this.#hasLostTrack) return;
-    const { from, kind } = message;
+    const { from, title } = message;
     const isOpaque = message.terms.length === 0 && this.#mayBeRequest(message);
     const entries = this.#isStrict ? [] : getEntries(message);
     if (!isOpaque && !entries.some((entry) => this.#namesVoters(entry, message))) return;
     this.#hasLostTrack = true;
     const incarnation = this.#incarnations.get(from) ?? 0;
-    const why = isOpaque ? { about: kind } : {};
+    const why = isOpaque ? { about: title } : {};
     this.#emit(from, { source: 'messages', incarnation, term: 0, ev: 'lostTrack', ...why });
   }
 

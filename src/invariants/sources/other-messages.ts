@@ -271,7 +271,7 @@ export class OtherMessages {
     const { vote, grant, append, ack } = this.#dialect;
     const form = [append, ack?.form, vote, grant.form].find((one) => one?.kind === message.kind);
     const difference = form?.findDifference(message);
-    return `${message.kind || 'a message'}${difference ? ` with a new '${difference}'` : ''}`;
+    return `${message.title || 'a message'}${difference ? ` with a new '${difference}'` : ''}`;
   }
 }
 

@@ -134,7 +134,7 @@ export function isRecognised(raft: ProbedRaft | null | undefined): raft is Probe
 export function describeRaft({ dialect, printsState, obstacle, fix }: ProbedRaft): string | null {
   const ways = [
     dialect &&
-      `its messages ${dialect.vote.kind} and ${dialect.append.kind}, which have the fields for ${countRules(dialect)} of ${MESSAGE_RULES.length} rules`,
+      `its messages ${dialect.vote.title} and ${dialect.append.title}, which have the fields for ${countRules(dialect)} of ${MESSAGE_RULES.length} rules`,
     printsState && 'its state lines',
   ].filter(Boolean);
   const seen = ways.length > 0 ? `recognised by ${ways.join(', and by ')}` : 'no rule is checked';
