@@ -150,7 +150,8 @@ export function learnDialect(sample: Sample): Dialect | null {
     one.kind === ack.kind && one.fields.success === ack.fields.success;
   const ids = findIds(appends, answers.filter(isLikeAck));
   const byId = ids ? findReplies(votes, answers, ids) : [];
-  const others = answers.filter((one) => !isLikeAck(one));
+  // Without ids, only a yes that came before the leader's first entries is certainly a vote.
+  const others = answers.filter((one) => !isLikeAck(one) && !later.includes(one));
   const grants = findMostCommon(byId.length > 0 ? byId : findReplies(votes, others, null), label);
   if (grants.length === 0) return null;
   const acks = findAcks(appends, answers.filter(isLikeAck), ids);
@@ -194,7 +195,7 @@ export function learnDialect(sample: Sample): Dialect | null {
   };
 }
 
-/** With a kind of its own, such a message stays harmless unless it gets room for entries. */
+/** With a kind of its own, such a message stays harmless if it gets other numbers or flags. */
 function learnHarmless(
   examples: readonly SentMessage[],
   otherKinds: readonly (string | undefined)[],
@@ -202,8 +203,11 @@ function learnHarmless(
   const form = new Form(examples, [...VOTE, ...HEARTBEAT]);
   const { kind } = form;
   if (otherKinds.includes(kind)) return form;
-  const isSmall = (one: SentMessage) => getEntries(one).length === 0 && !mayHoldMore(one);
-  return { kind, has: (one) => one.kind === kind && (isSmall(one) || form.has(one)) };
+  const describe = ({ fields, isYes }: SentMessage) => `${Object.keys(fields).sort()} ${isYes}`;
+  const known = new Set(examples.map(describe));
+  const isAlike = (one: SentMessage) =>
+    known.has(describe(one)) && getEntries(one).length === 0 && !mayHoldMore(one);
+  return { kind, has: (one) => one.kind === kind && (form.has(one) || isAlike(one)) };
 }
 
 function learnReply(

@@ -176,7 +176,11 @@ export class GroupSource {
     return { prev, ends };
   }
 
-  /** Reports a leader's snapshot, and checks its label. */
+  /**
+   * Reports a leader's snapshot, and checks its label.
+   *
+   * @returns null unless the message is a snapshot and nothing else
+   */
   #noteSnapshot(node: SeenNode, message: SentMessage): Snapshot | null {
     const term = getNumber(message, 'term');
     // A snapshot may be the first message of a new leader.
@@ -186,7 +190,7 @@ export class GroupSource {
     const { index = 0, term: lastTerm = 0 } = snapshot;
     node.report(term, { ev: 'snapshotSent', to: message.to, ...(index > 0 && { index }) });
     this.#checkNamed(node, message, 'lastIncludedTerm', { index, term: lastTerm });
-    return snapshot;
+    return snapshot.holdsMore ? null : snapshot;
   }
 
   /** An entry that a leader names must be in its log. */

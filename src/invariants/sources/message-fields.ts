@@ -302,11 +302,18 @@ function parseText(value: unknown): unknown {
   }
 }
 
+/** Whether a list may hold messages of Raft, and not only entries or data. */
+export function holdsMessages(text: string): boolean {
+  return (
+    isNested(text) && /term\\*":/i.test(text) && /prev|last|success|grant|vote|entries/i.test(text)
+  );
+}
+
 /** The terms of the messages in a list. A list of entries has none above the sender's own. */
 function findTerms(text: string, own: unknown = -1): readonly number[] {
   if (!isNested(text)) return [];
   const terms = [...new Set(text.match(/(?<=term\\*":\\*"?)\d+/gi))].map(Number);
-  const hasMessages = /prev|last|success|grant|vote|entries/i.test(text);
+  const hasMessages = holdsMessages(text);
   return terms.filter((term) => hasMessages || term > Number(own));
 }
 

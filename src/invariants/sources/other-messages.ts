@@ -52,12 +52,8 @@ export class OtherMessages {
     const isReply = !mayHoldMore(message) && (message.isYes || sender.inbox.hasReplyId(message));
     const mayLead = snapshot !== null || (!isReply && this.#mayBeAppend(message));
     const mayAsk = mayLead || !isReply;
-    const mayBe = snapshot ? [] : this.#listRoles(sender, message, answered, mayAsk);
+    if (snapshot === null) this.#reportUnread(sender, message, answered, mayAsk);
     const terms = mayAsk ? listPossibleTerms(message) : [];
-    if (mayBe.length > 0) {
-      const about = this.#describe(message);
-      sender.report(getNumber(message, 'term'), { ev: 'unread', mayBe, about });
-    }
     // It may be a campaign. Then its sender may win, and append entries that it never sends.
     for (const term of terms) if (!this.#leaders.has(term)) sender.possibleLog.allow(term);
     const give = mayLead ? this.#mayLead(sender, receiver, message, snapshot) : null;
@@ -98,7 +94,12 @@ export class OtherMessages {
 
   /** The reply to a pre-vote, a heartbeat or a snapshot promises no more than these offer. */
   answerKnown(node: SeenNode, reply: SentMessage): () => void {
-    this.#excuse(node, reply, this.#takeAnswered(node, reply, 0, 'known'), true);
+    // Its id or its flag may show that it only looks like such a reply.
+    const isOpen = node.inbox.hasReplyId(reply) || reply.fields.success === true;
+    const answered = this.#takeAnswered(node, reply, 0, isOpen ? undefined : 'known');
+    const others = answered.filter(({ role }) => role !== 'known');
+    this.#excuse(node, reply, answered, others.length === 0);
+    if (others.length > 0) this.#reportUnread(node, reply, others, false);
     return () => {};
   }
 
@@ -155,13 +156,13 @@ export class OtherMessages {
     }
   }
 
-  /** Which messages of Figure 2 an unclear one may be, by its fields and by what it may answer. */
-  #listRoles(
+  /** Says which messages of Figure 2 an unclear one may be, by its fields and by what it may answer. */
+  #reportUnread(
     sender: SeenNode,
     message: SentMessage,
     answered: readonly Unanswered[],
     mayAsk: boolean,
-  ): readonly HiddenRole[] {
+  ): void {
     const { vote, grant, append, ack, replyKinds } = this.#dialect;
     const { kind, isYes, terms } = message;
     const isKnown = answered.length > 0 && answered.every(({ role }) => role === 'known');
@@ -188,7 +189,10 @@ export class OtherMessages {
         answers(({ index }) => index > 0) ||
         (isReply && (has('success') || kind === ack?.form.kind)),
     };
-    return (Object.keys(roles) as HiddenRole[]).filter((role) => roles[role]);
+    const mayBe = (Object.keys(roles) as HiddenRole[]).filter((role) => roles[role]);
+    if (mayBe.length === 0) return;
+    const about = this.#describe(message);
+    sender.report(getNumber(message, 'term'), { ev: 'unread', mayBe, about });
   }
 
   /** Whether an unclear message may change the log of its receiver. */
@@ -209,13 +213,13 @@ export class OtherMessages {
    * ask about the log with which the leader was elected.
    */
   #findLastOffered(message: SentMessage, term: number, snapshot: Snapshot | null): number {
-    if (mayHoldEntries(message, snapshot)) return ANY_INDEX;
+    if (snapshot) return 0;
+    if (mayHoldMore(message)) return ANY_INDEX;
     const count = getEntries(message).length;
-    if (snapshot === null && hasField(message, 'prevLogIndex')) {
+    if (hasField(message, 'prevLogIndex'))
       return getNumber(message, 'prevLogIndex') + Math.max(1, count);
-    }
     if (count > 0) return findLargestNumber(message) + count;
-    return snapshot ? 0 : (this.#leaders.get(term)?.base?.index ?? ANY_INDEX);
+    return this.#leaders.get(term)?.base?.index ?? ANY_INDEX;
   }
 
   /**
@@ -231,12 +235,13 @@ export class OtherMessages {
   ): () => void {
     const { terms } = message;
     this.#noteGaps(node, message);
-    const isLimited = snapshot ? snapshot.index !== undefined : true;
+    const named = snapshot
+      ? snapshot.index
+      : mayHoldMore(message)
+        ? undefined
+        : findLargestNumber(message);
     // Programs count differently, so the index in a message may be off by one.
-    const limit =
-      isLimited && !mayHoldEntries(message, snapshot)
-        ? (snapshot?.index ?? findLargestNumber(message)) + getEntries(message).length + 1
-        : ANY_INDEX;
+    const limit = named === undefined ? ANY_INDEX : named + getEntries(message).length + 1;
     const isLed = (term: number) => {
       const leader = this.#leaders.get(term);
       return leader?.id === node.id && leader.base !== null;
@@ -273,11 +278,6 @@ export class OtherMessages {
     const difference = form?.findDifference(message);
     return `${message.title || 'a message'}${difference ? ` with a new '${difference}'` : ''}`;
   }
-}
-
-/** Whether a message has room for entries that it does not show. */
-function mayHoldEntries(message: ReadMessage, snapshot: Snapshot | null): boolean {
-  return snapshot ? snapshot.hasTail : mayHoldMore(message);
 }
 
 /** Any number in a message may be an index, except its term and its ids. */

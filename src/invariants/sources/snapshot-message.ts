@@ -1,5 +1,12 @@
 import type { LogEnd } from '../events.ts';
-import { isBulky, mayHoldMore, type ReadMessage, simplifyName } from './message-fields.ts';
+import {
+  getEntries,
+  holdsMessages,
+  isBulky,
+  mayHoldMore,
+  type ReadMessage,
+  simplifyName,
+} from './message-fields.ts';
 
 const SNAPSHOT = /snap|lastinclude/;
 const REPLY_KIND = /(reply|res|resp|response|result|ack|ok|status)\b/;
@@ -8,8 +15,8 @@ const TAIL = /entr|log|tail|suffix/;
 
 /** As much of a snapshot's last entry as its message names. */
 export interface Snapshot extends Partial<LogEnd> {
-  /** Whether the message has other data, which may be the entries after the snapshot. */
-  readonly hasTail: boolean;
+  /** Whether the message may also hold the entries after the snapshot, or other messages. */
+  readonly holdsMore: boolean;
 }
 
 /**
@@ -30,9 +37,15 @@ export function readSnapshot(message: ReadMessage): Snapshot | null {
     return part && typeof value === 'number' ? [[part === 'term' ? part : 'index', value]] : [];
   });
   const label = Object.fromEntries(labels);
-  const hasTail = values.some(({ name, value }) => typeof value === 'string' && TAIL.test(name));
+  const { term, leaderCommit, entries, ...others } = message.fields;
+  const holdsMore =
+    getEntries(message).length > 0 ||
+    (message.terms.length > 1 && Object.values(others).some(Boolean)) ||
+    values.some(
+      ({ name, value }) => typeof value === 'string' && (TAIL.test(name) || holdsMessages(value)),
+    );
   // With two indexes or two terms, it is unknown which belong together.
-  return Object.keys(label).length === labels.length ? { ...label, hasTail } : { hasTail };
+  return Object.keys(label).length === labels.length ? { ...label, holdsMore } : { holdsMore };
 }
 
 /** Whether its type says that a message answers a snapshot, and it has no room for more. */
