@@ -78,18 +78,10 @@ export interface ProgramDisk {
 
 export const NO_BYTES: Uint8Array = new Uint8Array(0);
 
-const NOTHING = {
-  node: 0,
-  toNode: 0,
-  path: NO_BYTES,
-  bytes: NO_BYTES,
-  position: 0,
-  length: 0,
-  cursor: 0,
-};
-
 export function diskCall(operation: DiskOperation, args: Partial<DiskCall>): DiskCall {
-  return { operation, ...NOTHING, ...args };
+  const { node = 0, toNode = 0, path = NO_BYTES, bytes = NO_BYTES } = args;
+  const { position = 0, length = 0, cursor = 0 } = args;
+  return { operation, node, toNode, path, bytes, position, length, cursor };
 }
 
 /** The most data that one call moves, in bytes. */

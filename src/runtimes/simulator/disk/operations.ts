@@ -25,7 +25,7 @@ import type { Volume } from './volume.ts';
 export function answerCall(volume: Volume, call: DiskCall, nowMs: number): DiskAnswer {
   try {
     const { entry, length = 0, bytes = NO_BYTES } = OPERATIONS[call.operation](volume, call, nowMs);
-    return { errno: ERRNO.success, length, bytes, ...describe(entry) };
+    return toAnswer(ERRNO.success, entry, length, bytes);
   } catch (error) {
     if (error instanceof WasiError) return failure(error.errno);
     throw error;
@@ -33,14 +33,27 @@ export function answerCall(volume: Volume, call: DiskCall, nowMs: number): DiskA
 }
 
 export function failure(errno: Errno): DiskAnswer {
-  return { ...describe(undefined), errno, length: 0, bytes: NO_BYTES };
+  return toAnswer(errno, undefined, 0, NO_BYTES);
 }
 
-function describe(entry: Entry | undefined): Omit<DiskAnswer, 'errno' | 'length' | 'bytes'> {
-  if (entry === undefined) return { node: 0, isFolder: false, size: 0, links: 0, modifiedMs: 0 };
-  const { number: node, modifiedMs } = entry;
-  if (isFolder(entry)) return { node, modifiedMs, isFolder: true, size: 0, links: 1 };
-  return { node, modifiedMs, isFolder: false, size: entry.content.size, links: entry.links };
+function toAnswer(
+  errno: Errno,
+  entry: Entry | undefined,
+  length: number,
+  bytes: Uint8Array,
+): DiskAnswer {
+  const file = entry === undefined || isFolder(entry) ? null : entry;
+  const isAboutFolder = entry !== undefined && file === null;
+  return {
+    errno,
+    node: entry?.number ?? 0,
+    isFolder: isAboutFolder,
+    size: file?.content.size ?? 0,
+    links: isAboutFolder ? 1 : (file?.links ?? 0),
+    modifiedMs: entry?.modifiedMs ?? 0,
+    length,
+    bytes,
+  };
 }
 
 /** The result of a call. Each call sets only the properties that apply to it. */

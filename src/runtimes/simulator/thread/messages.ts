@@ -1,7 +1,7 @@
-import { DISK_OPERATIONS, type DiskAnswer, type DiskCall } from '../disk/disk-call.ts';
+import { DISK_OPERATIONS, type DiskAnswer, type DiskCall, NO_BYTES } from '../disk/disk-call.ts';
 import type { Errno } from '../disk/errno.ts';
 import type { ProgramExit } from '../machine.ts';
-import type { SharedMemory } from './shared-memory.ts';
+import { copyBytes, type SharedMemory } from './shared-memory.ts';
 
 /** The clocks of a node at a moment. */
 export interface Clocks {
@@ -34,6 +34,8 @@ export type Instruction =
   | { readonly kind: 'start'; readonly program: ProgramStart }
   | { readonly kind: 'continue'; readonly answer: Completion | null }
   | { readonly kind: 'stop' };
+
+export const CONTINUE: Instruction = { kind: 'continue', answer: null };
 
 /** Why the thread of a node gives the turn back. */
 export type Request =
@@ -98,7 +100,7 @@ export function readInstruction(memory: SharedMemory): Instruction {
     case INSTRUCTIONS['continue with an answer']:
       return { kind: 'continue', answer: readAnswer(memory) };
     default:
-      return { kind: 'continue', answer: null };
+      return CONTINUE;
   }
 }
 
@@ -186,8 +188,8 @@ function writeCall({ numbers, bytes }: SharedMemory, call: DiskCall): void {
   numbers[DISK + 5] = call.path.length;
   numbers[DISK + 6] = call.bytes.length;
   numbers[DISK + 7] = call.cursor;
-  bytes.set(call.path);
-  bytes.set(call.bytes, call.path.length);
+  if (call.path.length > 0) bytes.set(call.path);
+  if (call.bytes.length > 0) bytes.set(call.bytes, call.path.length);
 }
 
 /** Its paths and data are copies. */
@@ -200,8 +202,8 @@ function readCall({ numbers, bytes }: SharedMemory): DiskCall {
     position: numbers[DISK + 3] ?? 0,
     length: numbers[DISK + 4] ?? 0,
     cursor: numbers[DISK + 7] ?? 0,
-    path: bytes.slice(0, pathBytes),
-    bytes: bytes.slice(pathBytes, pathBytes + (numbers[DISK + 6] ?? 0)),
+    path: copyBytes(bytes, 0, pathBytes),
+    bytes: copyBytes(bytes, pathBytes, numbers[DISK + 6] ?? 0),
   };
 }
 
@@ -214,7 +216,7 @@ function writeAnswer({ numbers, bytes }: SharedMemory, answer: DiskAnswer): void
   numbers[DISK + 5] = answer.modifiedMs;
   numbers[DISK + 6] = answer.length;
   numbers[DISK + 7] = answer.bytes.length;
-  bytes.set(answer.bytes);
+  if (answer.bytes.length > 0) bytes.set(answer.bytes);
 }
 
 /** Its data is valid until the next message. */
@@ -228,6 +230,6 @@ function readAnswer({ numbers, bytes }: SharedMemory): Completion {
     links: numbers[DISK + 4] ?? 0,
     modifiedMs: numbers[DISK + 5] ?? 0,
     length: numbers[DISK + 6] ?? 0,
-    bytes: bytes.subarray(0, numbers[DISK + 7]),
+    bytes: numbers[DISK + 7] === 0 ? NO_BYTES : bytes.subarray(0, numbers[DISK + 7]),
   };
 }

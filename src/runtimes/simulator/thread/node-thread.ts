@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ResourceLimits, Worker } from 'node:worker_threads';
 import { packageFolder } from '../../../base/package-folder.ts';
+import type { PendingInput } from './input-buffer.ts';
 import {
   type Clocks,
   type Instruction,
@@ -11,8 +12,9 @@ import {
   readStreamBytes,
   writeInstruction,
 } from './messages.ts';
-import { type Output, readOutput } from './output-records.ts';
+import { type Output, OutputRecords } from './output-records.ts';
 import {
+  asBuffer,
   NODE,
   newSharedMemory,
   type SharedMemory,
@@ -46,6 +48,8 @@ export interface Turn {
  */
 export class NodeThread {
   readonly #shared: SharedMemory = newSharedMemory();
+  readonly #input = asBuffer(this.#shared.input);
+  readonly #output = new OutputRecords(this.#shared);
   readonly #worker: Worker;
   readonly #cpuLimitS: number;
   #ending: Promise<unknown> | null = null;
@@ -67,23 +71,17 @@ export class NodeThread {
     this.#worker.on('error', () => {});
   }
 
-  /** How much input fits into one instruction. */
-  get maxInputBytes(): number {
-    return this.#shared.input.length;
-  }
-
   /**
    * Lets the program work until it needs the simulator. After a failure, the thread is of no more
    * use.
    *
-   * @param input at most `maxInputBytes`
+   * @param input the program gets as much of it as fits into one instruction
    */
-  run(instruction: Instruction, clocks: Clocks, input: Uint8Array): Turn | Failure {
-    this.#shared.input.set(input);
-    this.#instruct(instruction, clocks, input.length);
+  run(instruction: Instruction, clocks: Clocks, input: PendingInput): Turn | Failure {
+    this.#instruct(instruction, clocks, input.moveTo(this.#input));
     const failure = waitForNode(this.#shared, this.#cpuLimitS);
     if (failure !== null) return failure;
-    const output = readOutput(this.#shared, readStreamBytes(this.#shared));
+    const output = this.#output.read(readStreamBytes(this.#shared));
     return { request: readRequest(this.#shared), endNs: readNowNs(this.#shared), output };
   }
 
@@ -137,14 +135,15 @@ const HANGS = { circumstance: ' without waiting for anything', detail: 'probably
 
 /** Returns null as soon as it is the simulator's turn. */
 function waitForNode({ state }: SharedMemory, cpuLimitS: number): Failure | null {
-  const wallStartMs = Date.now();
+  let wallMs = 0;
   let cpuStartMs: number | null = null;
   while (Atomics.load(state, TURN) === NODE) {
     // A notification may be an old one, from before the last turn of the node.
     if (Atomics.wait(state, TURN, NODE, POLL_MS) !== 'timed-out') continue;
     const threadId = Atomics.load(state, THREAD_ID);
     if (threadId === 0) {
-      if (Date.now() - wallStartMs < WALL_LIMIT_S * 1000) continue;
+      wallMs += POLL_MS;
+      if (wallMs < WALL_LIMIT_S * 1000) continue;
       return { what: `worked for ${WALL_LIMIT_S} s`, ...HANGS };
     }
     const cpuMs = cpuTimeMs(threadId);

@@ -12,9 +12,9 @@ import {
   readStreamBytes,
   writeRequest,
 } from './messages.ts';
-import { OutputWriter } from './output-records.ts';
+import { OutputRecords } from './output-records.ts';
 import { ProgramClock } from './program-clock.ts';
-import { type SharedMemory, SIMULATOR, THREAD_ID, TURN } from './shared-memory.ts';
+import { copyBytes, type SharedMemory, SIMULATOR, THREAD_ID, TURN } from './shared-memory.ts';
 
 /** Programs in JavaScript get a simulated `Atomics.wait`. */
 const { wait: waitForChange } = Atomics;
@@ -40,13 +40,13 @@ export class ProgramHost {
   /** What the simulator asked for at the beginning. */
   readonly instruction: Instruction;
   readonly #shared: SharedMemory;
-  readonly #output: OutputWriter;
+  readonly #output: OutputRecords;
   #isStopped = false;
   #lateCalls = 0;
 
   constructor(shared: SharedMemory) {
     this.#shared = shared;
-    this.#output = new OutputWriter(shared);
+    this.#output = new OutputRecords(shared);
     this.instruction = this.#takeTurn();
   }
 
@@ -85,9 +85,16 @@ export class ProgramHost {
     if (this.#isStopped) this.#refuseLateCall();
     const { nowNs: atNs } = this.clock;
     for (let done = 0; done < bytes.length; ) {
-      const length = this.#output.write({ stream, atNs, bytes: bytes.subarray(done) });
+      const length = this.#output.write(stream, atNs, done === 0 ? bytes : bytes.subarray(done));
       if (length === 0) this.#ask({ kind: 'flush' });
       done += length;
+    }
+  }
+
+  /** Like `write`, in UTF-8. */
+  writeText(stream: 1 | 2, text: string): void {
+    if (this.#isStopped || !this.#output.writeText(stream, this.clock.nowNs, text)) {
+      this.write(stream, Buffer.from(text));
     }
   }
 
@@ -127,7 +134,8 @@ export class ProgramHost {
   #takeTurn(): Instruction {
     const { input } = this.#shared;
     this.clock.continueAt(readClocks(this.#shared));
-    this.input.add(Buffer.from(input.subarray(0, readStreamBytes(this.#shared))));
+    const length = readStreamBytes(this.#shared);
+    if (length > 0) this.input.add(copyBytes(input, 0, length));
     return readInstruction(this.#shared);
   }
 }

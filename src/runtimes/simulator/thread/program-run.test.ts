@@ -13,7 +13,6 @@ test('a program that was killed in a pause leaves its thread alone when the paus
   const thread = {
     run: vi.fn(() => ({ endNs: 0, output: [], request })),
     stop: vi.fn(),
-    maxInputBytes: 99,
   };
   const events = { line: vi.fn(), log: vi.fn(), ended: vi.fn() };
   const program = { args: [], env: {}, seed: 1 };

@@ -1,20 +1,22 @@
 import type { Timer } from '../../../base/clock.ts';
 import { formatSeconds, NS_PER_MS } from '../../../base/time.ts';
-import type { DiskCall } from '../disk/disk-call.ts';
+import type { DiskAnswer, DiskCall } from '../disk/disk-call.ts';
 import type { SimProgramDisk } from '../disk/sim-program-disk.ts';
 import type { MachineEvents, ProgramExit } from '../machine.ts';
 import type { SimClock } from '../sim-clock.ts';
 import type { Timeline } from '../timeline.ts';
-import { InputBuffer } from './input-buffer.ts';
+import { PendingInput } from './input-buffer.ts';
 import {
   BLOCKING,
   type Clocks,
+  CONTINUE,
   type Completion,
   type Instruction,
   type ProgramStart,
   type Request,
 } from './messages.ts';
 import type { Failure, NodeThread } from './node-thread.ts';
+import { copyBytes } from './shared-memory.ts';
 
 /** The parts of a machine that a program runs on. */
 export interface Parts {
@@ -24,8 +26,6 @@ export interface Parts {
   readonly thread: NodeThread;
 }
 
-const CONTINUE: Instruction = { kind: 'continue', answer: null };
-
 /**
  * One run of a program, from its start to its end. Between its turns, the program waits for
  * something.
@@ -34,7 +34,7 @@ export class ProgramRun {
   readonly #parts: Parts;
   readonly #events: MachineEvents;
   readonly #lines: OutputLines;
-  readonly #input = new InputBuffer();
+  readonly #input = new PendingInput();
   /** Disk calls that have completed in the background. The program gets one after each wait. */
   readonly #completions: Completion[] = [];
   /** What will wake the program: the end of its sleep, or input. */
@@ -66,7 +66,7 @@ export class ProgramRun {
   }
 
   write(line: string): void {
-    this.#input.add(Buffer.from(`${line}\n`));
+    this.#input.add(`${line}\n`);
     if (this.#wakesOnInput) this.#wakeSoon(CONTINUE);
   }
 
@@ -112,13 +112,13 @@ export class ProgramRun {
     const { thread } = this.#parts;
     this.#state = 'started';
     for (let next: Instruction | null = instruction; next !== null; ) {
-      const turn = thread.run(next, this.#clocks(), this.#takeInput());
+      const turn = thread.run(next, this.#clocks(), this.#input);
       if ('what' in turn) return this.#fail(turn);
       this.#reachedNs = turn.endNs;
       for (const { stream, atNs, bytes } of turn.output) {
         if (this.isOver) return;
         if (stream === 1) this.#lines.add(bytes, atNs);
-        else this.#events.log(bytes);
+        else this.#events.log(Buffer.from(bytes));
       }
       if (this.isOver) return;
       next = this.#handle(turn.request);
@@ -154,8 +154,7 @@ export class ProgramRun {
   #callDisk(call: DiskCall, ticket: number): void {
     const { timeline, disk } = this.#parts;
     disk.call(call, this.#reachedNs - timeline.nowNs(), (answer) => {
-      // Another call may change the file before the program gets these bytes.
-      const completion = { ticket, ...answer, bytes: answer.bytes.slice() };
+      const completion = toCompletion(answer, ticket);
       if (ticket === BLOCKING) return this.#continue({ kind: 'continue', answer: completion });
       this.#completions.push(completion);
       if (this.#wakesOnInput) this.#wakeSoon(CONTINUE);
@@ -169,7 +168,7 @@ export class ProgramRun {
       this.#alarms.push(clock.setTimer(delayMs, () => this.#continue(CONTINUE)));
     }
     this.#wakesOnInput = wakesOnInput;
-    const hasNews = this.#input.length > 0 || this.#completions.length > 0;
+    const hasNews = !this.#input.isEmpty || this.#completions.length > 0;
     if (wakesOnInput && hasNews) this.#wakeSoon(CONTINUE);
   }
 
@@ -198,14 +197,6 @@ export class ProgramRun {
     this.#wakesOnInput = false;
   }
 
-  #takeInput(): Uint8Array {
-    const bytes = Buffer.allocUnsafe(
-      Math.min(this.#input.length, this.#parts.thread.maxInputBytes),
-    );
-    this.#input.read(bytes);
-    return bytes;
-  }
-
   /** The clocks when the program continues. */
   #clocks(): Clocks {
     const { timeline, clock } = this.#parts;
@@ -220,6 +211,13 @@ export class ProgramRun {
       wallMinusMonotonicMs: Math.round((clock.wallMs() - monotonicMs) * 1_000) / 1_000,
     };
   }
+}
+
+function toCompletion(answer: DiskAnswer, ticket: number): Completion {
+  const { errno, node, isFolder, size, links, modifiedMs, length } = answer;
+  // Another call may change the file before the program gets these bytes.
+  const bytes = copyBytes(answer.bytes, 0, answer.bytes.length);
+  return { ticket, errno, node, isFolder, size, links, modifiedMs, length, bytes };
 }
 
 /** A program that writes more without a line end is broken. */
@@ -243,28 +241,37 @@ class OutputLines {
     return this.#bytes > MAX_LINE_BYTES;
   }
 
-  add(bytes: Uint8Array, atNs: number): void {
+  /** Keeps no reference to `bytes`. */
+  add(bytes: Buffer, atNs: number): void {
     this.#atNs = atNs;
-    let from = 0;
-    for (let end = bytes.indexOf(LINE_END); end !== -1; end = bytes.indexOf(LINE_END, from)) {
-      this.#parts.push(bytes.subarray(from, end));
-      this.#finish();
-      from = end + 1;
+    if (this.#bytes === 0 && bytes[bytes.length - 1] === LINE_END) {
+      return this.#takeLines(bytes.toString());
     }
-    if (from === bytes.length) return;
-    this.#parts.push(bytes.subarray(from));
-    this.#bytes += bytes.length - from;
+    const wholeBytes = bytes.lastIndexOf(LINE_END) + 1;
+    if (wholeBytes > 0) this.#takeLines(this.#join(bytes.subarray(0, wholeBytes)));
+    if (wholeBytes === bytes.length) return;
+    this.#parts.push(Buffer.from(bytes.subarray(wholeBytes)));
+    this.#bytes += bytes.length - wholeBytes;
   }
 
   /** The program has ended: what it wrote after the last line end is a line, too. */
   end(): void {
-    if (this.#bytes > 0) this.#finish();
+    if (this.#bytes > 0) this.#take(this.#join(), this.#atNs);
   }
 
-  #finish(): void {
-    const line = Buffer.concat(this.#parts).toString();
+  /** @param text ends with a line end */
+  #takeLines(text: string): void {
+    for (let from = 0; from < text.length; ) {
+      const end = text.indexOf('\n', from);
+      this.#take(text.slice(from, end), this.#atNs);
+      from = end + 1;
+    }
+  }
+
+  #join(...more: Uint8Array[]): string {
+    const text = Buffer.concat([...this.#parts, ...more]).toString();
     this.#parts = [];
     this.#bytes = 0;
-    this.#take(line, this.#atNs);
+    return text;
   }
 }

@@ -32,6 +32,26 @@ const OUTPUT_BYTES = 1 << 20;
 /** Room for the most that one call of the disk moves, and for two paths. */
 const CALL_BYTES = (1 << 20) + (1 << 14);
 
+/** A view with the methods of `Buffer`, which do not survive the way to a thread. */
+export function asBuffer({ buffer, byteOffset, length }: Uint8Array): Buffer {
+  return Buffer.from(buffer, byteOffset, length);
+}
+
+/** Decides without encoding the text: a UTF-16 code unit takes at most 3 bytes in UTF-8. */
+export function surelyFits(text: string, roomBytes: number): boolean {
+  return 3 * text.length <= roomBytes;
+}
+
+const EMPTY = Buffer.alloc(0);
+
+/** Small copies come from Node's pool. `slice` would allocate memory outside the heap for each. */
+export function copyBytes(source: Uint8Array, from: number, length: number): Buffer {
+  if (length === 0) return EMPTY;
+  const copy = Buffer.allocUnsafe(length);
+  copy.set(source.subarray(from, from + length));
+  return copy;
+}
+
 export function newSharedMemory(): SharedMemory {
   return {
     state: new Int32Array(new SharedArrayBuffer(8)),
