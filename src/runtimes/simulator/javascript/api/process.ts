@@ -139,9 +139,12 @@ function describeProcess(sandbox: Sandbox): object {
 /** Like a pipe on Linux, it takes each write at once. */
 function createOutput({ host, loop }: Sandbox, fd: 1 | 2): Writable {
   const stream = new Writable({
-    write: (chunk: Buffer, _, done) => {
+    decodeStrings: false,
+    write: (chunk: Buffer | string, encoding, done) => {
       loop.countCall();
-      host.write(fd, chunk);
+      if (typeof chunk !== 'string') host.write(fd, chunk);
+      else if (encoding === 'utf8') host.writeText(fd, chunk);
+      else host.write(fd, Buffer.from(chunk, encoding));
       done();
     },
   });

@@ -88,11 +88,16 @@ export class Descriptors {
     if ((flags & (O_WRONLY | O_RDWR)) === 0) throw createFsError('EBADF', 'write');
     const operation = (flags & (O_SYNC | O_DSYNC)) === 0 ? 'write' : 'write through';
     for (let done = 0; ; ) {
-      const bytes = all.subarray(done, done + MAX_TRANSFER);
-      const at = from === null ? { position: CURRENT, cursor } : { position: from + done };
+      const bytes = all.length <= MAX_TRANSFER ? all : all.subarray(done, done + MAX_TRANSFER);
+      const ownPosition = from === null ? CURRENT : from + done;
       // Linux appends even if the call names a position.
-      if ((flags & O_APPEND) !== 0) at.position = END;
-      const call = diskCall(operation, { node, bytes, ...at });
+      const position = (flags & O_APPEND) === 0 ? ownPosition : END;
+      const call = diskCall(operation, {
+        node,
+        bytes,
+        position,
+        cursor: from === null ? cursor : 0,
+      });
       const { errno, length } = done === 0 ? yield* callDisk('write', call) : yield call;
       if (errno === ERRNO.io) throw createFsError('EIO', 'write');
       done += length;
@@ -116,12 +121,19 @@ export class Descriptors {
   }
 
   /** Opens a file for the time of `use`. A descriptor is open already, and stays so. */
-  *withFile<Result>(
+  withFile<Result>(
     file: Path | number,
     flags: string | number,
     use: (fd: number) => Steps<Result>,
   ): Steps<Result> {
-    if (typeof file === 'number') return yield* use(file);
+    return typeof file === 'number' ? use(file) : this.#withPath(file, flags, use);
+  }
+
+  *#withPath<Result>(
+    file: Path,
+    flags: string | number,
+    use: (fd: number) => Steps<Result>,
+  ): Steps<Result> {
     const fd = yield* this.open(file, flags);
     try {
       return yield* use(fd);

@@ -27,41 +27,15 @@ type Options = FileOptions | BufferEncoding | null;
 
 /** The functions of `fs` that read and write files. */
 export function createFileFunctions(files: Descriptors): FsFunctions {
-  function* readFile(file: Path | number, options?: Options): Steps<Buffer | string> {
-    const { encoding, flag = 'r' } = parseOptions(options);
-    const bytes = yield* files.withFile(file, flag, readToEnd);
-    return encoding ? bytes.toString(encoding) : bytes;
-  }
-
-  /** Standard input has no end, so a program that waits for it waits forever. */
-  function* readToEnd(fd: number): Steps<Buffer> {
-    const parts: Buffer[] = [];
-    for (let size = fd === 0 ? 0 : (yield* files.stat(fd)).size; ; size = 0) {
-      const part = Buffer.alloc(Math.max(size, 4096));
-      const length = yield* files.read(fd, part, null);
-      if (length === 0) return Buffer.concat(parts);
-      parts.push(part.subarray(0, length));
-    }
-  }
-
-  function* writeFile(file: Path | number, data: unknown, options?: Options): Steps {
-    const { encoding, flag = 'w', flush = false } = parseOptions(options);
-    const bytes = toBytes(data, encoding);
-    yield* files.withFile(file, flag, function* (fd) {
-      for (let done = 0; done < bytes.length; )
-        done += yield* files.write(fd, bytes.subarray(done), null);
-      if (flush) yield* files.sync(fd);
-    });
-  }
-
   return {
-    readFile,
-    writeFile,
+    readFile: (file: Path | number, options?: Options) => readFile(files, file, options),
+    writeFile: (file: Path | number, data: unknown, options?: Options) =>
+      writeFile(files, file, data, options, 'w'),
     appendFile: (file: Path | number, data: unknown, options?: Options) =>
-      writeFile(file, data, { flag: 'a', ...parseOptions(options) }),
+      writeFile(files, file, data, options, 'a'),
     *copyFile(from: Path, to: Path, mode: number = 0) {
       const flag = (mode & constants.COPYFILE_EXCL) === 0 ? 'w' : 'wx';
-      yield* writeFile(to, yield* readFile(from), { flag });
+      yield* writeFile(files, to, yield* readFile(files, from), null, flag);
     },
     open: (path: Path, flags?: string | number | null) => files.open(path, flags ?? 'r'),
     close: (fd: number) => files.close(fd),
@@ -91,6 +65,48 @@ export function createFileFunctions(files: Descriptors): FsFunctions {
       yield* files.stat(fd);
     },
   };
+}
+
+// V8 makes a new prototype for each generator function that it creates, so these exist only once.
+
+function* readFile(
+  files: Descriptors,
+  file: Path | number,
+  options?: Options,
+): Steps<Buffer | string> {
+  const { encoding, flag = 'r' } = parseOptions(options);
+  const bytes = yield* files.withFile(file, flag, (fd) => readToEnd(files, fd));
+  return encoding ? bytes.toString(encoding) : bytes;
+}
+
+/** Standard input has no end, so a program that waits for it waits forever. */
+function* readToEnd(files: Descriptors, fd: number): Steps<Buffer> {
+  const parts: Buffer[] = [];
+  for (let size = fd === 0 ? 0 : (yield* files.stat(fd)).size; ; size = 0) {
+    const part = Buffer.alloc(Math.max(size, 4096));
+    const length = yield* files.read(fd, part, null);
+    if (length === 0) return Buffer.concat(parts);
+    parts.push(part.subarray(0, length));
+  }
+}
+
+function* writeFile(
+  files: Descriptors,
+  file: Path | number,
+  data: unknown,
+  options: Options | undefined,
+  defaultFlag: string,
+): Steps {
+  const { encoding, flag = defaultFlag, flush = false } = parseOptions(options);
+  const bytes = toBytes(data, encoding);
+  yield* files.withFile(file, flag, (fd) => writeAll(files, fd, bytes, flush));
+}
+
+function* writeAll(files: Descriptors, fd: number, bytes: Uint8Array, syncs: boolean): Steps {
+  for (let done = 0; done < bytes.length; ) {
+    done += yield* files.write(fd, done === 0 ? bytes : bytes.subarray(done), null);
+  }
+  if (syncs) yield* files.sync(fd);
 }
 
 type RangeArguments = [(Range | number | null)?, (number | null)?, Position?];
