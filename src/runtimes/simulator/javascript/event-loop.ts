@@ -1,6 +1,7 @@
 import TinyQueue from 'tinyqueue';
 import { NS_PER_MS } from '../../../base/time.ts';
 import type { DiskAnswer, DiskCall } from '../disk/disk-call.ts';
+import type { Completion } from '../thread/messages.ts';
 import type { ProgramHost } from '../thread/program-host.ts';
 
 /** A callback that waits for its turn. */
@@ -50,6 +51,12 @@ export class EventLoop {
   #sequence = 0;
   #refs = 0;
   #calls = 0;
+  #phase: 'between rounds' | 'timers' | 'disk' | 'input' | 'immediates' = 'between rounds';
+  /** Timers that become due later belong to the next round. */
+  #roundStartNs = 0;
+  /** What was ready when its phase began, and has not run yet. The next one is at the end. */
+  #readyCompletions: Completion[] = [];
+  #readyImmediates: LoopTask[] = [];
 
   constructor(host: ProgramHost) {
     this.#host = host;
@@ -123,37 +130,49 @@ export class EventLoop {
     return this.reader?.isReading === true && this.reader.hasRef;
   }
 
-  /** The callbacks in the order in which they run. Waits in between, and ends with the program. */
-  *callbacks(): Generator<() => void, void> {
-    while (this.isAlive) {
+  /** Waits for the next callback, and returns it. Null if nothing keeps the program from ending. */
+  next(): (() => void) | null {
+    let action = this.#nextInRound();
+    while (action === null) {
+      if (!this.isAlive) return null;
       this.#waitForWork();
-      for (const action of this.#round()) {
-        this.#calls = 0;
-        this.#host.spend(TASK_NS);
-        yield action;
-      }
+      this.#roundStartNs = this.#host.clock.monotonicNs();
+      this.#phase = 'timers';
+      action = this.#nextInRound();
     }
+    this.#calls = 0;
+    this.#host.spend(TASK_NS);
+    return action;
   }
 
-  *#round(): Generator<() => void, void> {
-    const { clock, completions, input } = this.#host;
-    const nowNs = clock.monotonicNs();
-    for (let next = this.#nextAlarm(); next && next.dueNs <= nowNs; next = this.#nextAlarm()) {
-      yield* this.#take(next.task);
+  #nextInRound(): (() => void) | null {
+    const { completions, input } = this.#host;
+    if (this.#phase === 'timers') {
+      const alarm = this.#nextAlarm();
+      if (alarm !== undefined && alarm.dueNs <= this.#roundStartNs) return this.#take(alarm.task);
+      this.#phase = 'disk';
+      if (completions.length > 0) this.#readyCompletions = completions.splice(0).reverse();
     }
-    for (const answer of completions.splice(0)) {
-      const done = this.#diskCalls.get(answer.ticket);
-      this.#diskCalls.delete(answer.ticket);
-      yield () => done?.(answer);
+    if (this.#phase === 'disk') {
+      const answer = this.#readyCompletions.pop();
+      if (answer !== undefined) return this.#takeDiskCall(answer);
+      this.#phase = 'input';
+      if (this.#hasInput) {
+        const chunk = input.take(PIPE_BYTES);
+        return () => this.reader?.push(chunk);
+      }
     }
-    if (this.#hasInput) {
-      const chunk = Buffer.allocUnsafe(Math.min(input.length, PIPE_BYTES));
-      input.read(chunk);
-      yield () => this.reader?.push(chunk);
+    if (this.#phase === 'input') {
+      this.#readyImmediates = this.#immediates.reverse();
+      this.#immediates = [];
+      this.#phase = 'immediates';
     }
-    const immediates = this.#immediates;
-    this.#immediates = [];
-    for (const task of immediates) yield* this.#take(task);
+    for (let task = this.#readyImmediates.pop(); task; task = this.#readyImmediates.pop()) {
+      const action = this.#take(task);
+      if (action !== null) return action;
+    }
+    this.#phase = 'between rounds';
+    return null;
   }
 
   #waitForWork(): void {
@@ -180,10 +199,16 @@ export class EventLoop {
     return { action: this.bind(action), hasRef: true };
   }
 
-  #take(task: LoopTask): (() => void)[] {
+  #take(task: LoopTask): (() => void) | null {
     const { action } = task;
     this.cancel(task);
-    return action === null ? [] : [action];
+    return action;
+  }
+
+  #takeDiskCall(answer: Completion): () => void {
+    const done = this.#diskCalls.get(answer.ticket);
+    this.#diskCalls.delete(answer.ticket);
+    return () => done?.(answer);
   }
 
   #rest(): void {

@@ -40,8 +40,10 @@ export class ScriptRun {
 
   /** Runs the next callback of the program. Waits for it if necessary. */
   step(): void {
-    this.guard(() => this.#callbacks?.next().value?.());
+    this.guard(this.#runNext);
   }
+
+  readonly #runNext = (): void => this.#callbacks?.next().value?.();
 
   /** Runs code of the program. What it throws is an uncaught exception. */
   guard(action: () => void): void {
@@ -71,7 +73,7 @@ export class ScriptRun {
     // Node runs an ES module in a microtask, so its promises come before its ticks.
     yield script.isModule ? () => queueMicrotask(load) : load;
     do {
-      yield* loop.callbacks();
+      for (let action = loop.next(); action !== null; action = loop.next()) yield action;
       yield () => this.process.emit('beforeExit', this.process.exitCode ?? 0);
     } while (loop.isAlive);
     this.process.exit(this.process.exitCode ?? (this.#isLoaded ? 0 : UNSETTLED_CODE));

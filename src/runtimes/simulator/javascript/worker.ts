@@ -13,7 +13,7 @@ import { announceThread, ProgramHost } from '../thread/program-host.ts';
 import type { ThreadData } from '../thread/shared-memory.ts';
 import type { Script } from './script.ts';
 import { type Main, ScriptRun } from './script-run.ts';
-import { SharedObjects } from './shared-objects.ts';
+import { replaceProperties, SharedObjects } from './shared-objects.ts';
 
 /** What V8 calls the bundled program. */
 const BUNDLE_NAME = 'splitbrain:program';
@@ -21,12 +21,17 @@ const BUNDLE_NAME = 'splitbrain:program';
 /** Frames of the simulator take up room before they are left out. */
 const MAX_FRAMES = 30;
 
+/** How many callbacks share one turn of Node's real event loop, which costs more than most of them. */
+const STEPS_PER_TURN = 64;
+
 const { shared, program: script } = workerData as ThreadData<Script>;
-let compiled: vm.Script | undefined;
+/** All runs call the same function, so they share what V8 has learned and compiled. */
+let main: Main | undefined;
 let host: ProgramHost | null = null;
 let run: ScriptRun | null = null;
 /** After an uncaught exception, Node leaves ticks and promises for its next turn. */
 let hasLeftovers = false;
+let stepsLeft = 0;
 
 // `path.resolve` asks the real process.
 process.cwd = () => DATA_FOLDER;
@@ -38,16 +43,23 @@ process.on('unhandledRejection', (reason, promise) => {
   run?.guard(() => run?.process.onRejection(reason, promise));
 });
 mapStackTraces(script.map);
+// Node defines these with getters. Each change between a getter and a value discards compiled code.
+replaceProperties(globalThis, { process, performance, crypto });
 const objects = new SharedObjects();
 announceThread(shared);
-setImmediate(step);
+planSteps();
+
+function planSteps(): void {
+  for (; stepsLeft < STEPS_PER_TURN; stepsLeft++) setImmediate(step);
+}
 
 /** Does one thing. Before the next call, Node runs all ticks and promises that it caused. */
 function step(): void {
-  setImmediate(step);
+  if (--stepsLeft === 0) planSteps();
   if (hasLeftovers) hasLeftovers = false;
   else if (run !== null && host?.isStopped === false) run.step();
-  else startNext();
+  // Each run begins with a turn, so its turns do not depend on the runs before it.
+  else if (stepsLeft === STEPS_PER_TURN) startNext();
 }
 
 function startNext(): void {
@@ -60,8 +72,10 @@ function startNext(): void {
   if (host.instruction.kind !== 'start') return;
   run = new ScriptRun(host, script, host.instruction.program, objects);
   run.start(() => {
-    compiled ??= new vm.Script(script.code, { filename: BUNDLE_NAME, lineOffset: -1 });
-    return compiled.runInThisContext() as Main;
+    main ??= vm.runInThisContext(script.code, { filename: BUNDLE_NAME, lineOffset: -1 }) as Main;
+    // In sloppy mode, a program reaches this function as `arguments.callee`.
+    objects.watch(main);
+    return main;
   });
 }
 
