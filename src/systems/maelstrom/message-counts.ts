@@ -10,6 +10,11 @@ type Counters = Record<Carried, Record<Stage, number>>;
 export class MessageCounts {
   /** By receiver, then by sender. */
   readonly #counts = new Map<Endpoint, Map<Endpoint, Counters>>();
+  /** The results of `fromClients`. Nodes are observed more often than clients reach them. */
+  readonly #fromClients: Record<Stage, Map<Endpoint, Readonly<Record<string, number>>>> = {
+    offered: new Map(),
+    received: new Map(),
+  };
 
   offered(from: Endpoint, to: Endpoint, carries: Carried): void {
     this.#add(from, to, carries, 'offered');
@@ -44,21 +49,30 @@ export class MessageCounts {
 
   /** The requests of clients to a node, by client host. */
   fromClients(node: NodeId, stage: Stage): Readonly<Record<string, number>> {
+    const known = this.#fromClients[stage].get(node);
+    if (known !== undefined) return known;
     const counts: Record<string, number> = {};
     for (const [from, { requests }] of this.#counts.get(node) ?? []) {
       if (!isNode(from) && requests[stage] > 0) counts[from] = requests[stage];
     }
+    this.#fromClients[stage].set(node, counts);
     return counts;
   }
 
   #add(from: Endpoint, to: Endpoint, carries: Carried, stage: Stage): void {
-    const senders = this.#counts.get(to) ?? new Map<Endpoint, Counters>();
-    const counters = senders.get(from) ?? {
+    const counters = this.#counts.get(to)?.get(from) ?? this.#addCounters(from, to);
+    counters[carries][stage] += 1;
+    if (!isNode(from)) this.#fromClients[stage].delete(to);
+  }
+
+  #addCounters(from: Endpoint, to: Endpoint): Counters {
+    const counters = {
       requests: { offered: 0, received: 0 },
       replies: { offered: 0, received: 0 },
     };
-    counters[carries][stage] += 1;
+    const senders = this.#counts.get(to) ?? new Map<Endpoint, Counters>();
     this.#counts.set(to, senders.set(from, counters));
+    return counters;
   }
 
   #get(from: Endpoint, to: Endpoint, carries: Carried, stage: Stage): number {

@@ -9,9 +9,12 @@ const ANSWER_TIMEOUT_MS = 1000;
 /** How long the answer of a simulated node is reused. A leader can step down without a message. */
 const REUSE_MS = { leader: 200, follower: 1000 };
 
+/** Scouts observe all nodes every 4 ms, and assignments take far less time than spreads. */
+type Draft<T> = { -readonly [Key in keyof T]: T[Key] };
+
 /** Finds out what the nodes do: from their answers, and from the messages that pass. */
 export class ProgramObserver {
-  readonly #programs: ReadonlyMap<NodeId, ProgramNode>;
+  readonly #programs: readonly ProgramNode[];
   readonly #counts: MessageCounts;
   readonly #tellsLeader: boolean;
   readonly #findTerm: (node: NodeId) => number | undefined;
@@ -29,7 +32,7 @@ export class ProgramObserver {
     findTerm: (node: NodeId) => number | undefined,
   ) {
     this.#findTerm = findTerm;
-    this.#programs = programs;
+    this.#programs = [...programs.values()];
     this.#counts = counts;
     this.#tellsLeader = tellsLeader;
   }
@@ -37,32 +40,26 @@ export class ProgramObserver {
   async observe(nowNs: () => number, hasTraffic: boolean): Promise<readonly Observation[]> {
     const leads = new Map<NodeId, boolean | null>();
     await Promise.all(
-      [...this.#programs].map(async ([id, program]) =>
-        leads.set(id, await this.#leads(program, nowNs())),
+      this.#programs.map(async (program) =>
+        leads.set(program.id, await this.#leads(program, nowNs())),
       ),
     );
     const terms = this.#terms.update(leads);
-    return [...this.#programs].map(([id, program]) => {
-      const { clock, affectedDiskCalls } = program.machine;
+    return this.#programs.map((program) => {
+      const { id } = program;
       const isAnswering = program.isServing && !program.isPaused;
-      const status: NodeStatus = {
-        node: id,
-        incarnation: program.starts,
-        ...(this.#tellsLeader && this.#describeRole(id, leads.get(id) ?? null, terms.get(id))),
-        ...(clock && { clock }),
-        ...(hasTraffic && {
-          links: this.#counts.links(id, [...this.#programs.keys()]),
-          clients: this.#counts.fromClients(id, 'received'),
-        }),
-      };
-      return {
+      const observation: Draft<Observation> = {
         node: id,
         atNs: nowNs(),
-        status: isAnswering ? status : null,
+        status: isAnswering
+          ? this.#describeStatus(program, leads.get(id) ?? null, terms.get(id) ?? 0, hasTraffic)
+          : null,
         wallOffsetMs: isAnswering ? program.wallOffsetMs : null,
         offeredByClients: this.#counts.fromClients(id, 'offered'),
-        ...(affectedDiskCalls !== undefined && { affectedDiskCalls }),
       };
+      const { affectedDiskCalls } = program.machine;
+      if (affectedDiskCalls !== undefined) observation.affectedDiskCalls = affectedDiskCalls;
+      return observation;
     });
   }
 
@@ -87,13 +84,26 @@ export class ProgramObserver {
     return reply.value;
   }
 
-  #describeRole(
-    node: NodeId,
+  #describeStatus(
+    { id, starts, machine }: ProgramNode,
     leads: boolean | null,
-    countedTerm = 0,
-  ): Pick<NodeStatus, 'role' | 'term'> {
-    if (leads === null) return { role: 'unknown' };
-    const term = this.#findTerm(node) ?? (leads ? countedTerm : this.#terms.latest);
-    return { role: leads ? 'leader' : 'follower', term };
+    countedTerm: number,
+    hasTraffic: boolean,
+  ): NodeStatus {
+    const status: Draft<NodeStatus> = { node: id, incarnation: starts };
+    if (leads !== null && this.#tellsLeader) {
+      status.role = leads ? 'leader' : 'follower';
+      status.term = this.#findTerm(id) ?? (leads ? countedTerm : this.#terms.latest);
+    } else if (this.#tellsLeader) status.role = 'unknown';
+    const { clock } = machine;
+    if (clock !== undefined) status.clock = clock;
+    if (hasTraffic) {
+      status.links = this.#counts.links(
+        id,
+        this.#programs.map((program) => program.id),
+      );
+      status.clients = this.#counts.fromClients(id, 'received');
+    }
+    return status;
   }
 }
