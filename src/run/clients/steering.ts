@@ -37,11 +37,7 @@ export class Steering {
       if (nextNs >= untilNs && this.#orders.rate === undefined) return false;
       // With a new rate, a pause that was drawn for the old one may be far too long.
       const hasNewRate = () => this.#intervalMs !== intervalMs;
-      await sleepUntil(clock, Math.min(nextNs, untilNs), {
-        get stopped() {
-          return stop.stopped || hasNewRate();
-        },
-      });
+      await sleepUntil(clock, Math.min(nextNs, untilNs), new StopWhen(stop, hasNewRate));
       if (!hasNewRate()) return !stop.stopped && nextNs < untilNs;
     }
     return false;
@@ -81,6 +77,21 @@ export class Steering {
     if (nodes === undefined) return undefined;
     if (pinnedTo !== null) return nodes.includes(pinnedTo) ? pinnedTo : null;
     return nodes[index % nodes.length] ?? null;
+  }
+}
+
+/** Adds a condition to a signal. A class, because an object literal with a getter is slow to create. */
+class StopWhen implements StopSignal {
+  readonly #stop: StopSignal;
+  readonly #isMet: () => boolean;
+
+  constructor(stop: StopSignal, isMet: () => boolean) {
+    this.#stop = stop;
+    this.#isMet = isMet;
+  }
+
+  get stopped(): boolean {
+    return this.#stop.stopped || this.#isMet();
   }
 }
 

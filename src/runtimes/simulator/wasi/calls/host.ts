@@ -44,19 +44,22 @@ export class ProgramMemory {
   #memory: WebAssembly.Memory | null = null;
   #view = new DataView(new ArrayBuffer(0));
   #bytes = new Uint8Array(0);
+  #isShared = false;
 
   /** The memory exists only after the program was instantiated with its imports. */
   attach(memory: WebAssembly.Memory): void {
     this.#memory = memory;
+    this.#isShared = memory.buffer instanceof SharedArrayBuffer;
+    this.#renewViews();
   }
 
   get view(): DataView {
-    if (this.#view.buffer !== this.#memory?.buffer) this.#renewViews();
+    if (this.#isStale) this.#renewViews();
     return this.#view;
   }
 
   get bytes(): Uint8Array {
-    if (this.#view.buffer !== this.#memory?.buffer) this.#renewViews();
+    if (this.#isStale) this.#renewViews();
     return this.#bytes;
   }
 
@@ -74,6 +77,11 @@ export class ProgramMemory {
       if (length > 0) buffers.push({ at: view.getUint32(at + 8 * n, true), length });
     }
     return buffers;
+  }
+
+  /** Reading `memory.buffer` is slow. Growth empties the old views, unless the memory is shared. */
+  get #isStale(): boolean {
+    return this.#isShared ? this.#view.buffer !== this.#memory?.buffer : this.#bytes.length === 0;
   }
 
   #renewViews(): void {
