@@ -17,6 +17,27 @@ const ORDER = `
   setTimeout(() => console.log('never'), 1e6).unref();
   process.exitCode = 4;`;
 
+/** More callbacks than share one turn of the thread's real event loop. */
+const MANY_CALLBACKS = `
+  process.on('unhandledRejection', (reason) => console.log(reason));
+  for (let n = 0; n < 200; n++) {
+    setImmediate(() => {
+      console.log('immediate', n);
+      process.nextTick(() => console.log('tick', n));
+      if (n % 3 === 0) Promise.reject('rejection ' + n);
+      if (n % 7 === 0) queueMicrotask(() => console.log('microtask', n));
+    });
+  }`;
+
+const OUTPUT = `
+  const bytes = Buffer.from('a€\\nb\\n\\nc');
+  process.stdout.write(bytes.subarray(0, 2));
+  process.stdout.write(bytes.subarray(2));
+  process.stdout.write('');
+  process.stdout.write('c3a40a', 'hex');
+  console.log('€'.repeat(400_000));
+  process.stdout.write('no line end');`;
+
 const TIMERS = `
   import timers from 'node:timers/promises';
   import { promisify } from 'node:util';
@@ -165,6 +186,8 @@ const readInput = (body: string) => `let text = '';
   ${body}`;
 
 const PROGRAMS: Record<string, Sources> = {
+  'many callbacks in one round': MANY_CALLBACKS,
+  'output in parts, in other encodings and of any length': OUTPUT,
   'the order of callbacks in an ES module': `export {};${ORDER}`,
   'the order of callbacks in CommonJS': { 'main.cjs': ORDER },
   timers: TIMERS,

@@ -171,6 +171,17 @@ describe('the end of a program', () => {
     expect(listTexts(test)).toEqual(Array(3).fill('1,1,1,1,1'));
   });
 
+  test('nothing survives a crash in the function that wraps the program', async () => {
+    const test = await startScript({
+      'main.mjs':
+        "import './sloppy.cjs'; const { callee } = eval('arguments'); console.log(callee.kept = (callee.kept ?? 0) + 1);",
+      'sloppy.cjs': 'module.exports = 1;',
+    });
+    await restart(test);
+    await restart(test);
+    expect(listTexts(test)).toEqual(['1', '1']);
+  });
+
   test('a program cannot outlive its end by catching it', async () => {
     const test = await startScript("for (;;) try { console.log('up'); process.exit(3); } catch {}");
     await test.timeline.sleep(100);
