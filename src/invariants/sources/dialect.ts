@@ -272,9 +272,17 @@ function findPreVotes(
 }
 
 /** What the leader keeps sending while nothing happens, if that is only numbers and flags. */
-function findHeartbeats(sample: Sample, { leader, appends }: LeaderTerm): readonly SentMessage[] {
+function findHeartbeats(
+  sample: Sample,
+  { leader, term, appends }: LeaderTerm,
+): readonly SentMessage[] {
   const others = findRest(sample).filter(
-    (one) => one.from === leader && hasField(one, 'term') && !appends.includes(one),
+    (one) =>
+      one.from === leader &&
+      hasField(one, 'term') &&
+      getTerm(one) === term &&
+      !one.isYes &&
+      !appends.includes(one),
   );
   const beats = findMostCommon(others, ({ kind }) => kind);
   const hasOneText = (path: string) => new Set(beats.map((one) => one.values.get(path))).size === 1;

@@ -373,5 +373,7 @@ export function isBulky({ values, ids, kind }: ReadMessage): boolean {
 
 /** Whether a message may hold entries that it does not show, or other messages. */
 export function mayHoldMore(message: ReadMessage): boolean {
-  return message.terms.length > 1 || isBulky(message);
+  // A part without a type may be an entry, whose list was taken for a batch.
+  const isUntypedPart = message.envelope !== '' && message.kind === '';
+  return message.terms.length > 1 || isUntypedPart || isBulky(message);
 }
