@@ -30,7 +30,7 @@ export interface Cause {
   /** The last entry that an observed AppendEntries request covers. */
   readonly lastIndex?: number;
   /** The term in the observed reply, if it is higher than that of the request. */
-  readonly replyTerm?: number;
+  readonly replyTerm?: number | undefined;
 }
 
 /** A reply that had reached a node before an event. It explains the event; no rule reads it. */
@@ -44,7 +44,7 @@ export interface HeardReply {
   /** The last entry of the AppendEntries request that it answers. */
   readonly lastIndex?: number;
   /** What the reply itself names, if it does. */
-  readonly matchIndex?: number;
+  readonly matchIndex?: number | undefined;
 }
 
 export type PromiseName = 'acknowledged entries are on disk' | 'no vote during a lease';

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../base/network.ts';
 import { Form, type SentMessage } from './form.ts';
 import {
+  FIELDS,
   type Field,
   getEntries,
   getLastIndex,
@@ -203,7 +204,8 @@ function learnHarmless(
   const form = new Form(examples, [...VOTE, ...HEARTBEAT]);
   const { kind } = form;
   if (otherKinds.includes(kind)) return form;
-  const describe = ({ fields, isYes }: SentMessage) => `${Object.keys(fields).sort()} ${isYes}`;
+  const describe = (one: SentMessage) =>
+    `${FIELDS.filter((field) => hasField(one, field))} ${one.isYes}`;
   const known = new Set(examples.map(describe));
   const isAlike = (one: SentMessage) =>
     known.has(describe(one)) && getEntries(one).length === 0 && !mayHoldMore(one);

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../base/network.ts';
 import {
   type Field,
+  hasField,
   isNested,
   listNodeNames,
   type ReadMessage,
@@ -67,7 +68,7 @@ export class Form {
     this.title = examples[0]?.title ?? '';
     this.#envelopes = new Set(['', ...examples.map(({ envelope }) => envelope)]);
     this.#required = fields.filter(
-      (field) => field === needed || examples.every((one) => field in one.fields),
+      (field) => field === needed || examples.every((one) => hasField(one, field)),
     );
     for (const path of new Set(examples.flatMap(({ values }) => [...values.keys()]))) {
       const meanings = findMeanings(examples, path);
@@ -93,7 +94,7 @@ export class Form {
       const value = message.values.get(path) ?? 0;
       if (!meanings.some((fits) => fits(value, message))) return path;
     }
-    return this.#required.find((field) => !(field in message.fields)) ?? null;
+    return this.#required.find((field) => !hasField(message, field)) ?? null;
   }
 }
 

@@ -243,7 +243,7 @@ export class GroupSource {
       term,
       index: end.index,
       entryTerm: end.term,
-      ...readReplyTerm(reply, term),
+      replyTerm: readLaterTerm(reply, term),
     };
     node.follow(term, promisedTerm);
     node.inbox.markAccepted(from, term, 0);
@@ -266,7 +266,7 @@ export class GroupSource {
       entryTerm: prev.term,
       lastIndex: end,
       leaderCommit: getNumber(message, 'leaderCommit'),
-      ...readReplyTerm(reply, term),
+      replyTerm: readLaterTerm(reply, term),
     };
     node.follow(term, promisedTerm, cause);
     const isHeartbeat = index <= prev.index;
@@ -329,9 +329,9 @@ function makeRequest(
   return { message, role, replies: [role], promises: [promise], incarnation };
 }
 
-function readReplyTerm(reply: ReadMessage, requestTerm: number): Pick<Cause, 'replyTerm'> {
+function readLaterTerm(reply: ReadMessage, requestTerm: number): number | undefined {
   const replyTerm = getNumber(reply, 'term');
-  return replyTerm > requestTerm ? { replyTerm } : {};
+  return replyTerm > requestTerm ? replyTerm : undefined;
 }
 
 function readPrev(request: ReadMessage): LogEnd {

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../base/network.ts';
 import type { HeardReply } from '../events.ts';
-import { getLastIndex, getNumber, hasField, type ReadMessage } from './message-fields.ts';
+import { getLastIndex, getNumber, type ReadMessage } from './message-fields.ts';
 
 /** Enough for some campaigns. */
 const MAX_VOTES = 16;
@@ -30,12 +30,8 @@ export class HeardReplies {
     const { isYes } = reply;
     const term = getNumber(request, 'term');
     const lastIndex = getLastIndex(request);
-    const heard = { from, term, isYes, inTerm: this.term, lastIndex };
-    this.#appends.set(
-      isYes ? from : -from,
-      hasField(reply, 'matchIndex')
-        ? { matchIndex: getNumber(reply, 'matchIndex'), ...heard }
-        : heard,
-    );
+    const matchIndex = reply.fields.matchIndex as number | undefined;
+    const heard = { matchIndex, from, term, isYes, inTerm: this.term, lastIndex };
+    this.#appends.set(isYes ? from : -from, heard);
   }
 }

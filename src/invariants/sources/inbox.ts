@@ -79,16 +79,19 @@ export class Inbox {
     for (const question of request.replies) this.#open(question, request, promisedTerm);
     const { from } = message;
     // A message that holds others has more ids than it shows.
-    const id = mayHoldMore(message) ? undefined : this.#readId(message, 'request');
-    for (const promise of request.promises) {
-      const { term } = promise;
+    const hasOneId = role !== 'unclear' || !mayHoldMore(message);
+    const id = hasOneId ? this.#readId(message, 'request') : undefined;
+    for (const { term, index, prev } of request.promises) {
       // Requests that nobody answers would pile up.
-      const i = this.#unanswered.findIndex(
-        (one) => role === 'unclear' && one.role === role && one.from === from && one.term === term,
-      );
+      const isAlike = (one: Unanswered) =>
+        one.role === role && one.from === from && one.term === term;
+      const i = role === 'unclear' ? this.#unanswered.findIndex(isAlike) : -1;
       const [earlier] = i < 0 ? [] : this.#unanswered.splice(i, 1);
-      const index = Math.max(promise.index, earlier?.index ?? promise.index);
-      this.#unanswered.push({ ...promise, index, from, role, id: earlier ? undefined : id });
+      this.#unanswered.push(
+        earlier
+          ? { term, index: Math.max(index, earlier.index), prev, from, role, id: undefined }
+          : { term, index, prev, from, role, id },
+      );
     }
   }
 

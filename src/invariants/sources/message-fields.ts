@@ -38,8 +38,9 @@ export type Value = string | number | boolean;
 
 /** One message of a program, without its envelope. */
 export interface ReadMessage {
-  readonly fields: Readonly<Partial<Record<Field, unknown>>>;
-  readonly paths: Readonly<Partial<Record<Field, string>>>;
+  /** Undefined for a field that it lacks. */
+  readonly fields: Readonly<Record<Field, unknown>>;
+  readonly paths: Readonly<Record<Field, string | undefined>>;
   /** All properties by path, except those that are 0, false or empty, which Go may leave out. */
   readonly values: ReadonlyMap<string, Value>;
   /** The properties that may connect a request with its reply, by path. */
@@ -94,10 +95,15 @@ interface Property {
   readonly nodeKey: string | undefined;
   readonly isKind: boolean;
   readonly isId: boolean;
+  readonly isOfClient: boolean;
   readonly children: Map<string, Property>;
 }
 
-type Leaf = readonly [Property, unknown];
+/** A value in a message that is no object, or one that is too large or too deep to look into. */
+interface Leaf {
+  readonly property: Property;
+  readonly raw: unknown;
+}
 
 /** A field that a name may stand for. The lowest rank wins. */
 interface Meaning {
@@ -115,6 +121,8 @@ interface Glossary {
   /** The flags that say yes by a value that may be left out, such as `not reject` and `err = 0`. */
   readonly yesByDefault: readonly Field[];
 }
+
+const NONE: readonly Meaning[] = [];
 
 /** Finds the fields of Figure 2 in the bodies of messages. */
 export class MessageReader {
@@ -136,16 +144,18 @@ export class MessageReader {
 
   /** The messages in a body: several for a batch, and none for the traffic of clients. */
   read(body: unknown, shared: readonly Leaf[] = [], envelope = ''): readonly ReadMessage[] {
-    const leaves = this.#listLeaves(body).concat(shared);
-    const types = leaves.filter(([{ isKind }]) => isKind).map(([, value]) => String(value));
-    if (types.some((type) => this.#names.ignore?.includes(type))) return [];
+    const leaves = this.#listLeaves(body);
+    leaves.push(...shared);
+    const types: string[] = [];
+    for (const { property, raw } of leaves) if (property.isKind) types.push(String(raw));
+    if (this.#names.ignore?.some((type) => types.includes(type))) return [];
     const message = this.#readLeaves(leaves, types, envelope);
     const { term, success, voteGranted, entries } = message.fields;
     if ((term ?? success ?? voteGranted ?? entries) !== undefined) return [message];
-    const batches = leaves.filter(([, value]) => isBatch(value));
+    const batches = leaves.filter(({ raw }) => isBatch(raw));
     if (batches.length > 0) {
-      const rest = leaves.filter((leaf) => !batches.includes(leaf) && !leaf[0].isKind);
-      return batches.flatMap(([{ path }, parts]) =>
+      const rest = leaves.filter((leaf) => !batches.includes(leaf) && !leaf.property.isKind);
+      return batches.flatMap(({ property: { path }, raw: parts }) =>
         (parts as unknown[]).flatMap((part) =>
           this.read(part, rest, `${envelope}${types} ${path}`),
         ),
@@ -166,22 +176,23 @@ export class MessageReader {
   listNamedNodes(entry: unknown): readonly { readonly path: string; readonly name: string }[] {
     const leaves = this.#listLeaves(entry);
     if (leaves.some(isOfClient)) return [];
-    return leaves.flatMap(([{ path, nodeKey }, raw]) =>
+    return leaves.flatMap(({ property: { path, nodeKey }, raw }) =>
       [nodeKey ?? [], listNodeNames(toValue(raw))].flat().map((name) => ({ path, name })),
     );
   }
 
   #readLeaves(leaves: readonly Leaf[], types: readonly string[], envelope: string): ReadMessage {
     const glossary = types.map((type) => this.#byType.get(type)).find(Boolean) ?? this.#glossary;
-    const fields: Partial<Record<Field, unknown>> = {};
-    const paths: Partial<Record<Field, string>> = {};
-    const ranks: Partial<Record<Field, number>> = {};
+    const fields = makeFields<unknown>();
+    const paths = makeFields<string>();
+    const ranks = makeFields<number>();
     const kinds: string[] = [...types];
     const terms: number[] = [];
     const { meanings, yesByDefault } = glossary;
     for (const field of yesByDefault) fields[field] = true;
-    for (const [{ name, longName, path, owner, depth }, raw] of leaves) {
-      for (const meaning of meanings.get(longName) ?? meanings.get(name) ?? []) {
+    for (const { property, raw } of leaves) {
+      const { name, longName, path, owner, depth } = property;
+      for (const meaning of meanings.get(longName) ?? meanings.get(name) ?? NONE) {
         const { field, rank } = meaning;
         const value = toFieldValue(meaning, raw);
         if (value === undefined || (value === 0 && isEmpty(owner, leaves))) continue;
@@ -196,16 +207,19 @@ export class MessageReader {
     const values = new Map<string, Value>();
     const ids: Record<string, string> = {};
     let group = this.#groupName === undefined ? undefined : '0';
-    for (const [{ path, name, longName, isId }, raw] of leaves.toReversed()) {
+    for (const { property, raw } of leaves.toReversed()) {
+      const { path, name, longName, isId } = property;
       const value = path === paths.entries ? (fields.entries as unknown[]).length : toValue(raw);
       if (name === this.#groupName || longName === this.#groupName) group = String(value || 0);
       else if (value) values.set(path, value);
       if (isId) ids[path] = String(raw);
-      if (typeof value === 'string' && !isId) terms.push(...findTerms(value, fields.term));
+      if (typeof value === 'string' && !isId && isNested(value))
+        terms.push(...findTerms(value, fields.term));
     }
     const isYes = fields.voteGranted === true || fields.success === true;
     const kind = (kinds.length > 1 ? [...new Set(kinds)].sort() : kinds).join(' ');
-    const title = types.filter((type) => /\D/.test(type)).join(' ') || kind;
+    const title =
+      kinds.length > 1 ? types.filter((type) => /\D/.test(type)).join(' ') || kind : kind;
     return { fields, paths, values, ids, kind, title, envelope, group, terms, isYes };
   }
 
@@ -215,7 +229,8 @@ export class MessageReader {
     const visit = (property: Property, raw: unknown) => {
       const value = parseText(raw);
       const keys = isRecord(value) && property.depth < MAX_DEPTH ? Object.keys(value) : null;
-      if (keys === null || leaves.length + keys.length > MAX_LEAVES) leaves.push([property, value]);
+      if (keys === null || leaves.length + keys.length > MAX_LEAVES)
+        leaves.push({ property, raw: value });
       else for (const key of keys) visit(this.#getChild(property, key), (value as never)[key]);
     };
     visit(this.#root, body);
@@ -229,6 +244,22 @@ export class MessageReader {
     if (++this.#cachedPaths <= MAX_CACHED_PATHS) owner.children.set(key, property);
     return property;
   }
+}
+
+/** All messages have the same properties in the same order, which keeps the code that reads them fast. */
+function makeFields<T>(): Record<Field, T | undefined> {
+  return {
+    term: undefined,
+    lastLogIndex: undefined,
+    lastLogTerm: undefined,
+    voteGranted: undefined,
+    prevLogIndex: undefined,
+    prevLogTerm: undefined,
+    entries: undefined,
+    leaderCommit: undefined,
+    success: undefined,
+    matchIndex: undefined,
+  };
 }
 
 function makeProperty(key: string, owner?: Property): Property {
@@ -245,6 +276,7 @@ function makeProperty(key: string, owner?: Property): Property {
     children: new Map(),
     isKind: KIND.test(name),
     isId: ID.test(name),
+    isOfClient: CLIENT_NAME.test(name),
   };
 }
 
@@ -311,7 +343,6 @@ export function holdsMessages(text: string): boolean {
 
 /** The terms of the messages in a list. A list of entries has none above the sender's own. */
 function findTerms(text: string, own: unknown = -1): readonly number[] {
-  if (!isNested(text)) return [];
   const terms = [...new Set(text.match(/(?<=term\\*":\\*"?)\d+/gi))].map(Number);
   const hasMessages = holdsMessages(text);
   return terms.filter((term) => hasMessages || term > Number(own));
@@ -320,7 +351,8 @@ function findTerms(text: string, own: unknown = -1): readonly number[] {
 /** If all messages have all fields, most have an empty snapshot. Its term is not one of theirs. */
 function isEmpty(owner: string, leaves: readonly Leaf[]): boolean {
   return (
-    owner !== '' && !leaves.some(([{ path }, raw]) => path.startsWith(`${owner}.`) && toValue(raw))
+    owner !== '' &&
+    !leaves.some(({ property: { path }, raw }) => path.startsWith(`${owner}.`) && toValue(raw))
   );
 }
 
@@ -328,8 +360,8 @@ function isBatch(value: unknown): boolean {
   return Array.isArray(value) && value.length > 0 && value.map(parseText).every(isRecord);
 }
 
-function isOfClient([{ name }, value]: Leaf): boolean {
-  return CLIENT_NAME.test(name) || (typeof value === 'string' && CLIENT_VALUE.test(value));
+function isOfClient({ property, raw }: Leaf): boolean {
+  return property.isOfClient || (typeof raw === 'string' && CLIENT_VALUE.test(raw));
 }
 
 /** The nodes in a text or a list. An id such as `n2.1` or `n2-17` is not the name of a node. */

@@ -45,7 +45,7 @@ export class MessageSource {
   /** @returns what to call each time the message arrives */
   sent(from: NodeId, to: NodeId, body: object): () => void {
     const arrivals = this.#reader.read(body).flatMap((read) => {
-      const message = { from, to, roster: this.#roster, ...read };
+      const message = Object.assign(read, { from, to, roster: this.#roster });
       if (this.#isProposal(message)) return [];
       const own = this.#getGroup(message.group);
       this.#keepTrack(message);
@@ -53,6 +53,7 @@ export class MessageSource {
       const groups = message.terms.length === 0 ? [...this.#groups.values()] : [own];
       return groups.map((group) => group.sent(message));
     });
+    if (arrivals.length === 1) return arrivals[0] as () => void;
     return () => {
       for (const arrive of arrivals) arrive();
     };
