@@ -199,7 +199,9 @@ export class ObservedReplay {
       if (line.lacks ?? line.excuse) {
         this.#checkPossible('election restriction', 'stood for election with', line);
       }
-    } else if (line.role === 'leader') {
+    } else if (line.role === 'follower') {
+      if (line.source === 'messages') this.#checkAcknowledgedEntriesStay(line, line.term);
+    } else {
       // A crash may undo an election that a single node had only logged.
       if (line.source === 'logs' && this.#isLeading(line.node, line.term, line)) return;
       const base = findLogEnd(line);

@@ -57,6 +57,8 @@ export interface HarmlessCall {
   readonly request: Pick<Form, 'kind' | 'has'>;
   /** Null if there is none, or if it looks like a vote or an acknowledgement. */
   readonly reply: Pick<Form, 'kind' | 'has'> | null;
+  /** Whether the request names the sender's last entry, just as a request for a vote does. */
+  readonly namesLog: boolean;
 }
 
 /** How one program spells the messages of Figure 2. */
@@ -171,7 +173,9 @@ export function learnDialect(sample: Sample): Dialect | null {
       const isOwn =
         replies.length > 0 && !replies.some((one) => usual.some((form) => form.has(one)));
       const request = learnHarmless(requests, kinds);
-      return { request, reply: isOwn ? learnHarmless(replies, [...kinds, request.kind]) : null };
+      const reply = isOwn ? learnHarmless(replies, [...kinds, request.kind]) : null;
+      const namesLog = requests.every((one) => votes.some((vote) => namesSameLog(one, vote)));
+      return { request, reply, namesLog: namesLog && requests.some(isAsking) };
     });
   const requestKinds = [kinds[0], kinds[1], ...harmless.map(({ request }) => request.kind)];
   // The first entries may list the voters. Those of later terms are writes.
@@ -271,6 +275,11 @@ function findPreVotes(
     label,
   );
   return preVotes.length === found.length && preVotes.some(isAsking) ? preVotes : [];
+}
+
+function namesSameLog(one: SentMessage, other: SentMessage): boolean {
+  const isSame = (field: Field) => getNumber(one, field) === getNumber(other, field);
+  return one.from === other.from && isSame('lastLogIndex') && isSame('lastLogTerm');
 }
 
 /** What the leader keeps sending while nothing happens, if that is only numbers and flags. */

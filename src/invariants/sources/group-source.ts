@@ -61,6 +61,7 @@ export class GroupSource {
       return this.#appendEntries(sender, receiver, message);
     }
     const call = harmless.find(({ request }) => request.has(message));
+    if (call?.namesLog) this.#preVote(sender, message);
     if (call !== undefined) return this.#others.ask(sender, receiver, message, call);
     if (harmless.some(({ reply }) => reply?.has(message))) {
       return this.#others.answerKnown(sender, message);
@@ -92,6 +93,17 @@ export class GroupSource {
     if (!this.#leaders.has(term)) node.possibleLog.allow(term);
     if (!node.stand(term, end)) return;
     node.report(term, { ev: 'role', role: 'candidate', ...toFields(end), ...named });
+  }
+
+  /**
+   * A pre-vote has no term of its own, so a thread may send it after any later answer. It certainly
+   * shows the log only if its process has not answered a leader yet.
+   */
+  #preVote(node: SeenNode, request: ReadMessage): void {
+    const end = this.#readCandidateEnd(request);
+    if (end === null || node.hasShownLog) return;
+    node.hasShownLog = true;
+    node.report(Math.max(0, node.promisedTerm), { ev: 'role', role: 'follower', ...toFields(end) });
   }
 
   #readCandidateEnd(request: ReadMessage): LogEnd | null {

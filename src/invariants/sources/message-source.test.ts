@@ -268,6 +268,28 @@ describe.each([
   );
 });
 
+test('a pre-vote shows entries that a restart has lost, but may be older than an answer', () => {
+  const mark = { type: 'PreVote' };
+  const prelude: Program['prelude'] = (script, from, term, end) => {
+    for (const to of [1, 2, 3]) if (to !== from) script.askVote(from, to, term, end, mark)();
+  };
+  const check = (play: Play) => checkMessages(play, { prelude });
+  const { findings, story } = check((script, restart) => {
+    restart(2);
+    script.askVote(2, 3, 2, [1, 1], mark);
+  });
+  expect(findings[0]?.message).toBe(
+    'b had acknowledged entry 2 of term 1, but after a restart its log ends with entry 1 of term 1',
+  );
+  expect(story?.at(-1)?.text).toMatch(/^asks for pre-votes/);
+  const late = check((script, restart) => {
+    restart(2);
+    script.append(1, 2, 1, [2, 1], [1], 2)();
+    script.askVote(2, 3, 2, [2, 1], mark);
+  });
+  expect(late.findings).toEqual([]);
+});
+
 test('if replies do not say what they acknowledge, each counts for all requests before it', () => {
   const spell = without('msg_id', 'in_reply_to', 'matchIndex');
   expect(learn({ spell }).obstacle).toMatch(/neither the id of the request nor the index/);

@@ -39,6 +39,8 @@ export class SeenNode {
   held: LogEnd = { term: 0, index: 0 };
   /** The last entry that its process named in a campaign, while no leader can have replaced it. */
   claim: { readonly term: number; readonly end: LogEnd } | null = null;
+  /** Whether its process has named its last entry, led or said yes. */
+  hasShownLog = false;
   readonly #emit: Emit;
   #incarnation = 0;
   /** The highest term in which it has voted, acknowledged entries or led. */
@@ -90,6 +92,7 @@ export class SeenNode {
     this.#startTerm = this.#promisedTerm;
     this.#activeTerm = null;
     this.claim = null;
+    this.hasShownLog = false;
     this.heard = new HeardReplies();
     this.inbox.restart();
     this.possibleLog.restart();
@@ -114,6 +117,7 @@ export class SeenNode {
    * @returns false for a late message of a campaign that is over
    */
   stand(term: number, end: LogEnd | null): boolean {
+    this.hasShownLog = true;
     this.campaigns.set(term, { incarnation: this.#incarnation, end });
     this.heard.term = term;
     if (term < this.#startTerm) this.#enter(term);
@@ -147,6 +151,7 @@ export class SeenNode {
 
   /** @param floor a term that the node had certainly reached before it made this promise */
   #promise(term: number, floor: number, cause?: Cause): void {
+    this.hasShownLog = true;
     if (term > this.#promisedTerm) this.#enter(term);
     else if (term < Math.min(floor, this.#promisedTerm)) this.#enter(term, cause);
   }

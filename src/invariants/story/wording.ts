@@ -108,6 +108,9 @@ function logText(line: Parameters<typeof findLogEnd>[0]): string {
 function roleText(line: Extract<TraceLine, { readonly ev: 'role' }>): string {
   const { role, term } = line;
   if (role === 'leader') return `leads term ${term}${logText(line)}`;
+  if (role === 'follower' && line.source === 'messages' && findLogEnd(line)) {
+    return `asks for pre-votes${logText(line)}`;
+  }
   if (role === 'follower') return `follows in term ${term}`;
   return `stands for election in term ${term}${line.source === undefined ? '' : logText(line)}`;
 }
