@@ -94,8 +94,10 @@ export class OtherMessages {
 
   /** The reply to a pre-vote, a heartbeat or a snapshot promises no more than these offer. */
   answerKnown(node: SeenNode, reply: SentMessage): () => void {
-    // Its id or its flag may show that it only looks like such a reply.
-    const isOpen = node.inbox.hasReplyId(reply) || reply.fields.success === true;
+    // The trial may have taken some AppendEntries for heartbeats.
+    const { ack } = this.#dialect;
+    const isOpen =
+      ack === null || reply.fields.success === true || reply.values.has(ack.flag ?? '');
     const answered = this.#takeAnswered(node, reply, 0, isOpen ? undefined : 'known');
     const others = answered.filter(({ role }) => role !== 'known');
     this.#excuse(node, reply, answered, others.length === 0);
