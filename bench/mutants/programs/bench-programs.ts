@@ -35,7 +35,9 @@ export async function benchPrograms(root: string, folder: string, only?: string)
       plant(root, copy, mutant);
       const { stdout } = await execaNode(SEARCH, [build(copy, mutant), String(BUDGET_SECONDS)]);
       results.set(mutant.id, JSON.parse(stdout));
-      process.stdout.write(`${mutant.id} ${stdout}\n`);
+      process.stdout.write(
+        `${mutant.id} ${JSON.stringify({ ...JSON.parse(stdout), rules: undefined })}\n`,
+      );
     }
   };
   await Promise.all(Array.from({ length: availableParallelism() }, work));

@@ -1,4 +1,5 @@
 import { SITUATION_NAMES } from '../../../src/contract/situations.ts';
+import { MESSAGE_RULES } from '../../../src/invariants/rules.ts';
 import { table } from '../../page.ts';
 import type { Program, ProgramMutant } from './program.ts';
 import type { PublicMutant } from './public-mutants.ts';
@@ -53,10 +54,24 @@ export function formatBody(lists: Lists): string {
     '## Controls',
     'These are the same programs without a mistake.',
     table(['id', 'seeds', 'valid'], controlCells),
+    '## Rules',
+    'The [cases](../../docs/check-raft-rules.md#what-was-checked) in which the seeds of each control decided a rule, and the share of all its cases in which it was blind.',
+    formatRules(lists.controls),
     '## Situations',
     'The share of the seeds of each control that reached a [situation](../../docs/situations.md). Only `full-raft` has snapshots.',
     formatSituations(lists.controls),
   ].join('\n\n');
+}
+
+function formatRules(controls: Lists['controls']): string {
+  const rows = MESSAGE_RULES.map((rule) => [
+    rule,
+    ...controls.map(({ rules }) => {
+      const { decided = 0, blind = 0 } = rules[rule] ?? {};
+      return `${decided.toLocaleString('en')}; ${((100 * blind) / Math.max(1, decided + blind)).toFixed(1)} %`;
+    }),
+  ]);
+  return table(['rule', ...controls.map(({ id }) => id)], rows);
 }
 
 function formatSituations(controls: Lists['controls']): string {

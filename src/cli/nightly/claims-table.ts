@@ -1,6 +1,8 @@
 import { plural } from '../../../checker/plural.ts';
+import { RULE_NAMES, type RuleCases } from '../../contract/rule-cases.ts';
 import type { ClaimRow } from '../../report/night/night-page-data.ts';
 import { describeOtherRuns } from '../../report/night/tally.ts';
+import { describeBlindness } from '../../run/findings/rule-wording.ts';
 import { stringWidth } from '../terminal/string-width.ts';
 import { alignColumns } from '../terminal/table.ts';
 
@@ -27,7 +29,17 @@ export function stateText({ state, isViolationExpected }: ClaimRow): string {
 /** The evidence for the state, or what is missing for it. */
 export function evidenceText(claim: ClaimRow): string {
   const others = describeOtherRuns(claim);
-  return others === '' ? describeRuns(claim) : `${describeRuns(claim)} (${others})`;
+  const runs = others === '' ? describeRuns(claim) : `${describeRuns(claim)} (${others})`;
+  const { rules = {} } = claim.isViolationExpected ? {} : claim;
+  const [worst] = RULE_NAMES.filter((rule) => rules[rule]?.blind).sort(
+    (a, b) => measureBlindness(rules[b]) - measureBlindness(rules[a]),
+  );
+  // The page has all rules.
+  return worst ? `${runs}; most blind: ${describeBlindness({ [worst]: rules[worst] })}` : runs;
+}
+
+function measureBlindness({ decided, blind }: RuleCases = { decided: 1, blind: 0 }): number {
+  return blind / (decided + blind);
 }
 
 function describeRuns(claim: ClaimRow): string {

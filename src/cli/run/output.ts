@@ -94,7 +94,10 @@ export function printSeed({ seed, outcome, report }: SeedResult): void {
     rounds.total > 1 ? `scenario happened in ${rounds.happened} of ${rounds.total} rounds  ` : '';
   const why = findings[0] === undefined ? '' : `${findings[0].key}  `;
   printLine(`seed ${seed}  ${verdict.padEnd(12)}  ${why}${happened}${forReader.path(report)}`);
-  if (reasons[0] !== undefined && verdict !== 'inconclusive')
+  if (
+    reasons[0] !== undefined &&
+    (verdict !== 'inconclusive' || findings[0]?.kind === 'rule in doubt')
+  )
     print(`  ${reasons[0].split('\n')[0]}`);
   if (rounds.problem !== undefined) print(`  most common problem: ${rounds.problem}`);
 }

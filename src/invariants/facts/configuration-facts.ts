@@ -35,7 +35,7 @@ export function isSameConfiguration(one: VoterConfiguration, other: VoterConfigu
  *
  * @returns the first half without a majority; null if there is none
  */
-export function findHalfWithoutMajority(
+function findHalfWithoutMajority(
   { voters, outgoing }: VoterConfiguration,
   hasAgreed: (node: NodeId) => boolean,
 ): HalfWithoutMajority | null {

@@ -14,7 +14,7 @@ import {
 } from './message-fields.ts';
 import { ANY_INDEX } from './possible-log.ts';
 import type { SeenNode } from './seen-node.ts';
-import type { Snapshot } from './snapshot-message.ts';
+import { isSnapshotReply, type Snapshot } from './snapshot-message.ts';
 
 /**
  * Accounts for the messages of one group that are none of the four of Figure 2: pre-votes,
@@ -98,7 +98,10 @@ export class OtherMessages {
     const { ack } = this.#dialect;
     const isOpen =
       ack === null || reply.fields.success === true || reply.values.has(ack.flag ?? '');
-    const answered = this.#takeAnswered(node, reply, 0, isOpen ? undefined : 'known');
+    // A snapshot that may hold more counts as unclear.
+    const mayAnswer = ({ role, index }: Unanswered) =>
+      isOpen || role === 'known' || (index === ANY_INDEX && isSnapshotReply(reply));
+    const answered = this.#takeAnswered(node, reply, 0, mayAnswer);
     const others = answered.filter(({ role }) => role !== 'known');
     this.#excuse(node, reply, answered, others.length === 0);
     if (others.length > 0) this.#reportUnread(node, reply, others, false);
@@ -114,13 +117,13 @@ export class OtherMessages {
    * The requests that a message may answer, and that its sender could accept.
    *
    * @param namedIndex the last entry that the message may name itself
-   * @param role of the only requests that it can answer
+   * @param mayAnswer what else is known about it
    */
   #takeAnswered(
     node: SeenNode,
     message: SentMessage,
     namedIndex: number,
-    role?: Request['role'],
+    mayAnswer: (request: Unanswered) => boolean = () => true,
   ): readonly Unanswered[] {
     const { isYes, kind, terms } = message;
     const [ownTerm = 0] = terms;
@@ -135,7 +138,7 @@ export class OtherMessages {
       message,
       namedIndex,
       (one) =>
-        one.role === (role ?? one.role) &&
+        mayAnswer(one) &&
         one.role !== excluded &&
         (hasAnyTerm || one.term === ownTerm) &&
         (!one.prev || !this.#dialect.log || node.possibleLog.mayHave(one.prev)),

@@ -217,3 +217,9 @@ it('reads the situations that a claim demands, and refuses an unknown one', () =
   expect(read(demand('split-vote'))[0]?.evidence.situations).toEqual({ 'split-vote': 4 });
   expect(errorOf(demand('split vote'))).toMatch(/yaml:6.*Did you mean 'split-vote'/);
 });
+
+it('reads the rules that a claim demands, and refuses an unknown one', () => {
+  const demand = (name: string) => GOOD.replace('time: 2m', `rules: { ${name}: 4 }`);
+  expect(read(demand('log matching'))[0]?.evidence.rules).toEqual({ 'log matching': 4 });
+  expect(errorOf(demand('log-matching'))).toMatch(/yaml:6.*Did you mean 'log matching'/);
+});

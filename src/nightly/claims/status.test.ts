@@ -30,6 +30,32 @@ describe('a claim', () => {
     expect(statusOf(claim, [night(1, reached), night(2, VALID, reached)]).state).toBe('upheld');
   });
 
+  it('can demand decided cases of a rule, which blind ones and weak runs do not give', () => {
+    const claim = { ...PROMISE, evidence: { ...PROMISE.evidence, rules: { 'log matching': 10 } } };
+    const cases = { decided: 6, blind: 50, blindBy: { CatchUp: 50 } };
+    const checked = { ...VALID, rules: { 'log matching': cases } };
+    const weak = { ...checked, verdict: 'inconclusive' as const };
+    expect(statusOf(claim, [night(1, checked, weak)]).missing).toBe(
+      "decided cases of 'log matching': 6 of 10 required",
+    );
+    expect(statusOf(claim, [night(1, VALID)]).missing).toContain('cannot show');
+    const { state, total } = statusOf(claim, [night(1, checked), night(2, VALID, checked)]);
+    expect(state).toBe('upheld');
+    expect(total.rules).toEqual({
+      'log matching': { decided: 12, blind: 100, blindBy: { CatchUp: 100 } },
+    });
+  });
+
+  it('is not upheld while a rule seems broken in its latest night', () => {
+    const what = "'log matching' seemed broken";
+    const doubt = { ...VALID, verdict: 'inconclusive' as const, what };
+    expect(statusOf(PROMISE, [night(1, VALID, { ...doubt, what: 'other' })]).state).toBe('upheld');
+    const { state, missing } = statusOf(PROMISE, [night(1, VALID), night(2, VALID, doubt)]);
+    expect(state).toBe('not shown');
+    expect(missing).toBe(what);
+    expect(statusOf(PROMISE, [night(1, doubt), night(2, VALID)]).state).toBe('upheld');
+  });
+
   it('gets no evidence from another version of the store, or from other conditions', () => {
     const next = nightOf(2, { version: 'v2' });
     expect(statusOf(PROMISE, [night(1, VALID), next]).state).toBe('not shown');

@@ -1,5 +1,6 @@
 import { RULE_NAMES } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
+import { isRuleInDoubt } from '../../run/findings/finding.ts';
 import type { StoredNight } from '../night-folder.ts';
 import type { Tally } from '../records.ts';
 import { countRefutations, emptyTally, sumOf } from '../tally.ts';
@@ -41,7 +42,7 @@ export function statusOf(claim: Claim, nights: readonly StoredNight[]): ClaimSta
     return tally === undefined ? [] : [{ folder, tally }];
   });
   const total = sumOf([emptyTally(claim), ...counted.map(({ tally }) => tally)]);
-  const parts = partsOf(claim, total);
+  const parts = partsOf(claim, total, counted.at(-1)?.tally);
   const least = parts.reduce((a, b) => (b.progress < a.progress ? b : a));
   const isRefuted = countRefutations(total) > 0;
   const isUpheld = !isExpected && least.progress >= 1;
@@ -68,8 +69,12 @@ export function tallyIn(tallies: readonly Tally[], claim: Claim): Tally | undefi
 function partsOf(
   { expect, evidence }: Claim,
   { operations, timeMs, faults, situations, rules, runs }: Tally,
+  latest: Tally | undefined,
 ): readonly [Part, ...Part[]] {
   if (expect === 'violation') return [{ progress: 0, text: 'no violation was found yet' }];
+  // No number of other runs outweighs a doubt. The user may have settled that of an earlier night.
+  const doubt = latest?.inconclusive?.find(({ what }) => isRuleInDoubt(what));
+  if (doubt) return [{ progress: 0, text: doubt.what }];
   const minutes = (ms: number) => Math.floor(ms / 60_000);
   return [
     part(operations, evidence.operations, 'operations'),

@@ -1,6 +1,7 @@
 import { nodeName } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { FAILED_RESTART, type FindingLabel, UNCAUGHT } from '../../run/findings/finding.ts';
+import { adviseOnDoubt } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import type { Violation } from '../data/violation.ts';
@@ -61,6 +62,7 @@ function suggestNextStep(verdict: VerdictFile, violation: Violation | null): Htm
       return suggestTraces(verdict, violation);
     case 'inconclusive':
       if (verdict.ending.how !== 'complete') return 'Let the run finish.';
+      if (verdict.invariants?.doubt) return `${adviseOnDoubt(verdict.invariants.doubt)}.`;
       if (verdict.check?.exhausted) return 'Give the check more time and memory.';
       return (
         readFindings(verdict).flatMap(({ kind }) => DOUBT_STEPS[kind] ?? [])[0] ??

@@ -23,7 +23,7 @@ import { logExcerpt, pageHeadline } from './headline.ts';
 import { countFindings } from './invariants.ts';
 import { nextSteps } from './next-steps.ts';
 import { facts } from './parts.ts';
-import { blindNotes } from './rules.ts';
+import { ruleNotes } from './rules.ts';
 import { type SimplestRun, simplestRun } from './simplest.ts';
 import { LEADER_FACTS, situationFacts } from './situation.ts';
 import { storyTable } from './story.ts';
@@ -189,7 +189,7 @@ export function verdictSection(
       h('p', { class: 'note' }, `Outside the run: ${phrase}.`),
     ),
     verdict.victim !== undefined && h('p', { class: 'note' }, `${verdict.victim}.`),
-    blindNotes(verdict),
+    ruleNotes(verdict),
     expectedViolation(run, verdict),
     simplestRun(simplest),
     // The clues tell the circumstances that matter.

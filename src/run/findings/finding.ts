@@ -161,6 +161,13 @@ export function findRecoveryProblem(key: string | undefined): RecoveryProblem | 
   return key === FAILED_RESTART || key === OUTAGE || key === UNCAUGHT ? key : null;
 }
 
+const SEEMED_BROKEN = 'seemed broken';
+
+/** Whether the key of a finding stands for a rule in doubt. */
+export function isRuleInDoubt(key: string | undefined): boolean {
+  return key?.endsWith(SEEMED_BROKEN) === true;
+}
+
 /** Whether a trace finding names an invariant. The others say how a node stopped by itself. */
 export function isInvariant(name: string): boolean {
   return !['failed assertion', 'internal error', 'corrupted log'].includes(name);
@@ -241,7 +248,7 @@ function nameFailure(finding: Finding): string {
     case 'fault disproved':
       return 'operations succeeded across a cut';
     case 'rule in doubt':
-      return `'${finding.invariant}' seemed broken`;
+      return `'${finding.invariant}' ${SEEMED_BROKEN}`;
     case 'standstill':
       return 'the store stood still without its leader';
     case 'fault not injected':

@@ -4,16 +4,24 @@ import type { RuleDoubt } from '../../contract/trace-check.ts';
 
 const formatCount = (count: number) => count.toLocaleString('en');
 
-/** Says why a broken rule is no violation yet, and which line of YAML settles it. */
-export function describeDoubt({ invariant, message, because, type }: RuleDoubt): string {
-  const strict = "add 'raft: { strict: true }' to splitbrain.yaml to make this a violation";
-  const ignore = `add 'raft: { ignore: ${type ?? 'ITS_TYPE'} }' to splitbrain.yaml to make this a violation`;
-  const rest = {
-    'no fault': `That was before any fault, and no client noticed it, so the messages may mean something else. If they mean what Figure 2 says, ${strict}`,
-    voters: `An earlier entry may have changed the voters. If they never change, ${strict}`,
-    'opaque message': `An earlier message without a term may explain it. If that is not part of Raft, ${ignore}`,
+/** Says which rule seemed broken, and why that is no violation yet. */
+export function describeDoubt({ invariant, because }: RuleDoubt): string {
+  const when = {
+    'no fault': 'before any fault, but no client noticed it',
+    voters: 'after an entry that may have changed the voters',
+    'opaque message': 'after a message without a term',
   }[because];
-  return `'${invariant}' seemed broken: ${message}. ${rest}. Otherwise, add 'raft: off'`;
+  return `'${invariant}' seemed broken ${when}`;
+}
+
+/** Names the line of YAML that settles a doubt. */
+export function adviseOnDoubt({ because, type = 'ITS_TYPE' }: RuleDoubt): string {
+  const [condition, line] = {
+    'no fault': ['the messages mean what Figure 2 says', 'strict: true'],
+    voters: ['the voters never change', 'strict: true'],
+    'opaque message': ['that message is not part of Raft', `ignore: ${type}`],
+  }[because];
+  return `If ${condition}, add 'raft: { ${line} }' to splitbrain.yaml, and this is a violation. Otherwise, add 'raft: off'`;
 }
 
 /** The rules that were checked, each with the cases in which it was decided. */

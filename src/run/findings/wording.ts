@@ -3,7 +3,7 @@ import { advise, describeRestarts, type NodeFacts } from '../../base/diagnosis.t
 import { formatSeconds, NS_PER_S } from '../../base/time.ts';
 import { FAILED_RESTART, type Finding, isInvariant, OUTAGE, UNCAUGHT } from './finding.ts';
 import { describePromise } from './promise.ts';
-import { describeDoubt } from './rule-wording.ts';
+import { adviseOnDoubt, describeDoubt } from './rule-wording.ts';
 
 const BUG = 'this is a bug in splitbrain';
 
@@ -104,7 +104,7 @@ export function describeFinding(finding: Finding): string {
       );
     }
     case 'rule in doubt':
-      return describeDoubt(finding);
+      return `${describeDoubt(finding)}: ${finding.message}. ${adviseOnDoubt(finding)}`;
     case 'standstill': {
       const { id, what, lastedNs, canSetElectionTimeout } = finding;
       const fix = canSetElectionTimeout

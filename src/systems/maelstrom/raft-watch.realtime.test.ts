@@ -118,7 +118,7 @@ test('a rule that breaks before any fault puts the reading in doubt', async () =
   ];
   const { sentence } = await simulate(await plan([lastIndex, safe]));
   expect(sentence).toMatch(
-    /^inconclusive: 'committed on a majority' seemed broken: .* before any fault.*'raft: \{ strict: true \}'.*'raft: off'/,
+    /^inconclusive: 'committed on a majority' seemed broken before any fault.*'raft: \{ strict: true \}'.*'raft: off'/,
   );
   const settle = async (yaml: string) =>
     (await simulate(await plan([lastIndex, safe], { yaml }))).verdict;
