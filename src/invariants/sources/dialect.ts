@@ -102,6 +102,8 @@ export interface LeaderTerm {
 const VOTE: readonly Field[] = ['term', 'lastLogIndex', 'lastLogTerm'];
 const APPEND: readonly Field[] = ['term', 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit'];
 const HEARTBEAT: readonly Field[] = ['prevLogIndex', 'prevLogTerm', 'leaderCommit'];
+/** Maelstrom's reply to any request that has failed. */
+const ERROR_KIND = 'error';
 
 const getTerm = (message: SentMessage) => getNumber(message, 'term');
 
@@ -147,7 +149,8 @@ export function learnDialect(sample: Sample): Dialect | null {
   const later = answers.filter((one) =>
     leaderTerms.some(({ leader, before }) => leader === one.to && !before.includes(one)),
   );
-  const [ack] = findMostCommon(later, (one) => `${one.kind} ${one.fields.success}`);
+  const beats = first ? findHeartbeats(sample, first) : [];
+  const ack = findUsualAck(later, beats, appends, messages);
   if (first === undefined || votes.length === 0 || ack === undefined) return null;
   const isLikeAck = (one: SentMessage) =>
     one.kind === ack.kind && one.fields.success === ack.fields.success;
@@ -158,7 +161,7 @@ export function learnDialect(sample: Sample): Dialect | null {
   const grants = findMostCommon(byId.length > 0 ? byId : findReplies(votes, others, null), label);
   if (grants.length === 0) return null;
   const acks = findAcks(appends, answers.filter(isLikeAck), ids);
-  const log = learnLog(sample, [first, ...leaderTerms.slice(1)], votes);
+  const log = learnLog(sample, [first, ...leaderTerms.slice(1)], votes, beats);
   const index = findIndex(leaderTerms, acks);
   // Without its zeros, a request differs from other messages only by its kind.
   const kinds = [votes, appends, grants, acks].map(([one]) => one?.kind);
@@ -166,7 +169,7 @@ export function learnDialect(sample: Sample): Dialect | null {
   const grant = learnReply(votes, grants, byId.length > 0 ? ids : null, null);
   const hasAck = log !== null && acks.length > 0 && (ids ?? index) !== null;
   const usual = [grant.form, ...(acks.length > 0 ? [new Form(acks, ['term'])] : [])];
-  const harmless = [findPreVotes(leaderTerms, ballots), findHeartbeats(sample, first)]
+  const harmless = [findPreVotes(leaderTerms, ballots), beats]
     .filter((requests) => requests.length > 0)
     .map((requests) => {
       const replies = findNextReplies(messages, requests, ids);
@@ -191,6 +194,7 @@ export function learnDialect(sample: Sample): Dialect | null {
     harmless,
     replyKinds: [...usual, ...harmless.flatMap(({ reply }) => reply ?? [])]
       .map(({ kind }) => kind)
+      .concat(ERROR_KIND)
       .filter((kind) => !requestKinds.includes(kind)),
     hasEntryTerms: writes.length > 0,
     origins: [
@@ -198,6 +202,26 @@ export function learnDialect(sample: Sample): Dialect | null {
     ],
     unelectedTerm: ballots[0]?.length === 0 ? first.term : null,
   };
+}
+
+/**
+ * An example of the usual yes to AppendEntries. A quiet cluster has more replies to heartbeats.
+ *
+ * @param replies each yes that a node got while it led
+ */
+function findUsualAck(
+  replies: readonly SentMessage[],
+  beats: readonly SentMessage[],
+  appends: readonly SentMessage[],
+  messages: readonly SentMessage[],
+): SentMessage | undefined {
+  const describe = (one: SentMessage) => `${one.kind} ${one.fields.success}`;
+  const [toBeat] =
+    beats[0]?.kind === appends[0]?.kind ? [] : findNextReplies(messages, beats, null);
+  const others = replies.filter(
+    (one) => one.kind !== toBeat?.kind && one.fields.voteGranted !== true,
+  );
+  return findMostCommon(others.length > 0 ? others : replies, describe)[0];
 }
 
 /** With a kind of its own, such a message stays harmless if it gets other numbers or flags. */
@@ -282,7 +306,7 @@ function namesSameLog(one: SentMessage, other: SentMessage): boolean {
   return one.from === other.from && isSame('lastLogIndex') && isSame('lastLogTerm');
 }
 
-/** What the leader keeps sending while nothing happens, if that is only numbers and flags. */
+/** What the leader keeps sending while nothing happens, if that has no room for entries. */
 function findHeartbeats(
   sample: Sample,
   { leader, term, appends }: LeaderTerm,
@@ -296,12 +320,7 @@ function findHeartbeats(
       !appends.includes(one),
   );
   const beats = findMostCommon(others, ({ kind }) => kind);
-  const hasOneText = (path: string) => new Set(beats.map((one) => one.values.get(path))).size === 1;
-  const isPlain = (one: SentMessage) =>
-    [...one.values].every(
-      ([path, value]) => typeof value !== 'string' || path in one.ids || hasOneText(path),
-    );
-  return beats.every(isPlain) ? beats : [];
+  return beats.some(mayHoldMore) ? [] : beats;
 }
 
 /** The usual answer to these requests. Without ids, that is the next message in return. */
@@ -313,7 +332,11 @@ function findNextReplies(
   const replies = requests.flatMap((request) => {
     const later = messages.slice(messages.indexOf(request));
     const isBack = (one: SentMessage) => one.from === request.to && one.to === request.from;
-    return later.find((one) => (ids ? isReply(one, request, ids) : isBack(one))) ?? [];
+    return (
+      later.find((one) =>
+        ids && ids.request in request.ids ? isReply(one, request, ids) : isBack(one),
+      ) ?? []
+    );
   });
   const usual = findMostCommon([...new Set(replies)], label);
   return 2 * usual.length > requests.length && !usual.some(isBulky) ? usual : [];
@@ -333,6 +356,7 @@ function learnLog(
   sample: Sample,
   [first, ...later]: readonly [LeaderTerm, ...LeaderTerm[]],
   votes: readonly SentMessage[],
+  beats: readonly SentMessage[],
 ): LogDialect | null {
   const calm = new Set(sample.messages.slice(0, sample.calmLength));
   const appends = first.appends.filter((one) => calm.has(one));
@@ -361,6 +385,7 @@ function learnLog(
   // A commit index that is too small does no harm, so the largest difference counts.
   const offset = Math.max(
     ...appends.map((one, i) => getNumber(one, 'leaderCommit') - Math.max(...ends.slice(0, i + 1))),
+    ...beats.map((one) => getNumber(one, 'leaderCommit') - Math.max(...ends)),
   );
   const hasCommit = appends.some((one) => hasField(one, 'leaderCommit'));
   const commitOffset = hasCommit && (offset === 0 || offset === 1) ? offset : null;

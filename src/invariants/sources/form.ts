@@ -34,9 +34,12 @@ const isNode = (end: 'from' | 'to', first: number): Meaning => {
     message.roster.findNode(typeof value === 'number' ? value - first : value) === message[end];
 };
 
+const SENDER: readonly Meaning[] = [isNode('from', 0), isNode('from', 1)];
 /** What a property can be in a cluster of any size. */
 const ROLES: readonly Meaning[] = [
-  ...[0, 1].flatMap((first) => [isNode('from', first), isNode('to', first)]),
+  ...SENDER,
+  isNode('to', 0),
+  isNode('to', 1),
   (value, { roster }) => value === roster.nodeCount,
   // All nodes, or all peers of the sender.
   (value, { roster }) => listNodeNames(value).length >= Math.max(2, roster.nodeCount - 1),
@@ -106,8 +109,10 @@ function findMeanings(examples: readonly SentMessage[], path: string): readonly 
     listNodeNames(first).length === 0 ? [(value) => value === first] : [];
   const fitsAll = (fits: Meaning) => examples.every((one, i) => fits(values[i] ?? 0, one));
   const meanings = [...constant, ...ROLES].filter(fitsAll);
+  // A message that names another node as its author may have been relayed.
+  const isAuthor = meanings.some((fits) => SENDER.includes(fits));
+  if (!isAuthor && fitsAll(NODE_OR_NONE)) return [NODE_OR_NONE];
   if (meanings.length > 0) return meanings;
-  if (fitsAll(NODE_OR_NONE)) return [NODE_OR_NONE];
   return mayHoldData(values) ? [] : [ANY];
 }
 

@@ -21,6 +21,7 @@ import { isSnapshotReply, readSnapshot, type Snapshot } from './snapshot-message
 
 const LOG_FIELDS = ['prevLogIndex', 'entries', 'leaderCommit'] as const;
 const UNELECTED = 'a first leader without an election';
+const NO_ENTRY_TERMS = 'entries without a term';
 
 /** What to call each time a message arrives. */
 type Arrival = () => void;
@@ -61,8 +62,13 @@ export class GroupSource {
       return this.#appendEntries(sender, receiver, message);
     }
     const call = harmless.find(({ request }) => request.has(message));
-    if (call?.namesLog) this.#preVote(sender, message);
-    if (call !== undefined) return this.#others.ask(sender, receiver, message, call);
+    if (call !== undefined) {
+      const term = getNumber(message, 'term');
+      if (call.namesLog) this.#preVote(sender, message);
+      else if (sender.commits.has(term))
+        this.#commit(sender, term, getNumber(message, 'leaderCommit'));
+      return this.#others.ask(sender, receiver, message, call);
+    }
     if (harmless.some(({ reply }) => reply?.has(message))) {
       return this.#others.answerKnown(sender, message);
     }
@@ -171,20 +177,24 @@ export class GroupSource {
     node.report(term, { ev: 'commit', index, heard: node.heard.appends });
   }
 
-  #readOffer(request: ReadMessage, receiver: SeenNode): Offer | null {
+  #readOffer(request: SentMessage, receiver: SeenNode): Offer | null {
     const prev = readPrev(request);
     const entries = getEntries(request);
-    const ends: LogEnd[] = [];
     if (entries.length === 0) return null;
     // Most requests have entries of one term, so only the first and the last are read.
     const [first, last] = [entries[0], entries.at(-1)].map((entry) => this.#reader.readTerm(entry));
-    if (last === undefined) receiver.possibleLog.allowAnyUpTo(getLastIndex(request));
-    else if (first === last) ends.push({ index: getLastIndex(request), term: last });
-    else {
-      for (const [i, entry] of entries.entries()) {
-        ends.push({ index: prev.index + 1 + i, term: this.#reader.readTerm(entry) ?? last });
-      }
+    const index = getLastIndex(request);
+    const term = getNumber(request, 'term');
+    if (last !== undefined && first === last) return { prev, ends: [{ index, term: last }] };
+    if (last !== undefined) {
+      const terms = entries.map((entry) => this.#reader.readTerm(entry) ?? last);
+      return { prev, ends: terms.map((one, i) => ({ index: prev.index + 1 + i, term: one })) };
     }
+    // The elections show the terms of a leader's entries.
+    const isKnown = this.#leaders.get(term)?.id === request.from && this.#leaders.get(term)?.base;
+    if (!isKnown) receiver.possibleLog.allowGuess([{ term: null, index }], index, NO_ENTRY_TERMS);
+    const parts = isKnown ? this.#leaders.listParts(term) : [];
+    const ends = parts.map((part) => ({ term: part.term, index: Math.min(index, part.index) }));
     return { prev, ends };
   }
 

@@ -70,6 +70,12 @@ const NODE_NAME = /^n\d+$/;
 const MAX_LEAVES = 100;
 const MAX_DEPTH = 6;
 const MIN_DATA_LENGTH = 16;
+/** A list of nodes, an address, or a time. */
+const NO_DATA =
+  /^(\[("n\d+",?)+\]|(\w+:\/\/)?[\w.-]+:\d+\/?|\w+:\/\/[\w.-]+\/?|\d{4}-\d\d-\d\d[T ][\d:.+Z-]+)$/;
+/** A sentence for people, such as the reason for a refusal. */
+const REMARK_NAME = /(text|reason|message|msg|err|error|info|description)$/i;
+const REMARK = /^\p{L}[^"[{]{0,100} [^"[{]{0,100}$/u;
 /** Keeps the cache small if a program uses its data as the names of properties. */
 const MAX_CACHED_PATHS = 1000;
 
@@ -170,6 +176,12 @@ export class MessageReader {
     const isTerm = (key: string) =>
       this.#glossary.meanings.get(this.#getChild(this.#root, key).name)?.[0]?.field === 'term';
     return toNumber(entry[Object.keys(entry).find(isTerm) ?? '']);
+  }
+
+  /** The names of the properties that are 0, false or empty, which `values` leaves out. */
+  listEmptyNames(body: unknown): readonly string[] {
+    const empty = this.#listLeaves(body).filter(({ raw }) => !toValue(raw));
+    return empty.map(({ property }) => property.path.split('.').at(-1) ?? '');
   }
 
   /** The nodes that an entry names, each with its property; none if it is a client's command. */
@@ -392,15 +404,20 @@ export function getLastIndex(request: ReadMessage): number {
   return getNumber(request, 'prevLogIndex') + getEntries(request).length;
 }
 
-/** Whether a message has room for entries: a list, or a long text that is no id. */
-export function isBulky({ values, ids, kind }: ReadMessage): boolean {
+/** The values that have room for entries, by path: lists, and long texts that are not known to be something else. */
+export function listData({ values, ids, kind }: ReadMessage): readonly [string, string][] {
+  const data: [string, string][] = [];
   for (const [path, value] of values) {
     if (typeof value !== 'string') continue;
     const isLong = value.length >= MIN_DATA_LENGTH && !(path in ids) && !kind.includes(value);
-    // A list of nodes has no room for anything else.
-    if ((isLong || /^[[{]/.test(value)) && !/^\[("n\d+",?)+\]$/.test(value)) return true;
+    if (!(isLong || /^[[{]/.test(value)) || NO_DATA.test(value)) continue;
+    if (!(REMARK_NAME.test(path) && REMARK.test(value))) data.push([path, value]);
   }
-  return false;
+  return data;
+}
+
+export function isBulky(message: ReadMessage): boolean {
+  return listData(message).length > 0;
 }
 
 /** Whether a message may hold entries that it does not show, or other messages. */

@@ -438,6 +438,10 @@ describe('in a cluster with more nodes than the trial had', () => {
     'the names of both nodes': (from, to) => ({ leaderId: `n${from}`, dest: `n${to}` }),
     'the number of the sender': (from) => ({ me: from }),
     'a third node': (from, _, count) => ({ witness: from === 1 ? null : `n${count}` }),
+    'a URL and a time': (from) => ({
+      url: `http://127.0.0.1:800${from}`,
+      at: `2026-01-01T00:00:0${from}.000Z`,
+    }),
     'an address': (from) => ({ address: `n${from}:7000` }),
     'the size of the cluster': (_, __, count) => ({ size: count }),
     'a list of all nodes': (_, __, count) => ({ peers: names(count) }),
@@ -500,6 +504,8 @@ describe('a reply acknowledges no more than its request offered', () => {
   test.each([
     { type: 'CatchUp', data: 'x'.repeat(40) },
     { type: 'InstallSnapshot', lastIncludedIndex: 2, data: [1], tail: 'x'.repeat(40) },
+    { type: 'InstallSnapshot', lastIncludedIndex: 2, data: 'e30=', remaining: [{ term: 1 }] },
+    { type: 'InstallSnapshot', lastIncludedIndex: 2, data: [1], rest: 'x'.repeat(40) },
   ])('%j may hold any entry, so the rule is blind', (request) => {
     const { findings, cases } = checkMessages((script) => {
       script.call(1, 3, { ...request, term: 1 }, {})();
@@ -531,6 +537,51 @@ test('heartbeats of their own type, and forwarded proposals, make no rule blind'
   );
   expect(lines.filter(({ ev }) => ev === 'unread')).toEqual([]);
   expect(Object.values(cases?.messages ?? {}).map(({ blind }) => blind)).toEqual(Array(10).fill(0));
+});
+
+test('heartbeats with a flag are no acknowledgements, and their commit index counts', () => {
+  const beat = (script: Script, to: number, leaderCommit: number) =>
+    script.call(1, to, { type: 'Beat', term: 1, leaderCommit }, { success: true })();
+  const rest = (script: Script) => {
+    for (let i = 0; i < 20; i++) beat(script, 2 + (i % 2), 2);
+  };
+  expect(learn({ rest }).obstacle).toBeNull();
+  const { findings } = checkMessages(
+    (script) => {
+      script.append(1, 2, 1, [2, 1], [1], 2);
+      beat(script, 3, 2);
+      beat(script, 3, 3);
+    },
+    { rest },
+  );
+  expect(findings[0]?.invariant).toBe('committed on a majority');
+});
+
+test('if entries do not show their terms, the elections do', () => {
+  const spell: Spelling = (body) =>
+    Array.isArray(body.entries) ? { ...body, entries: body.entries.map(() => 'AA==') } : body;
+  const { findings } = checkMessages(
+    (script) => {
+      script.append(1, 3, 1, [2, 1], [1], 2)();
+      script.askVote(2, 1, 2, [2, 1])();
+      script.append(2, 3, 2, [3, 2], [2], 2)();
+    },
+    { spell },
+  );
+  expect(findings[0]?.invariant).toBe('log matching');
+});
+
+test.each([
+  { success: false, reason: 'the log does not match' },
+  { type: 'error', code: 11, text: 'the log does not match' },
+])('%j is a refusal', (reply) => {
+  const { findings, lines } = checkMessages((script) => {
+    const request = { type: 'AppendEntries', term: 1, prevLogIndex: 2, prevLogTerm: 1 };
+    script.call(1, 2, { ...request, entries: [{ term: 1 }], leaderCommit: 2 }, reply)();
+    script.append(1, 3, 1, [3, 1], [], 3);
+  });
+  expect(lines.filter(({ ev }) => ev === 'unread')).toEqual([]);
+  expect(findings[0]?.invariant).toBe('committed on a majority');
 });
 
 test('a rule is checked only if it had a case', () => {
@@ -606,8 +657,14 @@ describe('an error code in place of a flag', () => {
     expect(checkMessages(refuse, program).findings[0]?.invariant).toBe('committed on a majority');
   });
 
-  test('is suggested', () => {
-    const { fix } = learn({ spell: withCode('OK', 'ErrMismatch') });
-    expect(fix).toBe('{ success: err = OK }');
+  test.each([
+    [{ err: 'OK' }, 'err = OK'],
+    [{ err: null }, 'not err'],
+    [{ code: 200, reject: false }, 'not reject'],
+    [{ status: 'ok', accepted: true }, 'accepted'],
+  ])('for replies with %j, the suggestion is %s', (yes, name) => {
+    const spell: Spelling = ({ success, voteGranted, ...body }) =>
+      'in_reply_to' in body ? { ...body, ...yes } : body;
+    expect(learn({ spell }).fix).toBe(`{ success: ${name} }`);
   });
 });

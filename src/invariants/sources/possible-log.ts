@@ -7,7 +7,7 @@ export const ANY_INDEX: number = Number.MAX_SAFE_INTEGER;
 export interface Offer {
   readonly prev: LogEnd;
   /** The last entry of each term in the request. */
-  readonly ends: readonly LogEnd[];
+  readonly ends: readonly LogPart[];
 }
 
 /** The entries of one term up to an index. With `null`, those of any term. */
@@ -41,10 +41,6 @@ export class PossibleLog {
 
   constructor(emptyIndex: number) {
     this.#known.set(null, emptyIndex);
-  }
-
-  allowAnyUpTo(index: number): void {
-    this.allow(null, index);
   }
 
   /** The node may have the entries of a term up to this index. Default: all, as their leader */

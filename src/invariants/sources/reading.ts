@@ -42,6 +42,8 @@ export interface Reading {
 const RAFT_WORD = /vote|append.?entr|prev.?log|(^|[\s._])term$/i;
 /** Another constant of the replies would make every refusal a yes. */
 const CODE_NAME = /err|code|status|result|outcome|reason|info|success|granted|^ok$/i;
+const REFUSAL_NAME = /err|code|status|reject|refus|den[iy]|fail/i;
+const PLAIN_YAML = /^[^\s:,#{}[\]][^:,#{}[\]]*$/;
 /** More missing fields have too many combinations of names to try. */
 const MAX_GUESSED_FIELDS = 2;
 const MAX_SPARE_NAMES = 12;
@@ -157,14 +159,15 @@ function guessNames(
   missing: readonly Field[],
   dialect: Dialect | null,
 ): RaftNames {
-  const { messages } = readSample(raw, names);
+  const { messages, reader } = readSample(raw, names);
+  const emptyNames = raw.messages.flatMap(({ body }) => reader.listEmptyNames(body));
   const placeholders = Object.fromEntries(missing.map((field) => [field, 'ITS_NAME']));
   if (missing.length > MAX_GUESSED_FIELDS) return placeholders;
   // Fewer names come first, and the first of the best guesses wins.
   let guesses: readonly RaftNames[] = [{}];
   for (const field of missing.toReversed()) {
     const more = guesses.flatMap((some) =>
-      listCandidates(field, messages).map((name) => ({ [field]: name, ...some })),
+      listCandidates(field, messages, emptyNames).map((name) => ({ [field]: name, ...some })),
     );
     guesses = guesses.concat(more);
   }
@@ -175,26 +178,40 @@ function guessNames(
   return (best > countRules(dialect) && guesses[counts.indexOf(best)]) || placeholders;
 }
 
-/** What a program may call a field, the most similar name first. */
-function listCandidates(field: Field, messages: readonly SentMessage[]): readonly string[] {
+/**
+ * What a program may call a field, the most similar name first. A code comes after all flags, because
+ * it may be the same in a refusal.
+ *
+ * @param emptyNames of the properties that were 0, false or empty
+ */
+function listCandidates(
+  field: Field,
+  messages: readonly SentMessage[],
+  emptyNames: readonly string[],
+): readonly string[] {
   const taken = new Set(
     messages.flatMap(({ paths, ids }) => [...Object.values(paths), ...Object.keys(ids)]),
   );
-  const candidates = messages.flatMap(({ values }) =>
-    [...values].flatMap(([path, value]) => {
-      const name = path.split('.').at(-1) ?? path;
-      if (taken.has(path)) return [];
-      if (!isFlag(field) || value === true) return name;
-      return CODE_NAME.test(name) && /^[^\s:,#{}[\]][^:,#{}[\]]*$/.test(String(value))
-        ? `${name} = ${value}`
-        : [];
-    }),
+  const spare = messages.flatMap(({ values }) =>
+    [...values]
+      .filter(([path]) => !taken.has(path))
+      .map(([path, value]) => ({ name: path.split('.').at(-1) ?? path, value })),
   );
-  const measure = (name: string) =>
-    distance(simplifyName(name.split(' ')[0] ?? ''), simplifyName(field));
+  const measure = (name: string) => distance(simplifyName(name), simplifyName(field));
+  const names = spare
+    .filter(({ value }) => !isFlag(field) || value === true)
+    .map(({ name }) => name)
+    .sort((a, b) => measure(a) - measure(b));
+  if (!isFlag(field)) return [...new Set(names)].slice(0, MAX_SPARE_NAMES);
+  const opposites = emptyNames
+    .filter((name) => REFUSAL_NAME.test(name))
+    .map((name) => `not ${name}`);
+  const codes = spare
+    .filter(({ name, value }) => CODE_NAME.test(name) && PLAIN_YAML.test(String(value)))
+    .map(({ name, value }) => `${name} = ${value}`);
   // Of two codes, the first is that of a vote.
-  const inOrder = [...new Set(field === 'success' ? candidates.toReversed() : candidates)];
-  return inOrder.sort((a, b) => measure(a) - measure(b)).slice(0, MAX_SPARE_NAMES);
+  if (field === 'success') codes.reverse();
+  return [...new Set([...names, ...opposites, ...codes])].slice(0, MAX_SPARE_NAMES);
 }
 
 function formatNames(names: RaftNames): string {

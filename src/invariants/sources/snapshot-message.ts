@@ -3,6 +3,7 @@ import {
   getEntries,
   holdsMessages,
   isBulky,
+  listData,
   mayHoldMore,
   type ReadMessage,
   simplifyName,
@@ -11,6 +12,8 @@ import {
 const SNAPSHOT = /snap|lastinclude/;
 const REPLY_KIND = /(reply|res|resp|response|result|ack|ok|status)\b/;
 const LABEL = /(?:lastincluded?|snap(?:shot)?(?:meta(?:data)?|last))(index|idx|term)$/;
+/** The names of a snapshot's own data, and of the entries after it. */
+const STATE = /data|snap|state|chunk|bytes|sum|hash/;
 const TAIL = /entr|log|tail|suffix/;
 
 /** As much of a snapshot's last entry as its message names. */
@@ -38,12 +41,15 @@ export function readSnapshot(message: ReadMessage): Snapshot | null {
   });
   const label = Object.fromEntries(labels);
   const { term, leaderCommit, entries, ...others } = message.fields;
+  const data = listData(message);
+  const isTail = ([path, text]: readonly [string, string]) =>
+    TAIL.test(simplifyName(path)) ||
+    holdsMessages(text) ||
+    (!STATE.test(simplifyName(path)) && (data.length > 1 || /term\\*":/i.test(text)));
   const holdsMore =
     getEntries(message).length > 0 ||
     (message.terms.length > 1 && Object.values(others).some(Boolean)) ||
-    values.some(
-      ({ name, value }) => typeof value === 'string' && (TAIL.test(name) || holdsMessages(value)),
-    );
+    data.some(isTail);
   // With two indexes or two terms, it is unknown which belong together.
   return Object.keys(label).length === labels.length ? { ...label, holdsMore } : { holdsMore };
 }
