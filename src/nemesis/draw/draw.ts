@@ -40,13 +40,13 @@ type Placed = Body & Pick<Fault, 'atMs' | 'forMs'>;
  * at least two faults hit the leader for three longest election timeouts or more.
  *
  * Outages are separated by time to recover, except at a relentless pace, in a series of leader
- * faults, within a shape (see `drawShape`), and if the second one waits for a moment (see
- * `aimAtMoments`). Other kinds run in parallel, each on its own schedule.
+ * faults or of acts (see `drawActs`), within a shape (see `drawShape`), and if the second one waits
+ * for a moment (see `aimAtMoments`). Other kinds run in parallel, each on its own schedule.
  *
  * A majority of the replicas stays up and connected, with six exceptions that may stop all
  * operations: halves of an even cluster, short blackouts, a leader that sends but hears nothing, a
- * series of leader faults in a cluster of three or four nodes, the shapes, and a partition while
- * some nodes are removed.
+ * series of leader faults in a cluster of three or four nodes, shapes and acts, and a partition
+ * while some nodes are removed.
  *
  * @param all the options, with a fault phase of at least `shortestFaultPhaseMs`
  * @throws UsageError if there are too few nodes for one of the kinds
@@ -199,10 +199,10 @@ function moveToCut(
   return { kind: 'skew', target: 'leader', ...back, atMs, forMs: endMs - atMs };
 }
 
-/** Makes the connections of some links come back one by one. */
+/** Makes the connections of some links come back one by one, unless their fault rules that out. */
 function withJitter(random: Random, fault: Fault, { electionTimeoutMs }: DrawOptions): Fault {
   if (fault.kind !== 'partition' && fault.kind !== 'hold') return fault;
-  if (!random.chance(JITTER_PERCENT)) return fault;
+  if (fault.jitter === 0 || !random.chance(JITTER_PERCENT)) return fault;
   return { ...fault, jitter: random.between(1, 2 * electionTimeoutMs) };
 }
 

@@ -4,6 +4,7 @@ import type { NodeId } from '../../contract/system.ts';
 import type { Aim } from '../faults/fault-type.ts';
 import { type Body, getFaultType } from '../faults/list.ts';
 import { getTarget } from '../targets/fault-aim.ts';
+import { drawActs } from './director.ts';
 import {
   type FaultGroup,
   type FaultSource,
@@ -11,11 +12,12 @@ import {
   fill,
   kindsIn,
   type Part,
+  type Phase,
   placeGroups,
 } from './fault-group.ts';
 import type { DrawOptions } from './options.ts';
 import { drawShape, isDense, restartsAtOnce } from './shapes.ts';
-import type { Slot, Span, Timing } from './timing.ts';
+import { averageMs, type Slot, type Span, type Timing } from './timing.ts';
 
 /** The percentage of further outages that are pairs, if pairs are possible. */
 const PAIR_PERCENT = 20;
@@ -65,7 +67,9 @@ export function drawOutages(
       const lengthMs = 12 * options.electionTimeoutMs;
       return { parts: [{ body, to: 1 / 6 }], minMs: lengthMs, maxMs: lengthMs };
     }
-    const shape = drawShape(random.fork(`shape ${turn++}`), options, sources);
+    const own = random.fork(`shape ${turn++}`);
+    const acts = options.isDirected ? drawActs(own, options, findFreeMs(groups, phase)) : null;
+    const shape = acts ?? drawShape(own, options, sources);
     if (shape !== null) return shape;
     if (random.chance(SERIES_PERCENT)) return drawLeaderSeries(random, sources, timing);
     const pair = random.chance(PAIR_PERCENT)
@@ -78,6 +82,11 @@ export function drawOutages(
     [...groups.slice(0, kept), ...random.shuffle(groups.slice(kept))],
     phase,
   );
+}
+
+/** How long one more group may last. */
+function findFreeMs(groups: readonly FaultGroup[], { faultPhaseMs, timing }: Phase): number {
+  return faultPhaseMs - averageMs(groups, timing) - timing.longestGapMs;
 }
 
 /** A fault of the leader must outlast an election; a blackout of all nodes is kept short. */

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Settings } from '../../contract/system.ts';
 import { planRun, type RunOptions } from '../../index.ts';
 import { scenarioFile, toScenario, toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
+import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { raftKv } from '../../systems/raft-kv/raft-kv.ts';
 
@@ -150,6 +151,28 @@ it('draws bare majorities only for a store that needs no more, and with the faul
   expect(new Set(draw({ faults: ['pause', 'skew'] }))).toEqual(new Set(['pause']));
   expect(draw({ faults: ['skew'] })).toEqual([]);
   expect(draw({ system: { ...bundledSystem('sim'), servesWithMajority: false } })).toEqual([]);
+});
+
+describe('directed runs', () => {
+  const sim = bundledSystem('sim');
+  const raft = { ...sim, evidence: new Set([...sim.evidence, 'raft'] as const) };
+  const countDirected = (options: Partial<RunOptions>) =>
+    SEEDS.filter((seed) =>
+      faultActions(planRun({ seed, ...options }).scenario).some(
+        ({ fault }) => fault.kind === 'hold' && fault.jitter === 0,
+      ),
+    ).length;
+
+  it('are about a third of the seeds of a recognised Raft in the simulator', () => {
+    expect(countDirected({ system: raft })).toBeGreaterThan(SEEDS.length / 5);
+    expect(countDirected({ system: raft })).toBeLessThan(SEEDS.length / 2);
+  });
+
+  it('are not drawn for other stores, for containers, or for long runs', () => {
+    expect(countDirected({})).toBe(0);
+    expect(countDirected({ system: { ...raft, cluster: 'docker' } })).toBe(0);
+    expect(countDirected({ system: raft, durationMs: 600_000 })).toBe(0);
+  });
 });
 
 it('keeps all that it has drawn in the scenario file', () => {

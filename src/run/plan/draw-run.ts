@@ -5,6 +5,7 @@ import { Random } from '../../base/random.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Latency, NodeId, Settings, System } from '../../contract/system.ts';
 import { minoritySize } from '../../nemesis/changes/roster.ts';
+import { DIRECTED_KINDS } from '../../nemesis/draw/director.ts';
 import { drawScenario, shortestFaultPhaseMs } from '../../nemesis/draw/draw.ts';
 import { kindsIn, listDrawnNodes } from '../../nemesis/draw/fault-group.ts';
 import type { DrawOptions } from '../../nemesis/draw/options.ts';
@@ -65,6 +66,11 @@ const RAFT_KINDS: readonly FaultKind[] = [
   'skew',
 ];
 const RAFT_KIND_PERCENT = 80;
+/**
+ * The percentage of the seeds of a simulated Raft whose faults are mostly acts (see `drawActs`).
+ * They draw no latency and no other kinds of fault, which would upset the timing.
+ */
+const DIRECTED_PERCENT = 35;
 /** In a longer time, a relentless pace would have more faults than a report can show. */
 const MAX_RELENTLESS_MS = 300_000;
 /**
@@ -76,11 +82,13 @@ const RELENTLESS_ELECTION_MS = 2000;
 /**
  * Containers share the machine's cores, so there are at most five. Three are rare, because they
  * elect no leader while one of them is removed and another one is cut off. In the simulator, three
- * find most for their CPU time, and seven least. Each node of a program costs a thread.
+ * find most for their CPU time, and seven least. Each node of a program costs a thread. Some acts
+ * need five nodes.
  */
 const NODE_COUNTS = {
   virtual: [3, 3, 3, 3, 3, 4, 5, 5, 5, 5, 5, 6, 7],
   program: [3, 3, 3, 3, 4, 5],
+  directed: [3, 3, 5],
   real: [3, 5, 5, 5],
 } as const;
 
@@ -106,7 +114,13 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
   const { hasVirtualTime } = getTraits(system);
   const { faultsMs: faultPhaseMs, healedMs } = planPhases(fixed.durationMs);
 
-  const size = system.nameNodes ? 'program' : hasVirtualTime ? 'virtual' : 'real';
+  const isDirected =
+    isSimulatedRaft(system) &&
+    faultPhaseMs <= MAX_RELENTLESS_MS &&
+    (fixed.faults ?? drawableFaults(system)).includes('hold') &&
+    random.fork('directed').chance(DIRECTED_PERCENT);
+  const usual = system.nameNodes ? 'program' : hasVirtualTime ? 'virtual' : 'real';
+  const size = isDirected ? 'directed' : usual;
   const nodes = Array.from(
     { length: fixed.nodes ?? pick('nodes', NODE_COUNTS[size]) },
     (_, i) => i + 1,
@@ -143,12 +157,14 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
 
   const context = { nodes, faultPhaseMs, electionTimeoutMs: findFailoverMs(system), system };
   const faults =
-    fixed.faults ?? drawKinds(random.fork('faults'), { ...context, kinds: drawableFaults(system) });
+    fixed.faults ??
+    drawKinds(random.fork('faults'), { ...context, kinds: drawableFaults(system), isDirected });
   const schedule = drawScenario(new Random(fixed.seed).fork('schedule'), {
     ...context,
     kinds: faults,
+    isDirected,
     // Containers need time to start, so only simulated nodes can be hit in the quickest succession.
-    pace: hasVirtualTime ? drawPace(random.fork('pace'), context) : 'brisk',
+    pace: hasVirtualTime ? drawPace(random.fork('pace'), { ...context, isDirected }) : 'brisk',
     // If not even one kind fits, the faults are shorter than an election.
     electionTimeoutMs: fitElectionTimeoutMs(fixed.durationMs, context.electionTimeoutMs, faults),
   });
@@ -175,6 +191,7 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
       : [{ atMs: 0, action: { type: 'clients', ...clients } } as const];
   const majorities =
     hasVirtualTime &&
+    !isDirected &&
     hasKeys &&
     system.servesWithMajority &&
     drawMajorities(random.fork('majorities'), nodes, faults);
@@ -183,11 +200,16 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
     steps: [...first, ...schedule.steps],
     ...(majorities && { majorities }),
   };
-  const latency = faults.length === 0 ? undefined : drawLatency(random.fork('latency'), system);
+  const latency =
+    faults.length === 0 || isDirected ? undefined : drawLatency(random.fork('latency'), system);
   return complete(
     { scenario, faults, concurrency: workers + scouts, rate },
     fixed.latency ?? latency,
   );
+}
+
+function isSimulatedRaft(system: System): boolean {
+  return getTraits(system).hasVirtualTime && system.evidence.has('raft');
 }
 
 /**
@@ -201,11 +223,11 @@ function drawRates(
   healedMs: number,
 ): Readonly<Record<'busy' | 'quiet', number>> {
   const { low, usual } = MIN_HEALED_OPERATIONS;
-  const isSimulatedRaft = getTraits(system).hasVirtualTime && system.evidence.has('raft');
-  const rates = (isSimulatedRaft ? [QUIET_RAFT_RATE, ...RAFT_RATES, ...RATES] : RATES).filter(
+  const isRaft = isSimulatedRaft(system);
+  const rates = (isRaft ? [QUIET_RAFT_RATE, ...RAFT_RATES, ...RATES] : RATES).filter(
     (rate) => (rate * healedMs) / 1000 >= (rate < MIN_RESTING_RATE ? low : usual),
   );
-  const drawn = random.pick(isSimulatedRaft ? RAFT_RATES : RATES);
+  const drawn = random.pick(isRaft ? RAFT_RATES : RATES);
   return { busy: rates.find((rate) => rate >= drawn) ?? drawn, quiet: rates[0] ?? drawn };
 }
 
@@ -238,10 +260,11 @@ function drawMajorities(
 
 function drawPace(
   random: Random,
-  { faultPhaseMs, electionTimeoutMs, system }: Omit<DrawOptions, 'kinds'>,
+  { faultPhaseMs, electionTimeoutMs, system, isDirected }: Omit<DrawOptions, 'kinds'>,
 ): Pace {
   // A program is slow to simulate, and its rules are checked, so its seeds skip the slow paces.
-  const pace = random.pick(system?.evidence.has('raft') === true ? SIM_PACES.slice(3) : SIM_PACES);
+  const paces = system?.evidence.has('raft') === true ? SIM_PACES.slice(3) : SIM_PACES;
+  const pace = isDirected ? 'relentless' : random.pick(paces);
   const isTooMuch = faultPhaseMs > MAX_RELENTLESS_MS || electionTimeoutMs > RELENTLESS_ELECTION_MS;
   return pace === 'relentless' && isTooMuch ? 'hectic' : pace;
 }
@@ -249,7 +272,7 @@ function drawPace(
 /**
  * Chooses about half of the kinds of fault ("swarm testing"). This finds more than a few faults of
  * every kind in each run: faults hide each other's consequences, and each kind gets more time. For
- * the same reason, some seeds get only one or two kinds.
+ * the same reason, some seeds get only one or two kinds. A directed run gets those of its acts.
  *
  * @param options with all kinds that the system supports
  */
@@ -260,6 +283,8 @@ function drawKinds(random: Random, options: DrawOptions): readonly FaultKind[] {
   const possible = options.kinds.filter(
     (kind) => listDrawnNodes(kind, options).length >= (FAULT_TYPES[kind].drawing.nodesMin ?? 1),
   );
+  const directed = possible.filter((kind) => DIRECTED_KINDS.includes(kind));
+  if (options.isDirected && directed.length > 0 && hasTimeFor(directed, options)) return directed;
   const needsOthers = (kind: FaultKind) => FAULT_TYPES[kind].drawing.needsOthers === true;
   const [first, ...others] = random.shuffle(possible.filter((kind) => !needsOthers(kind)));
   const chosen =
