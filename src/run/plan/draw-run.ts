@@ -191,7 +191,6 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
       : [{ atMs: 0, action: { type: 'clients', ...clients } } as const];
   const majorities =
     hasVirtualTime &&
-    !isDirected &&
     hasKeys &&
     system.servesWithMajority &&
     drawMajorities(random.fork('majorities'), nodes, faults);
