@@ -1,6 +1,7 @@
 import type { NodeId } from '../../base/network.ts';
 import { Form, type SentMessage } from './form.ts';
 import {
+  FIELDS,
   type Field,
   getEntries,
   getLastIndex,
@@ -8,6 +9,7 @@ import {
   hasField,
   isBulky,
   type MessageReader,
+  mayHoldMore,
   simplifyName,
 } from './message-fields.ts';
 
@@ -52,9 +54,11 @@ export interface LogDialect {
 
 /** A request that changes neither a vote nor a log: a pre-vote, or a heartbeat of its own type. */
 export interface HarmlessCall {
-  readonly request: Form;
+  readonly request: Pick<Form, 'kind' | 'has'>;
   /** Null if there is none, or if it looks like a vote or an acknowledgement. */
-  readonly reply: Form | null;
+  readonly reply: Pick<Form, 'kind' | 'has'> | null;
+  /** Whether the request names the sender's last entry, just as a request for a vote does. */
+  readonly namesLog: boolean;
 }
 
 /** How one program spells the messages of Figure 2. */
@@ -69,6 +73,8 @@ export interface Dialect {
   readonly harmless: readonly HarmlessCall[];
   /** The kinds that only replies have. */
   readonly replyKinds: readonly string[];
+  /** Whether the entries of a log show their terms. */
+  readonly hasEntryTerms: boolean;
   /** The properties in which an ordinary entry names a node, such as the one that got the request. */
   readonly origins: readonly string[];
   /** The term whose leader was chosen without an election, if there is one. */
@@ -147,7 +153,8 @@ export function learnDialect(sample: Sample): Dialect | null {
     one.kind === ack.kind && one.fields.success === ack.fields.success;
   const ids = findIds(appends, answers.filter(isLikeAck));
   const byId = ids ? findReplies(votes, answers, ids) : [];
-  const others = answers.filter((one) => !isLikeAck(one));
+  // Without ids, only a yes that came before the leader's first entries is certainly a vote.
+  const others = answers.filter((one) => !isLikeAck(one) && !later.includes(one));
   const grants = findMostCommon(byId.length > 0 ? byId : findReplies(votes, others, null), label);
   if (grants.length === 0) return null;
   const acks = findAcks(appends, answers.filter(isLikeAck), ids);
@@ -165,8 +172,10 @@ export function learnDialect(sample: Sample): Dialect | null {
       const replies = findNextReplies(messages, requests, ids);
       const isOwn =
         replies.length > 0 && !replies.some((one) => usual.some((form) => form.has(one)));
-      const request = new Form(requests, [...VOTE, ...HEARTBEAT]);
-      return { request, reply: isOwn ? new Form(replies, ['term']) : null };
+      const request = learnHarmless(requests, kinds);
+      const reply = isOwn ? learnHarmless(replies, [...kinds, request.kind]) : null;
+      const namesLog = requests.every((one) => votes.some((vote) => namesSameLog(one, vote)));
+      return { request, reply, namesLog: namesLog && requests.some(isAsking) };
     });
   const requestKinds = [kinds[0], kinds[1], ...harmless.map(({ request }) => request.kind)];
   // The first entries may list the voters. Those of later terms are writes.
@@ -183,11 +192,28 @@ export function learnDialect(sample: Sample): Dialect | null {
     replyKinds: [...usual, ...harmless.flatMap(({ reply }) => reply ?? [])]
       .map(({ kind }) => kind)
       .filter((kind) => !requestKinds.includes(kind)),
+    hasEntryTerms: writes.length > 0,
     origins: [
       ...new Set(writes.flatMap((one) => reader.listNamedNodes(one).map(({ path }) => path))),
     ],
     unelectedTerm: ballots[0]?.length === 0 ? first.term : null,
   };
+}
+
+/** With a kind of its own, such a message stays harmless if it gets other numbers or flags. */
+function learnHarmless(
+  examples: readonly SentMessage[],
+  otherKinds: readonly (string | undefined)[],
+): HarmlessCall['request'] {
+  const form = new Form(examples, [...VOTE, ...HEARTBEAT]);
+  const { kind } = form;
+  if (otherKinds.includes(kind)) return form;
+  const describe = (one: SentMessage) =>
+    `${FIELDS.filter((field) => hasField(one, field))} ${one.isYes}`;
+  const known = new Set(examples.map(describe));
+  const isAlike = (one: SentMessage) =>
+    known.has(describe(one)) && getEntries(one).length === 0 && !mayHoldMore(one);
+  return { kind, has: (one) => one.kind === kind && (form.has(one) || isAlike(one)) };
 }
 
 function learnReply(
@@ -251,10 +277,23 @@ function findPreVotes(
   return preVotes.length === found.length && preVotes.some(isAsking) ? preVotes : [];
 }
 
+function namesSameLog(one: SentMessage, other: SentMessage): boolean {
+  const isSame = (field: Field) => getNumber(one, field) === getNumber(other, field);
+  return one.from === other.from && isSame('lastLogIndex') && isSame('lastLogTerm');
+}
+
 /** What the leader keeps sending while nothing happens, if that is only numbers and flags. */
-function findHeartbeats(sample: Sample, { leader, appends }: LeaderTerm): readonly SentMessage[] {
+function findHeartbeats(
+  sample: Sample,
+  { leader, term, appends }: LeaderTerm,
+): readonly SentMessage[] {
   const others = findRest(sample).filter(
-    (one) => one.from === leader && hasField(one, 'term') && !appends.includes(one),
+    (one) =>
+      one.from === leader &&
+      hasField(one, 'term') &&
+      getTerm(one) === term &&
+      !one.isYes &&
+      !appends.includes(one),
   );
   const beats = findMostCommon(others, ({ kind }) => kind);
   const hasOneText = (path: string) => new Set(beats.map((one) => one.values.get(path))).size === 1;

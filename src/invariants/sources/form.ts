@@ -1,6 +1,7 @@
 import type { NodeId } from '../../base/network.ts';
 import {
   type Field,
+  hasField,
   isNested,
   listNodeNames,
   type ReadMessage,
@@ -26,15 +27,16 @@ export interface SentMessage extends ReadMessage {
 /** One way to explain the value of a property. A missing property has the value 0. */
 type Meaning = (value: Value, message: SentMessage) => boolean;
 
-const isNode = (end: 'from' | 'to'): Meaning => {
+/** @param first the number that a program has for n0 */
+const isNode = (end: 'from' | 'to', first: number): Meaning => {
   return (value, message) =>
-    typeof value !== 'boolean' && message.roster.findNode(value) === message[end];
+    typeof value !== 'boolean' &&
+    message.roster.findNode(typeof value === 'number' ? value - first : value) === message[end];
 };
 
 /** What a property can be in a cluster of any size. */
 const ROLES: readonly Meaning[] = [
-  isNode('from'),
-  isNode('to'),
+  ...[0, 1].flatMap((first) => [isNode('from', first), isNode('to', first)]),
   (value, { roster }) => value === roster.nodeCount,
   // All nodes, or all peers of the sender.
   (value, { roster }) => listNodeNames(value).length >= Math.max(2, roster.nodeCount - 1),
@@ -49,6 +51,7 @@ const ANY: Meaning = (value) => !isNested(value);
  */
 export class Form {
   readonly kind: string;
+  readonly title: string;
   /** For each property, the meanings that fit all examples. One of them must fit a message. */
   readonly #meanings = new Map<string, readonly Meaning[]>();
   readonly #envelopes: ReadonlySet<string>;
@@ -62,9 +65,10 @@ export class Form {
    */
   constructor(examples: readonly SentMessage[], fields: readonly Field[], needed?: Field) {
     this.kind = examples[0]?.kind ?? '';
+    this.title = examples[0]?.title ?? '';
     this.#envelopes = new Set(['', ...examples.map(({ envelope }) => envelope)]);
     this.#required = fields.filter(
-      (field) => field === needed || examples.every((one) => field in one.fields),
+      (field) => field === needed || examples.every((one) => hasField(one, field)),
     );
     for (const path of new Set(examples.flatMap(({ values }) => [...values.keys()]))) {
       const meanings = findMeanings(examples, path);
@@ -90,7 +94,7 @@ export class Form {
       const value = message.values.get(path) ?? 0;
       if (!meanings.some((fits) => fits(value, message))) return path;
     }
-    return this.#required.find((field) => !(field in message.fields)) ?? null;
+    return this.#required.find((field) => !hasField(message, field)) ?? null;
   }
 }
 

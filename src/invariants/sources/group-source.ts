@@ -61,6 +61,7 @@ export class GroupSource {
       return this.#appendEntries(sender, receiver, message);
     }
     const call = harmless.find(({ request }) => request.has(message));
+    if (call?.namesLog) this.#preVote(sender, message);
     if (call !== undefined) return this.#others.ask(sender, receiver, message, call);
     if (harmless.some(({ reply }) => reply?.has(message))) {
       return this.#others.answerKnown(sender, message);
@@ -92,6 +93,17 @@ export class GroupSource {
     if (!this.#leaders.has(term)) node.possibleLog.allow(term);
     if (!node.stand(term, end)) return;
     node.report(term, { ev: 'role', role: 'candidate', ...toFields(end), ...named });
+  }
+
+  /**
+   * A pre-vote has no term of its own, so a thread may send it after any later answer. It certainly
+   * shows the log only if its process has not answered a leader yet.
+   */
+  #preVote(node: SeenNode, request: ReadMessage): void {
+    const end = this.#readCandidateEnd(request);
+    if (end === null || node.hasShownLog) return;
+    node.hasShownLog = true;
+    node.report(Math.max(0, node.promisedTerm), { ev: 'role', role: 'follower', ...toFields(end) });
   }
 
   #readCandidateEnd(request: ReadMessage): LogEnd | null {
@@ -176,7 +188,11 @@ export class GroupSource {
     return { prev, ends };
   }
 
-  /** Reports a leader's snapshot, and checks its label. */
+  /**
+   * Reports a leader's snapshot, and checks its label.
+   *
+   * @returns null unless the message is a snapshot and nothing else
+   */
   #noteSnapshot(node: SeenNode, message: SentMessage): Snapshot | null {
     const term = getNumber(message, 'term');
     // A snapshot may be the first message of a new leader.
@@ -186,7 +202,7 @@ export class GroupSource {
     const { index = 0, term: lastTerm = 0 } = snapshot;
     node.report(term, { ev: 'snapshotSent', to: message.to, ...(index > 0 && { index }) });
     this.#checkNamed(node, message, 'lastIncludedTerm', { index, term: lastTerm });
-    return snapshot;
+    return snapshot.holdsMore ? null : snapshot;
   }
 
   /** An entry that a leader names must be in its log. */
@@ -239,7 +255,7 @@ export class GroupSource {
       term,
       index: end.index,
       entryTerm: end.term,
-      ...readReplyTerm(reply, term),
+      replyTerm: readLaterTerm(reply, term),
     };
     node.follow(term, promisedTerm);
     node.inbox.markAccepted(from, term, 0);
@@ -262,7 +278,7 @@ export class GroupSource {
       entryTerm: prev.term,
       lastIndex: end,
       leaderCommit: getNumber(message, 'leaderCommit'),
-      ...readReplyTerm(reply, term),
+      replyTerm: readLaterTerm(reply, term),
     };
     node.follow(term, promisedTerm, cause);
     const isHeartbeat = index <= prev.index;
@@ -325,9 +341,9 @@ function makeRequest(
   return { message, role, replies: [role], promises: [promise], incarnation };
 }
 
-function readReplyTerm(reply: ReadMessage, requestTerm: number): Pick<Cause, 'replyTerm'> {
+function readLaterTerm(reply: ReadMessage, requestTerm: number): number | undefined {
   const replyTerm = getNumber(reply, 'term');
-  return replyTerm > requestTerm ? { replyTerm } : {};
+  return replyTerm > requestTerm ? replyTerm : undefined;
 }
 
 function readPrev(request: ReadMessage): LogEnd {

@@ -268,6 +268,28 @@ describe.each([
   );
 });
 
+test('a pre-vote shows entries that a restart has lost, but may be older than an answer', () => {
+  const mark = { type: 'PreVote' };
+  const prelude: Program['prelude'] = (script, from, term, end) => {
+    for (const to of [1, 2, 3]) if (to !== from) script.askVote(from, to, term, end, mark)();
+  };
+  const check = (play: Play) => checkMessages(play, { prelude });
+  const { findings, story } = check((script, restart) => {
+    restart(2);
+    script.askVote(2, 3, 2, [1, 1], mark);
+  });
+  expect(findings[0]?.message).toBe(
+    'b had acknowledged entry 2 of term 1, but after a restart its log ends with entry 1 of term 1',
+  );
+  expect(story?.at(-1)?.text).toMatch(/^asks for pre-votes/);
+  const late = check((script, restart) => {
+    restart(2);
+    script.append(1, 2, 1, [2, 1], [1], 2)();
+    script.askVote(2, 3, 2, [2, 1], mark);
+  });
+  expect(late.findings).toEqual([]);
+});
+
 test('if replies do not say what they acknowledge, each counts for all requests before it', () => {
   const spell = without('msg_id', 'in_reply_to', 'matchIndex');
   expect(learn({ spell }).obstacle).toMatch(/neither the id of the request nor the index/);
@@ -337,6 +359,12 @@ test('the story names the nodes, and marks the wrong event and what it contradic
 test('a missing name is found by trying the other properties', () => {
   const spell = rename((name) => (name === 'prevLogIndex' ? 'after' : name));
   expect(learn({ spell })).toMatchObject({ dialect: null, fix: '{ prevLogIndex: after }' });
+});
+
+test('of several names that fit, the most similar one is suggested, and never an id', () => {
+  const misspell = rename((name) => (name === 'prevLogTerm' ? 'prevLogTrem' : name));
+  const spell: Spelling = (body) => ({ attempt: 1, ...misspell(body) });
+  expect(learn({ spell }).fix).toBe('{ prevLogTerm: prevLogTrem }');
 });
 
 test('a field can have another name in each type of message', () => {
@@ -483,6 +511,26 @@ describe('a reply acknowledges no more than its request offered', () => {
       blindBy: { [`${request.type}Reply`]: 1 },
     });
   });
+});
+
+test('heartbeats of their own type, and forwarded proposals, make no rule blind', () => {
+  const beat = (script: Script, from: number, to: number, term: number, extra = {}) =>
+    script.call(from, to, { type: 'Beat', term, me: from + 1, commit: 2, ...extra }, extra)();
+  const rest = (script: Script) => {
+    for (const to of [2, 3, 2, 3, 2, 3]) beat(script, 1, to, 1);
+  };
+  const { cases, lines } = checkMessages(
+    (script) => {
+      script.askVote(2, 3, 2, [2, 1])();
+      beat(script, 2, 3, 2, { commit: 1, readHint: 2 ** 50 });
+      script.append(2, 3, 2, [2, 1], [2], 2)();
+      script.call(3, 2, { type: 'Propose', term: 0, entries: [{ term: 0, data: 'AA==' }] }, {});
+      script.append(2, 3, 2, [3, 2], [], 3)();
+    },
+    { rest, spell: (body) => ({ ...body, snapshot: { index: 0, term: 0, data: null } }) },
+  );
+  expect(lines.filter(({ ev }) => ev === 'unread')).toEqual([]);
+  expect(Object.values(cases?.messages ?? {}).map(({ blind }) => blind)).toEqual(Array(10).fill(0));
 });
 
 test('a rule is checked only if it had a case', () => {

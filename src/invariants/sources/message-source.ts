@@ -7,6 +7,7 @@ import {
   getEntries,
   isBulky,
   MessageReader,
+  mayHoldMore,
   type RaftNames,
   type ReadMessage,
 } from './message-fields.ts';
@@ -44,28 +45,38 @@ export class MessageSource {
   /** @returns what to call each time the message arrives */
   sent(from: NodeId, to: NodeId, body: object): () => void {
     const arrivals = this.#reader.read(body).flatMap((read) => {
-      const message = { from, to, roster: this.#roster, ...read };
+      const message = Object.assign(read, { from, to, roster: this.#roster });
+      if (this.#isProposal(message)) return [];
       const own = this.#getGroup(message.group);
       this.#keepTrack(message);
       // A bare reply need not name its group.
       const groups = message.terms.length === 0 ? [...this.#groups.values()] : [own];
       return groups.map((group) => group.sent(message));
     });
+    if (arrivals.length === 1) return arrivals[0] as () => void;
     return () => {
       for (const arrive of arrivals) arrive();
     };
   }
 
+  /** Some programs forward the requests of clients as entries that have no term yet. */
+  #isProposal(message: ReadMessage): boolean {
+    const { append, hasEntryTerms } = this.#dialect;
+    const entries = getEntries(message);
+    if (!hasEntryTerms || message.kind === append.kind || entries.length === 0) return false;
+    return entries.every((entry) => !this.#reader.readTerm(entry)) && !mayHoldMore(message);
+  }
+
   /** After a message that may mean anything, or a change of the voters, nothing missing counts. */
   #keepTrack(message: SentMessage): void {
     if (this.#hasLostTrack) return;
-    const { from, kind } = message;
+    const { from, title } = message;
     const isOpaque = message.terms.length === 0 && this.#mayBeRequest(message);
     const entries = this.#isStrict ? [] : getEntries(message);
     if (!isOpaque && !entries.some((entry) => this.#namesVoters(entry, message))) return;
     this.#hasLostTrack = true;
     const incarnation = this.#incarnations.get(from) ?? 0;
-    const why = isOpaque ? { about: kind } : {};
+    const why = isOpaque ? { about: title } : {};
     this.#emit(from, { source: 'messages', incarnation, term: 0, ev: 'lostTrack', ...why });
   }
 
