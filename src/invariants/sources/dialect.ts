@@ -197,9 +197,7 @@ export function learnDialect(sample: Sample): Dialect | null {
       .concat(ERROR_KIND)
       .filter((kind) => !requestKinds.includes(kind)),
     hasEntryTerms: writes.length > 0,
-    origins: [
-      ...new Set(writes.flatMap((one) => reader.listNamedNodes(one).map(({ path }) => path))),
-    ],
+    origins: findOrigins(writes, reader),
     unelectedTerm: ballots[0]?.length === 0 ? first.term : null,
   };
 }
@@ -222,6 +220,17 @@ function findUsualAck(
     (one) => one.kind !== toBeat?.kind && one.fields.voteGranted !== true,
   );
   return findMostCommon(others.length > 0 ? others : replies, describe)[0];
+}
+
+/** The properties in which most writes name one node. A change of the voters is rare, or names several. */
+function findOrigins(writes: readonly unknown[], reader: MessageReader): readonly string[] {
+  const paths = writes.flatMap((entry) => {
+    const named = reader.listNamedNodes(entry).map(({ path }) => path);
+    return named.filter((path) => named.indexOf(path) === named.lastIndexOf(path));
+  });
+  const isCommon = (path: string) =>
+    2 * paths.filter((one) => one === path).length >= writes.length;
+  return [...new Set(paths)].filter(isCommon);
 }
 
 /** With a kind of its own, such a message stays harmless if it gets other numbers or flags. */

@@ -44,6 +44,7 @@ const ROLES: readonly Meaning[] = [
   // All nodes, or all peers of the sender.
   (value, { roster }) => listNodeNames(value).length >= Math.max(2, roster.nodeCount - 1),
 ];
+const MESSAGE_ID = /((msg|message|rpc|req|request|call)_?id|in_?reply_?to)$/i;
 const NODE_OR_NONE: Meaning = (value, { roster }) =>
   value === 0 || (typeof value === 'string' && roster.findNode(value) !== undefined);
 const ANY: Meaning = (value) => !isNested(value);
@@ -105,6 +106,9 @@ export class Form {
 function findMeanings(examples: readonly SentMessage[], path: string): readonly Meaning[] {
   const values = examples.map((one) => one.values.get(path));
   const [first = 0] = values;
+  // A counter may have followed the numbers of the nodes by chance.
+  const isCounter = values.some((value) => typeof value === 'number' && value !== first);
+  if ((isCounter || MESSAGE_ID.test(path)) && !mayHoldData(values)) return [ANY];
   const constant: readonly Meaning[] =
     listNodeNames(first).length === 0 ? [(value) => value === first] : [];
   const fitsAll = (fits: Meaning) => examples.every((one, i) => fits(values[i] ?? 0, one));

@@ -615,6 +615,13 @@ describe('a commit without a majority after an entry', () => {
     expect(checkMessages(play(entry), { names: { strict: true } }).findings).toHaveLength(1);
   });
 
+  test('that lists voters is in doubt, also if the trial had such entries', () => {
+    const addVoters = (entry: object) => ({ ...entry, voters: ['n1', 'n2'] });
+    const spell: Spelling = (body) =>
+      Array.isArray(body.entries) ? { ...body, entries: body.entries.map(addVoters) } : body;
+    expect(checkMessages(play({}), { spell }).doubt?.because).toBe('voters');
+  });
+
   test('that names the node which got the request, as writes did in the trial, is a violation', () => {
     const addOrigin = (entry: object) => ({ ...entry, origin: 'n3' });
     const spell: Spelling = (body) =>

@@ -44,6 +44,14 @@ test('most seeds of a Raft program hold one type of message, and many split the 
   expect(withRivals.length).toBeGreaterThan(2);
 });
 
+test('most seeds of a Raft program cut off four leaders in a row', () => {
+  const counts = draw({ ...RAFT_WITH_LEADER, cluster: 'sim' }, ['partition']).map(
+    (faults) =>
+      faults.filter((fault) => getTarget(fault) === 'leader' && fault.forMs <= 400).length,
+  );
+  expect(counts.filter((count) => count >= 4).length).toBeGreaterThan(5);
+});
+
 test('the clock of a leader is often held back just after it was cut off', () => {
   const moved = draw(offerOf(), ['partition', 'skew']).flatMap((faults) =>
     faults.filter(

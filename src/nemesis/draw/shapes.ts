@@ -27,10 +27,9 @@ const SHAPES: readonly Shape[] = [
   drawForgetfulMajority,
   drawStalledTransfer,
 ];
-/** An act of `director.ts` restarts voters with better aim. */
 const DENSE = {
   percent: 75,
-  shapes: [...SHAPES.filter((shape) => shape !== drawRestartedVoters), drawLateReplies],
+  shapes: [...SHAPES, drawDivergingLogs, drawDivergingLogs, drawLateReplies],
 };
 
 /**
@@ -49,6 +48,19 @@ export function drawShape(
     if (group !== null) return { keepsTimes: true, ...group };
   }
   return null;
+}
+
+/**
+ * One leader after the other is cut off as soon as it is elected. Each goes on appending entries
+ * that nobody else gets, and returns when the others elect the next one.
+ */
+function drawDivergingLogs(random: Random, options: DrawOptions): FaultGroup | null {
+  if (!options.kinds.includes('partition')) return null;
+  const count = random.between(4, 7);
+  const body = { kind: 'partition', target: 'leader' } as const;
+  const cut = (i: number): Part => ({ body, from: i / count, to: (i + 1) / count });
+  const later = Array.from({ length: count - 1 }, (_, i) => cut(i + 1));
+  return { ...lasting(1.5 * count, 2 * count, options, [cut(0), ...later]), keepsTimes: false };
 }
 
 /** A node goes down again while it starts, or while it catches up. */

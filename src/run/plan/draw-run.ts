@@ -67,10 +67,10 @@ const RAFT_KINDS: readonly FaultKind[] = [
 ];
 const RAFT_KIND_PERCENT = 80;
 /**
- * The percentage of the seeds of a simulated Raft whose faults are mostly acts (see `drawActs`).
- * They draw no latency and no other kinds of fault, which would upset the timing.
+ * Of so many seeds of a simulated Raft in a row, one has mostly acts as its faults (see `drawActs`).
+ * It draws no latency and no other kinds of fault, which would upset the timing.
  */
-const DIRECTED_PERCENT = 35;
+const SEEDS_PER_DIRECTED_RUN = 3;
 /** In a longer time, a relentless pace would have more faults than a report can show. */
 const MAX_RELENTLESS_MS = 300_000;
 /**
@@ -88,7 +88,7 @@ const RELENTLESS_ELECTION_MS = 2000;
 const NODE_COUNTS = {
   virtual: [3, 3, 3, 3, 3, 4, 5, 5, 5, 5, 5, 6, 7],
   program: [3, 3, 3, 3, 4, 5],
-  directed: [3, 3, 5],
+  directed: [3, 3, 3, 5, 4, 5],
   real: [3, 5, 5, 5],
 } as const;
 
@@ -118,7 +118,7 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
     isSimulatedRaft(system) &&
     faultPhaseMs <= MAX_RELENTLESS_MS &&
     (fixed.faults ?? drawableFaults(system)).includes('hold') &&
-    random.fork('directed').chance(DIRECTED_PERCENT);
+    (fixed.seed + 1) % SEEDS_PER_DIRECTED_RUN === 0;
   const usual = system.nameNodes ? 'program' : hasVirtualTime ? 'virtual' : 'real';
   const size = isDirected ? 'directed' : usual;
   const nodes = Array.from(
