@@ -181,7 +181,12 @@ export class ClusterFacts {
     const earlier = commits.filter((commit) => commit.line.term < line.term);
     const answers = earlier.map(({ index, entryTerm: term }) => has({ index, term }));
     const missing = earlier[answers.indexOf(false)];
-    const blindBy = !missing && answers.includes(undefined) ? UNKNOWN_LOG : undefined;
+    // The log of the last leader that committed has all earlier commits, or its own case says otherwise.
+    const lastTerm = earlier.reduce((max, commit) => Math.max(max, commit.line.term), 0);
+    const isUnknown = earlier.some(
+      ({ line }, i) => line.term === lastTerm && answers[i] === undefined,
+    );
+    const blindBy = !missing && isUnknown ? UNKNOWN_LOG : undefined;
     if (earlier.length > 0) this.#findings.count('leader completeness', line, blindBy);
     if (missing === undefined) return;
     const what = `entry ${missing.index}, which ${this.#findings.name(missing.line.node)} had committed in term ${missing.line.term}`;

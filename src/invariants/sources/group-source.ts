@@ -11,6 +11,7 @@ import {
   getLastIndex,
   getNumber,
   hasField,
+  isBulky,
   type MessageReader,
   type ReadMessage,
 } from './message-fields.ts';
@@ -72,6 +73,7 @@ export class GroupSource {
     if (harmless.some(({ reply }) => reply?.has(message))) {
       return this.#others.answerKnown(sender, message);
     }
+    if (this.#isForwarded(message)) return () => {};
     const answered = sender.inbox.takeRequest(message, receiver.incarnation);
     if (answered?.role === 'known' || isSnapshotReply(message)) {
       return this.#others.answerKnown(sender, message);
@@ -79,6 +81,13 @@ export class GroupSource {
     if (answered !== null) return this.#reply(sender, receiver, message, answered);
     if (replyKinds.includes(message.kind) && sender.inbox.isRefusal(message)) return () => {};
     return this.#others.sent(sender, receiver, message, this.#noteSnapshot(sender, message));
+  }
+
+  /** A follower passes a client's request to its leader, in their term or as an entry without one. */
+  #isForwarded(message: SentMessage): boolean {
+    if (!message.isOfClient) return false;
+    const isLed = (term: number) => term === 0 || this.#leaders.get(term)?.id === message.to;
+    return message.terms.every(isLed) && !isBulky(message);
   }
 
   // RequestVote.

@@ -56,6 +56,8 @@ export interface ReadMessage {
   readonly terms: readonly number[];
   /** Whether it grants a vote or accepts entries. */
   readonly isYes: boolean;
+  /** Whether it has words of a client, and of Figure 2 at most a term. */
+  readonly isOfClient: boolean;
 }
 
 const KIND = /^(type|kind|method|rpc|(msg|message|rpc)type|phase|mode|stage)$/;
@@ -167,7 +169,7 @@ export class MessageReader {
         ),
       );
     }
-    return message.terms.length === 0 && leaves.some(isOfClient) ? [] : [message];
+    return message.terms.length === 0 && leaves.some(hasClientWord) ? [] : [message];
   }
 
   /** The term of an entry; undefined if it has none. */
@@ -187,7 +189,7 @@ export class MessageReader {
   /** The nodes that an entry names, each with its property; none if it is a client's command. */
   listNamedNodes(entry: unknown): readonly { readonly path: string; readonly name: string }[] {
     const leaves = this.#listLeaves(entry);
-    if (leaves.some(isOfClient)) return [];
+    if (leaves.some(hasClientWord)) return [];
     return leaves.flatMap(({ property: { path, nodeKey }, raw }) =>
       [nodeKey ?? [], listNodeNames(toValue(raw))].flat().map((name) => ({ path, name })),
     );
@@ -232,7 +234,9 @@ export class MessageReader {
     const kind = (kinds.length > 1 ? [...new Set(kinds)].sort() : kinds).join(' ');
     const title =
       kinds.length > 1 ? types.filter((type) => /\D/.test(type)).join(' ') || kind : kind;
-    return { fields, paths, values, ids, kind, title, envelope, group, terms, isYes };
+    const hasOnlyTerm = FIELDS.every((field) => field === 'term' || fields[field] === undefined);
+    const isOfClient = hasOnlyTerm && leaves.some(hasClientWord);
+    return { fields, paths, values, ids, kind, title, envelope, group, terms, isYes, isOfClient };
   }
 
   /** The values in an object and in the objects in it, also in those that are sent as text. */
@@ -372,7 +376,7 @@ function isBatch(value: unknown): boolean {
   return Array.isArray(value) && value.length > 0 && value.map(parseText).every(isRecord);
 }
 
-function isOfClient({ property, raw }: Leaf): boolean {
+function hasClientWord({ property, raw }: Leaf): boolean {
   return property.isOfClient || (typeof raw === 'string' && CLIENT_VALUE.test(raw));
 }
 

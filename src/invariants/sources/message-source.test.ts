@@ -531,7 +531,11 @@ test('heartbeats of their own type, and forwarded proposals, make no rule blind'
       beat(script, 2, 3, 2, { commit: 1, readHint: 2 ** 50 });
       script.append(2, 3, 2, [2, 1], [2], 2)();
       script.call(3, 2, { type: 'Propose', term: 0, entries: [{ term: 0, data: 'AA==' }] }, {});
-      script.append(2, 3, 2, [3, 2], [], 3)();
+      const command = { type: 'write', key: 1, value: 2 };
+      const acknowledge = script.append(2, 3, 2, [3, 2], [2], 3);
+      script.call(3, 2, { type: 'forward', entry: { term: 0, command } }, {});
+      script.call(3, 2, { type: 'forward', term: 2, command }, {});
+      acknowledge();
     },
     { rest, spell: (body) => ({ ...body, snapshot: { index: 0, term: 0, data: null } }) },
   );
