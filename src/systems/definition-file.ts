@@ -6,7 +6,7 @@ import { forReader } from '../base/command-line.ts';
 import { durationMsOf } from '../base/duration.ts';
 import { UsageError } from '../base/errors.ts';
 import { parseWithSchema } from '../base/yaml/parse-with-schema.ts';
-import type { YamlFile } from '../base/yaml/yaml-file.ts';
+import { YamlFile } from '../base/yaml/yaml-file.ts';
 
 /** What all kinds of `splitbrain.yaml` have in common. */
 
@@ -56,6 +56,7 @@ export const SHARED_FIELDS = {
   consistency: z.enum(CONSISTENCIES, EXPECTED.consistency).optional(),
   /** Only a night reads them. */
   claims: z.unknown().optional(),
+  knownBugs: z.unknown().optional(),
 };
 
 /** Finds the `splitbrain.yaml` that a path means: the file itself, or its folder. */
@@ -65,6 +66,12 @@ export function definitionFile(path: string): string {
   if (isFile(inFolder)) return inFolder;
   const init = forReader.command('init', path, '--compose', 'compose.yaml');
   throw new UsageError(`${inFolder} does not exist. To write one, run: ${init}`);
+}
+
+/** Whether a file describes no store, and so has only claims and known bugs of the bundled one. */
+export function isAboutBundledStore(file: string): boolean {
+  const { name = 'raft-kv', claims, knownBugs, ...others } = Object(new YamlFile(file).text);
+  return name === 'raft-kv' && Object.keys(others).length === 0;
 }
 
 /** Checks the keys of a `splitbrain.yaml`, and refuses unknown ones. */

@@ -6,12 +6,18 @@ import {
   OUTAGE,
   WRONG_ANSWER_KINDS,
 } from './finding.ts';
+import type { Symptom } from './symptom.ts';
 
 type StoredVerdict = Pick<VerdictFile, 'reasons' | 'findings' | 'check' | 'invariants'>;
 
 /** The kind and key of each reason of a verdict, whichever version wrote it. */
 export function readFindings(verdict: StoredVerdict): readonly FindingLabel[] {
   return verdict.findings ?? verdict.reasons.map((reason) => migrateReason(reason, verdict));
+}
+
+/** The symptom of a violation. Runs of older versions have only the key of their first finding. */
+export function readSymptom(verdict: VerdictFile): Symptom {
+  return verdict.symptom ?? { kind: readFindings(verdict)[0]?.key ?? '' };
 }
 
 /**

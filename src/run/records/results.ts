@@ -11,6 +11,7 @@ import type {
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import type { FindingLabel } from '../findings/finding.ts';
+import type { Symptom } from '../findings/symptom.ts';
 import type { RunConfig } from '../plan/config.ts';
 
 /** Must be raised when older versions would misread a run folder. */
@@ -151,6 +152,8 @@ export interface VerdictFile {
   readonly reasons: readonly string[];
   /** The kind and key of each reason. Missing if there is none, and in runs of older versions. */
   readonly findings?: readonly FindingLabel[];
+  /** How a violation shows. Missing for other verdicts, and in runs of older versions. */
+  readonly symptom?: Symptom;
   /** Whether the run finished, or why and when it ended early. */
   readonly ending: Ending;
   /** Whether the error is a mistake in the user's files, so that other seeds would end alike. */

@@ -1,0 +1,15 @@
+/**
+ * How a bug shows, without what differs from seed to seed. Nights take two violations for different
+ * bugs unless both fields are equal, and derive the name of a bug from them.
+ * @internal
+ */
+export interface Symptom {
+  /** At most four words, such as `stale read`, `election safety`, `TypeError` or `outage`. */
+  readonly kind: string;
+  /** What distinguishes bugs of this kind, as a phrase that follows it: `in onVote, handle`. */
+  readonly detail?: string;
+}
+
+export function isSameSymptom(a: Symptom, b: Symptom): boolean {
+  return a.kind === b.kind && a.detail === b.detail;
+}
