@@ -2,9 +2,9 @@ import { dirname, resolve } from 'node:path';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
 import type { Cluster, Settings, System } from '../contract/system.ts';
 import { definitionFile } from './definition-file.ts';
-import { describeCode } from './describe-code.ts';
 import { splitWords } from './maelstrom/program-definition.ts';
 import type { ClientFinding } from './own-store/check-client/check-client.ts';
+import { describeCode, describeDefinition } from './version/describe-code.ts';
 
 /**
  * The store that a `splitbrain.yaml` describes: a compose project, pods on Kubernetes, or a
@@ -18,24 +18,26 @@ export async function loadSystem(path: string, workload?: string): Promise<Syste
   const file = definitionFile(path);
   if (hasKey(file, 'node')) {
     const { loadProgramFrom } = await import('./maelstrom/index.ts');
-    return await loadProgramFrom(file, workload);
+    return withFullVersion(await loadProgramFrom(file, workload), file);
   }
   if (hasKey(file, 'kubernetes')) {
     const { loadKubernetesSystem } = await import('./kubernetes/index.ts');
-    return withClientVersion(await loadKubernetesSystem(file), file);
+    return withFullVersion(await loadKubernetesSystem(file), file);
   }
   const { loadComposeSystem } = await import('./compose/index.ts');
-  return withClientVersion(await loadComposeSystem(file), file);
+  return withFullVersion(await loadComposeSystem(file), file);
 }
 
-/** The client decides what a history records, so evidence from another client does not count. */
-function withClientVersion(system: System, file: string): System {
+/** Adds the keys of the file to the version, and the client, which decides what a history records. */
+function withFullVersion(system: System, file: string): System {
   const { client, command = '' } = new YamlFile(file).text as { client?: string; command?: string };
   const words = client === undefined ? splitWords(command) : [client];
   const paths = words.map((word) => resolve(dirname(file), word));
+  const config = describeDefinition(file);
   const version = async (settings: Settings) => {
     const code = await describeCode(paths);
-    return `${await system.version(settings)}${code === null ? '' : `, client ${code}`}`;
+    const parts = [await system.version(settings), code && `client ${code}`, config];
+    return parts.filter(Boolean).join(', ');
   };
   return { ...system, version };
 }

@@ -93,8 +93,12 @@ describe('init --github', () => {
   });
 
   it.each([
-    ['raft.wasm', 'store/main.go', 'GOOS=wasip1 GOARCH=wasm go build -C store -o raft.wasm .'],
-    ['../cmd/raft --fast', 'cmd/main.go', 'go build -C cmd -o raft .'],
+    [
+      'raft.wasm',
+      'store/main.go',
+      'GOOS=wasip1 GOARCH=wasm go build -C store -buildvcs=false -trimpath -o raft.wasm .',
+    ],
+    ['../cmd/raft --fast', 'cmd/main.go', 'go build -C cmd -buildvcs=false -trimpath -o raft .'],
     ['../target/release/raft', 'Cargo.toml', 'cargo build --manifest-path Cargo.toml --release'],
     [
       'target/wasm32-wasip1/debug/raft.wasm',

@@ -182,7 +182,9 @@ function findGoBuild(program: string, toWord: (path: string) => string): string 
   };
   if (!existsSync(folder) || !readdirSync(folder).some(isMain)) return null;
   const target = program.endsWith('.wasm') ? 'GOOS=wasip1 GOARCH=wasm ' : '';
-  return `${target}go build -C ${toWord(folder)} -o ${shellWord(basename(program))} .`;
+  // Otherwise, Go writes the commit and the folder into the program, and so changes its version.
+  const flags = '-buildvcs=false -trimpath';
+  return `${target}go build -C ${toWord(folder)} ${flags} -o ${shellWord(basename(program))} .`;
 }
 
 function findCargoBuild(program: string, toWord: (path: string) => string): string | null {

@@ -1,11 +1,9 @@
-import { commitOf } from '../../base/commit.ts';
 import type { Ability, ClusterConfig, Settings, System } from '../../contract/system.ts';
 import { ComposeCluster } from '../../runtimes/containers/compose-cluster.ts';
 import { findCompose } from '../../runtimes/containers/engine/compose-tool.ts';
 import { docker } from '../../runtimes/containers/engine/docker-cli.ts';
 import { ensurePulled } from '../../runtimes/containers/engine/images.ts';
 import { checkProject, findOwnPorts } from '../../runtimes/containers/project/prepare-project.ts';
-import { describeBuilds } from '../describe-code.ts';
 import {
   type ClientFinding,
   checkStore,
@@ -15,6 +13,7 @@ import { requireFirstWrite } from '../own-store/client/first-write.ts';
 import { loadClient, makeClientFactory, type UserClient } from '../own-store/client/index.ts';
 import { chooseSettings } from '../own-store/settings.ts';
 import { type Capabilities, describeStore, saveRaftEvents } from '../own-store/system.ts';
+import { describeProject } from '../version/describe-project.ts';
 import type { SystemDefinition } from './definition.ts';
 import { readDefinition } from './read-definition.ts';
 
@@ -122,8 +121,7 @@ export const CONTAINER_CAPABILITIES: Capabilities = {
 const DIGITS = 12;
 
 /**
- * The images of the nodes with their digests. For images that compose builds, the commit of the
- * folder that has the `splitbrain.yaml`, or outside of Git a hash of their sources.
+ * The images of the nodes with their digests, and a hash of the project's files.
  *
  * @throws HarnessError if an image cannot be pulled
  */
@@ -138,12 +136,7 @@ async function describeVersion(definition: SystemDefinition, settings: Settings)
     ),
   );
   const versions = await Promise.all([...images].map((image) => describeImage(...image)));
-  const builds = used.flatMap((service) => (service?.build ? [service.build] : []));
-  if (builds.length > 0) {
-    const commit = commitOf(definition.folder);
-    versions.push(commit === null ? describeBuilds(builds, definition.folder) : `commit ${commit}`);
-  }
-  return versions.join(', ');
+  return [...versions, describeProject(definition, Object.values(services))].join(', ');
 }
 
 async function describeImage(image: string, platform: string | undefined): Promise<string> {

@@ -1,16 +1,14 @@
-import { resolve } from 'node:path';
 import { DEFAULT_CONSISTENCY } from '../../../checker/transactions/consistency.ts';
 import { txnRwRegister } from '../../../workloads/maelstrom/txn-rw-register.ts';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
-import { commitOf } from '../../base/commit.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Ability, ClusterConfig, Evidence, Latency, System } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
 import { readObservedEvents } from '../../invariants/observed-events.ts';
 import type { Roster } from '../../invariants/sources/form.ts';
 import { toEnvironment } from '../../runtimes/containers/project/environment.ts';
-import { describeCode } from '../describe-code.ts';
 import { chooseSettings } from '../own-store/settings.ts';
+import { describeProgram } from '../version/describe-code.ts';
 import { usesKeys } from './operations.ts';
 import { ProgramCluster } from './program-cluster.ts';
 import { listNodeNames, type ProgramDefinition, splitWords } from './program-definition.ts';
@@ -114,7 +112,7 @@ export async function programSystem(
     electionTimeoutMs,
     operationTimeoutMs: OPERATION_TIMEOUT_MS,
     chooseSettings: (chosen) => chooseSettings(definition, chosen),
-    version: () => describeVersion(command, folder),
+    version: () => describeProgram(splitWords(command), folder, isSimulated),
     makeCluster: (config) => createCluster(config, config.nodesFolder).cluster,
     checkTraces: (nodesFolder, context) => checkObserved(readObservedEvents(nodesFolder), context),
     ...(isSimulated
@@ -241,11 +239,4 @@ export function listProgramCapabilities(
       ...(hasDisk ? [] : NEED_DISK),
     ]),
   };
-}
-
-/** The commit of the folder also covers the files that the program reads while it runs. */
-async function describeVersion(command: string, folder: string): Promise<string> {
-  const code = await describeCode(splitWords(command).map((word) => resolve(folder, word)));
-  const commit = commitOf(folder);
-  return [code, commit && `commit ${commit}`].filter(Boolean).join(', ');
 }

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import type { NodeId } from '../../../contract/system.ts';
 import type { NodeVolume } from '../disks.ts';
 import type { ComposeFile } from './check-services.ts';
-import type { Mount, Project } from './read-project.ts';
+import type { Mount, Project, Service } from './read-project.ts';
 
 /** What is mounted. A volume without a source is new for each container. */
 interface ParsedMount {
@@ -104,6 +104,13 @@ function findProblem(project: Project, service: string, mount: ParsedMount): str
     `${service} can write to the volume '${source}', which exists outside of this project and may hold ` +
     `real data. Remove 'external' and 'driver_opts' from it, so that each run gets an empty one. ${readOnly}`
   );
+}
+
+/** The files and folders of this machine that a service mounts. */
+export function listBindMounts({ volumes = [] }: Service): readonly string[] {
+  return volumes
+    .map(parseMount)
+    .flatMap(({ kind, source = '' }) => (kind === 'folder' ? [source] : []));
 }
 
 /** Whether a named volume may hold data from before the run. */

@@ -2,11 +2,11 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
-import { temporaryFolder } from '../cli/testing/command.ts';
-import { describeBuilds, describeCode } from './describe-code.ts';
-import { loadSystem } from './load-system.ts';
+import { temporaryFolder } from '../../cli/testing/command.ts';
+import { loadSystem } from '../load-system.ts';
+import { describeCode } from './describe-code.ts';
 
-vi.mock('./compose/index.ts', () => ({
+vi.mock('../compose/index.ts', () => ({
   loadComposeSystem: async () => ({ version: async () => 'db:1' }),
 }));
 
@@ -51,24 +51,6 @@ test.each([
   expect(before !== after).toBe(isChanged);
 });
 
-test.each([
-  ['lib/log.ts', 'out.log', true],
-  ['Dockerfile', 'out.log', true],
-  ['results/night.json', '', false],
-  ['out.log', 'out.log', false],
-  ['lib/log.ts', '/lib/\r\n', false],
-  ['lib/log.ts', 'lib\n!lib/log.ts', true],
-])('an edit of %s with %j in .dockerignore changes a build: %s', (file, ignored, isChanged) => {
-  const identifyBuild = (changes = {}) =>
-    describeBuilds([{ context: '.' }], write({ '.dockerignore': ignored, ...changes }));
-  expect(identifyBuild() !== identifyBuild({ [file]: '// edited' })).toBe(isChanged);
-});
-
-test('the arguments of a build change its version', () => {
-  const folder = write();
-  expect(describeBuilds([{ args: { A: '1' } }], folder)).not.toBe(describeBuilds([{}], folder));
-});
-
 test('a single file has the hash of its contents, as in stored nights', async () => {
   const hash = createHash('sha256').update('1').digest('hex').slice(0, 12);
   expect(await identify('one.js', write({ 'one.js': '1' }))).toBe(`one.js (${hash})`);
@@ -81,7 +63,7 @@ test.each(['client: main.js', 'command: node main.js'])(
     const readVersion = async (changes = {}) =>
       (await loadSystem(write({ 'splitbrain.yaml': line, ...changes }))).version({});
     const before = await readVersion();
-    expect(before).toMatch(/^db:1, client main\.js \(\w{12}\)$/);
+    expect(before).toMatch(/^db:1, client main\.js \(\w{12}\), config \w{12}$/);
     expect(await readVersion({ 'lib/log.ts': '' })).not.toBe(before);
   },
 );

@@ -1,0 +1,98 @@
+import { readFileSync } from 'node:fs';
+import { dirname, join, resolve, sep } from 'node:path';
+import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import { listBindMounts } from '../../runtimes/containers/project/mounts.ts';
+import type { Service } from '../../runtimes/containers/project/read-project.ts';
+import { hashFiles } from './describe-code.ts';
+import { hashFile, hashTexts, hashValue } from './hash.ts';
+import { isFile, isIgnoredByGit, listSourceFiles } from './source-files.ts';
+
+/** The keys under which a compose file names other files: variables, configs and other services. */
+const FILE_KEYS = ['env_file', 'file', 'include', 'path'];
+
+/** The compose files of a store, as absolute paths. */
+interface ProjectFiles {
+  readonly composeFile: string;
+  readonly overrideFiles?: readonly string[];
+}
+
+/**
+ * Identifies a compose project by its files, by those that its services mount, and by what it builds.
+ * The id of a built image would change with each build on a new machine.
+ *
+ * @param services as the compose tool has resolved them
+ */
+export function describeProject(
+  { composeFile, overrideFiles = [] }: ProjectFiles,
+  services: readonly Service[],
+): string {
+  const folder = dirname(composeFile);
+  const files = [composeFile, ...overrideFiles];
+  const values = files.map((file) => new YamlFile(file, 'other').text);
+  // A file of variables that Git ignores has the secrets of one machine.
+  const named = ['.env', ...values.flatMap((value) => listNamedFiles(value, false))]
+    .map((name) => resolve(folder, name))
+    .filter((path) => isFile(path) && !isIgnoredByGit(path));
+  const mounted = services.flatMap(listBindMounts).filter((path) => isNear(path, folder));
+  // The nodes usually share one build.
+  const builds = new Map(
+    services.flatMap(({ build }) => (build ? [[hashValue(build), build]] : [])),
+  );
+  const list = (path: string) => listPath(path).filter((file) => !files.includes(file));
+  return `compose ${hashTexts([
+    hashValue(values),
+    hashFiles(folder, [...named, ...mounted.flatMap(list)]),
+    ...[...builds.values()].map((build) => hashBuild(build, folder, list)).sort(),
+  ])}`;
+}
+
+function listPath(path: string): readonly string[] {
+  return isFile(path) ? [path] : listSourceFiles(path);
+}
+
+function listNamedFiles(value: unknown, isPath: boolean): readonly string[] {
+  if (typeof value === 'string') return isPath ? [value] : [];
+  if (Array.isArray(value)) return value.flatMap((item) => listNamedFiles(item, isPath));
+  return Object.entries(Object(value)).flatMap(([key, inner]) =>
+    key === 'secrets' ? [] : listNamedFiles(inner, FILE_KEYS.includes(key)),
+  );
+}
+
+/** Files such as `/etc/localtime` belong to the machine, and not to the store. */
+function isNear(path: string, folder: string): boolean {
+  return path.split(sep)[1] === folder.split(sep)[1];
+}
+
+function hashBuild(
+  { context = '.', dockerfile = 'Dockerfile', args, target }: Readonly<Record<string, unknown>>,
+  folder: string,
+  list: typeof listPath,
+): string {
+  const root = resolve(folder, String(context));
+  const recipe = resolve(root, String(dockerfile));
+  const ignored = listDockerIgnored(root);
+  const files = [root, ...listCopied(recipe, root)]
+    .flatMap(list)
+    .filter((file) => !ignored.some((path) => file === path || file.startsWith(path + sep)));
+  return hashTexts([hashValue({ args, target }), hashFile(recipe), hashFiles(root, files)]);
+}
+
+/** What a Dockerfile copies by name counts even if Git ignores it, such as a compiled program. */
+function listCopied(dockerfile: string, root: string): readonly string[] {
+  return readLines(dockerfile)
+    .filter((line) => /^\s*(COPY|ADD)\s/i.test(line) && !line.includes('--from='))
+    .flatMap((line) => line.match(/[^\s"[\],]+/g)?.slice(1, -1) ?? [])
+    .filter((name) => !/node_modules|\.md$/.test(name))
+    .map((name) => join(root, name));
+}
+
+/** Follows only the plain paths in `.dockerignore`, and none if it has exceptions. */
+function listDockerIgnored(root: string): readonly string[] {
+  const lines = readLines(join(root, '.dockerignore')).filter((line) => line.trim() !== '');
+  if (lines.some((line) => line.startsWith('!'))) return [];
+  return lines.map((line) => resolve(join(root, line)));
+}
+
+function readLines(file: string): readonly string[] {
+  return isFile(file) ? readFileSync(file, 'utf8').split(/\r?\n/) : [];
+}

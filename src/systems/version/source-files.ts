@@ -1,0 +1,101 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, lstatSync, readdirSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { DEFINITION_FILE } from '../definition-file.ts';
+
+const MAX_GIT_OUTPUT_BYTES = 500_000_000;
+/** Hidden files, and installed packages, for which their lock file stands. */
+const SKIPPED_NAME = /^(\..*|node_modules|venv|__pycache__)$/;
+/** Deeper down, a folder with such a name may be a package of the store. */
+const SKIPPED_FOLDER = /^(docs?|results)\/|\/results\/checks\//;
+const DOCUMENT = /\.(mdx?|rst|adoc|pdf|png|jpe?g|gif|svg)$/i;
+const NOTICE = /^(README|LICEN[CS]E|COPYING|NOTICE|CHANGELOG|AUTHORS|CODEOWNERS|TODO)(\.txt)?$/;
+const OUTPUT = /\.log$|^nohup\.out$/;
+
+/**
+ * The files in a folder that may affect what runs, as absolute paths. Documentation, hidden files,
+ * results and what Git ignores are left out. So is `splitbrain.yaml`, of which only some keys count.
+ */
+export function listSourceFiles(root: string): readonly string[] {
+  const names = listNames(root).filter((name) => !SKIPPED_FOLDER.test(name) && isSource(name));
+  const folders = new Set(names.flatMap(listParents));
+  const results = [...folders].flatMap((name) => findResults(root, name));
+  return names
+    .filter((name) => !results.some((folder) => name.startsWith(`${folder}/`)))
+    .map((name) => join(root, name))
+    .filter(isFile);
+}
+
+/** Null outside of a repository, or without Git. */
+export function findRepository(folder: string): string | null {
+  const up = git(folder, 'rev-parse', '--show-cdup');
+  return up === null ? null : join(folder, up.trim(), '.');
+}
+
+export function isIgnoredByGit(file: string): boolean {
+  return git(dirname(file), 'check-ignore', '--quiet', '--', basename(file)) !== null;
+}
+
+/** A word of a command need not be a valid path. */
+export function isFile(path: string): boolean {
+  try {
+    return statSync(path).isFile();
+  } catch {
+    return false;
+  }
+}
+
+/** Paths relative to the folder, with slashes. In a folder that Git ignores, all files count. */
+function listNames(folder: string): readonly string[] {
+  const listed = git(folder, 'ls-files', '-z', '--cached', '--others', '--exclude-standard');
+  const names = new Set(listed?.split('\0').filter((name) => name !== '' && name !== './'));
+  if (names.size === 0) return walk(folder);
+  // Git lists a submodule as one name.
+  return [...names].flatMap((name) => expand(folder, name.replace(/\/$/, ''), listNames));
+}
+
+function walk(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder).flatMap((name) => expand(folder, name, walk));
+  } catch {
+    // A folder that cannot be read, such as the data of a container, has no sources.
+    return [];
+  }
+}
+
+function expand(folder: string, name: string, list: typeof walk): readonly string[] {
+  if (name.split('/').some((part) => SKIPPED_NAME.test(part))) return [];
+  const path = join(folder, name);
+  if (lstatSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) return [name];
+  return list(path).map((inner) => `${name}/${inner}`);
+}
+
+function isSource(path: string): boolean {
+  const name = basename(path);
+  return name !== DEFINITION_FILE && ![DOCUMENT, NOTICE, OUTPUT].some((kind) => kind.test(name));
+}
+
+function listParents(name: string): readonly string[] {
+  const parent = dirname(name);
+  return parent === '.' ? [] : [parent, ...listParents(parent)];
+}
+
+/** The folder of a run, or that of a night with the results folder around it. Otherwise nothing. */
+function findResults(root: string, name: string): readonly string[] {
+  const has = (file: string) => existsSync(join(root, name, file));
+  if (basename(name).startsWith('night-') && has('night.json')) return [name, dirname(name)];
+  return has('run.json') && (has('scenario.json') || has('history.jsonl')) ? [name] : [];
+}
+
+/** Null if the command fails. */
+function git(folder: string, ...args: string[]): string | null {
+  try {
+    return execFileSync('git', ['-C', folder, ...args], {
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'ignore'],
+      maxBuffer: MAX_GIT_OUTPUT_BYTES,
+    });
+  } catch {
+    return null;
+  }
+}
