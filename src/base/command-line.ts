@@ -28,7 +28,7 @@ export const forFile: CommandStyle = {
   path: (path) => {
     const project = projectAbove(process.cwd());
     const inProject = project === null ? '..' : relative(project, resolve(path));
-    return inProject.startsWith('..') || isAbsolute(inProject) ? resolve(path) : inProject;
+    return inProject.startsWith('..') || isAbsolute(inProject) ? resolve(path) : inProject || '.';
   },
 };
 

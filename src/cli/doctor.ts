@@ -2,17 +2,25 @@ import type { CommandModule } from 'yargs';
 import { UsageError } from '../base/errors.ts';
 import type { Cluster, Settings } from '../contract/system.ts';
 import { describeOutside } from '../run/findings/outside-wording.ts';
+import { PrerequisiteError } from '../runtimes/containers/engine/docker-cli.ts';
 import { checkSystem } from '../systems/load-system.ts';
 import type { ClientFinding } from '../systems/own-store/check-client/check-client.ts';
 import { checkPrerequisites } from '../systems/raft-kv/containers/doctor.ts';
 import { EXIT_CODES } from './process/exit-codes.ts';
 import { stopOnSignal } from './process/interrupt.ts';
-import { assignedSettings, TARGET_OPTIONS, type TargetArguments } from './run/target.ts';
+import {
+  assignedSettings,
+  LOCAL_STORE_NOTE,
+  TARGET_OPTIONS,
+  type TargetArguments,
+  withLocalStore,
+} from './run/target.ts';
 import { print, printJson, tell } from './terminal/print.ts';
 import { describeOptions, introduce } from './usage/help.ts';
 
 /** The flags of `doctor`. */
 interface DoctorArguments extends Pick<TargetArguments, 'system' | 'set'> {
+  readonly docker: boolean;
   readonly json: boolean;
 }
 
@@ -21,26 +29,38 @@ export const doctorCommand: CommandModule<object, DoctorArguments> = {
     introduce(yargs, {
       usage: 'doctor [options]',
       about:
-        'Check that this machine can run clusters in Docker, and show how to fix what is missing. With --system, start your own store, or list what runs would do to its pods on Kubernetes, and look for mistakes in its client that would cause false alarms. The exit code is 3 if anything is wrong.',
+        'Check that this machine can run clusters in Docker, and show how to fix what is missing. With --system, or in a folder whose splitbrain.yaml describes a store, start that store instead, or list what runs would do to its pods on Kubernetes, and look for mistakes in its client that would cause false alarms. The exit code is 3 if anything is wrong.',
       example: ['doctor'],
     }).options(
       describeOptions({
-        system: {
-          type: 'string',
-          describe: 'Folder with the splitbrain.yaml of your own store',
-        },
+        system: TARGET_OPTIONS.system,
         set: { ...TARGET_OPTIONS.set, type: 'string' },
+        docker: {
+          type: 'boolean',
+          default: false,
+          describe: 'Check this machine for Docker, also in the folder of a store',
+        },
         json: { type: 'boolean', default: false, describe: 'Print the findings as a JSON array' },
       }),
     ),
-  handler: async ({ system, set, json }) => {
+  handler: async (given) => {
+    if (given.docker && given.system !== undefined) {
+      throw new UsageError('--docker checks the machine, and --system a store. Remove one.');
+    }
+    const { system, set, json } = given.docker ? given : await withLocalStore(given);
     if (system === undefined && set !== undefined) {
       throw new UsageError('--set works only with --system. Add the folder of your store.');
     }
+    const isLocal = system !== given.system;
+    if (isLocal && !json) tell(LOCAL_STORE_NOTE);
     const isFine =
       system === undefined
         ? await reportDocker(json)
-        : await reportClient(system, assignedSettings({ set }), json);
+        : await reportClient(system, assignedSettings({ set }), json).catch(async (error) => {
+            // Other commands advise a plain `doctor` if Docker does not work.
+            if (isLocal && error instanceof PrerequisiteError) await reportDocker(json);
+            throw error;
+          });
     if (!isFine) process.exitCode = EXIT_CODES.error;
   },
 };

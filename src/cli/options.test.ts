@@ -14,6 +14,9 @@ test('the command that repeats a run contains only the options that were chosen'
   const args = parsed('--stop-on-violation --reads stale --nodes 5');
   const options = ' --nodes 5 --reads stale --stop-on-violation';
   expect(commandOf(forFile, args, 7)).toBe(`npx splitbrain run --seed 7${options}`);
+  expect(commandOf(forFile, parsed('--nodes 5'), 7)).toBe(
+    'npx splitbrain run --seed 7 --cluster sim --nodes 5',
+  );
   expect(commandOf(forFile, { ...parsed('--seed 7'), cluster: 'docker' }, 7)).toBe(
     'npx splitbrain run --seed 7 --cluster docker',
   );

@@ -12,6 +12,8 @@ import {
 import { readSeed } from '../nemesis/scenario/read-scenario.ts';
 import type { PlanOptions } from '../run/plan/plan.ts';
 import {
+  hasBundledSetting,
+  SETTING_OPTIONS,
   STORE_OPTIONS,
   type TargetArguments,
   type TestedStore,
@@ -44,10 +46,19 @@ const VERDICT_CODES: readonly (readonly [string, string])[] = [
   ['64', 'wrong arguments'],
 ];
 
+/** The groups of the help page, in its order. Any other flag is in the last one. */
+const GROUPS: Readonly<Record<string, readonly string[]>> = {
+  'Options:': ['node', 'system', 'faults', 'duration', 'seed', 'seeds'],
+  'Options of the store and its faults:': ['set', 'nodes', 'latency', 'scenario'],
+  'Options of the clients:': ['workload', 'consistency', 'concurrency', 'rate', 'keys'],
+  'Options of the bundled store:': ['cluster', ...Object.keys(SETTING_OPTIONS), 'default-faults'],
+};
+const LAST_GROUP = 'Options of the result:';
+
 /**
  * Adds the flags that all commands with runs share, and the lists at the end of their help.
  *
- * @param own the command's own options, which come first
+ * @param own the command's own options
  */
 export function withCommonOptions<A extends CommonArguments>(
   yargs: Argv<object>,
@@ -58,11 +69,14 @@ export function withCommonOptions<A extends CommonArguments>(
     listing('Scenarios', describeScenarios()),
     listing('Exit codes', VERDICT_CODES),
   ];
-  const { nodes, ...settings } = STORE_OPTIONS;
-  return yargs
-    .options(describeOptions({ ...own, ...RUN_OPTIONS, ...OUTPUT_OPTIONS }))
-    .options(describeOptions(settings, 'Options of the bundled store:'))
-    .epilogue(lists.join('\n\n')) as unknown as Argv<A>;
+  const all = Object.entries({ ...own, ...RUN_OPTIONS, ...SETTING_OPTIONS, ...OUTPUT_OPTIONS });
+  const grouped = Object.values(GROUPS).flat();
+  const others = all.map(([name]) => name).filter((name) => !grouped.includes(name));
+  for (const [title, names] of Object.entries({ ...GROUPS, [LAST_GROUP]: others })) {
+    const options = names.flatMap((name) => all.filter(([one]) => one === name));
+    yargs.options(describeOptions(Object.fromEntries(options), title));
+  }
+  return yargs.epilogue(lists.join('\n\n')) as unknown as Argv<A>;
 }
 
 /** The seed from the command line or from the scenario, or a random one. */
@@ -113,5 +127,8 @@ export function commandOf(
     results: results === undefined ? undefined : path(results),
     scenario: scenario !== undefined && isScenarioFile(scenario) ? path(scenario) : scenario,
   });
-  return command('run', '--seed', String(seed), ...targetWords(args, path), ...words);
+  // A setting of the bundled store already chooses it.
+  const isImplied = hasBundledSetting(args) && args.cluster !== 'docker';
+  const target = isImplied ? [] : targetWords(args, path);
+  return command('run', '--seed', String(seed), ...target, ...words);
 }

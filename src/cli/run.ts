@@ -34,10 +34,12 @@ import {
 import { shrinkFailure } from './run/shrink-failure.ts';
 import {
   chooseTarget,
+  LOCAL_STORE_NOTE,
   TARGET_OPTIONS,
   type TargetArguments,
   type TestedStore,
   targetWords,
+  withLocalStore,
 } from './run/target.ts';
 import { print, printJson, printLine, tell } from './terminal/print.ts';
 import { progressView } from './terminal/progress.ts';
@@ -71,15 +73,16 @@ export const runCommand: CommandModule<object, RunArguments> = {
       introduce(yargs, {
         usage: 'run [options]',
         about:
-          'Start a cluster of the bundled store or of your own, inject faults while clients use it, and check that all answers are linearizable.',
+          'Start a cluster, inject faults while clients use it, and check that all answers are linearizable. Without --node or --system, this tests the store of ./splitbrain.yaml, or else the bundled one.',
         example: ['run', '--faults', 'crash,skew'],
       }),
       { ...TARGET_OPTIONS, ...OPTIONS },
     ),
   handler: async (given) => {
-    const args = withDefaultFaults(given);
+    const args = withDefaultFaults(await withLocalStore(given));
     const seed = seedOf(args);
     const count = checkCount('--seeds', args.seeds, 1, MAX_SEEDS);
+    if (args.system !== given.system && !args.json) tell(LOCAL_STORE_NOTE);
     if (count > 1) return await runSeeds(args, seed, count);
     const done = await runOnce(args, await chooseTarget(args), seed, args.quiet || args.json);
     const { outcome, report } = done;

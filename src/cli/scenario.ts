@@ -9,6 +9,7 @@ import {
   type StoreArguments,
   TARGET_OPTIONS,
   type TargetArguments,
+  withLocalStore,
 } from './run/target.ts';
 import { print } from './terminal/print.ts';
 import { describeOptions, introduce } from './usage/help.ts';
@@ -37,7 +38,8 @@ const checkCommand: CommandModule<object, CheckArguments> = {
       .options(
         describeOptions({ ...TARGET_OPTIONS, nodes: NODES_OPTION }),
       ) as unknown as Argv<CheckArguments>,
-  handler: async ({ file, ...args }) => {
+  handler: async (given) => {
+    const { file, ...args } = await withLocalStore(given);
     const { nodes } = args;
     const target = await chooseTarget(args);
     const { scenario, system } = check(args.system !== undefined, {

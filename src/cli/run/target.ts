@@ -1,8 +1,10 @@
+import { existsSync } from 'node:fs';
 import { isForSingleOperations } from '../../../checker/transactions/consistency.ts';
 import { transactions } from '../../../workloads/transactions/transactions.ts';
 import type { CommandStyle } from '../../base/command-line.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
+import { packageFolder } from '../../base/package-folder.ts';
 import {
   DRAWN,
   formatFlags,
@@ -22,13 +24,12 @@ export const TARGET_OPTIONS = {
   cluster: {
     type: 'string',
     choices: ['sim', 'docker'],
-    defaultDescription: 'sim',
     describe:
-      'Where the nodes of the bundled store run: sim (a fast simulator in this process) or docker',
+      'Test the bundled store, and run its nodes in: sim (a fast simulator in this process; the default) or docker',
   },
   system: {
     type: 'string',
-    defaultDescription: 'the bundled Raft store',
+    defaultDescription: 'the current folder, if it has one',
     describe: 'Folder with the splitbrain.yaml of your own store',
   },
   node: {
@@ -43,7 +44,7 @@ export const TARGET_OPTIONS = {
   set: {
     type: 'string',
     describe:
-      'With --system: a setting that its splitbrain.yaml lists, as name=value; may be repeated',
+      'A setting that the splitbrain.yaml of your store lists, as name=value; may be repeated',
   },
 } as const satisfies OptionTable;
 
@@ -93,6 +94,35 @@ export interface TestedStore {
   readonly settings: Settings;
 }
 
+const LOCAL_FILE = 'splitbrain.yaml';
+export const LOCAL_STORE_NOTE = `Using the store of ./${LOCAL_FILE}.`;
+
+/** Flags that may choose a store. `--nodes` does not: it fits a user's store just as well. */
+type ChoosingArguments = TargetArguments & Flags<typeof SETTING_OPTIONS>;
+
+/** Whether one of the bundled store's settings is given, such as `--reads`. */
+export function hasBundledSetting(args: Flags<typeof SETTING_OPTIONS>): boolean {
+  return Object.entries(args).some(
+    ([name, value]) => name in SETTING_OPTIONS && value !== undefined,
+  );
+}
+
+/**
+ * Sets `system` to the current folder if its `splitbrain.yaml` describes a store, and no flag chooses
+ * another one.
+ *
+ * @throws UsageError if that file is not YAML
+ */
+export async function withLocalStore<A extends ChoosingArguments>(args: A): Promise<A> {
+  const { system, node, cluster } = args;
+  if ((system ?? node ?? cluster) !== undefined || hasBundledSetting(args)) return args;
+  const folder = process.cwd();
+  // Runs of the bundled store start faster without the code that reads the file.
+  if (folder === packageFolder() || !existsSync(LOCAL_FILE)) return args;
+  const { isAboutBundledStore } = await import('../../systems/definition-file.ts');
+  return isAboutBundledStore(LOCAL_FILE) ? args : { ...args, system: folder };
+}
+
 /**
  * Chooses the system and its settings from a command's flags.
  *
@@ -116,7 +146,7 @@ export async function chooseTarget(
       return { system: bundledSystem(args.cluster ?? 'sim'), settings };
     }
     throw new UsageError(
-      '--set works only with --system. The bundled store has options of its own, such as --reads.',
+      '--set works only with a store that a splitbrain.yaml describes. The bundled store has options of its own, such as --reads.',
     );
   }
   refuseMisplaced(args, '--system');
@@ -145,16 +175,19 @@ function refuseMisplaced(args: TargetArguments & StoreArguments, option: string)
   const names = ['cluster', ...(Object.keys(STORE_OPTIONS) as (keyof StoreArguments)[])] as const;
   const misplaced = names.find((name) => args[name] !== undefined);
   if (misplaced === undefined) return;
-  const fix = misplaced === 'nodes' ? "Set 'nodes' in splitbrain.yaml" : 'Leave it out';
   throw new UsageError(
-    `--${misplaced} is an option of the bundled store and does not work with ${option}. ${fix}.`,
+    misplaced === 'nodes'
+      ? "--nodes does not work with a store that a splitbrain.yaml describes. Set 'nodes' in that file, or add --cluster sim to test the bundled store."
+      : `--${misplaced} is an option of the bundled store and does not work with ${option}. Leave it out.`,
   );
 }
 
-/** The words that choose the same target again. */
+/** The words that choose the same target again, also in a folder with another store. */
 export function targetWords(args: TargetArguments, path: CommandStyle['path']): string[] {
   const system = args.system === undefined ? undefined : path(args.system);
-  return formatFlags(TARGET_OPTIONS, { ...args, system });
+  const isBundled = system === undefined && args.node === undefined;
+  const cluster = isBundled ? (args.cluster ?? 'sim') : undefined;
+  return formatFlags(TARGET_OPTIONS, { ...args, system, cluster });
 }
 
 export function assignedSettings(args: Pick<TargetArguments, 'set'>): Settings {

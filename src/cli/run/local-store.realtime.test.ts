@@ -1,0 +1,60 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { packageFolder } from '../../base/package-folder.ts';
+import { readRunFile } from '../../run/records/folder.ts';
+import { temporaryFolder } from '../testing/command.ts';
+import { commandHere } from '../testing/command-here.ts';
+
+const PROGRAM = join(packageFolder(), 'examples/raft-ts/raft.ts');
+const STORE = `name: mine\nnode: ${PROGRAM}\nnodes: 1\nsettings: { reads: [log, local] }\n`;
+const SHORT = ['--duration', '10s', '--rate', '20', '--seed', '1'];
+
+const { path, remove } = temporaryFolder();
+const before = process.cwd();
+beforeAll(() => process.chdir(path));
+afterAll(() => {
+  process.chdir(before);
+  remove();
+});
+
+async function runBeside(definition: string, ...flags: string[]) {
+  writeFileSync('splitbrain.yaml', definition);
+  const { stdout } = await commandHere('run', ...SHORT, '--json', ...flags);
+  return readRunFile(JSON.parse(stdout).folder);
+}
+
+test('a run tests the store of the current folder, and its commands name that folder', async () => {
+  const flags = ['--set', 'reads=local', '--default-faults', 'membership'];
+  const { config, target, command } = await runBeside(STORE, ...flags);
+  expect(config).toMatchObject({ system: { name: 'mine' }, settings: { reads: 'local' } });
+  expect(target).toEqual(['--system', process.cwd(), '--set', 'reads=local']);
+  expect(command).toContain(` --system ${process.cwd()} `);
+});
+
+test.each([
+  [STORE, ['--cluster', 'sim'], '--cluster sim'],
+  [STORE, ['--reads', 'log'], '--reads log'],
+  ['claims: []', [], '--cluster sim'],
+])('the bundled store is still tested, and its commands say so: %#', async (text, flags, words) => {
+  const { config, target, command } = await runBeside(text, '--faults', 'none', ...flags);
+  expect(config.system.name).toBe('raft-kv');
+  expect(target).toEqual(['--cluster', 'sim']);
+  expect(command).toContain(words);
+});
+
+test('--nodes does not switch to the bundled store', async () => {
+  writeFileSync('splitbrain.yaml', STORE);
+  const { exitCode, stderr } = await commandHere('run', '--nodes', '5');
+  expect([exitCode, stderr]).toEqual([64, expect.stringContaining("Set 'nodes' in that file")]);
+});
+
+test('doctor and scenario check use that store too', async () => {
+  writeFileSync('splitbrain.yaml', STORE);
+  writeFileSync('crash.yaml', 'steps:\n  - { at: 1s, crash: n0, for: 1s }\n');
+  const checked = await commandHere('scenario', 'check', 'crash.yaml');
+  expect(checked.stdout + checked.stderr).toContain('is valid for mine');
+  const { stdout, stderr } = await commandHere('doctor');
+  expect(stderr).toContain('Using the store of ./splitbrain.yaml.');
+  expect(stdout).not.toMatch(/docker/i);
+});
