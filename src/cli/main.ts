@@ -6,7 +6,7 @@ import { EXIT_CODES, EXIT_USAGE } from './process/exit-codes.ts';
 import { runLastAction } from './process/last-resort.ts';
 import { surviveLostOutput } from './process/lost-output.ts';
 import { isUnderNohup } from './process/nohup.ts';
-import { ReaderGone, tell } from './terminal/print.ts';
+import { guardStreams, ReaderGone, tell } from './terminal/print.ts';
 import { quoteLines } from './terminal/text.ts';
 import { parsePlainArguments } from './usage/plain-arguments.ts';
 
@@ -23,6 +23,7 @@ let blameClient = (_error: unknown) => false;
 export async function main(args: readonly string[]): Promise<void> {
   const command = ++latestCommand;
   surviveLostOutput();
+  if (command === 1) guardStreams();
   if (isUnderNohup()) process.on('SIGHUP', () => {});
   process.on('uncaughtException', endAfterBug);
   if (args[0] === 'check' || args[0] === 'report') {

@@ -1,14 +1,14 @@
 import { appendFileSync } from 'node:fs';
 import { visible } from '../../../checker/history/visible.ts';
 import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
-import { tellLine } from '../terminal/print.ts';
+import { tellAnnotation } from '../terminal/print.ts';
 import { claimsTable, plainText } from './markdown.ts';
 import { inconclusiveLines } from './night-view.ts';
 
 /** In GitHub Actions, shows the result of a night on the page of the workflow run. */
 export function tellGitHub(page: NightPage): void {
   if (process.env.GITHUB_ACTIONS !== 'true') return;
-  for (const line of annotationsOf(page)) tellLine(line);
+  for (const line of annotationsOf(page)) tellAnnotation(line);
   const summary = process.env.GITHUB_STEP_SUMMARY;
   if (summary !== undefined) appendFileSync(summary, summarizeScenario(page));
 }

@@ -4,7 +4,16 @@ import { stripVTControlCharacters } from 'node:util';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { anyTextWith } from '../../../checker/testing/any-text.ts';
-import { print, printJson, printLine, printPage, tell, tellLine } from './print.ts';
+import {
+  guardStreams,
+  print,
+  printJson,
+  printLine,
+  printPage,
+  tell,
+  tellAnnotation,
+  tellLine,
+} from './print.ts';
 
 const SOURCES = join(import.meta.dirname, '..');
 
@@ -66,5 +75,50 @@ describe('what a command prints', () => {
       /process\.std(out|err)\.write\((?!'',)/.test(readFileSync(join(SOURCES, file), 'utf8')),
     );
     expect(others).toEqual([]);
+  });
+});
+
+describe('in GitHub Actions', () => {
+  const COMMAND = /##\[|^\s*::/m;
+  const text = anyTextWith('##[error]', '#', '[', '::error::', '\n::', ' ', '\u00a0', '\\');
+  beforeEach(() => void vi.stubEnv('GITHUB_ACTIONS', 'true'));
+
+  it('no text is a command', () => {
+    const printers = fc.constantFrom(print, printLine, printPage, tell, tellLine, printJson);
+    fc.assert(
+      fc.property(text, printers, (any, printIt) => {
+        expect(written(() => printIt(any))).not.toMatch(COMMAND);
+      }),
+    );
+  });
+
+  it('a line that begins after wrapping is no command', () => {
+    const { isTTY, columns } = process.stdout;
+    Object.assign(process.stdout, { isTTY: true, columns: 20 });
+    const lines = written(() => print('a text of the node: ::error::a'));
+    Object.assign(process.stdout, { isTTY, columns });
+    expect(lines).toBe('a text of the node:\n  \\u003a:error::a\n');
+  });
+
+  it('JSON keeps its values', () => {
+    fc.assert(
+      fc.property(text, (any) => {
+        expect(JSON.parse(written(() => printJson({ [any]: [any] })))).toEqual({ [any]: [any] });
+      }),
+    );
+  });
+
+  it('only our annotations are commands, also if other code writes to the streams', () => {
+    const lines = written(() => {
+      guardStreams();
+      tellAnnotation('::error title=a::##[b]');
+      process.stdout.write(Buffer.from('::error::c\n'));
+    });
+    expect(lines).toBe('::error title=a::##\\u005bb]\n\\u003a:error::c\n');
+  });
+
+  it('elsewhere, the text stays as it is', () => {
+    vi.stubEnv('GITHUB_ACTIONS', undefined);
+    expect(written(() => print('::a ##[b]'))).toBe('::a ##[b]\n');
   });
 });

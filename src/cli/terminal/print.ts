@@ -8,34 +8,75 @@ import { columnsOf, truncate, wrap } from './text.ts';
  *
  * Everything that commands print goes through this module, which makes control characters visible.
  * So keys, names of files and messages of other programs cannot add lines or change the terminal.
+ * Nor can they give commands to GitHub Actions.
  */
 export function print(text: string): void {
   const lines = wrap(visible(text), columnsOf(process.stdout));
-  process.stdout.write(`${colorStatus(lines.join('\n'))}\n`);
+  write(process.stdout, `${colorStatus(lines.join('\n'))}\n`);
 }
 
 /** Like `print`, but never breaks the line: for records, and for what the reader may copy. */
 export function printLine(line: string): void {
-  process.stdout.write(`${colorStatus(visible(line))}\n`);
+  write(process.stdout, `${colorStatus(visible(line))}\n`);
 }
 
 /** Prints a page of HTML or Markdown with the lines that it has. */
 export function printPage(page: string): void {
-  process.stdout.write(`${visibleLines(page)}\n`);
+  write(process.stdout, `${visibleLines(page)}\n`);
 }
 
 export function printJson(value: unknown): void {
-  process.stdout.write(`${visible(JSON.stringify(value))}\n`);
+  write(process.stdout, `${visible(JSON.stringify(value))}\n`);
 }
 
 /** Prints a line for another program on standard error. */
 export function tellLine(line: string): void {
-  process.stderr.write(`${visible(line)}\n`);
+  write(process.stderr, `${visible(line)}\n`);
 }
 
 /** Prints on standard error what is not the result: progress, advice and errors. */
 export function tell(text: string): void {
-  process.stderr.write(`${wrap(visible(text), columnsOf(process.stderr)).join('\n')}\n`);
+  write(process.stderr, `${wrap(visible(text), columnsOf(process.stderr)).join('\n')}\n`);
+}
+
+/** GitHub's runner obeys `##[` anywhere in a line, and `::` after any white space at its start. */
+const OLD_COMMAND = /(?<=##)\[/g;
+const NEW_COMMAND = /^([^\S\r\n]*):(?=:)/gm;
+
+let isAnnotating = false;
+
+/** The replacements are escapes of JSON, so JSON keeps its values. */
+function disarm(text: string): string {
+  if (process.env.GITHUB_ACTIONS !== 'true') return text;
+  const inner = text.replace(OLD_COMMAND, '\\u005b');
+  return isAnnotating ? inner : inner.replace(NEW_COMMAND, '$1\\u003a');
+}
+
+function write(stream: NodeJS.WriteStream, text: string): void {
+  stream.write(disarm(text));
+}
+
+/** Prints one of our own commands to GitHub Actions on standard error, such as `::error::…`. */
+export function tellAnnotation(line: string): void {
+  isAnnotating = true;
+  try {
+    tellLine(line);
+  } finally {
+    isAnnotating = false;
+  }
+}
+
+/** In GitHub Actions, also disarms what other code of this process prints, such as a user's client. */
+export function guardStreams(): void {
+  if (process.env.GITHUB_ACTIONS !== 'true') return;
+  for (const stream of [process.stdout, process.stderr]) {
+    const original = stream.write.bind(stream) as (...args: unknown[]) => boolean;
+    stream.write = (chunk: string | Uint8Array, ...rest: unknown[]) => {
+      const text = typeof chunk === 'string' ? chunk : Buffer.from(chunk).toString();
+      const safe = disarm(text);
+      return original(safe === text ? chunk : safe, ...rest);
+    };
+  }
 }
 
 /**
@@ -82,7 +123,7 @@ const CLEAR = '\r\u001B[K';
 
 /** Shows a line on the terminal that the next call replaces. */
 export function showLiveLine(line: string): void {
-  process.stdout.write(CLEAR + truncate(visible(line), columnsOf(process.stdout) - 1));
+  write(process.stdout, CLEAR + truncate(visible(line), columnsOf(process.stdout) - 1));
 }
 
 export function clearLiveLine(): void {
