@@ -51,7 +51,7 @@ test('--nodes does not switch to the bundled store', async () => {
 
 test('doctor and scenario check use that store too', async () => {
   writeFileSync('splitbrain.yaml', STORE);
-  writeFileSync('crash.yaml', 'steps:\n  - { at: 1s, crash: n0, for: 1s }\n');
+  writeFileSync('crash.yaml', 'name: a\nsteps: [{ at: 1s, crash: n0 }]');
   const checked = await commandHere('scenario', 'check', 'crash.yaml');
   expect(checked.stdout + checked.stderr).toContain('is valid for mine');
   const { stdout, stderr } = await commandHere('doctor');
