@@ -1,7 +1,5 @@
 import { expect, test } from 'vitest';
 import { date, duration, durationOfMs, moment, valueText } from './format.ts';
-import { recheckCommand } from './shown-commands.ts';
-import { syntheticRun } from './testing/runs.ts';
 
 test.each([
   [0, '0 ns'],
@@ -29,13 +27,4 @@ test('an invalid date is shown unchanged', () => {
 
 test('a huge value is shortened', () => {
   expect(valueText('x'.repeat(1e6)).length).toBeLessThan(200);
-});
-
-test('the check command uses the results folder of the run', () => {
-  const run = syntheticRun();
-  const path = (command: string): string => recheckCommand({ ...run, command });
-  expect(path('npx splitbrain run')).toBe(`npx splitbrain check results/${run.runId}`);
-  expect(path('npx splitbrain run --results out')).toContain(' out/');
-  expect(path("npx splitbrain run --results='my runs'")).toContain(" 'my runs'/");
-  expect(path("npx splitbrain run --results 'my '\\''r uns' --x")).toContain(" 'my '\\''r uns'/");
 });

@@ -397,6 +397,12 @@ describe('what to do next', () => {
     expect(renderRun(traces)).toMatch(/<code>npx splitbrain check results\/[^ /]+<\/code>/);
   });
 
+  test('checks the folder that the run is in, whatever its command says', () => {
+    expect(renderRun({ ...input, folder: 'my runs/night-1/a' })).toContain(
+      "<code>npx splitbrain check 'my runs/night-1/a'</code>",
+    );
+  });
+
   test('offers higher limits if the check ran out of them', () => {
     expect(renderRun(inconclusiveRun())).toMatch(/<code>.* check .* --time-limit 10m --memory/);
     expect(renderRun(validRun())).not.toContain('--time-limit');

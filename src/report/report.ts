@@ -26,6 +26,8 @@ import { violationSection } from './sections/violation.ts';
 
 /** The contents of `results/<run-id>/`. */
 export interface ReportInput {
+  /** Where the run is, as commands name it. Default: in `results` */
+  readonly folder?: string;
   readonly run: RunFile;
   readonly verdict: VerdictFile;
   readonly events: readonly HistoryEvent[];
@@ -47,6 +49,7 @@ export interface ReportInput {
  */
 export function renderRun(input: ReportInput): string {
   const { run, events, scenario, nodeLogs = [], messages = [] } = input;
+  const { folder = `results/${run.runId}`, simplest = null } = input;
   const { nodeNames } = run.config.system;
   const verdict = { ...input.verdict, faults: nameLeaders(input.verdict, nodeNames) };
   const plain = operationsOf(events);
@@ -69,7 +72,7 @@ export function renderRun(input: ReportInput): string {
         charts: data !== null,
       }),
       h('main', null, [
-        verdictSection(run, verdict, violation, input.simplest),
+        verdictSection(run, verdict, violation, { folder, simplest }),
         violationSection(verdict, violation, { nodeLogs, messages }, { nodeNames }),
         invariantsSection(verdict),
         data === null

@@ -1,4 +1,4 @@
-import { forFile, shellWord } from '../base/command-line.ts';
+import { forFile } from '../base/command-line.ts';
 import type { RunFile } from '../run/records/results.ts';
 
 /** One shell word: plain parts, quoted parts and escaped quotes. */
@@ -14,13 +14,9 @@ export function repeatCommand({ command }: Pick<RunFile, 'command'>): string {
   return command.replace(RESULTS, '');
 }
 
-/**
- * The command that checks the records of the run again, without a cluster. It uses the results
- * folder from the run's own command.
- */
-export function recheckCommand(run: RunFile): string {
-  const folder = RESULTS.exec(run.command)?.[1] ?? 'results';
-  return `${forFile.command('check')} ${folder}/${shellWord(run.runId)}`;
+/** The command that checks the records of a run again, without a cluster. */
+export function recheckCommand(folder: string): string {
+  return forFile.command('check', folder);
 }
 
 /**

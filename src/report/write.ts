@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path';
 import { readHistory } from '../../checker/formats/history-file.ts';
 import type { HistoryEvent } from '../../checker/history/event.ts';
 import type { ModelWords } from '../../checker/models/model-words.ts';
+import { forFile } from '../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../base/errors.ts';
 import { requireRoomForPage } from '../base/page-file.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
@@ -48,7 +49,17 @@ export async function renderFolder(folder: string, verdict: VerdictFile): Promis
   const messages = violatedNs === undefined ? [] : await readMessages(folder, violatedNs);
   const simplest = readSimplest(folder);
   const words = readWords(folder);
-  return renderRun({ run, verdict, events, scenario, words, nodeLogs, messages, simplest });
+  return renderRun({
+    folder: forFile.path(folder),
+    run,
+    verdict,
+    events,
+    scenario,
+    words,
+    nodeLogs,
+    messages,
+    simplest,
+  });
 }
 
 /** The run has saved them, because a report runs no code from a folder. */

@@ -14,12 +14,19 @@ import { headline } from './headline.ts';
 import { command, longText } from './parts.ts';
 import { needText, type SimplestRun } from './simplest.ts';
 
+/** What the page of a run knows besides its options and its verdict. */
+export interface RunExtras {
+  /** Where the run is, as commands name it. */
+  readonly folder: string;
+  readonly simplest: SimplestRun | null;
+}
+
 /** What the reader can do now, with commands to copy. */
 export function nextSteps(
   run: RunFile,
   verdict: VerdictFile,
   violation: Violation | null,
-  simplest: SimplestRun | null,
+  { simplest, folder }: RunExtras,
 ): Html {
   const advice = suggestNextStep(verdict, violation);
   const doctor =
@@ -31,7 +38,7 @@ export function nextSteps(
     doctor !== null &&
       command('Look for mistakes in your client, which can cause wrong answers', doctor),
     rerun(run, verdict),
-    recheck(run, verdict),
+    recheck(folder, verdict),
     verdict.verdict === 'violation' &&
       longText('Copy a bug report', 'Show it', formatBugReport(run, verdict, simplest)),
     h('p', { class: 'note' }, 'Run these commands in the folder where splitbrain is installed.'),
@@ -85,9 +92,9 @@ function rerun(run: RunFile, { verdict }: VerdictFile): Html {
 }
 
 /** Nothing if there is no history to check. */
-function recheck(run: RunFile, { check }: VerdictFile): Html | null {
+function recheck(folder: string, { check }: VerdictFile): Html | null {
   if (check === null) return null;
-  const again = recheckCommand(run);
+  const again = recheckCommand(folder);
   return check.exhausted === null
     ? command('Check the records of this run again, on the machine that made it', again)
     : command(

@@ -21,10 +21,10 @@ import { anomalyFigure } from './cycle.ts';
 import { expectedViolation } from './expected-violation.ts';
 import { logExcerpt, pageHeadline } from './headline.ts';
 import { countFindings } from './invariants.ts';
-import { nextSteps } from './next-steps.ts';
+import { nextSteps, type RunExtras } from './next-steps.ts';
 import { facts } from './parts.ts';
 import { ruleNotes } from './rules.ts';
-import { type SimplestRun, simplestRun } from './simplest.ts';
+import { simplestRun } from './simplest.ts';
 import { LEADER_FACTS, situationFacts } from './situation.ts';
 import { storyTable } from './story.ts';
 
@@ -163,7 +163,7 @@ export function verdictSection(
   run: RunFile,
   verdict: VerdictFile,
   violation: Violation | null,
-  simplest: SimplestRun | null = null,
+  extras: RunExtras,
 ): Html {
   const isViolation = verdict.verdict === 'violation';
   const { story = [], clues = [] } = verdict;
@@ -191,7 +191,7 @@ export function verdictSection(
     verdict.victim !== undefined && h('p', { class: 'note' }, `${verdict.victim}.`),
     ruleNotes(verdict),
     expectedViolation(run, verdict),
-    simplestRun(simplest),
+    simplestRun(extras.simplest),
     // The clues tell the circumstances that matter.
     clues.length === 0 && situation,
     assumptions(verdict),
@@ -200,6 +200,6 @@ export function verdictSection(
     clues.length > 0 && situation,
     reasonList(verdict),
     !isViolation && numbers(run, verdict),
-    nextSteps(run, verdict, violation, simplest),
+    nextSteps(run, verdict, violation, extras),
   ]);
 }
