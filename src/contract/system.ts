@@ -12,6 +12,7 @@ import type { LinkSharing } from './link-sharing.ts';
 import type { OutsideConnection } from './outside.ts';
 import type { RuntimeName } from './runtime.ts';
 import type { Situations } from './situations.ts';
+import type { Culprit, SourceLine } from './source-line.ts';
 import type { TraceCheck, TraceContext } from './trace-check.ts';
 
 export { clientHostOf } from '../base/network.ts';
@@ -382,6 +383,34 @@ export interface System {
   makeClusterInMemory?(config: Omit<ClusterConfig, 'nodesFolder'>): ClusterInMemory;
   /** Checks the traces in `nodesFolder`. Required for the evidence `traces`. */
   checkTraces?(nodesFolder: string, context: TraceContext): TraceCheck;
+  /** Only for JavaScript in the simulator. @internal */
+  readonly sourceDebugger?: SourceDebugger;
+}
+
+/**
+ * Repeats a failed run on the cluster that its argument makes. Resolves with whether clients saw the
+ * same as in that run.
+ * @internal
+ */
+export type Replay = (
+  makeCluster: (config: Omit<ClusterConfig, 'nodesFolder'>) => Cluster,
+) => Promise<boolean>;
+
+/** Looks into the source of a system's nodes while a failed run is repeated. @internal */
+export interface SourceDebugger {
+  /** The line that is behind the culprit. Null if there is none, or if the replay went differently. */
+  findLine(culprit: Culprit, replay: Replay): Promise<SourceLine | null>;
+  /**
+   * Waits for a debugger, and pauses at that line. Resolves after the replay, with false if there is
+   * no such line.
+   *
+   * @param prepare called before the wait; resolves with the inspector's port on loopback
+   */
+  pause(
+    culprit: Culprit,
+    replay: Replay,
+    prepare: (line: SourceLine) => Promise<number>,
+  ): Promise<boolean>;
 }
 
 /** A session with a running store. */

@@ -1,6 +1,7 @@
 import type { HistoryEvent } from '../../checker/history/event.ts';
 import type { ModelWords } from '../../checker/models/model-words.ts';
 import { countSituations } from '../contract/situations.ts';
+import type { SourceLine } from '../contract/source-line.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import { asset } from './assets.ts';
 import { pageDataOf } from './data/collect.ts';
@@ -41,6 +42,8 @@ export interface ReportInput {
   readonly messages?: readonly MessageLine[];
   /** The result of a search for the simplest run, if this run was its start or its end. */
   readonly simplest?: SimplestRun | null;
+  /** The contents of `source.json`, if a replay has found the line behind the violation. */
+  readonly source?: SourceLine | null;
 }
 
 /**
@@ -49,7 +52,7 @@ export interface ReportInput {
  */
 export function renderRun(input: ReportInput): string {
   const { run, events, scenario, nodeLogs = [], messages = [] } = input;
-  const { folder = `results/${run.runId}`, simplest = null } = input;
+  const { folder = `results/${run.runId}`, simplest = null, source = null } = input;
   const { nodeNames } = run.config.system;
   const verdict = { ...input.verdict, faults: nameLeaders(input.verdict, nodeNames) };
   const plain = operationsOf(events);
@@ -72,7 +75,7 @@ export function renderRun(input: ReportInput): string {
         charts: data !== null,
       }),
       h('main', null, [
-        verdictSection(run, verdict, violation, { folder, simplest }),
+        verdictSection(run, verdict, violation, { folder, simplest, source }),
         violationSection(verdict, violation, { nodeLogs, messages }, { nodeNames }),
         invariantsSection(verdict),
         data === null

@@ -6,6 +6,7 @@ import type { ModelWords } from '../../checker/models/model-words.ts';
 import { forFile } from '../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../base/errors.ts';
 import { requireRoomForPage } from '../base/page-file.ts';
+import { CULPRIT_PHRASES, SOURCE_FILE, type SourceLine } from '../contract/source-line.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import type { ShrunkFile } from '../run/shrink/shrink-run.ts';
 import { readMessages, readNodeLogs } from './data/node-logs.ts';
@@ -59,6 +60,7 @@ export async function renderFolder(folder: string, verdict: VerdictFile): Promis
     nodeLogs,
     messages,
     simplest,
+    source: readSourceLine(folder),
   });
 }
 
@@ -66,6 +68,17 @@ export async function renderFolder(folder: string, verdict: VerdictFile): Promis
 function readWords(folder: string): ReadonlyMap<number, ModelWords> {
   const file = join(folder, 'words.json');
   return new Map(existsSync(file) ? (readJson(file) as [number, ModelWords][]) : []);
+}
+
+/** Null if the file is missing or damaged: the page can do without. */
+function readSourceLine(folder: string): SourceLine | null {
+  try {
+    const source = readJson(join(folder, SOURCE_FILE)) as SourceLine;
+    const isWhole = source.kind in CULPRIT_PHRASES && source.frames.every(({ file }) => file);
+    return isWhole ? source : null;
+  } catch {
+    return null;
+  }
 }
 
 /** The simplest run is in `shrunk/` in the folder of the original one. */

@@ -15,6 +15,7 @@ import { dropNodeData, makeRunFolder, RUN_FILES, writeJson } from './records/fol
 import { saveModule } from './records/own-records.ts';
 import { RUN_FORMAT, type RunFile, type VerdictFile } from './records/results.ts';
 import { writeVerdict } from './records/run-records.ts';
+import { saveSourceLine } from './source/find-line.ts';
 
 /** Everything that `executeRun` needs. */
 export interface RunRequest extends RunOrders {
@@ -115,6 +116,7 @@ export async function attemptRun(
   });
   // Copies of the nodes' disks are large, and needed only to explain a problem.
   if (['valid', 'inconclusive'].includes(verdict.verdict)) dropNodeData(nodesFolder);
+  await saveSourceLine(request, { verdict, history, observations }, folder, request.stop);
   return { folder, run, verdict, refusal };
 }
 

@@ -1,4 +1,5 @@
 import { nodeName } from '../../base/network.ts';
+import { CULPRIT_PHRASES, describeFrame, type SourceLine } from '../../contract/source-line.ts';
 import type { ClueLine, VerdictFile } from '../../run/records/results.ts';
 import { moment } from '../format.ts';
 import { type Html, h } from '../html.ts';
@@ -12,6 +13,18 @@ export function advice(given: VerdictFile['advice']): Html {
     h('p', { class: 'guess' }, [loop, look, contrast].filter(Boolean).join(' ')),
     alternative !== undefined && h('p', null, [h('strong', null, 'If not: '), alternative]),
     h('p', null, [h('strong', null, 'The rule: '), rule]),
+  ]);
+}
+
+/** Where in the user's source the node did what it must not do. The mistake may be earlier. */
+export function sourceLine(source: SourceLine | null): Html {
+  if (source === null) return null;
+  const stack = source.frames.map(describeFrame).join('\n');
+  return h('p', { class: 'source' }, [
+    `${source.node} ${CULPRIT_PHRASES[source.kind]} at `,
+    h('strong', { title: stack }, describeFrame(source)),
+    ': ',
+    h('code', null, source.text),
   ]);
 }
 

@@ -1,5 +1,6 @@
 import { nodeName } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
+import type { SourceLine } from '../../contract/source-line.ts';
 import { FAILED_RESTART, type FindingLabel, UNCAUGHT } from '../../run/findings/finding.ts';
 import { adviseOnDoubt } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
@@ -19,6 +20,7 @@ export interface RunExtras {
   /** Where the run is, as commands name it. */
   readonly folder: string;
   readonly simplest: SimplestRun | null;
+  readonly source: SourceLine | null;
 }
 
 /** What the reader can do now, with commands to copy. */

@@ -16,7 +16,7 @@ import type { RunFile, Verdict, VerdictFile } from '../../run/records/results.ts
 import type { Violation } from '../data/violation.ts';
 import { count, countNoun, duration, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { assumptions, diagnosis } from './advice.ts';
+import { assumptions, diagnosis, sourceLine } from './advice.ts';
 import { anomalyFigure } from './cycle.ts';
 import { expectedViolation } from './expected-violation.ts';
 import { logExcerpt, pageHeadline } from './headline.ts';
@@ -195,6 +195,7 @@ export function verdictSection(
     // The clues tell the circumstances that matter.
     clues.length === 0 && situation,
     assumptions(verdict),
+    isViolation && sourceLine(extras.source),
     diagnosis(verdict, nodeNames),
     storyTable(verdict, (node) => nodeName(node, nodeNames)),
     clues.length > 0 && situation,

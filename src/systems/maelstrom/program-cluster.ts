@@ -22,6 +22,7 @@ import { NetworkedCluster } from '../../runtimes/simulator/networked-cluster.ts'
 import { Probes } from '../../runtimes/simulator/probes.ts';
 import { noticeEvent } from '../raft-moments.ts';
 import { RareMessages } from './message-counts.ts';
+import type { Message } from './messages.ts';
 import { BoundedFile } from './node-log.ts';
 import { findForwardedKey, usesKeys, usesLists } from './operations.ts';
 import { makeProbeWrite, usesLinks, waitForFirstWrite } from './probes.ts';
@@ -41,6 +42,15 @@ export interface ProgramClusterConfig extends NodesConfig, Pick<ClusterConfig, '
   /** If it is long, the first leader may take longer than usual. */
   readonly electionTimeoutMs?: number;
   readonly latencyMs?: number | undefined;
+  readonly listener?: MessageListener | undefined;
+}
+
+/** Sees the messages of a cluster, and changes nothing. */
+export interface MessageListener {
+  /** Called when a message has left its node, and its events of Raft are known. */
+  sent(from: NodeId, message: Message): void;
+  /** Called when a client gets an answer. */
+  answered(from: NodeId, message: Message): void;
 }
 
 const CONTROL_TIMEOUT_MS = 1000;
@@ -80,7 +90,10 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
         ? null
         : new BoundedFile(join(nodesFolder, MESSAGES_FILE), MESSAGES_BYTES, true);
     this.#programs = new ClusterNodes(config, runtime, random, {
-      send: (from, message) => this.#router.send(from, message),
+      send: (from, message) => {
+        this.#router.send(from, message);
+        config.listener?.sent(from.id, message);
+      },
       breakConnections: (id) => this.#router.breakConnections(id),
       crash: (id) => this.crash(id),
       changedDisk: (id, moment) =>
@@ -112,6 +125,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
       latencyMs: config.latencyMs,
       nodes: new Map(this.#programs.all.map((program) => [program.name, program])),
       onMistake: (id, problem) => this.#programs.reportMistake(id, problem),
+      onAnswer: (from, answer) => config.listener?.answered(from, answer),
       onSent: ({ from, to, body, text }) => {
         const record = (flag: string) =>
           this.#messages?.write(

@@ -11,10 +11,16 @@ import { chooseSettings } from '../own-store/settings.ts';
 import { describeProgram } from '../version/describe-code.ts';
 import { usesKeys } from './operations.ts';
 import { ProgramCluster } from './program-cluster.ts';
-import { listNodeNames, type ProgramDefinition, splitWords } from './program-definition.ts';
+import {
+  isWebAssembly,
+  listNodeNames,
+  type ProgramDefinition,
+  splitWords,
+} from './program-definition.ts';
 import { describeRaft, isRecognised, RaftProbe } from './raft-probe.ts';
 import { type ProbedRaft, RaftWatch } from './raft-watch.ts';
 import { type MakeRuntime, prepareRuntime, runsInSimulator } from './runtimes.ts';
+import { type ReplayHooks, ScriptDebugger } from './source/script-debugger.ts';
 
 const OPERATION_TIMEOUT_MS = 1000;
 /** The workloads that need only a key-value store. */
@@ -126,6 +132,14 @@ export async function programSystem(
           },
         }
       : {}),
+    ...(isSimulated &&
+      !isWebAssembly(command) && {
+        sourceDebugger: new ScriptDebugger((config, hooks) => {
+          const traced = { ...config, ...hooks, nodesFolder: null };
+          const { cluster, watch } = makeCluster(definition, makeRuntime, traced, capabilities);
+          return { cluster, lines: watch?.lines ?? [] };
+        }, OPERATION_TIMEOUT_MS),
+      }),
   };
 }
 
@@ -149,16 +163,18 @@ function weighMessageTypes({ raft, messageTypes = [] }: Capabilities): readonly 
 function makeCluster(
   definition: ProgramDefinition,
   makeRuntime: MakeRuntime,
-  config: Omit<ClusterConfig, 'nodesFolder'> & { readonly nodesFolder: string | null },
+  config: Omit<ClusterConfig, 'nodesFolder'> &
+    Partial<ReplayHooks> & { readonly nodesFolder: string | null },
   { tellsLeader, raft = null }: Capabilities,
 ): { readonly cluster: ProgramCluster; readonly watch: RaftWatch | null } {
-  const { seed, nodes, workload = 'register', settings, nodesFolder, latency } = config;
+  const { seed, nodes, workload = 'register', settings, nodesFolder, latency, listener } = config;
   const environment = toEnvironment(chooseSettings(definition, settings));
   const runtime = makeRuntime({
     seed,
     syncLatencyMs: latency?.diskMs,
     environment,
     dataFolder: nodesFolder,
+    adaptProgram: config.adaptProgram,
   });
   const { electionTimeoutMs } = definition;
   const shared = { seed, nodes, workload, nodesFolder, tellsLeader, electionTimeoutMs };
@@ -170,7 +186,7 @@ function makeCluster(
     : null;
   return {
     cluster: new ProgramCluster(
-      { ...shared, latencyMs: definition.latencyMs ?? latency?.networkMs, watch },
+      { ...shared, latencyMs: definition.latencyMs ?? latency?.networkMs, watch, listener },
       runtime,
     ),
     watch,

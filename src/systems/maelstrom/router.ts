@@ -31,6 +31,8 @@ export interface RouterOptions {
    * return what to call each time the message arrives.
    */
   readonly onSent: (message: SentMessage) => (() => void) | undefined;
+  /** Called with each answer when its client gets it. */
+  readonly onAnswer?: ((from: NodeId, answer: Message) => void) | undefined;
   /** Called if a node sends a message to somebody who does not exist. */
   readonly onMistake: (from: NodeId, problem: string) => void;
 }
@@ -135,9 +137,12 @@ export class Router {
         clock.after(CONNECTION_NS, () => end({ error: 'connection lost', isSent: true }));
       };
       this.#open.add(node.id, onBroken);
-      this.#clients.set(client, ({ body: reply, text }, from) => {
+      this.#clients.set(client, (answer, from) => {
         this.network.send(from, host, 'replies', () => {
-          if (reply.in_reply_to === id) end({ reply, text });
+          const { body: reply, text } = answer;
+          if (reply.in_reply_to !== id) return;
+          this.#options.onAnswer?.(from, answer);
+          end({ reply, text });
         });
       });
       this.counts.offered(host, node.id, 'requests');

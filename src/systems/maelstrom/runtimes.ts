@@ -1,6 +1,7 @@
 import { accessSync, constants, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
+import type { NodeId } from '../../base/network.ts';
 import { requireProcessGroups } from '../../base/process-groups.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { ProcessGuard } from '../../runtimes/processes/process-guard.ts';
@@ -8,6 +9,7 @@ import { ProcessMachine } from '../../runtimes/processes/process-machine.ts';
 import { RealTime } from '../../runtimes/processes/real-time.ts';
 import { readScript } from '../../runtimes/simulator/javascript/read-script.ts';
 import { SimMachine } from '../../runtimes/simulator/thread/sim-machine.ts';
+import type { ThreadPool } from '../../runtimes/simulator/thread/thread-pool.ts';
 import { Timeline } from '../../runtimes/simulator/timeline.ts';
 import { readProgram } from '../../runtimes/simulator/wasi/read-program.ts';
 import type { ProgramRuntime } from './program-cluster.ts';
@@ -21,6 +23,8 @@ export interface RuntimeOptions {
   readonly environment: Readonly<Record<string, string>>;
   /** Where the nodes keep their data if they are processes. Null for a temporary folder. */
   readonly dataFolder: string | null;
+  /** Replaces the threads of a node in the simulator. */
+  readonly adaptProgram?: ((program: ThreadPool, node: NodeId) => ThreadPool) | undefined;
 }
 
 export type MakeRuntime = (options: RuntimeOptions) => ProgramRuntime;
@@ -72,14 +76,14 @@ export async function prepareRuntime(definition: ProgramDefinition): Promise<Mak
   const program = isWebAssembly(command)
     ? await readProgram(resolve(folder, file))
     : await readScript(file, folder);
-  return ({ environment: env, seed, syncLatencyMs }) => {
+  return ({ environment: env, seed, syncLatencyMs, adaptProgram }) => {
     const clock = new Timeline(seed);
     return {
       clock,
       timeMs: () => clock.nowNs() / NS_PER_MS,
-      makeMachine: (_, random, events) => {
+      makeMachine: (node, random, events) => {
         return new SimMachine({
-          program,
+          program: adaptProgram?.(program, node) ?? program,
           args,
           env,
           timeline: clock,

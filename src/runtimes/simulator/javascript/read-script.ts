@@ -90,8 +90,10 @@ async function bundle(
   const main = metafile.inputs[MAIN]?.imports[0]?.path ?? '';
   return {
     isModule: metafile.inputs[main]?.format === 'esm',
-    code: `(async function (require) {${mode}\n${readOutput('.js')}\n})`,
+    // The source map needs no offset, because the bundler begins with a line of its own.
+    code: `(async function (require) {${mode}${readOutput('.js')}\n})`,
     map: readOutput('.map'),
+    folder,
   };
 }
 

@@ -4,6 +4,7 @@ import { installGlobals } from './api/globals.ts';
 import { SimProcess } from './api/process.ts';
 import type { Sandbox } from './api/sandbox.ts';
 import { EventLoop } from './event-loop.ts';
+import { OriginTracer } from './origins/origin-tracer.ts';
 import type { Script } from './script.ts';
 import type { SharedObjects } from './shared-objects.ts';
 
@@ -64,7 +65,12 @@ export class ScriptRun {
     const { loop, script } = this.#sandbox;
     const load = () => {
       const require = installGlobals(this.#sandbox, this.process);
-      compile()(require)
+      const main = compile();
+      if (script.tracing !== undefined) {
+        const tracer = new OriginTracer(this.#sandbox, script.tracing);
+        this.#sandbox.onCrash = (error) => tracer.reportException(error);
+      }
+      main(require)
         .finally(() => {
           this.#isLoaded = true;
         })

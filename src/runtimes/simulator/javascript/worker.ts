@@ -11,12 +11,12 @@ import { workerData } from 'node:worker_threads';
 import { DATA_FOLDER } from '../disk/disk-call.ts';
 import { announceThread, ProgramHost } from '../thread/program-host.ts';
 import type { ThreadData } from '../thread/shared-memory.ts';
+import { FRAMES_OF_ERRORS } from './origins/origin-tracer.ts';
+import type { BundleFrame } from './origins/tracing.ts';
 import type { Script } from './script.ts';
 import { type Main, ScriptRun } from './script-run.ts';
 import { replaceProperties, SharedObjects } from './shared-objects.ts';
-
-/** What V8 calls the bundled program. */
-const BUNDLE_NAME = 'splitbrain:program';
+import { BUNDLE_NAME, findSource, listBundleFrames } from './source-map.ts';
 
 /** Frames of the simulator take up room before they are left out. */
 const MAX_FRAMES = 30;
@@ -72,7 +72,7 @@ function startNext(): void {
   if (host.instruction.kind !== 'start') return;
   run = new ScriptRun(host, script, host.instruction.program, objects);
   run.start(() => {
-    main ??= vm.runInThisContext(script.code, { filename: BUNDLE_NAME, lineOffset: -1 }) as Main;
+    main ??= vm.runInThisContext(script.code, { filename: BUNDLE_NAME }) as Main;
     // In sloppy mode, a program reaches this function as `arguments.callee`.
     objects.watch(main);
     return main;
@@ -87,21 +87,17 @@ function startNext(): void {
  */
 function mapStackTraces(json: string): void {
   let map: SourceMap | undefined;
-  const describeFrame = (site: NodeJS.CallSite): string[] => {
-    if (site.getFileName() !== BUNDLE_NAME) return [];
+  const describeFrame = (frame: BundleFrame): string[] => {
     map ??= new SourceMap(JSON.parse(json));
-    const line = (site.getLineNumber() ?? 1) - 1;
-    const entry = map.findEntry(line, (site.getColumnNumber() ?? 1) - 1);
-    // The bundler's own code has no entries, so it would get the last one before it.
-    if (!('originalSource' in entry) || entry.generatedLine !== line) return [];
-    if (/^(splitbrain|built-in):/.test(entry.originalSource)) return [];
-    const position = `${entry.originalSource}:${entry.originalLine + 1}:${entry.originalColumn + 1}`;
-    const name = site.getFunctionName();
-    // The bundler wraps some modules in a function that it names after the file.
-    const isNamed = name !== null && !/\.[cm]?[jt]s$/.test(name);
-    return [`\n    at ${isNamed ? `${name} (${position})` : position}`];
+    const source = findSource(map, frame);
+    if (source === null) return [];
+    const position = `${source.file}:${source.line}:${source.column}`;
+    return [`\n    at ${frame.name === null ? position : `${frame.name} (${position})`}`];
   };
   Error.stackTraceLimit = MAX_FRAMES;
-  Error.prepareStackTrace = (error, sites) =>
-    Error.prototype.toString.call(error) + sites.flatMap(describeFrame).join('');
+  Error.prepareStackTrace = (error, sites) => {
+    const frames = listBundleFrames(sites);
+    if (script.tracing !== undefined) FRAMES_OF_ERRORS.set(error, frames);
+    return Error.prototype.toString.call(error) + frames.flatMap(describeFrame).join('');
+  };
 }

@@ -30,7 +30,7 @@ export interface ThreadCode {
   /** That file gets it in its `ThreadData`. */
   readonly program: unknown;
   readonly resourceLimits: ResourceLimits;
-  /** How long the program may work without a call, in CPU time. Default: 10. */
+  /** How long the program may work without a call, in CPU time. May be Infinity. Default: 10. */
   readonly cpuLimitS?: number | undefined;
 }
 
@@ -143,7 +143,7 @@ function waitForNode({ state }: SharedMemory, cpuLimitS: number): Failure | null
     const threadId = Atomics.load(state, THREAD_ID);
     if (threadId === 0) {
       wallMs += POLL_MS;
-      if (wallMs < WALL_LIMIT_S * 1000) continue;
+      if (wallMs < WALL_LIMIT_S * 1000 || cpuLimitS === Number.POSITIVE_INFINITY) continue;
       return { what: `worked for ${WALL_LIMIT_S} s`, ...HANGS };
     }
     const cpuMs = cpuTimeMs(threadId);

@@ -8,12 +8,12 @@ const MAX_IDLE_MS = 5_000;
  * short run, so machines and runs share them.
  */
 export class ThreadPool {
-  readonly #code: ThreadCode;
+  readonly code: ThreadCode;
   readonly #idle: NodeThread[] = [];
   #cleanup: NodeJS.Timeout | undefined;
 
   constructor(code: ThreadCode) {
-    this.#code = code;
+    this.code = code;
   }
 
   /** A thread that is ready to start the program. */
@@ -22,7 +22,7 @@ export class ThreadPool {
       if (thread.becomesIdle()) return thread;
       void thread.end();
     }
-    return new NodeThread(this.#code);
+    return new NodeThread(this.code);
   }
 
   /** @param thread its program has ended, or was instructed to stop */
@@ -32,5 +32,13 @@ export class ThreadPool {
     this.#cleanup = setTimeout(() => {
       for (const idle of this.#idle.splice(0)) void idle.end();
     }, MAX_IDLE_MS).unref();
+  }
+
+  /** Ends the idle threads, after their programs have cleaned up. */
+  async close(): Promise<void> {
+    clearTimeout(this.#cleanup);
+    const threads = this.#idle.splice(0);
+    for (const thread of threads) thread.becomesIdle();
+    await Promise.all(threads.map((thread) => thread.end()));
   }
 }

@@ -89,6 +89,7 @@ export class SimProcess extends EventEmitter {
   #crash(title: string, error: unknown): never {
     this.removeAllListeners('uncaughtException').removeAllListeners('uncaughtExceptionMonitor');
     const text = describeThrown(error);
+    this.#sandbox.onCrash?.(error);
     this.#sandbox.host.write(2, Buffer.from(`${title}: ${text}\n`));
     const stack = text.slice(0, MAX_STACK_LENGTH).split('\n');
     this.#uncaught ??= { reason: stack[0] ?? '', stack };

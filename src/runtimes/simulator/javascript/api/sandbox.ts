@@ -13,6 +13,8 @@ export interface Sandbox {
   readonly objects: SharedObjects;
   /** What the program has tried to use, although it cannot be simulated. */
   readonly refused: Set<string>;
+  /** Called with the exception that ends the program, after its stack was read. */
+  onCrash?: (error: unknown) => void;
   /** Calls `cleanup` after the program has ended. */
   onEnd(cleanup: () => void): void;
 }

@@ -1,0 +1,44 @@
+import type { NodeId } from '../base/network.ts';
+
+/** What a violation is blamed on. Times are on the cluster's clock. @internal */
+export type Culprit =
+  /** The message behind an event of Raft. `event` has the fields that the verdict keeps of it. */
+  | { readonly kind: 'message'; readonly atNs: number; readonly event: object }
+  /** The answer that reached its client at this time. */
+  | { readonly kind: 'answer'; readonly atNs: number }
+  | { readonly kind: 'exception'; readonly node: NodeId };
+
+/** A function call in the user's source. @internal */
+export interface SourceFrame {
+  /** Relative to the folder of the store, with slashes. */
+  readonly file: string;
+  /** From 1. */
+  readonly line: number;
+  /** Null if it has no name. */
+  readonly function: string | null;
+}
+
+/** `source.json` in the folder of a run: the line of a program behind its violation. @internal */
+export interface SourceLine extends SourceFrame {
+  readonly kind: Culprit['kind'];
+  /** What the program calls the node. */
+  readonly node: string;
+  /** The line itself, without its indentation. */
+  readonly text: string;
+  /** The top of the stack, innermost first. It includes helpers such as `send`. */
+  readonly frames: readonly SourceFrame[];
+}
+
+export const SOURCE_FILE = 'source.json';
+
+/** What the node does at that line, as the rest of a sentence that begins with its name. */
+export const CULPRIT_PHRASES: Readonly<Record<Culprit['kind'], string>> = {
+  message: 'sends the message that breaks the rule',
+  answer: 'sends the wrong answer',
+  exception: 'throws the exception',
+};
+
+/** Such as `server.ts:57, in handle`. */
+export function describeFrame(frame: SourceFrame): string {
+  return `${frame.file}:${frame.line}${frame.function === null ? '' : `, in ${frame.function}`}`;
+}

@@ -1,0 +1,94 @@
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import type { HistoryEvent } from '../../../checker/history/event.ts';
+import { NS_PER_S } from '../../base/time.ts';
+import { type Culprit, SOURCE_FILE } from '../../contract/source-line.ts';
+import type { Replay } from '../../contract/system.ts';
+import type { StopSignal } from '../../nemesis/wait.ts';
+import { FAILED_RESTART, UNCAUGHT, WRONG_ANSWER_KINDS } from '../findings/finding.ts';
+import type { PlannedRun } from '../plan/plan.ts';
+import { clusterOptionsOf, recordRun } from '../record-run.ts';
+import { writeJson } from '../records/folder.ts';
+import { findLast, type RunRecords } from '../records/records.ts';
+import type { VerdictFile } from '../records/results.ts';
+
+/** How long a replay goes on after its culprit, so that the user can step beyond it. */
+const AFTERMATH_NS = NS_PER_S;
+
+/** What a failed run has left. */
+export interface FailedRecords extends Pick<RunRecords, 'history' | 'observations'> {
+  readonly verdict: VerdictFile;
+}
+
+/**
+ * Replays a failed run, and writes the line behind its violation into its folder. Does nothing if the
+ * system cannot tell such a line. Never throws, because no verdict depends on it.
+ */
+export async function saveSourceLine(
+  plan: PlannedRun,
+  records: FailedRecords,
+  folder: string,
+  stop: StopSignal,
+): Promise<void> {
+  const { sourceDebugger } = plan.system;
+  if (sourceDebugger === undefined) return;
+  try {
+    for (const culprit of listCulprits(records)) {
+      if (stop.stopped) return;
+      const line = await sourceDebugger.findLine(culprit, makeReplay(plan, records, culprit, stop));
+      if (line !== null) return writeJson(join(folder, SOURCE_FILE), line);
+    }
+  } catch {
+    // The page then has no such line.
+  }
+}
+
+/** What a violation can be blamed on, earliest first: that is closest to the mistake. */
+export function listCulprits({ verdict, observations }: FailedRecords): readonly Culprit[] {
+  if (verdict.verdict !== 'violation') return [];
+  const startNs = findLast(observations, 'start')?.traceNs ?? 0;
+  const events = verdict.invariants?.findings[0]?.events ?? [];
+  const event = events.toSorted((a, b) => a.time - b.time).at(-1);
+  const answerNs = findWrongAnswerNs(verdict);
+  const sent = [
+    ...(event ? [{ kind: 'message', atNs: event.time, event } as const] : []),
+    ...(answerNs === undefined ? [] : [{ kind: 'answer', atNs: startNs + answerNs } as const]),
+  ];
+  const ended = findLast(observations, UNCAUGHT) ?? findLast(observations, FAILED_RESTART);
+  return [
+    ...sent.sort((a, b) => a.atNs - b.atNs),
+    ...(ended ? [{ kind: 'exception', node: ended.node } as const] : []),
+  ];
+}
+
+function findWrongAnswerNs({ check, findings = [], story = [] }: VerdictFile): number | undefined {
+  const isWrong = findings.some(({ kind }) => WRONG_ANSWER_KINDS.some((one) => one === kind));
+  const told = isWrong ? story.findLast((line) => line.isWrong === true) : undefined;
+  return check?.counterexamples[0]?.atNs ?? told?.atNs;
+}
+
+/** Repeats a run in memory until shortly after its culprit. */
+export function makeReplay(
+  { system, config, scenario }: PlannedRun,
+  { history, observations }: FailedRecords,
+  culprit: Culprit,
+  signal: StopSignal = { stopped: false },
+): Replay {
+  const blamedNs = culprit.kind === 'exception' ? Number.POSITIVE_INFINITY : culprit.atNs;
+  const untilNs = blamedNs - (findLast(observations, 'start')?.traceNs ?? 0);
+  const summarize = (events: readonly HistoryEvent[]) =>
+    events
+      .filter(({ time = 0 }) => time <= untilNs)
+      .map(({ time, process, type, value }) => JSON.stringify([time, process, type, value]));
+  return async (makeCluster) => {
+    const cluster = makeCluster({ ...clusterOptionsOf(config, scenario), runId: 'replay' });
+    const stop = {
+      get stopped() {
+        return signal.stopped || cluster.clock.nowNs() > blamedNs + AFTERMATH_NS;
+      },
+    };
+    const orders = { system, config, scenario, stop, onProgress: () => {} };
+    const { events } = await recordRun(orders, cluster, null, () => null);
+    return isDeepStrictEqual(summarize(events), summarize(history));
+  };
+}
