@@ -22,6 +22,37 @@ export interface TraceContext {
     | undefined;
   /** Missing unless that violation is a read that missed a write. */
   readonly wrongRead?: WrongRead;
+  /** A time in which no write succeeded, on the clock of the traces. */
+  readonly stall?: { readonly fromNs: number; readonly toNs: number };
+}
+
+/** What a Raft did while no write succeeded. @internal */
+export interface StallActivity {
+  readonly campaigns: number;
+  readonly elections: number;
+  /** How many snapshots, or parts of them, were sent. */
+  readonly snapshots: number;
+  /** How many nodes acknowledged a request of a leader. */
+  readonly followers: number;
+  /** How many of these got new entries. */
+  readonly growingLogs: number;
+}
+
+/** The rule that identifies the bug of a run, and the case of it that the events show. @internal */
+export interface RuleBreak {
+  readonly rule: string;
+  readonly way?:
+    | 'restart'
+    | 'no campaign'
+    | 'repeated vote'
+    | 'old votes'
+    | 'own vote'
+    | 'older term'
+    | 'shorter log'
+    | 'old acknowledgements'
+    | 'excess acknowledgement'
+    | 'follower'
+    | 'named term';
 }
 
 /** A read that missed a write. Its times are on the clock of the traces. */
@@ -111,6 +142,10 @@ export interface TraceCheck {
   readonly situations?: Situations;
   /** Broken invariants, earliest first. */
   readonly findings: readonly TraceFinding[];
+  /** Missing if no rule was broken, and in runs of older versions. */
+  readonly ruleBreak?: RuleBreak;
+  /** Only if the context names a stall, and the events show terms and logs. */
+  readonly stall?: StallActivity;
   /**
    * The events on the nodes that led to the first violation, in chronological order. Missing if
    * there is no violation, or if no traces explain it.

@@ -16,8 +16,10 @@ import { type BrokenInvariant, Findings, wrongAmong } from './finding.ts';
 import type { NodeTrace } from './read-trace.ts';
 import { NodeReplay } from './replay/node-replay.ts';
 import { ObservedReplay } from './replay/observed-replay.ts';
+import { findRuleBreak } from './rule-break.ts';
 import { listDecidableRules, MESSAGE_RULES, ruleBehind, TRACE_RULES } from './rules.ts';
 import { RaftSituations } from './situations.ts';
+import { StallCounter } from './stall-counter.ts';
 import { explainFinding, explainRead } from './story/causes/diagnose.ts';
 import { Records } from './story/causes/records.ts';
 import { contrastOf } from './story/contrast.ts';
@@ -41,6 +43,7 @@ export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext):
   const diskFailures: DiskFailure[] = [];
   const starts: Record<number, number> = {};
   const situations = new RaftSituations();
+  const stall = new StallCounter(context.stall);
   let events = 0;
   for (const trace of traces) {
     const { node } = trace;
@@ -52,6 +55,7 @@ export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext):
       if (line.ev === 'diskFailed') diskFailures.push({ node, message: line.message });
       replay.next(line);
       situations.add(line);
+      stall.add(line);
     }
     events += trace.lines.length;
   }
@@ -69,6 +73,8 @@ export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext):
     starts,
     cases: { traces: findings.cases.list(TRACE_RULES) },
     findings: found,
+    ...findRuleBreak(found, context),
+    ...stall.summarize(),
     situations: situations.list(context.nodes.length, context.hasTrueTime),
     ...told,
     ...(advice && { advice: { ...advice, ...(contrast && { contrast }) } }),
@@ -128,6 +134,9 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
   });
   const situations = new RaftSituations();
   for (const line of lines) if (line.group === lines.at(-1)?.group) situations.add(line);
+  const stall = new StallCounter(context.stall);
+  // Other sources do not show what followers acknowledge.
+  for (const line of lines) if (line.source === 'messages') stall.add(line);
   return {
     situations: situations.list(context.nodes.length, sources.includes('messages')),
     events: lines.length,
@@ -140,6 +149,8 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
     ...(doubt && { doubt }),
     ...((doubt ?? lost) && { hasUnknownVoters: true }),
     findings: found.map(nameGroup),
+    ...findRuleBreak(found, context, told),
+    ...stall.summarize(),
     ...tellFirst(traces, found, {
       ...context,
       // All times are from the clock of this machine, which is good enough for a story.

@@ -73,7 +73,7 @@ export interface Ending {
 
 /** What the nodes' traces showed. @internal */
 export interface InvariantsRecord
-  extends Omit<TraceCheck, 'story' | 'clues' | 'advice' | 'situations'> {
+  extends Omit<TraceCheck, 'story' | 'clues' | 'advice' | 'situations' | 'stall'> {
   readonly findings: readonly (TraceFinding & {
     /** When the invariant was broken. Null if the nodes' clocks cannot tell. */
     readonly atNs: number | null;

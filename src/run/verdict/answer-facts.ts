@@ -81,10 +81,13 @@ export function listSuspectRepeats(
     .filter(({ call, value, isCertain }) => call.f === 'cas' && !isCertain && value === seen)
     .map(({ call }) => expectedBy(call));
   const texts = [seen, ...sources].map((value) => JSON.stringify(value));
-  return repeats.filter(({ text }) =>
-    [...text.matchAll(PROPERTY)].some(
-      ([, name = '', value = '']) => !NOT_WRITTEN.test(name) && texts.includes(value.trim()),
-    ),
+  return repeats.filter(({ text }) => listWrittenTexts(text).some((one) => texts.includes(one)));
+}
+
+/** The values that a request may write, as JSON, from the text of its message. */
+export function listWrittenTexts(message: string): readonly string[] {
+  return [...message.matchAll(PROPERTY)].flatMap(([, name = '', value = '']) =>
+    NOT_WRITTEN.test(name) ? [] : value.trim(),
   );
 }
 

@@ -22,6 +22,7 @@ describe('the records of a run', () => {
   it('give the same verdict from memory and from the folder (seed 1)', async () => {
     const { folder, verdict } = await run({ seed: 1, settings: { reads: 'stale' } });
     expect(verdict.check?.counterexamples.length).toBeGreaterThan(1);
+    expect(verdict.symptom?.kind).toBe('stale read');
     expect(withoutDuration(conclude(await readRecords(folder, findBundledStore)))).toEqual(
       withoutDuration(verdict),
     );

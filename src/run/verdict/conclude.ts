@@ -14,6 +14,7 @@ import { type Judgement, judge } from './judge.ts';
 import { measurePropagation } from './propagation.ts';
 import { findLeaderSituations } from './situations.ts';
 import { rateShortfall, withoutServiceMs } from './statistics.ts';
+import { findSymptom } from './symptom/find-symptom.ts';
 
 /**
  * Turns the records of a run into its verdict. Every verdict is made here: for a run that ended,
@@ -21,14 +22,16 @@ import { rateShortfall, withoutServiceMs } from './statistics.ts';
  */
 export function conclude(records: RunRecords, options: HistoryCheckOptions = {}): VerdictFile {
   const gathered = gatherFacts(records, options);
-  return assembleVerdict(records, gathered, judge(gathered.facts));
+  const judgement = judge(gathered.facts);
+  const symptom = findSymptom(records, gathered, judgement);
+  return assembleVerdict(records, gathered, { ...judgement, ...(symptom && { symptom }) });
 }
 
 /** Adds to a judgement what explains it, and the figures that pages and nights show. */
 function assembleVerdict(
   records: RunRecords,
   { facts, workload, contradiction, traces, restarts, victim, isMistake }: GatheredFacts,
-  judgement: Judgement,
+  judgement: Judgement & Pick<VerdictFile, 'symptom'>,
 ): VerdictFile {
   const { run, history, observations } = records;
   const { config } = run;

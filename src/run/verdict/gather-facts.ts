@@ -7,7 +7,7 @@ import { listNodesWithClients } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Situations } from '../../contract/situations.ts';
-import { brokenAtNs } from '../../contract/trace-check.ts';
+import { brokenAtNs, type StallActivity } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { latestRecords } from '../../nemesis/nemesis.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
@@ -37,6 +37,7 @@ import {
   serviceProblems,
 } from './service.ts';
 import { countRounds } from './statistics.ts';
+import { findStall } from './symptom/outage-symptom.ts';
 import { findTimeouts } from './timeouts.ts';
 import { wrongAnswers } from './wrong-answers.ts';
 
@@ -228,14 +229,15 @@ function endingOf({ run, history, observations }: RunRecords): Ending {
 interface ReadTraces extends Explanation {
   readonly invariants: InvariantsRecord | null;
   readonly situations?: Situations | undefined;
+  readonly stall?: StallActivity | undefined;
 }
 
 /** Checks the store's invariants. They are null if the traces have no events. */
 function readTraces(
-  { run, observations, checkTraces }: RunRecords,
+  { run, history, observations, checkTraces }: RunRecords,
   faults: readonly FaultRecord[],
   { how }: Ending,
-  { violatedNs, staleRead: read }: Contradiction,
+  { violatedNs, staleRead: read, reads }: Contradiction,
 ): ReadTraces {
   const { nodes } = run.config;
   const { hasVirtualTime } = getTraits(run.config);
@@ -243,7 +245,9 @@ function readTraces(
   const hasMoment = violatedNs !== undefined && traceNs !== undefined;
   const isSkewed = !hasVirtualTime && faults.some(({ kind }) => kind === 'skew');
   const damage = findDamage(faults);
+  const { fromNs, toNs } = findStall(history, reads);
   const traced = checkTraces({
+    ...(traceNs !== undefined && { stall: { fromNs: fromNs + traceNs, toNs: toNs + traceNs } }),
     damage: damage && { ...damage, atNs: isSkewed ? -Infinity : damage.atNs + (traceNs ?? 0) },
     ...(hasMoment && { violatedNs: violatedNs + traceNs }),
     ...(hasMoment &&
@@ -268,11 +272,11 @@ function readTraces(
     const atNs = traceNs === undefined || isSkewed ? null : brokenAtNs(finding) - traceNs;
     return { ...finding, atNs };
   });
-  const { story = [], clues = [], advice = null, situations, ...rest } = traced;
+  const { story = [], clues = [], advice = null, situations, stall, ...rest } = traced;
   const onRunClock = <T extends { readonly time: number }>({ time, ...event }: T) => ({
     ...event,
     atNs: time - (traceNs ?? 0),
   });
   const told = { story: story.map(onRunClock), clues: clues.map(onRunClock), advice };
-  return { invariants: { ...rest, findings }, situations, ...told };
+  return { invariants: { ...rest, findings }, situations, stall, ...told };
 }

@@ -82,7 +82,7 @@ function quote(body: unknown): string {
 }
 
 /** The longest time without a successful write. */
-function findLongestPause(
+export function findLongestPause(
   history: readonly HistoryEvent[],
   reads: readonly string[],
 ): readonly [fromNs: number, toNs: number] {

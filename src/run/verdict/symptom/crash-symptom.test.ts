@@ -1,0 +1,96 @@
+import { expect, test } from 'vitest';
+import { nameCrash, nameStop } from './crash-symptom.ts';
+
+function title(report: string, kind = 'uncaught exception'): string {
+  return Object.values(nameCrash(kind, report, ['alpha', 'beta'])).join(' ');
+}
+
+const SCRIPT = `TypeError: Cannot read properties of undefined (reading 'term')
+    at assertTerm (/app/check.ts:3:9)
+    at Array.map (<anonymous>)
+    at Server.#onVote (/app/server.ts:173:27)
+    at /app/server.ts:61:2
+    at emit (node:events:517:28)
+    at async Server.handle (/app/server.ts:60:56)
+    at main (/app/raft.ts:15:46)`;
+const GO = `panic: runtime error: index out of range [7] with length 3
+
+goroutine 7 [running]:
+panic({0x4a0, 0xc00})
+\t/usr/local/go/src/runtime/panic.go:770 +0x132
+runtime.goPanicIndex(0x7, 0x3)
+\t/usr/local/go/src/runtime/panic.go:114 +0x7c
+github.com/acme/raft.(*Node).vote.func1(...)
+\t/a.go:2 +0x2
+main.handle[...](0x0, {0x49255d?, 0x3})
+\t/a.go:5 +0x2
+created by main.main in goroutine 1`;
+const RUST = `thread 'main' (32595) panicked at a.rs:1:111:
+no entry 17`;
+const BACKTRACE = `stack backtrace:
+   0: __rustc::rust_begin_unwind
+             at /rustc/598/library/std/src/panicking.rs:689:5
+   1: core::panicking::panic_fmt
+   2: <usize as core::slice::index::SliceIndex<[T]>>::index
+   3: a::server::Node::on_vote::{{closure}}
+   4: <a::server::Node as a::Handler>::handle
+   5: a::main`;
+const TRAP = `    at a.wasm._RNvNtCsgEmfK2I1SDS_4core9panicking9panic_fmt (wasm://wasm/a.wasm-1:wasm-function[9]:0x1)
+    at a.wasm._ZN4core6option13unwrap_failed17he3f52f42a5ed55e5E (wasm://wasm/a.wasm-1:wasm-function[8]:0x2)
+    at a.wasm._ZN1a6server4Node7on_vote17he3f52f42a5ed55e5E (wasm://wasm/a.wasm-1:wasm-function[7]:0x3)`;
+const PYTHON = `Traceback (most recent call last):
+  File "a.py", line 9, in <module>
+    handle()
+  File "a.py", line 5, in handle
+    on_vote()
+  File "a.py", line 3, in on_vote
+    json.loads(text)
+  File "/usr/lib/python3.11/json/__init__.py", line 346, in loads
+    return decode(s)
+json.decoder.JSONDecodeError: Expecting value: line 1 column 1`;
+const JAVA = `java.lang.NullPointerException: no leader
+\tat java.base/java.util.Objects.requireNonNull(Objects.java:233)
+\tat acme.Node.lambda$onVote$0(Node.java:1)
+\tat acme.Node.handle(Node.java:7)`;
+
+test.each([
+  [SCRIPT, 'TypeError in onVote, handle'],
+  [GO, "panic in vote, handle with 'runtime error: index out of range … with length …'"],
+  [`panic: no entry 17\n${RUST}`, "panic with 'no entry …'"],
+  [`panic: no entry 17\n${RUST}\n${BACKTRACE}`, "panic in on_vote, handle with 'no entry …'"],
+  [`panic: no entry 17\n${RUST}\n${TRAP}`, "panic in on_vote with 'no entry …'"],
+  [`json.decoder.JSONDecodeError: Expecting\n${PYTHON}`, 'JSONDecodeError in on_vote, handle'],
+  [JAVA, 'NullPointerException in onVote, handle'],
+  ['lost alpha at 0x1f', "uncaught exception with 'lost … at …'"],
+])('an exception is named by its type and its own functions: %#', (stack, expected) => {
+  expect(title(`n1 ended with ${stack}`)).toBe(expected);
+});
+
+const RESTART = 'n2 exited with code 1 while it was starting again. Its log ends with:';
+
+test.each([
+  [`Uncaught exception: ${SCRIPT.replaceAll('173', '180')}`, 'TypeError in onVote, handle'],
+  [`Error: survived\n${PYTHON}`, 'JSONDecodeError in on_vote, handle'],
+  [`${RUST}\n${BACKTRACE}`, "panic in on_vote, handle with 'no entry …'"],
+  ['panic: bad entry 3\n…\nmain.outer()\n\t/a.go:1', "panic with 'bad entry …'"],
+  [
+    'start\n2026/01/02 03:04:05 bad checksum in /d/7.wal',
+    "failed restart with 'bad checksum in …'",
+  ],
+])('a failed restart is named by the end of the log: %#', (log, expected) => {
+  expect(title(`${RESTART}\n${log}`, 'failed restart')).toBe(expected);
+});
+
+test('the last lines of a node that hangs are no part of its symptom', () => {
+  const report = 'beta did not open its port for 30 s. The end of its log:\nwaiting for alpha';
+  expect(title(report, 'failed restart')).toBe('failed restart');
+});
+
+test('a failed assertion keeps its words, but not its node and values', () => {
+  expect(nameStop('failed assertion', 'node 3 stopped: entry 12 is {"term":4}', undefined)).toEqual(
+    {
+      kind: 'failed assertion',
+      detail: "with 'entry … is …'",
+    },
+  );
+});
