@@ -22,6 +22,8 @@ const HASHICORP_RAFT = 'examples/hashicorp-raft';
 const NATS = 'examples/nats';
 const POSTGRES = 'examples/postgres';
 const IN_ORDER = 'v1.7.3 with heartbeats in order';
+const WITHOUT_PRE_VOTE = 'v1.7.3 without pre-votes';
+const HASHICORP_NODE = `${HASHICORP_RAFT}/hashicorp-raft.wasm`;
 
 const releaseOf = (system: string) => (release: string) => [
   '--system',
@@ -74,14 +76,28 @@ export const BUGS: readonly KnownBug[] = [
     url: 'https://github.com/hashicorp/raft/issues/695',
     what: 'an old leader writes an entry in the term of its successor, and their logs differ for ever',
     program: HASHICORP_RAFT,
-    optionsOf: (release) => {
-      const program = `${HASHICORP_RAFT}/hashicorp-raft.wasm`;
-      return ['--node', release === IN_ORDER ? `'${program} -heartbeats-in-order'` : program];
-    },
+    optionsOf: (release) => [
+      '--node',
+      release === IN_ORDER ? `'${HASHICORP_NODE} -heartbeats-in-order'` : HASHICORP_NODE,
+    ],
     scenario: `${HASHICORP_RAFT}/issue-695.yaml`,
     brokenRelease: 'v1.7.3',
     // The library has no release without the bug.
     fixedRelease: IN_ORDER,
+  },
+  {
+    id: 'hashicorp/raft with a stale leader',
+    url: `../../${HASHICORP_RAFT}/README.md#a-candidate-with-a-stale-leader`,
+    what: 'a candidate that got a snapshot refuses pre-votes after its sender has failed, so a majority elects no leader',
+    program: HASHICORP_RAFT,
+    optionsOf: (release) => [
+      '--node',
+      release === WITHOUT_PRE_VOTE ? `'${HASHICORP_NODE} -no-pre-vote'` : HASHICORP_NODE,
+    ],
+    scenario: `${HASHICORP_RAFT}/stale-leader.yaml`,
+    brokenRelease: 'v1.7.3',
+    // v1.8.0 has the bug, too.
+    fixedRelease: WITHOUT_PRE_VOTE,
   },
   {
     id: 'PostgreSQL 12.3',

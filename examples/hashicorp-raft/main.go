@@ -22,6 +22,7 @@ const maxRPCsInFlight = 130
 
 func main() {
 	inOrder := flag.Bool("heartbeats-in-order", false, "handle heartbeats like all other requests, which avoids issue 695")
+	noPreVote := flag.Bool("no-pre-vote", false, "turn pre-votes off, which avoids the outage of stale-leader.yaml")
 	flag.Parse()
 
 	mail := &mailbox{in: json.NewDecoder(os.Stdin), out: json.NewEncoder(os.Stdout)}
@@ -30,6 +31,7 @@ func main() {
 
 	config := raft.DefaultConfig()
 	config.LocalID = raft.ServerID(mail.name)
+	config.PreVoteDisabled = *noPreVote
 	config.Logger = hclog.New(&hclog.LoggerOptions{Level: hclog.Info, Output: os.Stderr, DisableTime: true})
 	// With the library's defaults, the first snapshot comes after minutes and thousands of entries.
 	config.SnapshotInterval = 500 * time.Millisecond
