@@ -16,7 +16,7 @@ import { type BrokenInvariant, Findings, wrongAmong } from './finding.ts';
 import type { NodeTrace } from './read-trace.ts';
 import { NodeReplay } from './replay/node-replay.ts';
 import { ObservedReplay } from './replay/observed-replay.ts';
-import { findRuleBreak } from './rule-break.ts';
+import { CONSEQUENCES, findRuleBreak } from './rule-break.ts';
 import { listDecidableRules, MESSAGE_RULES, ruleBehind, TRACE_RULES } from './rules.ts';
 import { RaftSituations } from './situations.ts';
 import { StallCounter } from './stall-counter.ts';
@@ -24,8 +24,6 @@ import { explainFinding, explainRead } from './story/causes/diagnose.ts';
 import { Records } from './story/causes/records.ts';
 import { contrastOf } from './story/contrast.ts';
 import { storyOf } from './story/story.ts';
-
-const CONSEQUENCES: readonly string[] = ['leader completeness', 'committed entries never change'];
 
 /** What the events of a Raft showed. */
 export interface StoreTraceCheck extends TraceCheck {

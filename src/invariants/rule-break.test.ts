@@ -30,6 +30,12 @@ test('the first broken rule counts, and a stop is no rule', () => {
   });
 });
 
+test('a consequence counts only if its cause was not seen', () => {
+  const consequence = broken('leader completeness');
+  expect(find([consequence])?.rule).toBe('leader completeness');
+  expect(find([consequence, broken('log matching')])?.rule).toBe('log matching');
+});
+
 test('nodes that forget their state have one symptom, whichever loss shows first', () => {
   const lost = across('acknowledged entries stay', 2);
   for (const first of [lost, across('one vote per term', 2), broken('leader completeness')]) {

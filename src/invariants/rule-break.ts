@@ -11,16 +11,16 @@ const FORGETTING: readonly InvariantName[] = [
   'terms never decrease',
   'one vote per term',
 ];
-/** What follows if a node loses entries. It may be seen before the loss itself. */
-const AFTER_LOSS: readonly InvariantName[] = [
-  'election restriction',
+/** These rules follow from the others, so they break only if another one does. */
+export const CONSEQUENCES: readonly string[] = [
   'leader completeness',
   'committed entries never change',
 ];
 
 /**
- * Chooses the broken rule that identifies the bug of a run. That is the first one, unless nodes
- * forget their state in restarts: then it is chance which loss shows first, so a fixed order decides.
+ * Chooses the broken rule that identifies the bug of a run. That is the first one that is no mere
+ * consequence. If nodes forget their state in restarts, it is chance which loss shows first, so a
+ * fixed order decides.
  *
  * @param findings earliest first
  * @param lines all events, if they were observed from outside
@@ -30,13 +30,15 @@ export function findRuleBreak(
   { nodes }: Pick<TraceContext, 'nodes'>,
   lines: readonly TraceLine[] = [],
 ): Pick<TraceCheck, 'ruleBreak'> {
-  const first = findings.find(({ invariant }) => !STOPS.includes(invariant));
+  const broken = findings.filter(({ invariant }) => !STOPS.includes(invariant));
+  const first = broken.find(({ invariant }) => !CONSEQUENCES.includes(invariant)) ?? broken[0];
   if (first === undefined) return {};
   const rule = first.invariant;
   const losses = findings.filter(isForgetting).map(({ invariant }) => invariant);
   const loss = FORGETTING.find((one) => losses.includes(one));
   const alike = findings.filter(({ invariant }) => invariant === rule);
-  const mayBeLoss = alike.every(isForgetting) || AFTER_LOSS.includes(rule);
+  // A voter that has lost entries seems to compare logs wrongly.
+  const mayBeLoss = alike.every(isForgetting) || rule === 'election restriction';
   if (loss !== undefined && mayBeLoss) return { ruleBreak: { rule: loss, way: 'restart' } };
   const way = lacksCampaign(first, lines)
     ? 'no campaign'

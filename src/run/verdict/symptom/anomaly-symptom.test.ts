@@ -39,7 +39,6 @@ test.each<[string, readonly Step[]]>([
   ['lost write that nobody saw', [append(1), append(2), append(3), read([1, 3]), read([1, 3])]],
   ['lost write of a cas', [write(1), cas(1, 2), read(1)]],
   ['lost write that clients had seen', [write(1), write(2), read(2), read(1), cas(1, 3)]],
-  ['diverged state', [write(1), write(2), cas(1, 3), read(2)]],
   ['value never written', [write(1), read(7)]],
   ['failed write took effect', [write(1, { type: 'fail' }), read(1)]],
   ['failed write took effect after a mismatch', [write(1), cas(5, 2, MISMATCH), read(2)]],

@@ -67,25 +67,22 @@ export function nameProblems(
   if (isRepeated || problems.some((key) => key.hasDuplicateElement)) {
     return { kind: 'write executed twice' };
   }
-  // A node that answers reads from an old copy still gets these right.
-  const lasting = misses.filter(
+  const isSeen = misses.some(({ missed }) => missed.some(({ sightings }) => sightings.length > 0));
+  // A node that answers reads from an old copy still gets a cas and the final reads right.
+  const isLasting = misses.some(
     ({ sighting: { call } }) => call.f === 'cas' || (call.time ?? 0) >= finalNs,
   );
-  if (lasting.some(isSeenLater)) return { kind: 'diverged state' };
+  // Without a read that agrees, a cas may just have compared wrongly.
+  const isRead = misses.some(({ sighting }) => sighting.call.f !== 'cas');
+  if (isRead && isSeen && isLasting) return { kind: 'lost write', detail: 'that clients had seen' };
   const failed = problems.flatMap((key) => key.failed);
   if (failed.length > 0) {
     const isCompared = failed.every(({ answer }) => answer !== null && isMismatch(answer));
     return { kind: 'failed write took effect', ...(isCompared && { detail: 'after a mismatch' }) };
   }
-  // Without a read that agrees, a cas may just have compared wrongly.
-  if (misses.every(({ sighting }) => sighting.call.f === 'cas')) return UNNAMED;
-  const missed = misses.flatMap((miss) => miss.missed);
-  if (missed.some(({ sightings }) => sightings.length > 0)) {
-    return lasting.length === 0
-      ? nameStaleReads(misses, leaders)
-      : { kind: 'lost write', detail: 'that clients had seen' };
-  }
-  const isOnlyCas = missed.every(({ call }) => call.f === 'cas');
+  if (!isRead) return UNNAMED;
+  if (isSeen) return nameStaleReads(misses, leaders);
+  const isOnlyCas = misses.every(({ missed }) => missed.every(({ call }) => call.f === 'cas'));
   return { kind: 'lost write', detail: isOnlyCas ? 'of a cas' : 'that nobody saw' };
 }
 

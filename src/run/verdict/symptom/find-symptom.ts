@@ -1,4 +1,6 @@
+import type { NodeNames } from '../../../base/network.ts';
 import type { RuleBreak } from '../../../contract/trace-check.ts';
+import { CONSEQUENCES } from '../../../invariants/rule-break.ts';
 import { FAILED_RESTART, isInvariant, OUTAGE, UNCAUGHT } from '../../findings/finding.ts';
 import type { Symptom } from '../../findings/symptom.ts';
 import { ofType, type RunRecords } from '../../records/records.ts';
@@ -47,7 +49,9 @@ export function findSymptom(
   const broken = traced.find(({ invariant }) => isInvariant(invariant));
   if (broken !== undefined) {
     const { rule, way } = facts.invariants?.ruleBreak ?? { rule: broken.invariant };
-    return { kind: SHORT_NAMES[rule] ?? rule, ...(way && { detail: WAYS[way] }) };
+    // Many mistakes have the same consequence, so an exception says more.
+    const crash = CONSEQUENCES.includes(rule) ? findCrash(records, nodeNames) : null;
+    return crash ?? { kind: SHORT_NAMES[rule] ?? rule, ...(way && { detail: WAYS[way] }) };
   }
   switch (first.kind) {
     case 'counterexample':
@@ -55,10 +59,8 @@ export function findSymptom(
     case 'trace finding':
       return nameStop(traced[0]?.invariant ?? first.key, traced[0]?.message ?? '', nodeNames);
     case UNCAUGHT:
-    case FAILED_RESTART: {
-      const [crash] = ofType(records.observations, first.kind);
-      return nameCrash(first.kind, crash?.message ?? '', nodeNames);
-    }
+    case FAILED_RESTART:
+      return findCrash(records, nodeNames) ?? { kind: first.kind };
     case OUTAGE:
       return nameOutage(records, {
         reads: workload.reads,
@@ -72,4 +74,9 @@ export function findSymptom(
     default:
       return { kind: first.kind };
   }
+}
+
+function findCrash({ observations }: RunRecords, nodeNames: NodeNames): Symptom | null {
+  const [crash] = [...ofType(observations, UNCAUGHT), ...ofType(observations, FAILED_RESTART)];
+  return crash === undefined ? null : nameCrash(crash.type, crash.message, nodeNames);
 }
