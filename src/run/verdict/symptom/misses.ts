@@ -1,20 +1,22 @@
 import type { Json } from '../../../../checker/history/event.ts';
-import { isList, sameJson } from '../../../../checker/history/json.ts';
+import { isList, type JsonKey, jsonKey } from '../../../../checker/history/json.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { type EventPair, pairEvents } from '../../../../workloads/pair-events.ts';
 import { expectedBy, writtenBy } from '../../findings/advice.ts';
 
 /** An answer that shows the value of a key: of a read, or of a cas that succeeded. */
-export interface Sighting {
+interface Sighting {
   readonly call: HistoryEvent;
   readonly answer: HistoryEvent;
-  readonly value: Json;
+  /** The value of a register, or the elements of a list, and how often it has each. */
+  readonly shown: ReadonlyMap<JsonKey, number>;
 }
 
 /** An operation that may have changed a key. */
-export interface Write extends EventPair {
+interface Write extends EventPair {
+  /** For a list, the new element. */
   readonly value: Json;
-  /** The answers that show its value. */
+  /** The answers that show its value. None unless the value is unique. */
   readonly sightings: readonly Sighting[];
   /** The position in the history from which it had certainly taken effect, or Infinity. */
   readonly doneAt: number;
@@ -24,7 +26,7 @@ export interface Write extends EventPair {
 export interface Miss {
   readonly sighting: Sighting;
   readonly missed: readonly Write[];
-  /** The write whose value it shows instead, if there is one. */
+  /** The write whose value a register shows instead, if there is one. */
   readonly source: Write | undefined;
 }
 
@@ -51,59 +53,72 @@ export function findKeyProblems(
 ): KeyProblems {
   const pairs = pairEvents(events);
   const isListKey = pairs.some(({ call }) => ADDS.includes(call.f));
-  const listShown = (value: Json) => (isListKey && isList(value) ? value : [value]);
+  const listParts = (value: Json) => (isListKey && isList(value) ? value : [value]);
   const sightings = pairs.flatMap(({ call, answer }): Sighting[] => {
-    if (answer?.type !== 'ok') return [];
-    if (reads.includes(call.f)) return [{ call, answer, value: answer.value ?? null }];
-    return call.f === 'cas' ? [{ call, answer, value: expectedBy(call) }] : [];
+    if (answer?.type !== 'ok' || !(reads.includes(call.f) || call.f === 'cas')) return [];
+    const value = call.f === 'cas' ? expectedBy(call) : (answer.value ?? null);
+    return [{ call, answer, shown: countValues(listParts(value)) }];
   });
-  const shows = (whole: Json, part: Json) => listShown(whole).some((one) => sameJson(one, part));
-  const writes = pairs
+  const changes = pairs
     .filter(({ call }) => !reads.includes(call.f))
-    .map(({ call, answer }): Write => {
-      const [value = null] = ADDS.includes(call.f) ? [call.value] : listShown(writtenBy(call));
-      // Null does not say which operation has left it.
-      const seen = value === null ? [] : sightings.filter((one) => shows(one.value, value));
+    .map(({ call, answer }) => {
+      const written = writtenBy(call);
+      const [value = null] = ADDS.includes(call.f) ? [written] : listParts(written);
+      return { call, answer, value };
+    });
+  // A key begins as null.
+  const counts = countValues([null, ...changes.map(({ value }) => value)]);
+  const writes = changes
+    .map(({ call, answer, value }): Write => {
+      const key = jsonKey(value);
+      const seen = counts.get(key) === 1 ? sightings.filter(({ shown }) => shown.has(key)) : [];
       const proofs = [...(answer?.type === 'ok' ? [answer] : []), ...seen.map((one) => one.answer)];
       const doneAt = Math.min(...proofs.map(({ index }) => index));
       return { call, answer, value, sightings: seen, doneAt };
-    });
-  const possible = writes.filter((one) => one.answer?.type !== 'fail' || one.sightings.length > 0);
+    })
+    .filter((one) => one.answer?.type !== 'fail' || one.sightings.length > 0);
   const findMiss = isListKey ? findMissInList : findMissInRegister;
-  const isWritten = (value: Json) =>
-    value === null || writes.some((one) => sameJson(one.value, value));
+  const parts = sightings.flatMap(({ shown }) => [...shown]);
   return {
-    misses: sightings
-      .map((one) => findMiss(one, possible))
-      .filter(({ missed }) => missed.length > 0),
-    failed: possible.filter(({ answer }) => answer?.type === 'fail'),
-    hasUnwrittenValue: sightings.some(({ value }) => !listShown(value).every(isWritten)),
-    hasDuplicateElement: sightings.some(({ value }) => {
-      const shown = listShown(value).map((one) => JSON.stringify(one));
-      return new Set(shown).size < shown.length;
-    }),
+    misses: sightings.map((one) => findMiss(one, writes)).filter(({ missed }) => missed.length > 0),
+    failed: writes.filter(({ answer }) => answer?.type === 'fail'),
+    hasUnwrittenValue: parts.some(([key]) => !counts.has(key)),
+    hasDuplicateElement: parts.some(([key, count]) => count > (counts.get(key) ?? Infinity)),
   };
 }
 
+function countValues(values: readonly Json[]): ReadonlyMap<JsonKey, number> {
+  const counts = new Map<JsonKey, number>();
+  for (const key of values.map(jsonKey)) counts.set(key, (counts.get(key) ?? 0) + 1);
+  return counts;
+}
+
 function findMissInRegister(sighting: Sighting, writes: readonly Write[]): Miss {
-  const { call, answer, value } = sighting;
+  const { call, answer, shown } = sighting;
   const sources = writes.filter(
-    (one) => sameJson(one.value, value) && one.call.index < answer.index,
+    (one) => one.call.index < answer.index && shown.has(jsonKey(one.value)),
   );
-  const writtenAt = Math.max(-1, ...sources.map(({ doneAt }) => doneAt));
-  const missed = writes.filter((one) => writtenAt < one.call.index && one.doneAt < call.index);
+  const missed = listDoneBetween(sources, call, writes);
   return { sighting, missed, source: sources.at(-1) };
 }
 
 function findMissInList(sighting: Sighting, writes: readonly Write[]): Miss {
-  const { call, answer } = sighting;
+  const { call, answer, shown } = sighting;
   const resets = writes.filter(
-    (one) => !ADDS.includes(one.call.f) && one.call.index < answer.index,
+    (one) => one.call.index < answer.index && !ADDS.includes(one.call.f),
   );
-  const resetAt = Math.max(-1, ...resets.map(({ doneAt }) => doneAt));
-  const missed = writes.filter(
-    (one) =>
-      resetAt < one.call.index && one.doneAt < call.index && !one.sightings.includes(sighting),
+  const missed = listDoneBetween(resets, call, writes).filter(
+    ({ value }) => !shown.has(jsonKey(value)),
   );
   return { sighting, missed, source: undefined };
+}
+
+/** The writes that certainly took effect after all of `earlier`, and before `call`. */
+function listDoneBetween(
+  earlier: readonly Write[],
+  call: HistoryEvent,
+  writes: readonly Write[],
+): readonly Write[] {
+  const afterAt = Math.max(-1, ...earlier.map(({ doneAt }) => doneAt));
+  return writes.filter((one) => afterAt < one.call.index && one.doneAt < call.index);
 }
