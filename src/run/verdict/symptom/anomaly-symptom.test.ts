@@ -37,7 +37,8 @@ test.each<[string, readonly Step[]]>([
   ['stale read', [append(1), append(2), read([1]), read([1, 2])]],
   ['lost write that nobody saw', [write(1), write(2), read(1), read(1)]],
   ['lost write that nobody saw', [append(1), append(2), append(3), read([1, 3]), read([1, 3])]],
-  ['lost write of a cas', [write(1), cas(1, 2), read(1)]],
+  ['lost write of a cas', [write(1), cas(1, 2), read(1), read(1)]],
+  ['missed write', [write(1), write(2), read(1), write(3)]],
   ['lost write that clients had seen', [write(1), write(2), read(2), read(1), cas(1, 3)]],
   ['value never written', [write(1), read(7)]],
   ['failed write took effect', [write(1, { type: 'fail' }), read(1)]],
@@ -50,8 +51,9 @@ test.each<[string, readonly Step[]]>([
   expect(title(steps)).toBe(expected);
 });
 
-test('a write that a final read misses is lost', () => {
-  const steps = [write(1), write(2), read(2), read(1)];
+test('a write that the final reads miss is lost, unless only one read does', () => {
+  const steps = [write(1), write(2), read(2), read(1), read(1)];
+  expect(title(steps.slice(0, -1), { finalNs: 3e9 })).toBe('stale read');
   expect(title(steps)).toBe('stale read');
   expect(title(steps, { finalNs: 3e9 })).toBe('lost write that clients had seen');
 });

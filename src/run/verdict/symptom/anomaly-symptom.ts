@@ -41,10 +41,9 @@ export function nameAnomaly(records: RunRecords, gathered: GatheredFacts): Sympt
     ({ process, key }) => process !== 'nemesis' && keys.includes(key),
   );
   const finalNs = facts.phases.find(({ name }) => name === 'final')?.startNs ?? Infinity;
-  if (records.run.operations !== undefined || !VALUE_MODELS.includes(model)) {
-    const isStale = isValidWithoutReads({ ...records, history: events }, workload, finalNs);
-    return isStale ? STALE_READ : UNNAMED;
-  }
+  const nameByChecker = () =>
+    isValidWithoutReads({ ...records, history: events }, workload, finalNs) ? STALE_READ : UNNAMED;
+  if (records.run.operations !== undefined || !VALUE_MODELS.includes(model)) return nameByChecker();
   const problems = keys.map((key) =>
     findKeyProblems(
       events.filter((event) => event.key === key),
@@ -53,7 +52,8 @@ export function nameAnomaly(records: RunRecords, gathered: GatheredFacts): Sympt
   );
   const repeats = ofType(records.observations, 'repeated').flatMap(({ requests }) => requests);
   const leaders = ofType(records.observations, 'leader').filter(({ node }) => node !== null);
-  return nameProblems(problems, { finalNs, repeats, leaders });
+  const symptom = nameProblems(problems, { finalNs, repeats, leaders });
+  return symptom === UNNAMED ? nameByChecker() : symptom;
 }
 
 /** Names the anomaly that explains most of what is wrong with the keys of a run. */
@@ -68,8 +68,12 @@ export function nameProblems(
     return { kind: 'write executed twice' };
   }
   const isSeen = misses.some(({ missed }) => missed.some(({ sightings }) => sightings.length > 0));
+  // One wrong read is all that a rare stale read leaves, so a loss needs a second answer.
+  const confirmed = misses.filter(
+    (miss) => miss.sighting.call.f === 'cas' || isMissedAgain(miss, misses),
+  );
   // A node that answers reads from an old copy still gets a cas and the final reads right.
-  const isLasting = misses.some(
+  const isLasting = confirmed.some(
     ({ sighting: { call } }) => call.f === 'cas' || (call.time ?? 0) >= finalNs,
   );
   // Without a read that agrees, a cas may just have compared wrongly.
@@ -82,6 +86,8 @@ export function nameProblems(
   }
   if (!isRead) return UNNAMED;
   if (isSeen) return nameStaleReads(misses, leaders);
+  // Nobody saw the write, and only one read missed it: it may be lost, or the read may be stale.
+  if (confirmed.length === 0) return { kind: 'missed write' };
   const isOnlyCas = misses.every(({ missed }) => missed.every(({ call }) => call.f === 'cas'));
   return { kind: 'lost write', detail: isOnlyCas ? 'of a cas' : 'that nobody saw' };
 }
@@ -96,6 +102,11 @@ function nameStaleReads(misses: readonly Miss[], leaders: readonly LeaderRecord[
   return misses.every(isFromOther)
     ? { ...STALE_READ, detail: 'from a node that does not lead' }
     : STALE_READ;
+}
+
+function isMissedAgain(miss: Miss, misses: readonly Miss[]): boolean {
+  const sharesWrite = (other: Miss) => other.missed.some((write) => miss.missed.includes(write));
+  return misses.some((other) => other !== miss && sharesWrite(other));
 }
 
 function isSeenLater({ sighting, missed }: Miss): boolean {
