@@ -48,7 +48,12 @@ export function listCulprits({ verdict, observations }: FailedRecords): readonly
   if (verdict.verdict !== 'violation') return [];
   const startNs = findLast(observations, 'start')?.traceNs ?? 0;
   const events = verdict.invariants?.findings[0]?.events ?? [];
-  const event = events.toSorted((a, b) => a.time - b.time).at(-1);
+  // The last event may only prove that an earlier one was wrong, like a vote after its election.
+  const wrong = verdict.clues?.findLast(({ isWrong }) => isWrong);
+  const sorted = events.toSorted((a, b) => a.time - b.time);
+  const isWrong = ({ node, time }: (typeof events)[number]) =>
+    node === wrong?.node && Math.abs(time - startNs - wrong.atNs) <= 1;
+  const event = sorted.findLast(isWrong) ?? sorted.at(-1);
   const answerNs = findWrongAnswerNs(verdict);
   const sent = [
     ...(event ? [{ kind: 'message', atNs: event.time, event } as const] : []),
