@@ -3,13 +3,15 @@
  * `System` cannot be sent to a thread, so each task loads its own.
  */
 
+import { loadSource } from './cli/nightly/load-source.ts';
 import type { System } from './contract/system.ts';
-import type { RunResult } from './nightly/records.ts';
+import type { RunResult, Study } from './nightly/records.ts';
 import { runTask, type ShrinkTask, type SimTask, shrinkTask } from './nightly/runs/tasks.ts';
+import type { StoreSource } from './nightly/store-identity.ts';
 import { planRun } from './run/plan/plan.ts';
 import { simulate } from './run/simulate/simulate.ts';
 import type { SimulationOptions, SimulationSummary } from './run/simulate/simulator-pool.ts';
-import { bundledSystem, loadSystem } from './systems/index.ts';
+import { bundledSystem } from './systems/index.ts';
 
 /** Simulates one seed of the bundled store, in a worker thread. */
 export async function simulateSeed(options: SimulationOptions): Promise<SimulationSummary> {
@@ -21,21 +23,20 @@ export async function simulateSeed(options: SimulationOptions): Promise<Simulati
 
 /** Makes one run of a night, in a worker thread. */
 export async function runForNight(task: SimTask): Promise<RunResult> {
-  return await runTask(task, await loadStore(task.definition));
+  return await runTask(task, await loadStore(task.source));
 }
 
 /** Shrinks a failed run of a night, in a worker thread. */
-export async function shrinkForNight(task: ShrinkTask): Promise<void> {
-  await shrinkTask(task, await loadStore(task.definition));
+export async function shrinkForNight(task: ShrinkTask): Promise<Study['simplest']> {
+  return await shrinkTask(task, await loadStore(task.source));
 }
 
 /** Loading a program takes as long as a short run. */
 const loaded = new Map<string, Promise<System>>();
 
-/** @param definition the path of a `splitbrain.yaml`; null for the bundled store */
-async function loadStore(definition: string | null): Promise<System> {
-  if (definition === null) return bundledSystem('sim');
-  const system = loaded.get(definition) ?? loadSystem(definition);
-  loaded.set(definition, system);
+async function loadStore(source: StoreSource): Promise<System> {
+  const key = JSON.stringify(source);
+  const system = loaded.get(key) ?? loadSource(source);
+  loaded.set(key, system);
   return await system;
 }

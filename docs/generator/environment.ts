@@ -38,9 +38,9 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     SPLITBRAIN_VERDICT:
       'For the command of [`nightly --on-failure`](../schedule-nights.md#with-cron): `violation` or `error`.',
     SPLITBRAIN_SENTENCE:
-      "For `--on-failure`: the result, such as `violation: new failure in 'Linearizable reads': not linearizable`.",
+      'For `--on-failure`: the result, such as `violation: 1 new bug: stale-read`.',
     SPLITBRAIN_NEW_FAILURES:
-      'For `--on-failure`: the number of new failures. With `0`, all failures were known before.',
+      'For `--on-failure`: the number of new bugs and errors. With `0`, all failures were known before.',
     SPLITBRAIN_PAGE:
       "For `--on-failure`: the absolute path of the night's page. Empty if the night could not start.",
   },

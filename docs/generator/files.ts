@@ -33,6 +33,8 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
   'docker/': 'The compose file that the run started, without the values of variables.',
   'shrunk/':
     'The [simplest run](../read-a-report.md#the-simplest-run-that-fails) that fails in the same way, its `scenario.json`, and `shrunk.json`: {ShrunkFile}',
+  'source.json':
+    'For a simulated JavaScript node: the [line of source](../simulate-javascript.md#stop-in-the-debugger) behind a violation, as a {SourceLine}.',
   'verdict.json': 'The verdict and its evidence: {VerdictFile}',
   'report.html': 'The [report](../read-a-report.md).',
   'junit.xml': 'The verdict for a CI system.',
@@ -42,12 +44,14 @@ const NIGHT_FOLDER = {
   'index.html': 'The page of the night.',
   'night.json':
     'One line with all that the night learned. It does not grow with the number of runs: {NightRecord}',
-  'failures.jsonl': 'One {FailureLine} for each run of a seed that has failed.',
+  'failures.jsonl': 'One {FailureLine} for each run that failed, and for each repetition of one.',
+  'repeats.jsonl':
+    'What `repeat` has measured after this night, as lines of {RepeatLine}. The folder of a single run gets this file too.',
+  'scenario-….json': 'A [scenario](scenario-files.md) with which a bug has shown.',
   'junit.xml':
-    'The claims as tests, for a CI system. Outages, failed restarts and uncaught exceptions fail the test `recovers from faults`.',
+    'The bugs and the claims as tests, for a CI system. Known bugs, unproven fixes and what was not checked are skipped tests.',
   '<run>/':
-    'The folder of a run, with its report. A night keeps one for each failure, for each reason of inconclusive runs, and for one valid run of each claim.',
-  'failure-….html': 'What is known about a failure whose run left no records.',
+    'The folder of a run, with its report. A night keeps some for each bug, one for each error, for each reason of inconclusive runs, and for one valid run of each claim.',
 };
 
 const JSON_OUTPUT = {
@@ -57,6 +61,9 @@ const JSON_OUTPUT = {
   'nightly merge': 'A {NightOutcome}.',
   claims:
     'An object with the name of the store (`system`), the `version` of the last night or null, and `claims`: an array of {ClaimRow}.',
+  bugs: 'An object with the name of the store (`system`), the `version` of the last night or null, and `bugs`: an array of {BugRow}.',
+  repeat:
+    'An object with the `bug`, the `result` (`reproduced`, `fixed` or `cannot tell yet`), its `sentence`, the number of `runs`, and the `folder` of the run that showed it or null. `rate` is a {BugRate}, and `passed` of the `needed` runs prove a fix; all three are null without a rate.',
   list: 'An array with an object for each run: `runId`, `folder`, `startedAt`, `config` (a {RunConfig}), `verdict` (a {Verdict}, or null if it has none), and `problem` if its files cannot be read.',
   doctor: 'An array of {Check detail}. With `--system`, an array of {ClientFinding}.',
   'wal print': 'One line for each {WalRecord}, with its `file` and its offset `at`.',

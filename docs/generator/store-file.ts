@@ -10,6 +10,8 @@ const SHARED = {
   consistency:
     'The [consistency](../check-transactions.md#consistencies) that it promises, such as `serializable`. Clients then run transactions, except with `sequential` and `causal`.',
   claims: 'A list of [claims](#claims). Default: one claim that the store is linearizable.',
+  knownBugs:
+    'The [bugs that you know](../fix-a-bug.md#keep-a-known-bug-from-failing-the-night), each with a link: `{ stale-read: https://example.com/12 }`. They do not fail a night.',
 };
 
 const STORE = {
@@ -91,8 +93,8 @@ export function renderStoreFile(source: Source): string {
   const select = (keys: Map<string, boolean>, isShared: boolean) =>
     new Map([...keys].filter(([key]) => key in SHARED === isShared));
   return renderPage('`splitbrain.yaml`', [
-    'This file describes a store. `splitbrain init` writes it, and `--system` names it or its folder. Paths in it are relative to the file, and commands run in its folder. Unknown keys are errors.',
-    'A file with `compose` describes a store in containers, one with `kubernetes` a store on Kubernetes, and one with `node` a program, whatever its name. To make your own claims about the bundled store, write only `name: raft-kv` and `claims`.',
+    'This file describes a store. `splitbrain init` writes it, and `--system` names it or its folder. The default is the file in the current folder. Paths in it are relative to the file, and commands run in its folder. Unknown keys are errors.',
+    'A file with `compose` describes a store in containers, one with `kubernetes` a store on Kubernetes, and one with `node` a program, whatever its name. To make your own claims about the bundled store, write only `claims`.',
     '## Every store',
     renderKeys('splitbrain.yaml', select(compose, true), SHARED),
     '## A store in containers or on Kubernetes',

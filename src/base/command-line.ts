@@ -32,6 +32,12 @@ export const forFile: CommandStyle = {
   },
 };
 
+/** Where a path that `forFile` wrote is from the current folder, which may be below the project's. */
+export function findStoredPath(path: string): string {
+  if (isAbsolute(path)) return path;
+  return relative('', resolve(projectAbove(process.cwd()) ?? '', path)) || '.';
+}
+
 /** Quotes a word for the shell, if it needs quotes. */
 export function shellWord(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;

@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 
 /** With more changes than this, the result is null, because hashing them would take too long. */
@@ -22,4 +22,10 @@ export function commitOf(folder: string): string | null {
   } catch {
     return null;
   }
+}
+
+/** The path from the root of a repository to a folder in it, such as `test/`. Otherwise empty. */
+export function findPathInRepository(folder: string): string {
+  const { stdout } = spawnSync('git', ['-C', folder, 'rev-parse', '--show-prefix']);
+  return stdout?.toString().trim() ?? '';
 }

@@ -1,19 +1,17 @@
 import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
 import { readNights } from '../nightly/night-folder.ts';
-import { claimRow } from '../nightly/page.ts';
+import { describeStore } from '../nightly/page.ts';
 import { renderClaims } from '../report/night/render-night.ts';
 import { claimLines } from './nightly/claims-table.ts';
 import { claimsMarkdown } from './nightly/markdown.ts';
-import { readStore } from './nightly/store.ts';
-import { TARGET_OPTIONS } from './run/target.ts';
+import { readStore, STORE_FLAGS, type StoreFlags } from './nightly/store.ts';
 import { print, printJson, printPage } from './terminal/print.ts';
 import { columnsOf } from './terminal/text.ts';
 import { describeOptions, introduce, RESULTS_OPTION } from './usage/help.ts';
 
 /** The flags of `claims`. */
-interface ClaimsArguments {
-  readonly system?: string | undefined;
+interface ClaimsArguments extends StoreFlags {
   readonly results: string;
   readonly format: 'table' | 'json' | 'html' | 'markdown';
   readonly json: boolean;
@@ -28,7 +26,7 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
       example: ['claims', '--system', 'examples/etcd'],
     }).options(
       describeOptions({
-        system: TARGET_OPTIONS.system,
+        ...STORE_FLAGS,
         format: {
           type: 'string',
           choices: ['table', 'json', 'html', 'markdown'],
@@ -39,20 +37,19 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
         results: RESULTS_OPTION,
       }),
     ) as never,
-  handler: async ({ system: path, results, json, format }) => {
-    const store = await readStore(path);
-    const { system, claims, file } = store;
+  handler: async ({ results, json, format, ...flags }) => {
+    const store = await readStore(flags);
+    const { system, file, target } = store;
     const nights = readNights(results, store);
-    const rows = claims.map((claim) => claimRow(claim, nights, ''));
+    const rows = describeStore({ ...store, nights, from: '' }).claims;
     const version = nights.at(-1)?.night.version ?? null;
     const shown = { system: system.name, version, claims: rows };
     if (json || format === 'json') return printJson(shown);
     if (format === 'html') return printPage(renderClaims(shown));
     if (format === 'markdown') return printPage(claimsMarkdown(shown));
     for (const line of claimLines(rows, columnsOf(process.stdout))) print(line);
-    print(`The claims are in ${forReader.path(file)}`);
+    if (file !== null) print(`The claims are in ${forReader.path(file)}`);
     if (version === null) {
-      const target = path === undefined ? [] : ['--system', forReader.path(path)];
       print(`To test them, run: ${forReader.command('nightly', ...target)}`);
     }
   },

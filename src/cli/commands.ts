@@ -38,6 +38,16 @@ const COMMANDS: readonly ListedCommand[] = [
     load: async () => (await import('./claims.ts')).claimsCommand,
   },
   {
+    command: 'bugs',
+    describe: 'List the bugs that nightly tests have found in a store',
+    load: async () => (await import('./bugs.ts')).bugsCommand,
+  },
+  {
+    command: 'repeat <bug>',
+    describe: 'Run a bug or a failed run against the code as it is now: is it fixed?',
+    load: async () => (await import('./repeat.ts')).repeatCommand,
+  },
+  {
     command: 'list',
     describe: 'List the runs and their verdicts',
     load: async () => (await import('./list.ts')).listCommand,

@@ -10,9 +10,9 @@ import { EXIT_CODES } from './process/exit-codes.ts';
 import { describeOptions, introduce, listing, onlyHere } from './usage/help.ts';
 
 const NIGHT_CODES = [
-  ['0', 'valid: every claim has its evidence'],
-  ['1', 'violation: a claim does not hold, or the store did not recover from faults'],
-  ['2', 'inconclusive: a claim lacks evidence'],
+  ['0', 'valid: every claim has its evidence, or only known bugs refute it'],
+  ['1', 'violation: the store has a bug that splitbrain.yaml does not list'],
+  ['2', 'inconclusive: a claim lacks evidence, or a fix is not proven yet'],
   ['3', 'error: a violation that splitbrain.yaml expects did not occur, or runs kept failing'],
   ['64', 'wrong arguments'],
 ] as const;

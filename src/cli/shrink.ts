@@ -6,10 +6,9 @@ import { readScenario } from '../nemesis/scenario/read-scenario.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../run/records/folder.ts';
 import { findRun } from '../run/records/list.ts';
 import type { RunFile } from '../run/records/results.ts';
-import { findBundledStore } from '../systems/index.ts';
 import { shrinkFailure } from './run/shrink-failure.ts';
+import { announce, targetOf } from './run/stored-target.ts';
 import { chooseTarget, TARGET_OPTIONS, type TargetArguments, targetWords } from './run/target.ts';
-import { tellLine } from './terminal/print.ts';
 import { describeOptions, introduce, RESULTS_OPTION } from './usage/help.ts';
 
 /** The arguments of `shrink`. */
@@ -62,37 +61,8 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
   },
 };
 
-/**
- * A results folder may come from somebody else, so the user sees what it names before that starts.
- */
-function announce({ node, system }: TargetArguments): void {
-  if (node !== undefined) tellLine(`Starting the command that the run names: ${node}`);
-  if (system !== undefined)
-    tellLine(`Starting the store that the run names, with the code in: ${system}`);
-}
-
 /** Another build of the program gets the same network as the run had. */
 function withLatency(args: TargetArguments, run: RunFile): TargetArguments {
   if (args.node === undefined || run.target === undefined) return args;
   return { ...args, latency: targetOf(run).latency };
-}
-
-/** The store of a run, as options of a command. */
-function targetOf({ target, config }: RunFile): TargetArguments {
-  if (target === undefined && findBundledStore(config) === null) {
-    throw new UsageError(
-      `the run does not say how to start ${config.system.name}. Pass --node or --system.`,
-    );
-  }
-  const words = target ?? [];
-  const valuesOf = (option: string) =>
-    words.flatMap((word, place) => (words[place - 1] === option ? [word] : []));
-  const cluster = valuesOf('--cluster')[0] as TargetArguments['cluster'];
-  return {
-    ...(cluster === undefined ? {} : { cluster }),
-    node: valuesOf('--node')[0],
-    latency: valuesOf('--latency')[0],
-    system: valuesOf('--system')[0],
-    ...(valuesOf('--set').length === 0 ? {} : { set: valuesOf('--set') }),
-  };
 }

@@ -1,11 +1,35 @@
 import { thisProcess } from '../base/process-identity.ts';
+import { addTrials, makeClaimReproducer } from './bugs/reproducers.ts';
 import { type Claim, conditionsOf } from './claims/claim.ts';
 import { tallyIn } from './claims/status.ts';
-import { seedKey } from './failures.ts';
 import { appendFailure, type StoredNight, saveFailures, saveNight } from './night-folder.ts';
-import type { FailureLine, Job, NightRecord, RunResult } from './records.ts';
+import {
+  type FailureLine,
+  findScenarioId,
+  type Job,
+  type NightRecord,
+  type RunResult,
+  type Study,
+  seedKey,
+} from './records.ts';
+import { makeReportKey } from './runs/run-in-folder.ts';
 import { seedAt } from './shards/shard.ts';
 import { emptyTally, refutesClaim, withRun } from './tally.ts';
+
+/** The trials of each night have so many seeds to themselves, even if all nights have one `--seed`. */
+const TRIAL_SEEDS = 1_000_000;
+
+/** How a run of the night went. */
+export interface EndedRun {
+  readonly job: Job;
+  readonly claim: Claim;
+  readonly result: RunResult;
+  readonly command: string;
+  /** Its real time. */
+  readonly costMs: number;
+  /** Whether the same run was made before, with this version of the store or as a failure. */
+  readonly isRepeated: boolean;
+}
 
 /** The records of the current night, in memory and on the disk. What was noted survives a kill. */
 export class Journal {
@@ -23,7 +47,7 @@ export class Journal {
   }
 
   get stored(): StoredNight {
-    return { folder: this.folder, night: this.#night, failures: this.#failures };
+    return { folder: this.folder, night: this.#night, failures: this.#failures, repeats: [] };
   }
 
   /** @throws HarnessError if it cannot be written */
@@ -34,11 +58,27 @@ export class Journal {
 
   /** Notes that a run begins, and gives it a seed if it has none. */
   begin(next: Omit<Job, 'seed'> & Partial<Pick<Job, 'seed'>>): Job {
-    const { firstSeed, seeds, running, shard } = this.#night;
-    const job = { ...next, seed: next.seed ?? seedAt(firstSeed, seeds, shard) };
-    const isNew = next.seed === undefined;
-    this.update({ running: [...running, job], seeds: isNew ? seeds + 1 : seeds });
+    const { number, firstSeed, running, shard } = this.#night;
+    const series = next.why === 'trial' ? 'trialSeeds' : 'seeds';
+    const start = next.why === 'trial' ? firstSeed + number * TRIAL_SEEDS : firstSeed;
+    const used = this.#night[series];
+    const job = { ...next, seed: next.seed ?? seedAt(start, used, shard) };
+    const others = running.filter((one) => seedKey(one) !== seedKey(job));
+    this.update({ running: [...others, job], [series]: next.seed === undefined ? used + 1 : used });
     return job;
+  }
+
+  /** Notes what a study has found, which ends its job. */
+  addStudy(study: Study): void {
+    const running = this.#night.running.filter((job) => seedKey(job) !== seedKey(study));
+    this.update({ running, studies: [...this.#night.studies, study] });
+  }
+
+  /** The folder in which tonight has kept the violation of this job; null if there is none. */
+  findKeptRun(job: Job): string | null {
+    const isKept = (line: FailureLine) =>
+      line.verdict === 'violation' && line.run !== null && seedKey(line) === seedKey(job);
+    return this.#failures.findLast(isKept)?.run ?? null;
   }
 
   /** Whether no valid run of this claim was kept tonight. */
@@ -54,51 +94,58 @@ export class Journal {
     const failures = this.#failures.filter((line) => line.claim === claim.name);
     const { inconclusive = [] } = tallyIn(this.#night.tallies, claim) ?? {};
     const reported = [...failures, ...inconclusive].filter(({ run }) => run !== null);
-    return [...new Set(reported.map(({ what }) => what))];
+    return [...new Set(reported.map(makeReportKey))];
   }
 
   /**
    * Notes what a run showed. A seed that fails, or has failed before, also gets a line of its own.
+   * Only the usual runs of a claim are its evidence.
    */
-  end(
-    job: Job,
-    claim: Claim,
-    result: RunResult,
-    command: string,
-    spent: Pick<NightRecord, 'spentMs' | 'busyMs'>,
-  ): void {
-    const { verdict, what, sentence, summary } = result;
+  end(ended: EndedRun, spent: Pick<NightRecord, 'spentMs' | 'busyMs'>): void {
+    const { job, claim, result, command, costMs, isRepeated } = ended;
+    const { cluster, seed, durationMs, why } = job;
+    const { verdict, what, sentence, summary, facts, run } = result;
+    const conditions = job.reproducer?.conditions ?? conditionsOf(claim);
+    const origin = { claim: job.claim, conditions, cluster, durationMs };
+    const scenario = findScenarioId(job);
+    const isReplay = why === 'failed before' || why === 'study';
     const isExpected = claim.expect === 'violation' && refutesClaim(result);
-    const hasFailed = verdict === 'error' || (verdict === 'violation' && !isExpected);
-    if (hasFailed || job.why === 'failed before') {
-      const { cluster, seed, durationMs } = job;
-      const line = {
-        claim: claim.name,
-        conditions: conditionsOf(claim),
-        cluster,
+    // The store may have outgrown the scenario of a bug, which is no error of the night.
+    const isError = verdict === 'error' && scenario === undefined;
+    if (isError || (verdict === 'violation' && !isExpected) || isReplay) {
+      const line: FailureLine = {
+        ...origin,
         seed,
-        durationMs,
+        scenario,
+        ...(isRepeated && { isRepeated }),
         command,
         at: new Date().toISOString(),
-        verdict,
+        verdict: isExpected || (verdict === 'error' && !isError) ? 'inconclusive' : verdict,
         what,
         sentence,
         summary,
-        run: result.run,
+        facts,
+        run,
       };
       // First the line, then the tally: after a kill in between, the run is repeated.
       appendFailure(this.folder, line);
       this.#failures.push(line);
     }
-    const { tallies, running } = this.#night;
+    const { tallies, running, trials } = this.#night;
     const tally = tallyIn(tallies, claim) ?? emptyTally(claim);
+    const others = tallies.filter((one) => one !== tally);
+    const trial = {
+      reproducer: scenario ?? makeClaimReproducer(origin).id,
+      runs: 1,
+      passed: Number(verdict === 'valid'),
+      costMs: Math.round(costMs),
+    };
+    const isEvidence = scenario === undefined && !isReplay;
     this.update({
       ...spent,
-      running: running.filter((one) => seedKey(one) !== seedKey(job)),
-      tallies: [
-        ...tallies.filter((one) => one !== tally),
-        withRun(tally, { ...job, command }, result),
-      ],
+      running: running.filter((one) => why === 'study' || seedKey(one) !== seedKey(job)),
+      ...(isEvidence && { tallies: [...others, withRun(tally, { ...job, command }, result)] }),
+      ...(!isRepeated && claim.hasPlantedBug !== true && { trials: addTrials([...trials, trial]) }),
     });
   }
 }

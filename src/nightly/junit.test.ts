@@ -2,11 +2,22 @@ import { describe, expect, it } from 'vitest';
 import { formatNightJunit } from './junit.ts';
 import { pageOf } from './page.ts';
 import type { FailureLine, Tally } from './records.ts';
-import { BROKEN, lineOf, nightOf, PROMISE, tallyOf, VALID, VIOLATION } from './testing/nights.ts';
+import {
+  BROKEN,
+  lineOf,
+  nightOf,
+  PROMISE,
+  promisesOf,
+  tallyOf,
+  VALID,
+  VIOLATION,
+} from './testing/nights.ts';
 
-/** The first element in each case: of the claims PROMISE and BROKEN, and of the night. */
+/** The first element in each case: of bugs, of what was not checked, of the claims, and of the night. */
 function casesOf(tallies: readonly Tally[], ...failures: readonly FailureLine[]) {
-  const xml = formatNightJunit(pageOf([nightOf(1, { tallies }, failures)], [PROMISE, BROKEN]));
+  const xml = formatNightJunit(
+    pageOf([nightOf(1, { tallies }, failures)], promisesOf(PROMISE, BROKEN)),
+  );
   return [...xml.matchAll(/<testcase [^>]*?(?:\/>|>\s*<(\w+))/g)].map(([, element]) => element);
 }
 
@@ -18,14 +29,14 @@ describe('the junit.xml of a night', () => {
   });
 
   it('skips a claim that lacks evidence', () => {
-    expect(casesOf([found])).toEqual(['skipped', undefined, undefined]);
+    expect(casesOf([found])).toEqual(['skipped', 'skipped', undefined, undefined]);
   });
 
   it('has a failure for a violation, and an error for a run that did not work', () => {
     const tallies = [tallyOf(PROMISE, VIOLATION), found];
-    expect(casesOf(tallies, lineOf(3))).toEqual(['failure', undefined, undefined]);
+    expect(casesOf(tallies, lineOf(3))).toEqual(['failure', 'failure', undefined, undefined]);
     const error = lineOf(3, { verdict: 'error', sentence: 'error: no disk', what: 'no disk' });
-    expect(casesOf([found], error)).toEqual(['error', undefined, 'error']);
+    expect(casesOf([found], error)).toEqual(['skipped', 'error', undefined, 'error']);
   });
 
   it('is an error if an expected violation was not found', () => {

@@ -1,60 +1,56 @@
-import { describeInconclusive } from '../report/night/inconclusive.ts';
-import type { ClaimRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
-import { findRecoveryProblem } from '../run/findings/finding.ts';
+import { briefBug, listErrors, listUnchecked } from '../report/night/briefing.ts';
+import type { BugRow, ClaimRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
 import { type JunitCase, junitXml } from '../run/records/junit.ts';
 
 /**
- * A night as JUnit XML, for CI systems: a case for each claim, and one for the night itself. A
- * claim that lacks evidence is skipped. Outages and failed restarts have a case of their own, and
- * so have inconclusive runs.
+ * A night as JUnit XML, for CI systems: a case for each bug, for each claim, and for the night
+ * itself. What is neither proven nor a reason to act is skipped, and so is all that was not checked.
  */
 export function formatNightJunit(page: NightPage): string {
-  const { system, verdict, sentence, claims } = page;
-  const open = page.failures.filter(({ status }) => status !== 'fixed');
-  const ofRecovery = open.filter(({ what }) => findRecoveryProblem(what) !== null);
-  const failures = open.filter((failure) => !ofRecovery.includes(failure));
+  const { system, verdict, sentence, claims, bugs } = page;
   const className = `splitbrain.${system}`;
-  const claimCases = claims.map((claim): JunitCase => {
-    const { name, isViolationExpected } = claim;
-    const outcome = judgeClaimCase(claim, failures);
-    return {
-      className,
-      name: isViolationExpected ? `${name}: violated, as expected` : name,
-      ...(outcome === undefined ? {} : { outcome }),
-    };
+  const toCase = (name: string, outcome?: JunitCase['outcome']): JunitCase => ({
+    className,
+    name,
+    ...(outcome && { outcome }),
   });
-  const recovery = toJunitProblem(ofRecovery);
-  const doubt = describeInconclusive(page);
-  const night: JunitCase = { className, name: 'the night' };
+  const unchecked = listUnchecked(page).join('\n');
   const error = { kind: 'error', type: 'error', message: sentence, details: sentence } as const;
   return junitXml(`splitbrain nightly: ${system}`, [
-    ...claimCases,
-    ...(recovery ? [{ className, name: 'recovers from faults', outcome: recovery }] : []),
-    ...(doubt ? [{ className, name: doubt, outcome: 'skipped' as const }] : []),
-    verdict === 'error' ? { ...night, outcome: error } : night,
+    ...bugs.map((bug) => toCase(`bug ${bug.name}`, judgeBugCase(bug))),
+    ...(unchecked === '' ? [] : [toCase('not checked', { kind: 'skipped', message: unchecked })]),
+    ...claims.map((claim) =>
+      toCase(
+        claim.isViolationExpected ? `${claim.name}: violated, as expected` : claim.name,
+        judgeClaimCase(claim, page),
+      ),
+    ),
+    toCase('the night', verdict === 'error' ? error : undefined),
   ]);
 }
 
-function judgeClaimCase(
-  { name, state, isViolationExpected }: ClaimRow,
-  failures: readonly FailureRow[],
-): JunitCase['outcome'] {
-  const isShown = state === (isViolationExpected ? 'refuted' : 'upheld');
-  return (
-    toJunitProblem(failures.filter(({ claim }) => claim === name)) ??
-    (isShown ? undefined : 'skipped')
-  );
+function judgeBugCase(bug: BugRow): JunitCase['outcome'] {
+  const { status, example, facts, commands } = briefBug(bug);
+  if (status === 'fixed') return undefined;
+  const lines = [...facts, ...commands].map(([label, text]) => `${label}: ${text}`);
+  const message = [`${status}: ${bug.title}`, ...lines].join('; ');
+  if (status !== 'new' && status !== 'open') return { kind: 'skipped', message };
+  return { kind: 'failure', message, details: [example, ...lines].join('\n') };
 }
 
-function toJunitProblem(found: readonly FailureRow[]): JunitCase['outcome'] {
-  const [first] = found;
-  if (first === undefined) return undefined;
-  const problem = { message: first.sentence, details: found.map(describeFailureRow).join('\n\n') };
-  return first.verdict === 'violation'
-    ? { kind: 'failure', ...problem }
-    : { kind: 'error', type: 'error', ...problem };
+function judgeClaimCase(claim: ClaimRow, page: NightPage): JunitCase['outcome'] {
+  const { name, state, isViolationExpected, isRefutedByKnownBugs, bugs = [] } = claim;
+  if (state === 'refuted' && !isViolationExpected && !isRefutedByKnownBugs) {
+    return { kind: 'failure', message: `refuted by ${bugs.join(', ')}` };
+  }
+  const errors = listErrors(page).filter((error) => error.claim === name);
+  if (errors[0] !== undefined) {
+    const details = errors.map(describeError).join('\n\n');
+    return { kind: 'error', type: 'error', message: errors[0].sentence, details };
+  }
+  return state === (isViolationExpected ? 'refuted' : 'upheld') ? undefined : 'skipped';
 }
 
-function describeFailureRow({ sentence, failed, runs, command }: FailureRow): string {
+function describeError({ sentence, failed, runs, command }: FailureRow): string {
   return `${sentence}\nfailed in ${failed} of ${runs} runs; to repeat one, run: ${command}`;
 }

@@ -13,19 +13,23 @@ import {
 import { readJsonLines } from '../run/records/json-lines.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { nameOnOneLine } from './claims/claim.ts';
-import type { FailureLine, NightRecord } from './records.ts';
+import { migrateNight } from './migrate-night.ts';
+import type { FailureLine, NightRecord, RepeatLine } from './records.ts';
 import { isNightOf, locateStore, type StoreIdentity } from './store-identity.ts';
 import { countRecoveryProblems } from './tally.ts';
 
 export const NIGHT_FILE = 'night.json';
 export const NIGHT_PAGE = 'index.html';
 const FAILURES_FILE = 'failures.jsonl';
+const REPEATS_FILE = 'repeats.jsonl';
 
 /** A night as it is on the disk. */
 export interface StoredNight {
   readonly folder: string;
   readonly night: NightRecord;
   readonly failures: readonly FailureLine[];
+  /** What `splitbrain repeat` has measured while this was the last night. */
+  readonly repeats: readonly RepeatLine[];
 }
 
 /**
@@ -54,13 +58,27 @@ export function readNightFolder(folder: string): StoredNight | null {
   } catch {
     return null;
   }
-  if (night.format !== 2) return null;
+  if (night.format !== 2 && night.format !== 3) return null;
   const file = join(folder, FAILURES_FILE);
   // A night that was killed may have left half a line.
   const failures = existsSync(file) ? (readJsonLines(file) as FailureLine[]) : [];
   const named = failures.map((line) => ({ ...line, claim: nameOnOneLine(line.claim) }));
   const tallies = night.tallies.map((tally) => countRecoveryProblems(tally, named));
-  return { folder, night: { ...night, tallies }, failures: named };
+  const read = { night: { ...night, tallies }, failures: named };
+  const current = night.format === 2 ? migrateNight(read.night, named) : read;
+  return { folder, ...current, repeats: readRepeats(folder) };
+}
+
+/** @param folder that of a night or of a run */
+export function readRepeats(folder: string): readonly RepeatLine[] {
+  const file = join(folder, REPEATS_FILE);
+  return existsSync(file) ? (readJsonLines(file) as RepeatLine[]) : [];
+}
+
+/** @throws HarnessError if they cannot be written */
+export function addRepeats(folder: string, lines: readonly RepeatLine[]): void {
+  const all = [...readRepeats(folder), ...lines];
+  writeWhole(join(folder, REPEATS_FILE), all.map((line) => `${JSON.stringify(line)}\n`).join(''));
 }
 
 /** Early versions recorded the names of claims with their line breaks. */
@@ -90,7 +108,7 @@ export function findUnfinished(
       `process ${harness.pid} is still working on ${found.folder}. Wait for it, stop it, or choose another folder with --results.`,
     );
   }
-  return found.night.version === version ? found : null;
+  return found.night.version === version && found.night.format === 3 ? found : null;
 }
 
 /**
@@ -140,9 +158,13 @@ export function appendFailure(folder: string, line: FailureLine): void {
   }
 }
 
-/** The path of a file in the folder of a night, for a link in a page in the folder `from`. */
-export function pathFrom(from: string, folder: string, file: string): string {
-  return relative(from, join(folder, file)).split(sep).join('/');
+/**
+ * The path of a file in the folder of a night, for a link in a page in the folder `from`. Null if
+ * the file is gone: CI keeps only the records of earlier nights.
+ */
+export function linkFrom(from: string, folder: string, file: string): string | null {
+  const path = join(folder, file);
+  return existsSync(path) ? relative(from, path).split(sep).join('/') : null;
 }
 
 /** How much space the valid runs of all nights may take. */
@@ -220,7 +242,7 @@ export function listNights(results: string): ListedNight[] {
       {
         name,
         subject,
-        store: `${system} ${locateStore({ folder: join(results, name), night })}`,
+        store: `${system} ${night.node ?? locateStore({ folder: join(results, name), night })}`,
         startedAt,
         verdict,
         sentence,

@@ -2,13 +2,15 @@ import { join } from 'node:path';
 import { messageOf } from '../base/errors.ts';
 import { thisProcess } from '../base/process-identity.ts';
 import { getTraits } from '../contract/runtime.ts';
-import type { NightPage } from '../report/night/night-page-data.ts';
 import { wordVerdict } from '../run/findings/wording.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { Stop } from '../run/stop.ts';
 import { Budget } from './budget.ts';
-import type { Claim } from './claims/claim.ts';
-import { type Failure, failureKey, failuresOf } from './failures.ts';
+import { type Bug, getLastSighting } from './bugs/bug.ts';
+import { addNight, collectBugs } from './bugs/collect.ts';
+import { readReproducers, restoreClaim } from './bugs/reproducers.ts';
+import { type Claim, conditionsOf } from './claims/claim.ts';
+import { addErrors, collectErrors, type RunError } from './errors.ts';
 import { Journal } from './journal.ts';
 import {
   findUnfinished,
@@ -18,9 +20,9 @@ import {
   readNightFolders,
   type StoredNight,
 } from './night-folder.ts';
-import { pageOf, writeIndex } from './page.ts';
+import { type Promises, pageOf, type WrittenPage, writeIndex } from './page.ts';
 import { nextJob } from './plan.ts';
-import type { Job, NightRecord, RunResult } from './records.ts';
+import { findScenarioId, type Job, type NightRecord, type RunResult, seedKey } from './records.ts';
 import { isMachineError, Obstacles } from './runs/obstacles.ts';
 import { recoverRuns } from './runs/run-in-folder.ts';
 import { Runner, type RunnerRequest } from './runs/runner.ts';
@@ -29,9 +31,12 @@ import { isNightOf, recordStore, type StoreIdentity } from './store-identity.ts'
 /** Everything that a night needs to start. */
 export interface NightRequest
   extends RunnerRequest,
-    Pick<NightRecord, 'version' | 'commit' | 'command' | 'budgetMs' | 'firstSeed' | 'shard'> {
+    Promises,
+    Pick<
+      NightRecord,
+      'version' | 'commit' | 'startedIn' | 'command' | 'budgetMs' | 'firstSeed' | 'shard'
+    > {
   readonly results: string;
-  readonly claims: readonly Claim[];
   /** The usual length of a run, in the time of its cluster. */
   readonly durationMs: number;
   /** Called first. A night that is continued has runs already. */
@@ -40,16 +45,18 @@ export interface NightRequest
 }
 
 /** The result of a night that has finished or was stopped. */
-export interface NightOutcome {
+export interface NightOutcome extends WrittenPage {
   readonly folder: string;
-  readonly index: string;
-  readonly page: NightPage;
 }
 
 /** After so many errors of new seeds in a row, no more runs are tried in the same lane. */
 const MAX_ERRORS = 5;
 /** The longest search for the simplest run with a violation. */
 const SHRINK_MS = 60_000;
+/** No such search takes more than this part of a short night. */
+const SHRINK_SHARE = 0.25;
+/** The part of the time that the studies and trials of bugs may take. */
+const BUG_SHARE = 0.5;
 /** The page can be read while the night goes on. */
 const PAGE_INTERVAL_MS = 10_000;
 
@@ -58,7 +65,7 @@ const PAGE_INTERVAL_MS = 10_000;
  * disk before the next one starts, so the same command continues a night that was killed.
  */
 export async function runNight(request: NightRequest): Promise<NightOutcome> {
-  const store = { name: request.systems[0].name, definition: request.definition };
+  const store = { name: request.systems[0].name, ...request.source };
   const own = readNightFolders(request.results).filter((night) => isNightOf(store, night));
   const nights = own.filter(({ night }) => night.shard === undefined);
   const current = findUnfinished(own, request) ?? beginNight(request, store, nights);
@@ -73,11 +80,11 @@ function beginNight(
   store: StoreIdentity,
   nights: readonly StoredNight[],
 ): StoredNight {
-  const { results, version, commit, command, budgetMs, firstSeed, shard } = request;
+  const { results, version, commit, startedIn, command, budgetMs, firstSeed, shard } = request;
   const startedAt = new Date().toISOString();
   const folder = makeNightFolder(results, startedAt);
   const night: NightRecord = {
-    format: 2,
+    format: 3,
     number: (nights.at(-1)?.night.number ?? 0) + 1,
     ...recordStore(store, folder),
     version,
@@ -91,12 +98,16 @@ function beginNight(
     harness: thisProcess(),
     firstSeed,
     seeds: 0,
+    trialSeeds: 0,
     running: [],
     tallies: [],
+    trials: [],
+    studies: [],
     commit,
+    ...(startedIn && { startedIn }),
     ...(shard === undefined ? {} : { shard }),
   };
-  return { folder, night, failures: [] };
+  return { folder, night, failures: [], repeats: [] };
 }
 
 /**
@@ -106,13 +117,14 @@ function beginNight(
 class Night {
   readonly #request: NightRequest;
   readonly #earlier: readonly StoredNight[];
-  readonly #known: readonly Failure[];
+  /** After the night before. */
+  readonly #known: { readonly bugs: readonly Bug[]; readonly errors: readonly RunError[] };
   readonly #journal: Journal;
   readonly #budget: Budget;
   readonly #runner: Runner;
   readonly #obstacles: Obstacles;
-  /** The failures for which a simplest run was looked for, tonight or before. */
-  readonly #shrunk: Set<string>;
+  /** For each runtime: the time of all its runs, and of those for bugs. */
+  readonly #times = new Map<Job['cluster'], { allMs: number; bugMs: number }>();
   /** Runs that were in progress when the night was interrupted. */
   #interrupted: readonly Job[];
   /** Set when the user stops the night, or when it fails. */
@@ -125,8 +137,7 @@ class Night {
     this.#request = request;
     this.#end = new Stop(request.stop);
     this.#earlier = earlier;
-    this.#known = failuresOf(earlier);
-    this.#shrunk = new Set(this.#known.map(failureKey));
+    this.#known = { bugs: collectBugs(earlier), errors: collectErrors(earlier) };
     this.#journal = new Journal(current);
     this.#interrupted = current.night.running;
     const lengths = request.claims.map(({ durationMs = request.durationMs }) => durationMs);
@@ -155,7 +166,7 @@ class Night {
       const claim = this.#claimOf(job);
       if (found === undefined || claim === undefined) continue;
       this.#interrupted = this.#interrupted.filter((one) => one !== job);
-      this.#note(job, claim, found);
+      this.#note(job, claim, found, job.durationMs);
     }
   }
 
@@ -167,7 +178,7 @@ class Night {
       if (job === null) return;
       const result = await this.#make(job);
       if (!isMachineError(result)) errors = 0;
-      else if (job.why !== 'failed before') errors++;
+      else if (job.why !== 'failed before' && findScenarioId(job) === undefined) errors++;
       // Seeds that failed run again at once.
       const isUrgent = result?.verdict === 'violation' || job.why === 'failed before';
       if (!isUrgent && !this.#isMain(cluster)) await this.#budget.pause(cluster, this.#end);
@@ -180,10 +191,18 @@ class Night {
       this.#interrupted = this.#interrupted.filter((job) => job !== again);
       return again;
     }
-    const { claims } = this.#request;
-    const situation = { claims, known: this.#known, earlier: this.#earlier };
-    const isMain = this.#isMain(cluster);
-    const next = nextJob({ ...situation, current: this.#journal.stored, cluster, isMain });
+    const { stored } = this.#journal;
+    const { allMs = 0, bugMs = 0 } = this.#times.get(cluster) ?? {};
+    const next = nextJob({
+      claims: this.#request.claims,
+      bugs: this.#listBugs(),
+      errors: addErrors(this.#known.errors, stored),
+      earlier: this.#earlier,
+      current: stored,
+      cluster,
+      isMain: this.#isMain(cluster),
+      hasTimeForBugs: bugMs <= BUG_SHARE * allMs,
+    });
     if (next === null) return null;
     const durationMs = this.#claimOf(next)?.durationMs ?? this.#request.durationMs;
     return this.#journal.begin({ durationMs, ...next });
@@ -194,50 +213,104 @@ class Night {
     if (claim === undefined) return null;
     const lanes = this.#runner.lanes.filter((one) => one === job.cluster);
     const share = this.#isMain(job.cluster) ? 1 / lanes.length : 0;
-    const wanted = {
-      verdicts: this.#wantedOf(job, claim),
-      known: this.#journal.reportedKinds(claim),
-    };
-    const result = await this.#budget.measure(job.cluster, share, () =>
-      this.#runner.run(job, claim, wanted),
-    );
+    const startMs = performance.now();
+    const kept = job.why === 'study' ? this.#journal.findKeptRun(job) : null;
+    const result = kept === null ? await this.#runJob(job, claim, share) : null;
     // A run that was interrupted stays in the journal, and is made again when the night continues.
-    if (result === null) return null;
-    this.#note(job, claim, result);
-    const obstacle = this.#isMain(job.cluster) ? this.#obstacles.note(claim.name, result) : null;
-    if (obstacle !== null) this.#fail(obstacle);
-    await this.#budget.work(share, () => this.#shrink(job, claim, result));
+    if (result === null && kept === null) return null;
+    const failed = result?.verdict === 'violation' ? result.run : kept;
+    await this.#budget.work(share, () => this.#study(job, claim, failed));
+    const times = this.#times.get(job.cluster) ?? { allMs: 0, bugMs: 0 };
+    const tookMs = performance.now() - startMs;
+    times.allMs += tookMs;
+    if (job.reproducer !== undefined) times.bugMs += tookMs;
+    this.#times.set(job.cluster, times);
     if (performance.now() - this.#concludedMs > PAGE_INTERVAL_MS) this.#conclude();
     return result;
   }
 
-  /** Looks for the simplest run with the same violation, once for each kind that is new. */
-  async #shrink(job: Job, claim: Claim, { verdict, what, run }: RunResult): Promise<void> {
-    const isFailure = verdict === 'violation' && claim.expect === 'linearizable' && run !== null;
-    // The page links to the latest run of a seed.
-    if (!isFailure || !getTraits(job).runsInWorker || job.why !== 'failed before') return;
-    const key = failureKey({ claim: claim.name, what });
-    if (this.#shrunk.has(key)) return;
-    this.#shrunk.add(key);
-    await this.#runner.shrink(job, claim, run, Math.min(SHRINK_MS, this.#budget.leftMs));
+  /** Returns null if the run was interrupted. */
+  async #runJob(job: Job, claim: Claim, share: number): Promise<RunResult | null> {
+    const wanted = {
+      verdicts: this.#wantedOf(job, claim),
+      known: this.#journal.reportedKinds(claim),
+    };
+    const startMs = performance.now();
+    const result = await this.#budget.measure(job.cluster, share, () =>
+      this.#runner.run(job, claim, wanted),
+    );
+    if (result === null) return null;
+    this.#note(job, claim, result, performance.now() - startMs);
+    const isUsual = this.#isMain(job.cluster) && job.reproducer === undefined;
+    const obstacle = isUsual ? this.#obstacles.note(claim.name, result) : null;
+    if (obstacle !== null) this.#fail(obstacle);
+    return result;
+  }
+
+  /**
+   * Keeps the scenario of a failed run for its bug. In the simulator, it also looks for the simplest
+   * run. Elsewhere that would take most of the night, and the first run of a bug is enough.
+   *
+   * @param run the folder of that run; null if it had no violation, or was not kept
+   */
+  async #study(job: Job, claim: Claim, run: string | null): Promise<void> {
+    const { cluster, seed, durationMs } = job;
+    const isSimulated = getTraits(job).isRepeatable;
+    if (isSimulated ? job.why !== 'study' : run === null || !this.#lacksScenario(job)) return;
+    const { budgetMs } = this.#request;
+    const limitMs = Math.min(SHRINK_MS, SHRINK_SHARE * budgetMs, this.#budget.leftMs);
+    const canShrink = run !== null && isSimulated;
+    const simplest = canShrink && (await this.#runner.shrink(job, claim, run, limitMs));
+    if (isSimulated && this.#end.stopped) return;
+    const origin = { claim: job.claim, conditions: conditionsOf(claim), cluster, durationMs };
+    this.#journal.addStudy({
+      claim: job.claim,
+      cluster,
+      seed,
+      scenario: findScenarioId(job),
+      reproducers: run !== null ? readReproducers(join(this.#journal.folder, run), origin) : [],
+      ...(simplest && { simplest }),
+    });
+  }
+
+  /** Whether this run showed a bug that has no scenario of its own yet. */
+  #lacksScenario(job: Job): boolean {
+    const bug = this.#listBugs().find((one) =>
+      getLastSighting(one).lines.some((line) => seedKey(line) === seedKey(job)),
+    );
+    return bug !== undefined && !bug.reproducers.some(({ source }) => source === 'original');
+  }
+
+  #listBugs(): readonly Bug[] {
+    return addNight(this.#known.bugs, [...this.#earlier, this.#journal.stored]);
   }
 
   /**
    * The verdicts after which the records of a run stay. The simulator can repeat all others
    * exactly.
    */
-  #wantedOf({ cluster, why }: Job, claim: Claim): readonly Verdict[] {
+  #wantedOf({ cluster, why, reproducer }: Job, claim: Claim): readonly Verdict[] {
+    if (why === 'trial') return [];
+    if (reproducer !== undefined) return ['violation'];
     const failures = ['violation', 'error', 'inconclusive'] as const;
     const example = this.#journal.needsExample(claim) ? (['valid'] as const) : [];
-    if (why === 'failed before' || !getTraits({ cluster }).isRepeatable)
-      return [...failures, ...example];
+    if (why === 'failed before') return failures;
+    if (!getTraits({ cluster }).isRepeatable) return [...failures, ...example];
     return claim.expect === 'violation' ? ['violation'] : example;
   }
 
-  #note(job: Job, claim: Claim, result: RunResult): void {
-    const { commandOf, onRun } = this.#request;
-    this.#journal.end(job, claim, result, commandOf(claim, job), this.#budget.spent);
-    onRun(job, claim, result);
+  #note(job: Job, claim: Claim, result: RunResult, costMs: number): void {
+    const command = this.#runner.formatCommand(job, claim);
+    const isRepeated = job.why === 'failed before' || job.why === 'study' || this.#hasRun(job);
+    this.#journal.end({ job, claim, result, command, costMs, isRepeated }, this.#budget.spent);
+    this.#request.onRun(job, claim, result);
+  }
+
+  /** Whether an earlier night has probably made the same run, because their `--seed` is close. */
+  #hasRun(job: Job): boolean {
+    const hasSeed = ({ night: { version, firstSeed, seeds } }: StoredNight) =>
+      version === this.#request.version && job.seed >= firstSeed && job.seed < firstSeed + seeds;
+    return job.why !== 'trial' && getTraits(job).isRepeatable && this.#earlier.some(hasSeed);
   }
 
   #fail(error: unknown): void {
@@ -250,25 +323,26 @@ class Night {
     return this.#request.systems[0].cluster === cluster;
   }
 
-  #claimOf(job: Pick<Job, 'claim'>): Claim | undefined {
-    return this.#request.claims.find(({ name }) => name === job.claim);
+  #claimOf({ claim, reproducer }: Pick<Job, 'claim' | 'reproducer'>): Claim | undefined {
+    const { claims } = this.#request;
+    if (reproducer !== undefined) return restoreClaim(claims, reproducer);
+    return claims.find(({ name }) => name === claim);
   }
 
   /** Brings the page and the verdict up to date. If the disk is full, the old ones stay. */
   #conclude(): NightOutcome {
     const { folder } = this.#journal;
-    const page = () => {
-      const nights = [...this.#earlier, this.#journal.stored] as const;
-      return pageOf(nights, this.#request.claims, this.#failure);
-    };
+    const listNights = () => [...this.#earlier, this.#journal.stored] as const;
     this.#concludedMs = performance.now();
     try {
-      const { verdict, sentence, summary, claims } = page();
+      const written = writeIndex(listNights(), this.#request, this.#failure, this.#listBugs());
+      const { verdict, sentence, summary, claims } = written.page;
       this.#journal.update({ verdict, sentence, summary, claims });
-      return { folder, ...writeIndex(folder, page()) };
+      return { folder, ...written };
     } catch (error) {
       this.#fail(error);
     }
-    return { folder, index: join(folder, NIGHT_PAGE), page: page() };
+    const page = pageOf(listNights(), this.#request, this.#failure);
+    return { folder, index: join(folder, NIGHT_PAGE), page };
   }
 }

@@ -1,16 +1,25 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { renderNight } from '../report/night/render-night.ts';
-import { failuresOf } from './failures.ts';
+import { collectBugs } from './bugs/collect.ts';
 import { Journal } from './journal.ts';
 import { formatNightJunit } from './junit.ts';
 import { readNightFolder, saveFailures, saveNight } from './night-folder.ts';
 import { pageOf, writeIndex } from './page.ts';
 import type { RunResult, Tally } from './records.ts';
 import { sumOf } from './tally.ts';
-import { BROKEN, lineOf, nightOf, PROMISE, tallyOf, VALID, VIOLATION } from './testing/nights.ts';
+import {
+  BROKEN,
+  lineOf,
+  nightOf,
+  PROMISE,
+  promisesOf,
+  tallyOf,
+  VALID,
+  VIOLATION,
+} from './testing/nights.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-night-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -24,25 +33,23 @@ function pageAfter(...results: readonly RunResult[]) {
     verdict === 'violation' ? lineOf(seed, { what }) : [],
   );
   const tallies = [tallyOf(PROMISE, ...results), found];
-  return pageOf([nightOf(1, { tallies }, lines)], [PROMISE, BROKEN]);
+  return pageOf([nightOf(1, { tallies }, lines)], promisesOf(PROMISE, BROKEN));
 }
 
 describe('outages and failed restarts', () => {
   it('are violations that refute no claim, and the night says which happened', () => {
     const page = pageAfter(VALID, OUTAGE);
-    expect(page.sentence).toBe(
-      "violation: the store had an outage, but no claim was refuted: new failure in 'promise': no service",
-    );
+    expect(page.sentence).toBe('violation: 1 new bug: no-service; no answer was wrong');
     expect(page.claims[0]).toMatchObject({
       state: 'upheld',
       recoveryProblems: { 'no service': 1 },
     });
     expect(formatNightJunit(page)).toMatch(
-      /name="promise"[^>]*\/>.*name="recovers from faults"[^>]*>\s*<failure/s,
+      /name="bug no-service"[^>]*>\s*<failure.*name="promise"[^>]*\/>/s,
     );
-    expect(pageAfter(NO_RESTART).sentence).toMatch(/^violation: a node could not start again, but/);
+    expect(pageAfter(NO_RESTART).sentence).toMatch(/failed-restart; no answer was wrong$/);
     expect(pageAfter(OUTAGE, VIOLATION).sentence).toBe(
-      "violation: new failure in 'promise': not linearizable; also the store had an outage",
+      'violation: 2 new bugs: no-service, not-linearizable',
     );
   });
 
@@ -54,14 +61,17 @@ describe('outages and failed restarts', () => {
       durationMs: 1,
       why: 'evidence',
     });
-    journal.end(job, BROKEN, OUTAGE, '', { spentMs: 0, busyMs: 0 });
-    const { claims, failures } = pageOf([journal.stored], [BROKEN]);
+    journal.end(
+      { job, claim: BROKEN, result: OUTAGE, command: '', costMs: 1, isRepeated: false },
+      { spentMs: 0, busyMs: 0 },
+    );
+    const { claims, failures } = pageOf([journal.stored], promisesOf(BROKEN));
     expect([claims[0]?.state, failures[0]?.what]).toEqual(['not shown', 'no service']);
   });
 
   it('hide no wrong answer that the same seed gives later', () => {
-    const failures = failuresOf([nightOf(1, {}, [lineOf(1, { what: OUTAGE.what }), lineOf(1)])]);
-    expect(failures.map(({ what }) => what)).toEqual(['no service', 'not linearizable']);
+    const bugs = collectBugs([nightOf(1, {}, [lineOf(1, { what: OUTAGE.what }), lineOf(1)])]);
+    expect(bugs.map(({ name }) => name)).toEqual(['no-service', 'not-linearizable']);
   });
 
   it('refute no claim in nights of older versions either', () => {
@@ -69,7 +79,7 @@ describe('outages and failed restarts', () => {
     saveNight(folder, nightOf(1, { tallies: [old] }).night);
     saveFailures(folder, [lineOf(1, { what: OUTAGE.what })]);
     const stored = readNightFolder(folder) ?? nightOf(1);
-    expect(pageOf([stored], [PROMISE]).claims[0]?.state).toBe('upheld');
+    expect(pageOf([stored], promisesOf(PROMISE)).claims[0]?.state).toBe('upheld');
   });
 });
 
@@ -97,18 +107,16 @@ describe('inconclusive runs', () => {
   });
 });
 
-it('a failure whose run left no report gets a page of its own', () => {
+it('a page links only to files that exist, also if CI has kept only the records of earlier nights', () => {
   mkdirSync(join(folder, 'kept'));
   writeFileSync(join(folder, 'kept', 'report.html'), 'the report');
-  const lines = [
-    lineOf(1, { what: 'one', run: 'kept' }),
-    lineOf(2, { what: 'two', run: 'deleted' }),
-    lineOf(3, { what: 'three', run: null }),
-  ];
-  const { page } = writeIndex(folder, pageOf([{ ...nightOf(1, {}, lines), folder }], [PROMISE]));
-  expect(page.failures.map(({ href }) => readFileSync(join(folder, href ?? ''), 'utf8'))).toEqual([
-    'the report',
-    expect.stringContaining('--seed 2'),
-    expect.stringContaining('--seed 3'),
+  const earlier = nightOf(1, { tallies: [tallyOf(PROMISE, { ...VALID, run: 'gone' })] }, [
+    lineOf(2, { what: 'two', run: 'gone' }),
+    lineOf(3, { verdict: 'error', what: 'three', run: 'gone' }),
   ]);
+  const tonight = { ...nightOf(2, {}, [lineOf(1, { what: 'one', run: 'kept' })]), folder };
+  const { index } = writeIndex([earlier, tonight], promisesOf(PROMISE));
+  const links = [...readFileSync(index, 'utf8').matchAll(/<a href="([^"#]+)/g)].map(([, to]) => to);
+  expect(links).toContain('kept/report.html');
+  expect(links.filter((link = '') => !existsSync(join(folder, link)))).toEqual([]);
 });

@@ -1,8 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { failuresOf } from './failures.ts';
+import { collectBugs } from './bugs/collect.ts';
+import { collectErrors } from './errors.ts';
 import type { StoredNight } from './night-folder.ts';
 import { nextJob, type Situation } from './plan.ts';
-import { BROKEN, lineOf, nightOf, PROMISE, tallyOf, VALID, VIOLATION } from './testing/nights.ts';
+import {
+  BROKEN,
+  lineOf,
+  nightOf,
+  PROMISE,
+  tallyOf,
+  trialsOf,
+  VALID,
+  VIOLATION,
+} from './testing/nights.ts';
 
 const claims = [PROMISE, BROKEN];
 const next = (
@@ -12,7 +22,9 @@ const next = (
 ) =>
   nextJob({
     claims,
-    known: failuresOf(earlier),
+    bugs: collectBugs([...earlier, current]),
+    errors: collectErrors([...earlier, current]),
+    hasTimeForBugs: false,
     earlier,
     current,
     cluster: 'sim',
@@ -20,14 +32,15 @@ const next = (
     ...changes,
   });
 
+const AGAIN = { isRepeated: true } as const;
 const found = tallyOf(BROKEN, VIOLATION);
 
 describe('a night', () => {
   it('begins with the seeds that failed before', () => {
     const earlier = [nightOf(1, {}, [lineOf(7)])];
     const again = { claim: 'promise', seed: 7, cluster: 'sim', durationMs: 60_000 };
-    expect(next(nightOf(2), earlier)).toEqual({ ...again, why: 'failed before' });
-    expect(next(nightOf(2, {}, [lineOf(7)]), earlier)?.why).toBe('expected violation');
+    expect(next(nightOf(2), earlier)).toMatchObject({ ...again, why: 'failed before' });
+    expect(next(nightOf(2, {}, [lineOf(7, AGAIN)]), earlier)?.why).toBe('expected violation');
   });
 
   it('repeats a seed whose scenario has no stored hash, but none of an edited scenario', () => {
@@ -40,13 +53,26 @@ describe('a night', () => {
     expect(findSeed(`${stored},"scenarioHash":"old"}`)).toBeUndefined();
   });
 
-  it('repeats a new failure once in the simulator, and three times in containers', () => {
-    expect(next(nightOf(1, {}, [lineOf(7)]))?.seed).toBe(7);
-    expect(next(nightOf(1, {}, [lineOf(7), lineOf(7)]))?.seed).toBeUndefined();
-    const lines = (count: number) => Array(count).fill(lineOf(7, { cluster: 'docker' }));
+  it('repeats an error once in the simulator, and three times in containers', () => {
+    const lines = (count: number, cluster: 'sim' | 'docker') => {
+      const error = { verdict: 'error', cluster } as const;
+      return [lineOf(7, error), ...Array(count).fill(lineOf(7, { ...error, ...AGAIN }))];
+    };
+    expect(next(nightOf(1, {}, lines(0, 'sim')))?.seed).toBe(7);
+    expect(next(nightOf(1, {}, lines(1, 'sim')))?.seed).toBeUndefined();
     const inDocker = { cluster: 'docker', isMain: false } as const;
-    expect(next(nightOf(1, {}, lines(3)), [], inDocker)?.seed).toBe(7);
-    expect(next(nightOf(1, {}, lines(4)), [], inDocker)?.seed).toBeUndefined();
+    expect(next(nightOf(1, {}, lines(2, 'docker')), [], inDocker)?.seed).toBe(7);
+    expect(next(nightOf(1, {}, lines(3, 'docker')), [], inDocker)?.seed).toBeUndefined();
+  });
+
+  it('studies a new bug and then measures it, but only within the share of bugs', () => {
+    const base = { tallies: [found], trials: [trialsOf(20, 19)] };
+    const lines = [lineOf(7, { run: 'kept' })];
+    const withTime = { hasTimeForBugs: true };
+    expect(next(nightOf(1, base, lines))?.why).toBe('evidence');
+    expect(next(nightOf(1, base, lines), [], withTime)).toMatchObject({ why: 'study', seed: 7 });
+    const studies = [{ claim: 'promise', cluster: 'sim', seed: 7, reproducers: [] }] as const;
+    expect(next(nightOf(1, { ...base, studies }, lines), [], withTime)?.why).toBe('trial');
   });
 
   it('does not start a run twice at the same time', () => {

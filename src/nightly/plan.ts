@@ -1,52 +1,58 @@
 import { getTraits } from '../contract/runtime.ts';
-import { type Claim, conditionsOf } from './claims/claim.ts';
+import { makeClaimReproducer, restoreClaim } from './bugs/reproducers.ts';
+import { type BugSituation, nextBugWork, nextReplay } from './bugs/work.ts';
+import type { Claim } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
-import { type Failure, failuresAfter, seedKey } from './failures.ts';
+import type { RunError } from './errors.ts';
 import type { StoredNight } from './night-folder.ts';
-import type { Job } from './records.ts';
+import { type Job, type NextJob, seedKey } from './records.ts';
 import { ownsSeed } from './shards/shard.ts';
 import { runsIn } from './tally.ts';
 
-/** Of failures that look alike, so many seeds are run again. */
-const SEEDS_PER_FAILURE = 5;
+/** Of the seeds that ended with the same error, so many are run again. */
+const SEEDS_PER_ERROR = 5;
 /** How often each of them is run again, unless its seed repeats a run exactly. */
 const REPETITIONS = 3;
 /** After so many runs without the expected violation, the night is an error. */
 const MAX_EXPECTED_RUNS = { virtualTime: 30, realTime: 10 } as const;
 
 /** Everything that decides what runs next. */
-export interface Situation {
-  readonly claims: readonly Claim[];
-  /** The failures after the night before. */
-  readonly known: readonly Failure[];
-  readonly earlier: readonly StoredNight[];
-  readonly current: StoredNight;
-  /** Where the run takes place. */
-  readonly cluster: Job['cluster'];
-  /** Whether most runs of the night take place there. */
+export interface Situation extends BugSituation {
+  /** With those of tonight so far. */
+  readonly errors: readonly RunError[];
+  /** Whether most runs of the night take place in this lane's runtime. */
   readonly isMain: boolean;
+  /** Whether bugs have had less than their share of the time so far. */
+  readonly hasTimeForBugs: boolean;
 }
 
-/** A run; without seed and length if it is a new one. */
-export type NextJob = Pick<Job, 'claim' | 'cluster' | 'why'> & Partial<Job>;
-
 /**
- * Decides which run comes next: first the seeds that have failed, then what is expected to fail,
- * then claims that lack evidence, then new seeds.
+ * Decides which run comes next: first the seeds that have failed, then what is expected to fail.
+ * After that, bugs share the time with claims that lack evidence, or else with new seeds.
  *
  * @returns null if all claims expect a violation, and each was found
  */
 export function nextJob(situation: Situation): NextJob | null {
-  const failed = nextRepetition(situation);
-  if (failed !== null) return failed;
-  return (situation.isMain ? nextEvidence(situation) : null) ?? nextNewSeed(situation);
+  const { isMain, hasTimeForBugs } = situation;
+  return (
+    nextReplay(situation) ??
+    nextRepetition(situation) ??
+    (isMain ? nextExpected(situation) : null) ??
+    (hasTimeForBugs ? nextBugWork(situation) : null) ??
+    (isMain ? nextEvidence(situation) : null) ??
+    nextNewSeed(situation)
+  );
 }
 
-/** What claims still need tonight: an expected violation, or evidence; null if nothing. */
-function nextEvidence({ claims, earlier, current, cluster }: Situation): NextJob | null {
+/** A run of a claim whose expected violation was not found tonight. */
+function nextExpected({ claims, current, cluster }: Situation): NextJob | null {
   const isRunning = ({ name }: Claim) => current.night.running.some(({ claim }) => claim === name);
   const missing = claims.find((claim) => isMissing(claim, current, cluster) && !isRunning(claim));
-  if (missing !== undefined) return newSeed(missing, cluster, 'expected violation');
+  return missing === undefined ? null : newSeed(missing, cluster, 'expected violation');
+}
+
+/** A run of the claim that lacks most evidence; null if none lacks any. */
+function nextEvidence({ claims, earlier, current, cluster }: Situation): NextJob | null {
   const promises = claims.filter(({ expect }) => expect === 'linearizable');
   const weak = promises
     .map((claim) => statusOf(claim, [...earlier, current]))
@@ -80,28 +86,23 @@ function newSeed({ name }: Claim, cluster: Job['cluster'], why: Job['why']): Nex
   return { claim: name, cluster, why };
 }
 
-/** The next run of a seed that failed, tonight or before; null if all were tried often enough. */
-function nextRepetition({ claims, known, current, cluster }: Situation): NextJob | null {
-  const knownKeys = new Set(known.flatMap(({ seeds }) => seeds.map(({ line }) => seedKey(line))));
+/** The next run of a seed that ended with an error; null if all were tried often enough. */
+function nextRepetition({ claims, errors, current, cluster }: Situation): NextJob | null {
   const running = new Set(current.night.running.map(seedKey));
-  // Stored nights may lack the hash of a scenario. Their failures must still be repeated.
-  const listConditions = (claim: Claim) =>
-    [claim, { ...claim, scenarioHash: undefined }].map(conditionsOf);
-  const conditions = new Map(claims.map((claim) => [claim.name, listConditions(claim)]));
-  for (const { seeds } of failuresAfter(known, current)) {
-    for (const { line } of seeds.slice(0, SEEDS_PER_FAILURE)) {
-      const key = seedKey(line);
-      const isPossible =
-        line.cluster === cluster &&
-        conditions.get(line.claim)?.includes(line.conditions) &&
-        ownsSeed(current.night.shard, line.seed);
-      if (!isPossible || running.has(key)) continue;
-      const runs = current.failures.filter((one) => seedKey(one) === key).length;
-      const first = knownKeys.has(key) ? 0 : 1;
-      if (runs >= first + (getTraits(line).isRepeatable ? 1 : REPETITIONS)) continue;
-      const { claim, seed, durationMs } = line;
-      return { claim, seed, durationMs, cluster, why: 'failed before' };
-    }
+  for (const line of errors.flatMap(({ lines }) => lines.slice(0, SEEDS_PER_ERROR))) {
+    const key = seedKey(line);
+    const reproducer = makeClaimReproducer(line);
+    const listed = claims.find(({ name }) => name === line.claim);
+    const isPossible =
+      line.cluster === cluster &&
+      listed !== undefined &&
+      (listed.hasPlantedBug || restoreClaim([listed], reproducer) === listed) &&
+      ownsSeed(current.night.shard, line.seed);
+    if (!isPossible || running.has(key)) continue;
+    const runs = current.failures.filter((one) => one.isRepeated && seedKey(one) === key).length;
+    if (runs >= (getTraits(line).isRepeatable ? 1 : REPETITIONS)) continue;
+    const { claim, seed, durationMs } = line;
+    return { claim, seed, durationMs, cluster, why: 'failed before' };
   }
   return null;
 }

@@ -5,6 +5,7 @@ import type { RuntimeName } from '../contract/system.ts';
 import type { FaultKind } from '../nemesis/fault-record.ts';
 import type { ClaimRow } from '../report/night/night-page-data.ts';
 import type { RecoveryProblem } from '../run/findings/finding.ts';
+import type { Symptom } from '../run/findings/symptom.ts';
 import type { Verdict } from '../run/records/results.ts';
 import type { Shard } from './shards/shard.ts';
 
@@ -14,7 +15,8 @@ import type { Shard } from './shards/shard.ts';
  * @internal
  */
 export interface NightRecord {
-  readonly format: 2;
+  /** Nights of format 2 have no symptoms and no studies. */
+  readonly format: 2 | 3;
   /** Counts the nights in a results folder. Unlike the date, it never goes back. */
   readonly number: number;
   /** The name of the store. */
@@ -24,10 +26,14 @@ export interface NightRecord {
    * nights of older versions.
    */
   readonly definition?: string | null;
+  /** The command that starts a node, if the store was named with `--node`. */
+  readonly node?: string | undefined;
   /** The version of the store under test: a hash of its code, or the digest of its images. */
   readonly version: string;
   /** The commit of the repository that has the claims; null if there is none. */
   readonly commit: string | null;
+  /** The path from the root of that repository to the folder in which the night was started. */
+  readonly startedIn?: string;
   /** ISO 8601. */
   readonly startedAt: string;
   /** Null if the night is not over. */
@@ -51,11 +57,16 @@ export interface NightRecord {
   /** If it was merged: when each of its shards started. */
   readonly parts?: readonly string[];
   readonly firstSeed: number;
-  /** How many seeds were assigned to runs. */
+  /** How many seeds were assigned to runs of claims. */
   readonly seeds: number;
+  /** How many were assigned to the trials of bugs, which have a series of their own. */
+  readonly trialSeeds: number;
   /** Runs that were in progress when this was written. A killed night repeats them. */
   readonly running: readonly Job[];
   readonly tallies: readonly Tally[];
+  /** The runs with fresh seeds. Those that showed a bug are in `failures.jsonl`. */
+  readonly trials: readonly Trials[];
+  readonly studies: readonly Study[];
   /** The claims as the page shows them, for pages of several stores. Missing at the beginning. */
   readonly claims?: readonly ClaimRow[];
 }
@@ -68,7 +79,85 @@ export interface Job {
   readonly seed: number;
   /** In the time of the cluster. A seed that failed is run again with the same length. */
   readonly durationMs: number;
-  readonly why: 'failed before' | 'expected violation' | 'evidence' | 'new seed';
+  /** `study` repeats a seed and shrinks its run. `trial` gives the reproducer of a bug a fresh seed. */
+  readonly why:
+    | 'failed before'
+    | 'study'
+    | 'trial'
+    | 'expected violation'
+    | 'evidence'
+    | 'new seed';
+  /** Missing for a usual run of the claim. */
+  readonly reproducer?: Reproducer | undefined;
+}
+
+/** A run; without seed and length if it is a new one. */
+export type NextJob = Pick<Job, 'claim' | 'cluster' | 'why'> & Partial<Job>;
+
+/** The id of the scenario that a job runs; undefined for a usual run of its claim. */
+export function findScenarioId({ reproducer }: Pick<Job, 'reproducer'>): string | undefined {
+  return reproducer?.file === undefined ? undefined : reproducer.id;
+}
+
+/** Names a run, as a job, a line or a study. */
+export function seedKey(
+  run: Pick<FailureLine, 'claim' | 'cluster' | 'seed' | 'scenario'> & Pick<Job, 'reproducer'>,
+): string {
+  return `${run.cluster} ${run.seed} ${run.scenario ?? findScenarioId(run) ?? '-'} ${run.claim}`;
+}
+
+/**
+ * A way to make runs that may show a bug, one for each seed: the usual runs of a claim, or a
+ * scenario that has failed.
+ * @internal
+ */
+export interface Reproducer
+  extends Pick<FailureLine, 'claim' | 'conditions' | 'cluster' | 'durationMs'> {
+  /** A hash of all that decides its runs. */
+  readonly id: string;
+  /** `borrowed`: the scenario of another bug. */
+  readonly source: 'claim' | 'original' | 'simplest' | 'borrowed';
+  /** The contents of a scenario file. Missing for a claim. */
+  readonly file?: unknown;
+}
+
+/** The runs of one reproducer with fresh seeds. @internal */
+export interface Trials {
+  /** Its id. */
+  readonly reproducer: string;
+  readonly runs: number;
+  /** How many were valid. */
+  readonly passed: number;
+  /** The real time of all of them. */
+  readonly costMs: number;
+}
+
+/** What a night has learned from one failed run. @internal */
+export interface Study extends Pick<FailureLine, 'claim' | 'cluster' | 'seed' | 'scenario'> {
+  /** The run's own scenario, and the simplest one if the run was shrunk. */
+  readonly reproducers: readonly Reproducer[];
+  readonly simplest?: {
+    /** The folder of that run, in that of the night. */
+    readonly run: string;
+    readonly seed: number;
+    readonly faults: readonly FaultKind[];
+    /** Whether it needs each of these faults. If not, the search ran out of time. */
+    readonly isMinimal: boolean;
+  };
+}
+
+/**
+ * A line of `repeats.jsonl`, to which `splitbrain repeat` adds what it has measured.
+ * @internal
+ */
+export interface RepeatLine extends Trials {
+  readonly bug: string;
+  /** Of the store. */
+  readonly version: string;
+  /** How many runs showed the bug. */
+  readonly failed: number;
+  /** Whether any run did, also one with an old seed. */
+  readonly isReproduced: boolean;
 }
 
 /** What one night did for one claim. */
@@ -116,6 +205,8 @@ export interface RunResult {
   readonly summary?: string | undefined;
   /** The key of its first finding, such as `not linearizable`. See `makeFindingKey`. */
   readonly what: string;
+  /** Only for a violation. Missing in nights of format 2. */
+  readonly facts?: FailureFacts | undefined;
   readonly operations: number;
   readonly timeMs: number;
   readonly faults: Tally['faults'];
@@ -131,18 +222,31 @@ export interface RunResult {
   readonly run: string | null;
 }
 
+/** What identifies the bug behind a violation. @internal */
+export interface FailureFacts {
+  readonly symptom: Symptom;
+  /** The keys of all its findings. */
+  readonly findings: readonly string[];
+  /** The kinds of fault that had begun before it. */
+  readonly faults: readonly FaultKind[];
+}
+
 /**
- * A line of `results/night-<time>/failures.jsonl`: a run of a seed that failed at least once. So a
- * seed that was tried four times has four lines.
+ * A line of `results/night-<time>/failures.jsonl`: a run that failed, or a repetition of one. So
+ * a seed that was tried four times has four lines.
  * @internal
  */
 export interface FailureLine
-  extends Pick<RunResult, 'verdict' | 'what' | 'sentence' | 'summary' | 'run'> {
+  extends Pick<RunResult, 'verdict' | 'what' | 'sentence' | 'summary' | 'run' | 'facts'> {
   readonly claim: string;
   readonly conditions: string;
   readonly cluster: RuntimeName;
   readonly seed: number;
   readonly durationMs: number;
+  /** The id of the scenario that it ran. Missing for a usual run of the claim. */
+  readonly scenario?: string | undefined;
+  /** Set if its seed had run before, so that it says nothing about a rate. */
+  readonly isRepeated?: true;
   /** The command that repeats the run. */
   readonly command: string;
   /** ISO 8601. */

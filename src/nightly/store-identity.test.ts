@@ -6,7 +6,7 @@ import { listNights, makeNightFolder, readNights, saveNight } from './night-fold
 import type { NightRecord } from './records.ts';
 import { mergeShards } from './shards/merge.ts';
 import { recordStore, type StoreIdentity } from './store-identity.ts';
-import { nightOf, PROMISE } from './testing/nights.ts';
+import { nightOf, PROMISE, promisesOf } from './testing/nights.ts';
 
 const BUNDLED = { name: 'raft-kv', definition: null };
 
@@ -58,7 +58,7 @@ it('nights of older versions tested the bundled store if they have its version',
 it('shards of a store are not merged into a night of another one of the same name', () => {
   addNight(1, BUNDLED, { shard: { index: 1, count: 1 } });
   const request = { results, folders: [results], claims: [PROMISE], command: '' };
-  expect(() => mergeShards({ ...request, store: makeStore('one') })).toThrow(
-    'the shards tested another store that is named raft-kv.',
-  );
+  expect(() =>
+    mergeShards({ ...request, store: { ...makeStore('one'), ...promisesOf() } }),
+  ).toThrow('the shards tested another store that is named raft-kv.');
 });

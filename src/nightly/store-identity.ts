@@ -3,11 +3,23 @@ import { relative, resolve, sep } from 'node:path';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
 import type { NightRecord } from './records.ts';
 
-/** Which store a night tests. Several stores may have the same name. */
-export interface StoreIdentity {
-  readonly name: string;
-  /** The `splitbrain.yaml` that describes it; null for the bundled store. */
+/** What a thread needs to load a store. Without a definition or a node, it is the bundled one. */
+export interface StoreSource {
+  /** The `splitbrain.yaml` that describes it. */
   readonly definition: string | null;
+  /** The command that starts a node, as in `--node`. */
+  readonly node?: string | undefined;
+  /** A single run may have chosen these for its program. */
+  readonly program?: {
+    readonly nodes?: number | undefined;
+    readonly workload?: string;
+    readonly latencyMs?: number | undefined;
+  };
+}
+
+/** Which store a night tests. Several stores may have the same name. */
+export interface StoreIdentity extends StoreSource {
+  readonly name: string;
 }
 
 /**
@@ -18,11 +30,11 @@ const BUNDLED_VERSION = 'splitbrain-node:';
 
 /** What the night in this folder records about its store. */
 export function recordStore(
-  { name, definition }: StoreIdentity,
+  { name, definition, node }: StoreIdentity,
   folder: string,
-): Pick<NightRecord, 'system' | 'definition'> {
+): Pick<NightRecord, 'system' | 'definition' | 'node'> {
   const path = definition && relative(realpathSync(folder), realpathSync(definition));
-  return { system: name, definition: path?.split(sep).join('/') ?? null };
+  return { system: name, definition: path?.split(sep).join('/') ?? null, node };
 }
 
 /** A night's record, and the folder that it was read from. */
@@ -54,7 +66,7 @@ export function locateStore({ folder, night }: NightInFolder): string | null | u
  * is all there is.
  */
 export function isNightOf(store: StoreIdentity, stored: NightInFolder): boolean {
-  if (stored.night.system !== store.name) return false;
+  if (stored.night.system !== store.name || stored.night.node !== store.node) return false;
   const tested = locateStore(stored);
   if (tested === null || store.definition === null) return tested === store.definition;
   return tested === undefined || tested === realpathSync(store.definition);

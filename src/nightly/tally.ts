@@ -64,7 +64,7 @@ export function withRun(
   { cluster, seed, command }: Pick<FailureLine, 'cluster' | 'seed' | 'command'>,
   result: RunResult,
 ): Tally {
-  const { verdict, run, what, sentence, summary, ...counts } = result;
+  const { verdict, run, what, sentence, summary, facts, ...counts } = result;
   const { examples } = tally;
   const isExample = run !== null && (verdict === 'valid' || refutesClaim(result));
   const one: Tally = {

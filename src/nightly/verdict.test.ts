@@ -1,12 +1,24 @@
 import { describe, expect, it } from 'vitest';
+import { PLANTED_BUG } from './claims/claim.ts';
 import { pageOf } from './page.ts';
-import { BROKEN, lineOf, nightOf, PROMISE, tallyOf, VALID, VIOLATION } from './testing/nights.ts';
+import {
+  BROKEN,
+  bugLine,
+  lineOf,
+  nightOf,
+  PROMISE,
+  promisesOf,
+  tallyOf,
+  trialsOf,
+  VALID,
+  VIOLATION,
+} from './testing/nights.ts';
 
 const tallies = [tallyOf(PROMISE, VALID), tallyOf(BROKEN, VIOLATION)];
 const page = (...nights: Parameters<typeof nightOf>[]) => {
   const [first, ...others] = nights.map((night) => nightOf(...night)).reverse();
   if (first === undefined) throw new Error('no night');
-  return pageOf([...others.reverse(), first], [PROMISE, BROKEN]);
+  return pageOf([...others.reverse(), first], promisesOf(PROMISE, BROKEN));
 };
 
 describe('a night', () => {
@@ -36,20 +48,43 @@ describe('a night', () => {
     expect(sentence).toMatch(/^error: the expected violation of 'broken' was not found/);
   });
 
-  it('is a violation until the failure is fixed', () => {
-    const known = [1, { tallies }, [lineOf(7)]] as const;
-    const passed = lineOf(7, { verdict: 'valid' });
-    expect(page([...known]).sentence).toMatch(
-      /^violation: new failure in 'promise': not linearizable$/,
+  it('is a violation while the store is unchanged, and inconclusive until a fix is proven', () => {
+    const lines = Array.from({ length: 10 }, (_, seed) => bugLine(seed, 'stale read'));
+    const first = [1, { tallies, trials: [trialsOf(10, 0)] }, lines] as const;
+    const pageAfter = (version: string, runs: number) =>
+      page([...first], [2, { tallies, version, trials: [trialsOf(runs)] }]);
+    expect(page([...first]).sentence).toBe('violation: 1 new bug: stale-read');
+    expect(pageAfter('v1', 500).sentence).toBe('violation: no new bug; still open: stale-read');
+    expect(pageAfter('v2', 43).sentence).toMatch(
+      /^inconclusive: stale-read is not reproduced in 43 of 44 runs$/,
     );
-    const two = [lineOf(7), lineOf(8, { what: 'answers out of order' })];
-    expect(page([1, { tallies }, two]).sentence).toMatch(
-      /^violation: 2 new failures, the first in 'promise': /,
+    expect(pageAfter('v2', 43).claims[0]?.state).toBe('not shown');
+    expect(pageAfter('v2', 44).sentence).toMatch(/^valid: 2 of 2 claims .*; fixed: stale-read$/);
+  });
+
+  it('stays green with a bug that the team knows, but not with a second one', () => {
+    const promises = {
+      ...promisesOf(PROMISE),
+      knownBugs: new Map([['stale-read', 'https://a.example']]),
+    };
+    const known = pageOf([nightOf(1, {}, [bugLine(1, 'stale read')])], promises);
+    expect([known.verdict, known.claims[0]?.state]).toEqual(['valid', 'refuted']);
+    const both = [bugLine(1, 'stale read'), bugLine(2, 'lost write')];
+    expect(pageOf([nightOf(1, {}, both)], promises).sentence).toBe(
+      'violation: 1 new bug: lost-write',
     );
-    expect(page([...known], [2, { tallies }, [lineOf(7)]]).sentence).toBe(
-      'violation: no new failure, but 1 known one',
+  });
+
+  it('must find its planted bug, which is not one of the claims', () => {
+    const pageAfter = (result: typeof VALID) =>
+      pageOf(
+        [nightOf(1, { tallies: [tallyOf(PROMISE, VALID), tallyOf(PLANTED_BUG, result)] })],
+        promisesOf(PROMISE, PLANTED_BUG),
+      );
+    expect(pageAfter(VIOLATION).sentence).toBe('valid: 1 of 1 claim as expected: 1 upheld');
+    expect(pageAfter(VALID).sentence).toMatch(
+      /^error: the bug that splitbrain plants .* was not found in 1 run/,
     );
-    expect(page([...known], [2, { tallies, version: 'v2' }, [passed]]).verdict).toBe('valid');
   });
 
   it('is no error if a run failed once and then passed', () => {

@@ -1,81 +1,87 @@
 import { plural } from '../../checker/plural.ts';
-import type { ClaimRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
-import { tallyText } from '../report/night/tally.ts';
-import { FAILED_RESTART, OUTAGE, UNCAUGHT } from '../run/findings/finding.ts';
+import { describeProgress, isNewBug } from '../report/night/briefing.ts';
+import type { BugRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
+import { isAsExpected, tallyText } from '../report/night/tally.ts';
+import { findRecoveryProblem } from '../run/findings/finding.ts';
 import { wordVerdict } from '../run/findings/wording.ts';
 import type { Verdict } from '../run/records/results.ts';
-import { refutesClaim } from './tally.ts';
+
+/** A sentence names so many bugs. */
+const MAX_NAMES = 3;
 
 /** What the verdict of a night depends on. */
-export interface NightFacts {
-  readonly claims: readonly ClaimRow[];
-  readonly failures: readonly FailureRow[];
+export interface NightFacts extends Pick<NightPage, 'claims' | 'plantedBug' | 'bugs'> {
+  readonly errors: readonly FailureRow[];
   readonly isOver: boolean;
   /** Why the night itself failed, such as a full disk; null if it did not. */
   readonly failure: string | null;
 }
 
 /**
- * The verdict of a night. It is valid only if every claim has its evidence, and each violation that
- * is expected was found tonight.
+ * The verdict of a night. It is valid only if every claim has its evidence, each violation that is
+ * expected was found tonight, and every bug is listed as known or proven to be fixed.
  */
 export function verdictOf(facts: NightFacts): Pick<NightPage, 'verdict' | 'sentence' | 'summary'> {
-  const { claims, failures, isOver, failure } = facts;
+  const { claims, isOver, failure } = facts;
   const because = (verdict: Verdict, reason: string) => {
     const suffix = failure === null ? '' : `; then the night failed: ${failure}`;
     return wordVerdict(verdict, reason + suffix);
   };
-  const open = failures.filter(({ status }) => status !== 'fixed');
-  const violations = open.filter(({ verdict }) => verdict === 'violation');
-  const refuting = violations.filter(refutesClaim);
-  if (refuting.length > 0) {
-    const others = violations.filter((one) => !refutesClaim(one));
-    const also = others.length === 0 ? '' : `; also ${describeRecovery(others)}`;
-    return because('violation', textOf(refuting) + also);
-  }
-  if (violations.length > 0) {
-    const isRefuted = claims.some(
-      (claim) => !claim.isViolationExpected && claim.state === 'refuted',
-    );
-    const rest = isRefuted ? '' : ', but no claim was refuted';
-    return because('violation', `${describeRecovery(violations)}${rest}: ${textOf(violations)}`);
+  const unlisted = facts.bugs.filter(({ link }) => link === null);
+  const open = unlisted.filter(({ state }) => state === 'open');
+  if (open.length > 0) {
+    const isRefuted = open.some(({ examples }) => findRecoveryProblem(examples[0].what) === null);
+    return because('violation', describeOpen(open) + (isRefuted ? '' : '; no answer was wrong'));
   }
   if (failure !== null) return wordVerdict('error', failure);
-  const missed = claims.find((claim) => claim.isViolationExpected && claim.state !== 'refuted');
-  if (isOver && missed !== undefined) {
-    const runs = plural(missed.runs, 'run');
-    const consequence = 'so this night may have missed other violations';
-    return because(
-      'error',
-      `the expected violation of '${missed.name}' was not found in ${runs}, ${consequence}`,
-    );
+  const missed = isOver ? describeMissed(facts) : null;
+  if (missed !== null) {
+    return because('error', `${missed}, so this night may have missed other violations`);
   }
   // An error that did not happen again says nothing.
-  const errors = open.filter(({ status }) => status === 'certain');
-  if (errors.length > 0) return because('error', textOf(errors));
-  const weak = claims.find((claim) => !claim.isViolationExpected && claim.state !== 'upheld');
+  const errors = facts.errors.filter(({ status }) => status === 'certain');
+  if (errors.length > 0) return because('error', describeErrors(errors));
   const tally = tallyText(claims);
   if (!isOver) return because('inconclusive', `the night is not finished; ${tally}`);
+  const unproven = unlisted.find(({ state }) => state === 'not reproduced');
+  if (unproven !== undefined) {
+    return because('inconclusive', `${unproven.name} is ${describeProgress(unproven)}`);
+  }
+  const weak = claims.find((claim) => !isAsExpected(claim));
   if (weak !== undefined) {
     return because('inconclusive', `${tally}; '${weak.name}' lacks evidence (${weak.missing})`);
   }
-  return because('valid', tally);
+  const fixed = facts.bugs.filter(({ state }) => state === 'fixed');
+  return because('valid', fixed.length === 0 ? tally : `${tally}; fixed: ${listNames(fixed)}`);
 }
 
-function describeRecovery(failures: readonly FailureRow[]): string {
-  const has = (kind: string) => failures.some(({ what }) => what === kind);
-  return [
-    ...(has(UNCAUGHT) ? ['a node had an uncaught exception'] : []),
-    ...(has(FAILED_RESTART) ? ['a node could not start again'] : []),
-    ...(has(OUTAGE) ? ['the store had an outage'] : []),
-  ].join(' and ');
+function describeOpen(bugs: readonly BugRow[]): string {
+  const [found, old] = [bugs.filter(isNewBug), bugs.filter((bug) => !isNewBug(bug))];
+  const news =
+    found.length === 0 ? 'no new bug' : `${plural(found.length, 'new bug')}: ${listNames(found)}`;
+  return old.length === 0 ? news : `${news}; still open: ${listNames(old)}`;
 }
 
-/** The new failures, or how many known ones there are. */
-function textOf(failures: readonly FailureRow[]): string {
-  const found = failures.filter(({ isNew }) => isNew);
+function listNames(bugs: readonly BugRow[]): string {
+  const names = bugs.slice(0, MAX_NAMES).map(({ name }) => name);
+  return names.join(', ') + (bugs.length > MAX_NAMES ? ` and ${bugs.length - MAX_NAMES} more` : '');
+}
+
+/** The violation that the night had to find, and did not; null if it found all. */
+function describeMissed({ claims, plantedBug }: NightFacts): string | null {
+  const missed = claims.find((claim) => claim.isViolationExpected && claim.state !== 'refuted');
+  if (missed !== undefined) {
+    return `the expected violation of '${missed.name}' was not found in ${plural(missed.runs, 'run')}`;
+  }
+  if (plantedBug === null || plantedBug.isFound) return null;
+  return `the bug that splitbrain plants in its clients was not found in ${plural(plantedBug.runs, 'run')}`;
+}
+
+/** The new errors, or how many known ones there are. */
+function describeErrors(errors: readonly FailureRow[]): string {
+  const found = errors.filter(({ isNew }) => isNew);
   const [first] = found;
-  const known = failures.length - found.length;
+  const known = errors.length - found.length;
   if (first === undefined) return `no new failure, but ${plural(known, 'known one')}`;
   const what = found.length === 1 ? 'new failure' : `${found.length} new failures, the first`;
   const rest = known === 0 ? '' : `; ${plural(known, 'known one')}`;

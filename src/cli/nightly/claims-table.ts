@@ -1,7 +1,7 @@
 import { plural } from '../../../checker/plural.ts';
 import { RULE_NAMES, type RuleCases } from '../../contract/rule-cases.ts';
 import type { ClaimRow } from '../../report/night/night-page-data.ts';
-import { describeOtherRuns } from '../../report/night/tally.ts';
+import { describeOtherRuns, describeRefutation } from '../../report/night/tally.ts';
 import { describeBlindness } from '../../run/findings/rule-wording.ts';
 import { stringWidth } from '../terminal/string-width.ts';
 import { alignColumns } from '../terminal/table.ts';
@@ -44,9 +44,10 @@ function measureBlindness({ decided, blind }: RuleCases = { decided: 1, blind: 0
 
 function describeRuns(claim: ClaimRow): string {
   const { state, missing, runs, operations } = claim;
+  if (state === 'refuted') return describeRefutation(claim);
+  if (missing !== null && claim.bugs?.length) return missing;
   if (runs === 0) return 'no night has tested it yet';
   if (state === 'not shown') return `${missing}, in ${plural(runs, 'run')}`;
-  if (state === 'refuted') return `violation found in ${plural(runs, 'run')}`;
   const faults = Object.values(claim.faults).reduce((sum, one) => sum + one, 0);
   const [shown, hits] = [operations, faults].map((value) => value.toLocaleString('en'));
   return `${shown} operations during ${hits} faults, in ${plural(runs, 'run')}`;

@@ -1,20 +1,27 @@
 import { expect, it } from 'vitest';
 import { pageOf } from '../../nightly/page.ts';
-import { lineOf, nightOf, PROMISE, tallyOf, VIOLATION } from '../../nightly/testing/nights.ts';
+import {
+  lineOf,
+  nightOf,
+  PROMISE,
+  promisesOf,
+  tallyOf,
+  VIOLATION,
+} from '../../nightly/testing/nights.ts';
 import { annotationsOf, summarizeScenario } from './github.ts';
 
 const sentence = 'violation: not linearizable: 100% <b>of\nit</b>';
 const tallies = [tallyOf(PROMISE, VIOLATION)];
 const known = nightOf(1, { tallies }, [lineOf(1, { what: 'the old one' })]);
-const tonight = nightOf(2, { tallies }, [lineOf(2, { sentence, command: 'repeat it' })]);
-const page = pageOf([known, tonight], [PROMISE]);
+const tonight = nightOf(2, { tallies }, [lineOf(2, { sentence })]);
+const page = pageOf([known, tonight], promisesOf(PROMISE));
 
-it('GitHub shows an annotation for each failure, new ones first', () => {
+it('GitHub shows an annotation for each open bug, new ones first', () => {
   expect(annotationsOf(page)).toEqual([
-    '::error title=new failure%3A promise::violation: not linearizable: 100%25 <b>of%0Ait</b>%0ATo repeat it, run: repeat it',
-    expect.stringContaining('::error title=failure since 2026-01-01%3A promise::'),
+    '::error title=new bug%3A not-linearizable::not linearizable: 100%25 <b>of%0Ait</b>%0Asince: the night of 2026-01-02%0Arate: 1 of 1 usual runs%0Arepeat: npx splitbrain repeat not-linearizable',
+    expect.stringContaining('::error title=open bug%3A the-old-one::'),
   ]);
-  const [unfinished] = annotationsOf(pageOf([nightOf(1, { endedAt: null })], [PROMISE]));
+  const [unfinished] = annotationsOf(pageOf([nightOf(1, { endedAt: null })], promisesOf(PROMISE)));
   expect(unfinished).toMatch(
     /^::warning title=splitbrain::inconclusive: the night is not finished/,
   );
@@ -23,14 +30,14 @@ it('GitHub shows an annotation for each failure, new ones first', () => {
 it('GitHub warns of inconclusive runs, with their reasons and seeds', () => {
   const weak = { ...VIOLATION, verdict: 'inconclusive', sentence: 'inconclusive: idle' } as const;
   const night = nightOf(1, { tallies: [tallyOf(PROMISE, weak, weak)] });
-  expect(annotationsOf(pageOf([night], [PROMISE])).at(-1)).toBe(
+  expect(annotationsOf(pageOf([night], promisesOf(PROMISE))).at(-1)).toBe(
     '::warning title=inconclusive runs::2 of 2 runs were inconclusive:%0Apromise: idle (2 runs, seeds 0, 1)',
   );
 });
 
-it('GitHub shows the claims and failures of a night, and no markup from the store', () => {
+it('GitHub shows the claims and bugs of a night, and no markup from the store', () => {
   const summary = summarizeScenario(page);
   expect(summary).toContain('| promise | refuted |');
-  expect(summary).toContain('* **new failure**: violation: not linearizable: 100% \\<b\\>of it');
+  expect(summary).toContain('#### new: `not-linearizable`\n\nnot linearizable: 100% \\<b\\>of it');
   expect(summary).not.toContain('<b>');
 });

@@ -1,6 +1,12 @@
 import { appendFileSync } from 'node:fs';
 import { visible } from '../../../checker/history/visible.ts';
-import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
+import {
+  adviseOnKnownBugs,
+  briefBug,
+  listErrors,
+  listUnchecked,
+} from '../../report/night/briefing.ts';
+import type { BugRow, FailureRow, NightPage } from '../../report/night/night-page-data.ts';
 import { tellAnnotation } from '../terminal/print.ts';
 import { claimsTable, plainText } from './markdown.ts';
 import { inconclusiveLines } from './night-view.ts';
@@ -14,7 +20,7 @@ export function tellGitHub(page: NightPage): void {
 }
 
 /**
- * Workflow commands that make annotations: an error for each failure, and a warning about
+ * Workflow commands that make annotations: an error for each open bug and test error, and a warning about
  * inconclusive runs.
  */
 export function annotationsOf(page: NightPage): readonly string[] {
@@ -24,18 +30,19 @@ export function annotationsOf(page: NightPage): readonly string[] {
   return [...annotateVerdict(page), ...warnings];
 }
 
-function annotateVerdict({ verdict, sentence, failures }: NightPage): readonly string[] {
-  const open = failures.filter(({ status }) => status !== 'fixed');
-  if (open.length > 0) {
-    return open.map((failure) => {
-      const title = `${ageOf(failure)}: ${failure.claim}`;
-      return annotation(
-        'error',
-        title,
-        `${failure.sentence}\nTo repeat it, run: ${failure.command}`,
-      );
-    });
-  }
+function annotateVerdict(page: NightPage): readonly string[] {
+  const { verdict, sentence } = page;
+  const bugs = page.bugs.flatMap((bug) => {
+    const { status, example, facts, commands } = briefBug(bug);
+    if (status !== 'new' && status !== 'open') return [];
+    const lines = [...facts, ...commands].map(([label, text]) => `${label}: ${text}`);
+    return annotation('error', `${status} bug: ${bug.name}`, [example, ...lines].join('\n'));
+  });
+  const errors = listErrors(page).map((error) => {
+    const text = `${error.sentence}\nTo repeat it, run: ${error.command}`;
+    return annotation('error', `${ageOf(error)}: ${error.claim}`, text);
+  });
+  if (bugs.length + errors.length > 0) return [...bugs, ...errors];
   if (verdict === 'valid') return [];
   return [annotation(verdict === 'inconclusive' ? 'warning' : 'error', 'splitbrain', sentence)];
 }
@@ -49,23 +56,31 @@ function annotation(level: 'error' | 'warning', title: string, text: string): st
 
 /** Markdown for the page of the workflow run. */
 export function summarizeScenario(page: NightPage): string {
-  const { system, sentence, claims, failures } = page;
-  const doubts = inconclusiveLines(page).map(
-    (line, i) => `${i === 0 ? '' : '* '}${plainText(line.trim())}`,
+  const { system, sentence, claims, bugs } = page;
+  const errors = listErrors(page).map(
+    (error) => `* **${ageOf(error)}**: ${plainText(error.sentence)}\n  ${codeText(error.command)}`,
   );
-  const lines = failures
-    .filter(({ status }) => status !== 'fixed')
-    .map(
-      (failure) =>
-        `* **${ageOf(failure)}**: ${plainText(failure.sentence)}\n  ${codeText(failure.command)}`,
-    );
+  const unchecked = listUnchecked(page).map((phrase) => `* ${plainText(phrase)}`);
   const parts = [
     `### ${plainText(sentence)}`,
+    ...bugs.map(summarizeBug),
+    ...adviseOnKnownBugs(page).map(plainText),
+    errors.length === 0 ? '' : ['#### Errors of the test', '', ...errors].join('\n'),
+    unchecked.length === 0 ? '' : ['#### Not checked', '', ...unchecked].join('\n'),
     claimsTable(system, claims),
-    lines.join('\n'),
-    doubts.join('\n'),
   ];
   return `${parts.filter((part) => part !== '').join('\n\n')}\n\n`;
+}
+
+function summarizeBug(bug: BugRow): string {
+  const { status, example, facts, commands } = briefBug(bug);
+  return [
+    `#### ${status}: ${codeText(bug.name)}`,
+    '',
+    ...(status === 'fixed' ? [] : [plainText(example), '']),
+    ...facts.map(([label, text]) => `* ${label}: ${plainText(text)}`),
+    ...commands.map(([label, text]) => `* ${label}: ${codeText(text)}`),
+  ].join('\n');
 }
 
 function ageOf({ isNew, since }: FailureRow): string {

@@ -1,18 +1,16 @@
 import type { CommandModule } from 'yargs';
 import { forFile } from '../../base/command-line.ts';
-import { mergeShards } from '../../nightly/shards/merge.ts';
+import { mergeShards, renewReports } from '../../nightly/shards/merge.ts';
 import { EXIT_CODES } from '../process/exit-codes.ts';
-import { TARGET_OPTIONS } from '../run/target.ts';
 import { printJson } from '../terminal/print.ts';
 import { describeOptions, introduce, JSON_OPTION, RESULTS_OPTION } from '../usage/help.ts';
 import { tellGitHub } from './github.ts';
 import { NightView } from './night-view.ts';
-import { readStore } from './store.ts';
+import { readStore, STORE_FLAGS, type StoreFlags } from './store.ts';
 
 /** The arguments of `nightly merge`. */
-interface MergeArguments {
+interface MergeArguments extends StoreFlags {
   readonly folders: readonly string[];
-  readonly system?: string | undefined;
   readonly results: string;
   readonly json: boolean;
 }
@@ -37,7 +35,7 @@ export const mergeCommand: CommandModule<object, MergeArguments> = {
       })
       .options(
         describeOptions({
-          system: TARGET_OPTIONS.system,
+          ...STORE_FLAGS,
           results: {
             ...RESULTS_OPTION,
             describe: 'Folder for the merged night, beside earlier ones',
@@ -45,16 +43,16 @@ export const mergeCommand: CommandModule<object, MergeArguments> = {
           json: JSON_OPTION,
         }),
       ) as never,
-  handler: async ({ folders, system, results, json }) => {
-    const store = await readStore(system);
+  handler: async ({ folders, results, json, ...flags }) => {
+    const store = await readStore(flags);
     const command = forFile.command('nightly', 'merge', ...folders.map(forFile.path));
     const outcome = mergeShards({
       results,
       folders,
       command,
       store,
-      claims: store.claims,
     });
+    await renewReports(outcome.folder);
     if (json) printJson(outcome);
     else new NightView(false).end(outcome, false);
     tellGitHub(outcome.page);

@@ -1,20 +1,22 @@
 import { plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';
 import type { Claim } from '../../nightly/claims/claim.ts';
-import { failureKey } from '../../nightly/failures.ts';
 import type { NightOutcome } from '../../nightly/night.ts';
 import type { Job, NightRecord, RunResult } from '../../nightly/records.ts';
+import { makeReportKey } from '../../nightly/runs/run-in-folder.ts';
 import { refutesClaim, runsIn } from '../../nightly/tally.ts';
+import { adviseOnKnownBugs, listErrors, listUnchecked } from '../../report/night/briefing.ts';
 import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
 import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
 import { omitVerdict } from '../../run/findings/wording.ts';
 import { clearLiveLine, print, printLine, showLiveLine } from '../terminal/print.ts';
-import { columnsOf, quoteLines } from '../terminal/text.ts';
+import { columnsOf, formatClock, quoteLines } from '../terminal/text.ts';
+import { printBug } from './bug-lines.ts';
 import { claimLines } from './claims-table.ts';
 
 /** On a terminal, one line is kept up to date. A log gets a line now and then. */
 const INTERVAL_MS = { terminal: 500, log: 60_000 } as const;
-/** The page lists all failures. */
+/** The page lists all bugs and errors. */
 const MAX_FAILURES = 5;
 
 /** What a night prints while it goes on, and at its end. */
@@ -27,7 +29,8 @@ export class NightView {
   #budgetMs = 0;
   #runs = 0;
   #operations = 0;
-  #shownMs = 0;
+  #shownMs = Number.NEGATIVE_INFINITY;
+  #timer: NodeJS.Timeout | undefined;
 
   constructor(isSilent: boolean) {
     this.#isSilent = isSilent;
@@ -44,30 +47,41 @@ export class NightView {
     this.#operations = tallies.reduce((sum, { operations }) => sum + operations, 0);
     this.#startMs = performance.now() - spentMs;
     this.#budgetMs = budgetMs;
-    this.#shownMs = performance.now();
-    if (spentMs === 0) return this.say(`Testing ${store} in ${folder}`);
     const again =
       running.length === 0 ? '' : `; ${plural(running.length, 'interrupted run')} will be repeated`;
-    this.say(`Continuing ${folder} after ${plural(this.#runs, 'run')}${again}`);
+    if (spentMs === 0) this.say(`Testing ${store} in ${folder}`);
+    else this.say(`Continuing ${folder} after ${plural(this.#runs, 'run')}${again}`);
+    this.#showProgress();
+    this.#timer = setInterval(() => this.#showProgress(), INTERVAL_MS.terminal).unref();
+  }
+
+  /** Shows on a terminal what takes time before the first run. */
+  prepare(text: string): void {
+    if (this.#isLive && !this.#isSilent) showLiveLine(text);
+  }
+
+  /** Ends the progress line for good. */
+  close(): void {
+    clearInterval(this.#timer);
+    this.clear();
   }
 
   /** Shows a run in a line of its own if it is the first that failed in this way. */
   show(job: Job, claim: Claim, result: RunResult): void {
-    const { verdict, sentence, what, operations } = result;
+    const { verdict, sentence, operations } = result;
     this.#runs++;
     if (verdict === 'valid') this.#operations += operations;
-    const failure = failureKey({ claim: claim.name, what });
+    const isExpected = claim.expect === 'violation' && refutesClaim(result);
+    const failure = isExpected ? claim.name : makeReportKey(result);
     const isFailed = verdict === 'violation' || verdict === 'error';
-    if (isFailed && !this.#found.has(failure)) {
+    if (isFailed && !(isExpected && claim.hasPlantedBug) && !this.#found.has(failure)) {
       this.#found.add(failure);
-      const isExpected = claim.expect === 'violation' && refutesClaim(result);
       const text = isExpected ? `violation, as expected: ${claim.name}` : sentence;
       const [first, ...log] = quoteLines(text);
       const seed = `${job.cluster} seed ${job.seed}`;
       if (log.length === 0) this.say(`${first} (${seed})`);
       else for (const line of [`${seed}: ${first}`, ...log]) this.say(line);
     }
-    this.#showProgress();
   }
 
   /** Removes the line that is kept up to date. */
@@ -77,9 +91,19 @@ export class NightView {
 
   end({ page, index }: NightOutcome, isStopped: boolean): void {
     print(page.sentence);
+    for (const bug of page.bugs.slice(0, MAX_FAILURES)) printBug(bug);
+    const hidden = page.bugs.length - MAX_FAILURES;
+    if (hidden > 0) print(`  and ${plural(hidden, 'more bug')} on the page`);
+    for (const advice of adviseOnKnownBugs(page)) print(`  ${advice}`);
+    for (const line of errorLines(listErrors(page))) print(line);
+    const unchecked = listUnchecked(page);
+    if (unchecked.length > 0) print('  not checked:');
+    const [total = '', ...reasons] = inconclusiveLines(page);
+    for (const phrase of unchecked) {
+      print(`    ${phrase}`);
+      if (total === `  ${phrase}:`) for (const line of reasons) print(`  ${line}`);
+    }
     for (const line of claimLines(page.claims, this.#columns - 2)) print(`  ${line}`);
-    for (const line of failureLines(page.failures)) print(line);
-    for (const line of inconclusiveLines(page)) print(line);
     if (isStopped) print('  To continue this night, run the same command again.');
     printLine(`  page  ${forReader.path(index)}`);
   }
@@ -89,8 +113,7 @@ export class NightView {
     const intervalMs = this.#isLive ? INTERVAL_MS.terminal : INTERVAL_MS.log;
     if (this.#isSilent || nowMs - this.#shownMs < intervalMs) return;
     this.#shownMs = nowMs;
-    const minutes = (ms: number) => (ms / 60_000).toFixed(0);
-    const time = `${minutes(nowMs - this.#startMs)} of ${minutes(this.#budgetMs)} minutes`;
+    const time = `${formatClock(nowMs - this.#startMs)} of ${formatClock(this.#budgetMs)}`;
     const operations = this.#operations.toLocaleString('en');
     const line = `${time}: ${plural(this.#runs, 'run')}, ${operations} operations checked`;
     if (this.#isLive) showLiveLine(line);
@@ -98,15 +121,12 @@ export class NightView {
   }
 }
 
-/** The failures, each with the command that repeats it, and then those that no longer occur. */
-export function failureLines(failures: readonly FailureRow[]): readonly string[] {
-  const open = failures.filter(({ status }) => status !== 'fixed');
-  const fixed = failures.filter(({ status }) => status === 'fixed');
-  const shown = [...open.slice(0, MAX_FAILURES), ...fixed.slice(0, MAX_FAILURES)];
-  const hidden = failures.length - shown.length;
+/** The errors of the test, each with the command that repeats it. */
+export function errorLines(errors: readonly FailureRow[]): readonly string[] {
+  const hidden = errors.length - MAX_FAILURES;
   return [
-    ...shown.flatMap((failure) => linesOf(failure)),
-    ...(hidden === 0 ? [] : [`  and ${hidden} more on the page`]),
+    ...errors.slice(0, MAX_FAILURES).flatMap(linesOf),
+    ...(hidden > 0 ? [`  and ${hidden} more on the page`] : []),
   ];
 }
 
@@ -128,8 +148,7 @@ export function inconclusiveLines(
 }
 
 function linesOf(failure: FailureRow): readonly string[] {
-  const { isNew, since, claim, what, sentence, status, failed, runs, command } = failure;
-  if (status === 'fixed') return [`  fixed: ${claim}: ${what}`];
+  const { isNew, since, claim, sentence, status, failed, runs, command } = failure;
   const age = isNew ? 'new' : `since ${since.slice(0, 10)}`;
   const rate = status === 'not tried' ? 'not tried again yet' : `failed ${failed} of ${runs} runs`;
   return [...quoteLines(`  ${age}, ${rate}: ${claim}: ${sentence}`), `    repeat: ${command}`];

@@ -7,9 +7,9 @@ import {
   lineOf,
   nightOf,
   PROMISE,
+  promisesOf,
   tallyOf,
   VALID,
-  VIOLATION,
 } from '../../nightly/testing/nights.ts';
 import { notifyAfter } from './on-failure.ts';
 
@@ -20,10 +20,12 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 const nightThat = (night: ReturnType<typeof nightOf>) => async () => {
-  return { folder: 'night', index: 'night/index.html', page: pageOf([night], [PROMISE]) };
+  return { folder: 'night', index: 'night/index.html', page: pageOf([night], promisesOf(PROMISE)) };
 };
 const BROKEN = nightThat(
-  nightOf(1, { tallies: [tallyOf(PROMISE, VIOLATION)] }, [lineOf(1, { what: "it's $HOME" })]),
+  nightOf(1, { tallies: [tallyOf(PROMISE, VALID)] }, [
+    lineOf(1, { verdict: 'error', what: "it's $HOME" }),
+  ]),
 );
 
 describe('--on-failure', () => {
@@ -36,7 +38,7 @@ describe('--on-failure', () => {
   }
 
   it('tells the command what happened, without quoting problems', async () => {
-    const sentence = "violation: new failure in 'promise': it's $HOME";
+    const sentence = "error: new failure in 'promise': it's $HOME";
     expect(await told(BROKEN)).toBe(`${sentence}|1|${resolve('night/index.html')}`);
   });
 

@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { execa } from 'execa';
 import { messageOf } from '../../base/errors.ts';
 import type { NightOutcome } from '../../nightly/night.ts';
+import { isNewBug, listErrors } from '../../report/night/briefing.ts';
 import { tell } from '../terminal/print.ts';
 
 /** A command that hangs must not keep the night alive. */
@@ -32,9 +33,10 @@ export async function notifyAfter(
     await tell({ verdict: 'error', sentence, newFailures: 0, index: null });
     throw error;
   });
-  const { verdict, sentence, failures } = outcome.page;
+  const { verdict, sentence, bugs } = outcome.page;
   if (verdict !== 'violation' && verdict !== 'error') return;
-  const newFailures = failures.filter(({ isNew }) => isNew).length;
+  const newFailures =
+    bugs.filter(isNewBug).length + listErrors(outcome.page).filter(({ isNew }) => isNew).length;
   await tell({ verdict, sentence, newFailures, index: outcome.index });
 }
 

@@ -1,6 +1,7 @@
+import { checkCount } from '../../base/count.ts';
 import { RUN_OPTIONS } from '../../contract/run-options.ts';
-import { TARGET_OPTIONS } from '../run/target.ts';
 import { type Flags, JSON_OPTION, RESULTS_OPTION } from '../usage/help.ts';
+import { STORE_FLAGS } from './store.ts';
 
 /**
  * Many short runs find more than a few long ones, because each seed draws other settings and
@@ -17,7 +18,12 @@ export const NIGHTLY_OPTIONS = {
     default: '10m',
     describe: 'Real time for all runs together, such as 90m or 6h',
   },
-  system: TARGET_OPTIONS.system,
+  ...STORE_FLAGS,
+  jobs: {
+    type: 'number',
+    defaultDescription: 'one for each core',
+    describe: 'How many runs in the simulator go on at the same time',
+  },
   docker: {
     type: 'string',
     choices: ['auto', 'always', 'never'],
@@ -52,3 +58,10 @@ export const NIGHTLY_OPTIONS = {
   },
   json: JSON_OPTION,
 } as const;
+
+const MAX_JOBS = 256;
+
+/** @throws UsageError if `--jobs` is out of range */
+export function readJobs({ jobs }: Pick<NightlyArguments, 'jobs'>): number | undefined {
+  return jobs === undefined ? jobs : checkCount('--jobs', jobs, 1, MAX_JOBS);
+}

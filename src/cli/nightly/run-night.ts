@@ -1,6 +1,5 @@
-import { dirname } from 'node:path';
 import { forFile, forReader } from '../../base/command-line.ts';
-import { commitOf } from '../../base/commit.ts';
+import { commitOf, findPathInRepository } from '../../base/commit.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { System } from '../../contract/system.ts';
@@ -14,8 +13,8 @@ import { Interrupt } from '../process/interrupt.ts';
 import { printJson } from '../terminal/print.ts';
 import { RESULTS_OPTION } from '../usage/help.ts';
 import { NightView } from './night-view.ts';
-import { NIGHT_DURATION, type NightlyArguments } from './options.ts';
-import { type ClaimedStore, readStore, repeatCommand } from './store.ts';
+import { NIGHT_DURATION, type NightlyArguments, readJobs } from './options.ts';
+import { type ClaimedStore, isBundled, readStore, repeatCommand } from './store.ts';
 
 /** Runs a night or a shard, and prints how it goes. `isStopped` says whether a signal ended it. */
 export async function runAndShow(
@@ -25,13 +24,16 @@ export async function runAndShow(
   const budgetMs = parseDurationMs(args.budget, '--budget');
   const durationMs = parseDurationMs(args.duration ?? NIGHT_DURATION, '--duration');
   const firstSeed = seedOf(args);
-  const store = await readStore(args.system);
+  const jobs = readJobs(args);
+  const view = new NightView(args.quiet || args.json);
+  view.prepare('Preparing the store ...');
+  const store = await readStore(args, args.docker === 'always').finally(() => view.clear());
   const isChosen = args.duration !== undefined;
   const claims = fitClaims(store.claims, store.system, { durationMs, isChosen });
-  const view = new NightView(args.quiet || args.json);
+  view.prepare(`Preparing ${store.name} ...`);
   const systems = await chooseSystems(store, args.docker, (line) => view.say(line));
   const version = await store.system.version(store.system.chooseSettings({}));
-  const commit = commitOf(dirname(store.file));
+  const commit = commitOf(store.folder);
   const interrupt = new Interrupt(() => view.clear());
   const outcome = await runNight({
     results: args.results,
@@ -39,7 +41,11 @@ export async function runAndShow(
     systems,
     version,
     commit,
-    definition: store.definition,
+    startedIn: findPathInRepository('.'),
+    source: { definition: store.definition, node: store.node },
+    knownBugs: store.knownBugs,
+    target: store.target,
+    jobs,
     command: nightCommand(args),
     budgetMs,
     durationMs,
@@ -49,11 +55,10 @@ export async function runAndShow(
     commandOf: (claim, job) => repeatCommand(store, claim, job),
     onCluster: (cluster) => interrupt.watch(cluster),
     onBegin: ({ folder, night }) =>
-      view.begin(folder, night, store.definition === null ? 'the bundled store' : store.name),
+      view.begin(folder, night, isBundled(store) ? 'the bundled store' : store.name),
     onRun: (job, claim, result) => view.show(job, claim, result),
-  });
+  }).finally(() => view.close());
   interrupt.release();
-  view.clear();
   if (args.json) printJson(outcome);
   else view.end(outcome, interrupt.stop.stopped);
   return { outcome, isStopped: interrupt.stop.stopped };
@@ -66,6 +71,7 @@ export async function runAndShow(
 function nightCommand({
   budget,
   system,
+  node,
   docker,
   duration,
   seed,
@@ -75,6 +81,7 @@ function nightCommand({
   const words = [
     ...['--budget', budget],
     ...(system === undefined ? [] : ['--system', forFile.path(system)]),
+    ...(node === undefined ? [] : ['--node', node]),
     ...(docker === 'auto' ? [] : ['--docker', docker]),
     ...(duration === undefined ? [] : ['--duration', duration]),
     ...(seed === undefined ? [] : ['--seed', String(seed)]),
@@ -99,10 +106,10 @@ async function chooseSystems(
     if (docker !== 'never') return [system];
     throw new UsageError('--docker never: this store runs only in containers. Leave it out.');
   }
-  if (docker === 'never' || store.definition !== null) return [system];
+  if (docker === 'never' || !isBundled(store)) return [system];
   const missing = (await checkPrerequisites()).find(({ ok }) => !ok);
   if (missing === undefined) return [system, bundledSystem('docker')];
-  const reason = `${missing.name}: ${missing.detail}. To see how to fix it, run: ${forReader.command('doctor')}`;
+  const reason = `${missing.name}: ${missing.detail}. To see how to fix it, run: ${forReader.command('doctor', '--docker')}`;
   if (docker === 'always') throw new UsageError(`--docker always: ${reason}`);
   say(`Using only the simulator: ${reason}`);
   return [system];

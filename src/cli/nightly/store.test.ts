@@ -13,7 +13,7 @@ const file = join(folder, 'splitbrain.yaml');
 
 function read(text: string) {
   writeFileSync(file, `${text}\nclaims: [{ name: Mine }]\n`);
-  return readStore(file);
+  return readStore({ system: file });
 }
 
 it('a file with only the name of the bundled store and claims is about that store', async () => {
@@ -33,4 +33,23 @@ it('a file that describes a store is about that store, whatever its name', async
   const job = { claim: '', cluster: 'sim', seed: 1, durationMs: 10_000, why: 'new seed' } as const;
   const command = repeatCommand({ path: 'raft-kv', definition: file }, DEFAULT_CLAIM, job);
   expect(command).toContain('--system raft-kv');
+});
+
+it('a file that has only claims and known bugs is about the bundled store', async () => {
+  const { definition, claims, knownBugs } = await read(
+    'knownBugs: { Stale-Read: https://a.example }',
+  );
+  expect([definition, claims[0]?.name, [...knownBugs.keys()]]).toEqual([
+    null,
+    'Mine',
+    ['stale-read'],
+  ]);
+});
+
+it.each([
+  'knownBugs: [stale-read]',
+  'knownBugs: { a: }',
+  "knownBugs: { a: 'javascript:alert(1)' }",
+])('a known bug needs a link: %s', async (text) => {
+  await expect(read(text)).rejects.toThrow(/splitbrain.yaml:1: .*link/);
 });

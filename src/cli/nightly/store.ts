@@ -1,62 +1,109 @@
+import { dirname } from 'node:path';
 import { forFile } from '../../base/command-line.ts';
+import { UsageError } from '../../base/errors.ts';
 import { packageFolder } from '../../base/package-folder.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { toFlags } from '../../contract/run-options.ts';
 import type { System } from '../../contract/system.ts';
+import { readKnownBugs } from '../../nightly/bugs/known-bugs.ts';
 import type { Claim } from '../../nightly/claims/claim.ts';
 import { readClaims } from '../../nightly/claims/read-claims.ts';
+import type { Promises } from '../../nightly/page.ts';
 import type { Job } from '../../nightly/records.ts';
-import type { StoreIdentity } from '../../nightly/store-identity.ts';
-import { definitionFile } from '../../systems/definition-file.ts';
-import { bundledSystem } from '../../systems/index.ts';
-import { loadSystem } from '../../systems/load-system.ts';
+import type { StoreIdentity, StoreSource } from '../../nightly/store-identity.ts';
+import {
+  DEFINITION_FILE,
+  definitionFile,
+  isAboutBundledStore,
+  isFile,
+} from '../../systems/definition-file.ts';
 import { commandOf } from '../options.ts';
-import { SETTING_OPTIONS } from '../run/target.ts';
+import { SETTING_OPTIONS, TARGET_OPTIONS } from '../run/target.ts';
+import type { Flags } from '../usage/help.ts';
+import { loadSource } from './load-source.ts';
+
+/** The flags that choose the store of a night. */
+export const STORE_FLAGS = {
+  system: {
+    ...TARGET_OPTIONS.system,
+    defaultDescription: 'the current folder if it has one, or else the bundled Raft store',
+  },
+  node: TARGET_OPTIONS.node,
+} as const;
+
+export type StoreFlags = Flags<typeof STORE_FLAGS>;
 
 /** A store and its claims. */
-export interface ClaimedStore extends StoreIdentity {
-  /** The folder or file that the user named; missing for the bundled store. */
-  readonly path?: string;
+export interface ClaimedStore extends StoreIdentity, Promises {
+  /** The folder or file that describes it; missing for the bundled store and for `--node`. */
+  readonly path?: string | undefined;
   readonly system: System;
-  readonly claims: readonly Claim[];
-  /** The file that has the claims. */
-  readonly file: string;
+  /** The file that has the claims; null for `--node`. */
+  readonly file: string | null;
+  /** A folder in the store's Git repository, if it has one. */
+  readonly folder: string;
 }
 
 /**
- * Reads the claims about a store.
+ * Reads the claims about a store. Without a flag, that is the store of the current folder, or else
+ * the bundled one. A file that has only claims is about the bundled store.
  *
- * @param path the folder with a `splitbrain.yaml`, which describes a store, or has nothing but the
- *   name of the bundled store and claims about it. Default: the claims that come with splitbrain
+ * @param isBundledChosen whether a flag of the bundled store overrules the current folder
  * @throws UsageError that names the file, the line and the fix
  */
-export async function readStore(path?: string): Promise<ClaimedStore> {
+export async function readStore(flags: StoreFlags, isBundledChosen = false): Promise<ClaimedStore> {
+  const { system: named, node } = flags;
+  if (node !== undefined) {
+    if (named !== undefined) throw new UsageError('--node replaces --system. Remove one.');
+    const source = { definition: null, node };
+    const system = await loadSource(source);
+    const promises = {
+      claims: readClaims(null, system),
+      knownBugs: new Map(),
+      target: ['--node', node],
+    };
+    return { ...source, ...promises, name: system.name, system, file: null, folder: '.' };
+  }
+  const isHere =
+    isFile(DEFINITION_FILE) && (!isBundledChosen || isAboutBundledStore(DEFINITION_FILE));
+  const path = named ?? (isHere ? DEFINITION_FILE : undefined);
   const file = definitionFile(path ?? packageFolder());
-  const bundled = bundledSystem('sim');
-  const { name, claims, ...description } = Object(new YamlFile(file).text);
-  const isBundled = Object.keys(description).length === 0 && name === bundled.name;
-  const system = isBundled ? bundled : await loadSystem(file);
+  const definition = isAboutBundledStore(file) ? null : file;
+  const system = await loadSource({ definition });
+  const hasClaims = definition !== null || 'claims' in Object(new YamlFile(file).text);
   return {
-    ...(path === undefined ? {} : { path }),
+    path,
     name: system.name,
-    definition: isBundled ? null : file,
+    definition,
     system,
     file,
-    claims: readClaims(file, system),
+    folder: dirname(file),
+    claims: readClaims(hasClaims ? file : definitionFile(packageFolder()), system),
+    knownBugs: readKnownBugs(file),
+    target:
+      named === undefined && (isHere || !isFile(DEFINITION_FILE))
+        ? []
+        : ['--system', named ?? file],
   };
+}
+
+export function isBundled({ definition, node }: StoreSource): boolean {
+  return definition === null && node === undefined;
 }
 
 /** The command that repeats a run of a night. */
 export function repeatCommand(
-  { path, definition }: Pick<ClaimedStore, 'path' | 'definition'>,
+  { path, definition, node }: Pick<ClaimedStore, 'path' | 'definition' | 'node'>,
   { settings, faults, scenario, consistency, workload }: Claim,
   { cluster, seed, durationMs }: Job,
 ): string {
   const set = Object.entries(settings).map(([name, value]) => `${name}=${value}`);
+  const bundled = {
+    ...(cluster === 'docker' && { cluster }),
+    ...toFlags(SETTING_OPTIONS, settings),
+  };
   const target =
-    definition === null
-      ? { ...(cluster === 'docker' && { cluster }), ...toFlags(SETTING_OPTIONS, settings) }
-      : { system: path, set };
+    node !== undefined ? { node } : definition === null ? bundled : { system: path, set };
   const args = {
     ...target,
     consistency,

@@ -1,11 +1,11 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { saveNight } from '../../nightly/night-folder.ts';
 import { pageOf } from '../../nightly/page.ts';
 import type { NightRecord } from '../../nightly/records.ts';
-import { nightOf, PROMISE, tallyOf, VALID } from '../../nightly/testing/nights.ts';
+import { nightOf, PROMISE, promisesOf, tallyOf, VALID } from '../../nightly/testing/nights.ts';
 import { frontPage } from './front-page.ts';
 
 it('shows the claims of each store as they are after its latest night', () => {
@@ -14,8 +14,9 @@ it('shows the claims of each store as they are after its latest night', () => {
   const save = (name: string, number: number, changes: Partial<NightRecord>) => {
     const folder = join(results, name);
     const { night, failures } = nightOf(number, changes);
-    mkdirSync(folder);
-    const { claims } = pageOf([{ folder, night, failures }], [PROMISE]);
+    mkdirSync(join(folder, 'run-1'), { recursive: true });
+    writeFileSync(join(folder, 'run-1', 'report.html'), '');
+    const { claims } = pageOf([{ folder, night, failures, repeats: [] }], promisesOf(PROMISE));
     saveNight(folder, { ...night, claims });
   };
   const tallies = [tallyOf(PROMISE, { ...VALID, run: 'run-1' })];

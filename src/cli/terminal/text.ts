@@ -79,3 +79,11 @@ export function quoteLines(text: string): string[] {
   const quoted = others.map((line) => stripVTControlCharacters(line).replaceAll('\t', '    '));
   return [first, ...quoted.map((line) => `  | ${line}`)];
 }
+
+/** A time as on a stopwatch: `4:05`, or `1:30:00`. */
+export function formatClock(ms: number): string {
+  const seconds = Math.floor(ms / 1000);
+  const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60];
+  const pad = (value: number) => String(value).padStart(2, '0');
+  return `${hours > 0 ? `${hours}:${pad(minutes)}` : minutes}:${pad(seconds % 60)}`;
+}

@@ -32,11 +32,16 @@ export interface Started {
 }
 
 /** Starts the compiled command as a user does. `ended` never rejects, whatever the exit code. */
-export function start(args: readonly string[], nodeArgs: readonly string[] = []): Started {
+export function start(
+  args: readonly string[],
+  nodeArgs: readonly string[] = [],
+  cwd = '.',
+): Started {
   // By default, execa follows a SIGTERM with a SIGKILL after 5 s. On a busy machine, a verdict can take longer.
   const child = execa(process.execPath, [...nodeArgs, BIN, ...args], {
     reject: false,
     forceKillAfterDelay: false,
+    cwd,
   });
   let stderrSoFar = '';
   child.stderr.on('data', (chunk) => {

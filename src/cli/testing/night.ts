@@ -9,13 +9,6 @@ const JUMP_ON_SIGNAL = `data:text/javascript,
   const now = performance.now.bind(performance);
   process.on('SIGUSR2', () => { performance.now = () => now() + 3_600_000; });`;
 
-/** Code that sets how many threads a night uses. */
-const setCores = (cores: number) => `data:text/javascript,
-  import os from 'node:os';
-  import { syncBuiltinESMExports } from 'node:module';
-  os.availableParallelism = () => ${cores};
-  syncBuiltinESMExports();`;
-
 /** A running night whose budget ends when the test says so, however fast the machine is. */
 export interface StartedNight extends Started {
   /** Waits until `night.json` meets the condition. */
@@ -29,10 +22,14 @@ export interface StartedNight extends Started {
  *
  * @param cores a night keeps that many busy while the test waits, at the cost of all other tests
  */
-export function startNight(results: string, args: readonly string[], cores = 1): StartedNight {
-  const options = ['--budget', '1h', '--results', results];
-  const imports = ['--import', JUMP_ON_SIGNAL, '--import', setCores(cores)];
-  const child = start(['nightly', ...args, ...options], imports);
+export function startNight(
+  results: string,
+  args: readonly string[],
+  cores = 1,
+  cwd = '.',
+): StartedNight {
+  const options = ['--budget', '1h', '--results', results, '--jobs', String(cores)];
+  const child = start(['nightly', ...args, ...options], ['--import', JUMP_ON_SIGNAL], cwd);
   return {
     ...child,
     until: (what, condition) =>

@@ -56,10 +56,11 @@ const EXPECTED = {
  * The claims in a `splitbrain.yaml`. A store without any claims to be linearizable. If no claim
  * expects a violation, a planted bug is added.
  *
+ * @param file null for a program that was named with `--node`
  * @param system decides which settings and faults are possible
  * @throws UsageError that names the file, the line and the fix
  */
-export function readClaims(file: string, system: System): readonly Claim[] {
+export function readClaims(file: string | null, system: System): readonly Claim[] {
   const operations = system.ownOperations?.digest;
   const isOwn = ({ workload = system.workloads[0], consistency }: Claim) =>
     isOwnWorkload(workload) && consistency === undefined;
@@ -68,11 +69,11 @@ export function readClaims(file: string, system: System): readonly Claim[] {
   );
 }
 
-function listClaims(file: string, system: System): readonly Claim[] {
-  const yaml = new YamlFile(file);
-  const { claims } = (asWritten(yaml, TEXT_KEYS) ?? {}) as { readonly claims?: unknown };
+function listClaims(file: string | null, system: System): readonly Claim[] {
+  const yaml = file === null ? null : new YamlFile(file);
+  const { claims } = Object(yaml && asWritten(yaml, TEXT_KEYS)) as { readonly claims?: unknown };
   const promised = system.consistency;
-  if (claims === undefined && promised === undefined) {
+  if (yaml === null || (claims === undefined && promised === undefined)) {
     const guarantee = describeGuarantee(system.workloads[0] ?? 'register');
     if (guarantee === undefined) return [DEFAULT_CLAIM, PLANTED_BUG];
     const name = guarantee.charAt(0).toUpperCase() + guarantee.slice(1);

@@ -75,11 +75,13 @@ function partsOf(
   // No number of other runs outweighs a doubt. The user may have settled that of an earlier night.
   const doubt = latest?.inconclusive?.find(({ what }) => isRuleInDoubt(what));
   if (doubt) return [{ progress: 0, text: doubt.what }];
-  const minutes = (ms: number) => Math.floor(ms / 60_000);
+  const [unitMs, unit] =
+    Math.min(timeMs, evidence.timeMs) < 120_000 ? [1000, 'seconds'] : [60_000, 'minutes'];
+  const inUnits = (ms: number) => Math.floor(ms / unitMs);
   return [
     part(operations, evidence.operations, 'operations'),
     {
-      ...part(minutes(timeMs), minutes(evidence.timeMs), 'minutes under test'),
+      ...part(inUnits(timeMs), Math.ceil(evidence.timeMs / unitMs), `${unit} under test`),
       progress: timeMs / evidence.timeMs,
     },
     ...Object.entries(evidence.faults).map(([kind, needed]) =>

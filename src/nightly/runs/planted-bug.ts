@@ -7,6 +7,9 @@ import type { Session, System } from '../../contract/system.ts';
 /** How many reads in a hundred get an old answer. */
 const OLD_READS_PERCENT = 5;
 
+/** What the records of a run say has caused its violation. */
+export const PLANTED_OPTION = 'a planted bug';
+
 /**
  * The same store, with clients that now and then read an old value. A night that does not find this
  * bug cannot find others.
@@ -19,7 +22,7 @@ export function withPlantedBug(system: System): System {
       expectedViolation: {
         reason:
           'Its clients answer some reads with old values, to prove that the night finds violations.',
-        option: 'a planted bug',
+        option: PLANTED_OPTION,
         instead: '',
       },
     }),

@@ -5,8 +5,10 @@ import { addCases } from '../../contract/rule-cases.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { countSituations } from '../../contract/situations.ts';
 import type { System } from '../../contract/system.ts';
+import type { FaultKind } from '../../nemesis/fault-record.ts';
+import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { writeReport } from '../../report/write.ts';
-import { readFindings } from '../../run/findings/stored-findings.ts';
+import { readFindings, readSymptom } from '../../run/findings/stored-findings.ts';
 import type { PlannedRun } from '../../run/plan/plan.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { listRuns } from '../../run/records/list.ts';
@@ -14,7 +16,7 @@ import type { Verdict, VerdictFile } from '../../run/records/results.ts';
 import { concludeFolder } from '../../run/records/run-records.ts';
 import { attemptRun, type RunRequest } from '../../run/run.ts';
 import { cleanKilledRun } from '../../runtimes/containers/leftovers/clean.ts';
-import type { RunResult } from '../records.ts';
+import type { FailureFacts, RunResult } from '../records.ts';
 
 /** A run of a night that writes its records to a folder. */
 export interface FolderRequest
@@ -30,8 +32,8 @@ export interface WantedRuns {
   /** All with these verdicts. */
   readonly verdicts: readonly Verdict[];
   /**
-   * And each that is not valid, unless its `what` is listed here, because the night has a report of
-   * it.
+   * And each that is not valid, unless its `makeReportKey` is listed here, because the night has a
+   * report of it.
    */
   readonly known: readonly string[];
 }
@@ -40,7 +42,17 @@ export function isWanted({ verdicts, known }: WantedRuns, file: VerdictFile): bo
   const key = readFirstKey(file);
   // A driver may end every run of a night in the same way, and one report of that is enough.
   if (verdicts.includes(file.verdict) && !isStrayError(key)) return true;
-  return file.verdict !== 'valid' && !known.includes(key);
+  const facts = file.verdict === 'violation' ? { symptom: readSymptom(file) } : undefined;
+  return file.verdict !== 'valid' && !known.includes(makeReportKey({ what: key, facts }));
+}
+
+/** Runs with the same key need only one report. */
+export function makeReportKey(run: {
+  readonly what: string;
+  readonly facts?: Pick<FailureFacts, 'symptom'> | undefined;
+}): string {
+  const { kind, detail = '' } = run.facts?.symptom ?? { kind: run.what };
+  return `${kind} ${detail}`;
 }
 
 /** Runs one seed. Its records stay in the folder of the night if they are wanted. */
@@ -55,7 +67,7 @@ export async function runInFolder(request: FolderRequest): Promise<RunResult> {
   // Traces take most of the space.
   const { isRepeatable } = getTraits(request.config);
   if (isKept && isRepeatable && verdict.verdict === 'valid') dropTraces(folder);
-  return summarizeRun(verdict, request.config.durationMs, isKept ? basename(folder) : null);
+  return summarizeRun(verdict, request, isKept ? basename(folder) : null);
 }
 
 function dropTraces(folder: string): void {
@@ -67,7 +79,11 @@ function dropTraces(folder: string): void {
 }
 
 /** Reduces a run's verdict to what a night keeps of it. */
-export function summarizeRun(file: VerdictFile, durationMs: number, run: string | null): RunResult {
+export function summarizeRun(
+  file: VerdictFile,
+  { config, scenario }: Pick<PlannedRun, 'config'> & { readonly scenario?: Scenario },
+  run: string | null,
+): RunResult {
   const { verdict, sentence, summary, check, effects, withoutServiceMs = 0 } = file;
   const faults = Object.entries(effects).map(([kind, { effective }]) => [kind, effective]);
   return {
@@ -77,14 +93,35 @@ export function summarizeRun(file: VerdictFile, durationMs: number, run: string 
     run,
     withoutServiceMs,
     what: readFirstKey(file),
+    ...(verdict === 'violation' && {
+      facts: {
+        symptom: readSymptom(file),
+        findings: [...new Set(readFindings(file).map(({ key }) => key))],
+        faults: listFaultsBefore(file, scenario),
+      },
+    }),
     ...(verdict === 'error' && file.phases.length === 0 && { obstacle: 'failed start' }),
     ...(file.isMistake && { obstacle: 'mistake' }),
     operations: check?.operations ?? 0,
-    timeMs: durationMs,
+    timeMs: config.durationMs,
     faults: Object.fromEntries(faults),
     situations: countSituations([file.situations]),
     ...(file.invariants?.cases && { rules: addCases(Object.values(file.invariants.cases)) }),
   };
+}
+
+/** The kinds of fault that had begun when a run first went wrong. */
+export function listFaultsBefore(file: VerdictFile, scenario?: Scenario): readonly FaultKind[] {
+  const { check, invariants, faults, phases } = file;
+  const times = [check?.counterexamples[0]?.atNs, invariants?.findings[0]?.atNs];
+  const failedNs = Math.min(...times.map((atNs) => atNs ?? Infinity));
+  const kinds = faults.flatMap(({ kind, startNs }) =>
+    (startNs ?? Infinity) < failedNs ? kind : [],
+  );
+  // Bare majorities come after the last fault, and have no record among the faults.
+  const endNs = phases.find(({ name }) => name === 'faults')?.endNs ?? Infinity;
+  const last = failedNs > endNs ? scenario?.majorities?.by : undefined;
+  return [...new Set(last === undefined ? kinds : [...kinds, last])];
 }
 
 /** A night groups runs by their first finding, which is the most serious one. */
@@ -116,8 +153,7 @@ export async function recoverRuns(
     const recorded = await concludeFolder(killed, () => system);
     await writeReport(killed);
     if (recorded.verdict !== 'violation') continue;
-    const { seed, durationMs } = run.config;
-    violations.set(seed, summarizeRun(recorded, durationMs, basename(killed)));
+    violations.set(run.config.seed, summarizeRun(recorded, run, basename(killed)));
   }
   return violations;
 }

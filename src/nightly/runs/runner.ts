@@ -5,12 +5,14 @@ import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { System } from '../../contract/system.ts';
 import { wordVerdict } from '../../run/findings/wording.ts';
-import { planRun } from '../../run/plan/plan.ts';
+import { planRun, type RunOptions } from '../../run/plan/plan.ts';
 import type { RunRequest } from '../../run/run.ts';
 import { startWorkers, type Workers } from '../../run/simulate/simulator-pool.ts';
+import { saveScenario } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
 import { optionsOf } from '../claims/read-claims.ts';
-import type { Job, RunResult } from '../records.ts';
+import type { Job, RunResult, Study } from '../records.ts';
+import type { StoreSource } from '../store-identity.ts';
 import { withPlantedBug } from './planted-bug.ts';
 import { runInFolder, type WantedRuns } from './run-in-folder.ts';
 import type { ShrinkTask, SimTask } from './tasks.ts';
@@ -27,26 +29,28 @@ const STOP_INTERVAL_MS = 100;
 export interface RunnerRequest extends Pick<RunRequest, 'stop' | 'onCluster'> {
   /** The store under test, in each runtime where it can run. The first one has most runs. */
   readonly systems: readonly [System, ...System[]];
-  /** The `splitbrain.yaml` that describes it; null for the bundled store. */
-  readonly definition: string | null;
-  /** The command that repeats a run. */
+  readonly source: StoreSource;
+  /** How many runs in the simulator go on at the same time. Default: one for each core. */
+  readonly jobs?: number | undefined;
+  /** The command that repeats a usual run of a claim. */
   readonly commandOf: (claim: Claim, job: Job) => string;
 }
 
-/** Makes the runs of a night: those in the simulator in threads, those in containers here. */
+/** Makes the runs of a night or of `repeat`: those in the simulator in threads, those in containers here. */
 export class Runner {
   readonly #request: RunnerRequest;
   readonly #folder: string;
-  readonly #threads: number = availableParallelism();
+  readonly #threads: number;
   readonly #pool: Workers | null;
   readonly #abort = new AbortController();
   readonly #timer: NodeJS.Timeout;
 
-  /** @param folder the folder of the night */
+  /** @param folder gets the runs that are kept, and the scenarios of bugs */
   constructor(request: RunnerRequest, folder: string) {
     this.#request = request;
     this.#folder = folder;
-    const { systems, stop } = request;
+    const { systems, stop, jobs = availableParallelism() } = request;
+    this.#threads = jobs;
     const needsWorkers = systems.some((system) => getTraits(system).runsInWorker);
     this.#pool = needsWorkers ? startWorkers(this.#threads) : null;
     this.#timer = setInterval(() => {
@@ -83,14 +87,25 @@ export class Runner {
    *
    * @param run the folder of the run, in that of the night
    */
-  async shrink(job: Job, claim: Claim, run: string, limitMs: number): Promise<void> {
-    const { seed, durationMs } = job;
-    const options = { seed, durationMs, ...optionsOf(claim) };
-    const { definition } = this.#request;
-    const task: ShrinkTask = { folder: join(this.#folder, run), options, definition, limitMs };
-    await this.#pool
-      ?.run(task, { name: 'shrinkForNight', signal: this.#abort.signal })
-      .catch(() => {});
+  async shrink(job: Job, claim: Claim, run: string, limitMs: number): Promise<Study['simplest']> {
+    const task: ShrinkTask = {
+      folder: join(this.#folder, run),
+      options: this.#chooseOptions(job, claim),
+      source: this.#request.source,
+      target: this.#formatTarget(job),
+      limitMs,
+    };
+    return await this.#pool
+      ?.run<Study['simplest']>(task, { name: 'shrinkForNight', signal: this.#abort.signal })
+      .catch(() => undefined);
+  }
+
+  /** The command that repeats a run. */
+  formatCommand(job: Job, claim: Claim): string {
+    const { scenario } = this.#chooseOptions(job, claim);
+    if (job.reproducer?.file === undefined) return this.#request.commandOf(claim, job);
+    const words = ['--seed', String(job.seed), '--scenario', forFile.path(String(scenario))];
+    return forFile.command('run', ...this.#formatTarget(job), ...words);
   }
 
   async close(): Promise<void> {
@@ -98,17 +113,29 @@ export class Runner {
     await this.#pool?.destroy();
   }
 
+  #chooseOptions({ seed, durationMs, reproducer }: Job, claim: Claim): RunOptions {
+    if (reproducer?.file === undefined) return { seed, durationMs, ...optionsOf(claim) };
+    return { seed, scenario: saveScenario(this.#folder, reproducer) };
+  }
+
+  /** The arguments that choose the store. */
+  #formatTarget({ cluster }: Job): readonly string[] {
+    const { definition, node, program } = this.#request.source;
+    const latency = program?.latencyMs === undefined ? [] : ['--latency', `${program.latencyMs}ms`];
+    if (node !== undefined) return ['--node', node, ...latency];
+    return definition === null ? ['--cluster', cluster] : ['--system', forFile.path(definition)];
+  }
+
   #start(job: Job, claim: Claim, wanted: WantedRuns): Promise<RunResult> {
-    const { systems, definition, commandOf, stop, onCluster } = this.#request;
-    const { cluster, seed, durationMs } = job;
+    const { systems, source, stop, onCluster } = this.#request;
+    const { cluster } = job;
     const { hasPlantedBug = false } = claim;
-    const options = { seed, durationMs, ...optionsOf(claim) };
-    const command = commandOf(claim, job);
-    const bundled = cluster === systems[0].cluster ? [] : ['--cluster', cluster];
-    const target = definition === null ? bundled : ['--system', forFile.path(definition)];
+    const options = this.#chooseOptions(job, claim);
+    const command = this.formatCommand(job, claim);
+    const target = this.#formatTarget(job);
     const shared = { night: this.#folder, command, target, wanted };
     if (getTraits(job).runsInWorker && this.#pool !== null) {
-      return this.#simulate(this.#pool, { ...shared, options, hasPlantedBug, definition });
+      return this.#simulate(this.#pool, { ...shared, options, hasPlantedBug, source });
     }
     const store = systems.find((one) => one.cluster === cluster) ?? systems[0];
     const system = hasPlantedBug ? withPlantedBug(store) : store;

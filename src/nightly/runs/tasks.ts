@@ -1,25 +1,33 @@
 import { getPriority, setPriority } from 'node:os';
-import { forFile } from '../../base/command-line.ts';
+import { dirname, relative, sep } from 'node:path';
 import type { System } from '../../contract/system.ts';
 import { writeReport } from '../../report/write.ts';
 import { planRun, type RunOptions } from '../../run/plan/plan.ts';
 import { readVerdictFile } from '../../run/records/folder.ts';
 import { shrinkRun } from '../../run/shrink/shrink-run.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
-import type { RunResult } from '../records.ts';
+import type { RunResult, Study } from '../records.ts';
+import type { StoreSource } from '../store-identity.ts';
 import { withPlantedBug } from './planted-bug.ts';
-import { type FolderRequest, isWanted, runInFolder, summarizeRun } from './run-in-folder.ts';
+import {
+  type FolderRequest,
+  isWanted,
+  listFaultsBefore,
+  runInFolder,
+  summarizeRun,
+} from './run-in-folder.ts';
 
 /** A run in the simulator, as it is sent to a thread. */
 export interface SimTask extends Pick<FolderRequest, 'command' | 'target' | 'night' | 'wanted'> {
   readonly options: RunOptions;
   readonly hasPlantedBug: boolean;
-  /** The `splitbrain.yaml` of the store; null for the bundled one. */
-  readonly definition: string | null;
+  readonly source: StoreSource;
 }
 
 /** The simplest run that fails like one of the night. */
-export interface ShrinkTask extends Pick<SimTask, 'options' | 'definition'> {
+export interface ShrinkTask extends Pick<SimTask, 'options' | 'source'> {
+  /** The arguments that choose the store. */
+  readonly target: readonly string[];
   /** The folder of the run that failed. */
   readonly folder: string;
   readonly limitMs: number;
@@ -27,7 +35,7 @@ export interface ShrinkTask extends Pick<SimTask, 'options' | 'definition'> {
 
 /** Does a run of the night in a worker thread. */
 export async function runTask(task: SimTask, store: System): Promise<RunResult> {
-  const { options, hasPlantedBug, definition: _, ...rest } = task;
+  const { options, hasPlantedBug, source: _, ...rest } = task;
   lowerPriority();
   const stop = { stopped: false };
   const system = hasPlantedBug ? withPlantedBug(store) : store;
@@ -36,34 +44,40 @@ export async function runTask(task: SimTask, store: System): Promise<RunResult> 
   // again.
   if (rest.wanted.verdicts.length === 0) {
     const verdict = await simulate(planned);
-    if (!isWanted(rest.wanted, verdict))
-      return summarizeRun(verdict, planned.config.durationMs, null);
+    if (!isWanted(rest.wanted, verdict)) return summarizeRun(verdict, planned, null);
   }
   return await runInFolder({ ...planned, ...rest, stop, onProgress: () => {} });
 }
 
 /** Looks for the simplest run in a worker thread, and keeps it beside the original one. */
-export async function shrinkTask(task: ShrinkTask, system: System): Promise<void> {
+export async function shrinkTask(task: ShrinkTask, system: System): Promise<Study['simplest']> {
   lowerPriority();
-  const { folder, options, definition, limitMs } = task;
+  const { folder, options, target, limitMs } = task;
   const verdict = readVerdictFile(folder);
-  if (verdict === null) return;
+  if (verdict === null) return undefined;
   const endMs = performance.now() + limitMs;
   const simplest = await shrinkRun({
     folder,
     verdict,
     startedAt: new Date(),
     plan: planRun({ ...options, system }),
-    target: definition === null ? [] : ['--system', forFile.path(definition)],
+    target,
+    keepsSymptom: true,
     stop: {
       get stopped() {
         return performance.now() > endMs;
       },
     },
   });
-  if (simplest === null) return;
+  if (simplest === null) return undefined;
   await writeReport(simplest.folder);
   await writeReport(folder);
+  return {
+    run: relative(dirname(folder), simplest.folder).split(sep).join('/'),
+    seed: simplest.run.config.seed,
+    faults: listFaultsBefore(simplest.verdict, simplest.scenario),
+    isMinimal: simplest.shrunk.isMinimal,
+  };
 }
 
 /** Containers have deadlines, the simulator has none. But it must not starve on a busy machine. */

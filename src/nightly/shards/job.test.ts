@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { saveNight } from '../night-folder.ts';
 import type { NightRecord } from '../records.ts';
-import { nightOf, PROMISE } from '../testing/nights.ts';
+import { nightOf, PROMISE, promisesOf } from '../testing/nights.ts';
 import { markIfFailed, waitForShards } from './job.ts';
 import { mergeShards } from './merge.ts';
 
@@ -36,6 +36,11 @@ it('does not wait for a shard that has failed, and the night says why it did', a
   markIfFailed(saveShard(2, { endedAt: null, verdict: 'error', sentence: 'error: no start' }));
   const folders = await wait(() => expect.unreachable());
   const store = { name: 'store', definition: null };
-  const { page } = mergeShards({ results, folders, store, claims: [PROMISE], command: '' });
+  const { page } = mergeShards({
+    results,
+    folders,
+    store: { ...store, ...promisesOf(PROMISE) },
+    command: '',
+  });
   expect(page.sentence).toBe('error: shard 2/2 did not finish: no start');
 });

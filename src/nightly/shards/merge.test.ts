@@ -6,7 +6,15 @@ import { thisProcess } from '../../base/process-identity.ts';
 import { readNights, saveFailures, saveNight } from '../night-folder.ts';
 import type { NightRecord } from '../records.ts';
 import type { StoreIdentity } from '../store-identity.ts';
-import { lineOf, nightOf, PROMISE, tallyOf, VALID, VIOLATION } from '../testing/nights.ts';
+import {
+  lineOf,
+  nightOf,
+  PROMISE,
+  promisesOf,
+  tallyOf,
+  VALID,
+  VIOLATION,
+} from '../testing/nights.ts';
 import { mergeShards } from './merge.ts';
 
 let folder: string;
@@ -23,8 +31,7 @@ const merge = () => {
   return mergeShards({
     results: results ?? '',
     folders: [shards ?? ''],
-    store,
-    claims: [PROMISE],
+    store: { ...store, ...promisesOf(PROMISE) },
     command: 'merge',
   });
 };

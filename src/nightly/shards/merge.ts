@@ -1,11 +1,13 @@
-import { cpSync, existsSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { inflect } from '../../../checker/plural.ts';
 import { UsageError } from '../../base/errors.ts';
 import { isRunning, thisProcess } from '../../base/process-identity.ts';
+import { writeReport } from '../../report/write.ts';
 import { omitVerdict } from '../../run/findings/wording.ts';
 import { foldersIn, RUN_FILES, unwritable } from '../../run/records/folder.ts';
-import type { Claim } from '../claims/claim.ts';
+import { listSingleRuns } from '../../run/records/list.ts';
+import { addTrials } from '../bugs/reproducers.ts';
 import type { NightOutcome } from '../night.ts';
 import {
   makeNightFolder,
@@ -16,7 +18,7 @@ import {
   saveFailures,
   saveNight,
 } from '../night-folder.ts';
-import { pageOf, writeIndex } from '../page.ts';
+import { type Promises, writeIndex } from '../page.ts';
 import type { NightRecord, Tally } from '../records.ts';
 import { isNightOf, recordStore, type StoreIdentity } from '../store-identity.ts';
 
@@ -27,9 +29,7 @@ export interface MergeRequest {
   readonly results: string;
   /** The folders of the shards, or folders that contain them. */
   readonly folders: readonly string[];
-  /** The store that has these claims. */
-  readonly store: StoreIdentity;
-  readonly claims: readonly Claim[];
+  readonly store: StoreIdentity & Promises;
   readonly command: string;
 }
 
@@ -40,7 +40,7 @@ export interface MergeRequest {
  * @throws UsageError if the shards do not belong together
  */
 export function mergeShards(request: MergeRequest): NightOutcome {
-  const { results, folders, store, claims, command } = request;
+  const { results, folders, store, command } = request;
   const shards = latestOfEach(folders.flatMap(findShards));
   const [first] = shards;
   if (first === undefined)
@@ -72,10 +72,22 @@ export function mergeShards(request: MergeRequest): NightOutcome {
   }
   saveFailures(folder, failures);
   const earlier = nights.filter((one) => one !== before && one.night.number < number);
-  const page = pageOf([...earlier, { folder, night, failures }], claims, problemOf(shards));
-  const { verdict, sentence, summary, claims: rows } = page;
+  const written = writeIndex(
+    [...earlier, { folder, night, failures, repeats: [] }],
+    store,
+    problemOf(shards),
+  );
+  const { verdict, sentence, summary, claims: rows } = written.page;
   saveNight(folder, { ...night, verdict, sentence, summary, claims: rows });
-  return { folder, ...writeIndex(folder, page) };
+  return { folder, ...written };
+}
+
+/** Writes the reports of a merged night again, because their commands name the folders of the shards. */
+export async function renewReports(folder: string): Promise<void> {
+  for (const run of listSingleRuns(folder)) {
+    // The page that was copied is still right about the run.
+    await writeReport(run.folder).catch(() => {});
+  }
 }
 
 function findShards(folder: string): readonly StoredNight[] {
@@ -155,7 +167,9 @@ function problemOf(shards: readonly StoredNight[]): string | null {
  */
 function copyRuns(from: string, to: string): void {
   const runs = foldersIn(from).filter((name) => existsSync(join(from, name, RUN_FILES.report)));
-  for (const name of runs) cpSync(join(from, name), join(to, name), { recursive: true });
+  const scenarios = readdirSync(from).filter((name) => name.startsWith('scenario-'));
+  for (const name of [...runs, ...scenarios])
+    cpSync(join(from, name), join(to, name), { recursive: true });
 }
 
 /** What the shards did together. Times are those of all machines. */
@@ -176,7 +190,10 @@ function sumOfShards(shards: readonly StoredNight[], first: NightRecord): NightR
     spentMs: sum(({ spentMs }) => spentMs),
     busyMs: sum(({ busyMs }) => busyMs),
     seeds: sum(({ seeds }) => seeds),
+    trialSeeds: sum(({ trialSeeds }) => trialSeeds),
     running: [],
+    trials: addTrials(nights.flatMap(({ trials }) => trials)),
+    studies: nights.flatMap(({ studies }) => studies),
     tallies: sumTallies(nights.flatMap(({ tallies }) => tallies)),
   };
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { failuresOf } from '../failures.ts';
+import { collectBugs } from '../bugs/collect.ts';
 import { nextJob } from '../plan.ts';
 import { lineOf, nightOf, PROMISE } from '../testing/nights.ts';
 import { ownsSeed, parseShard, seedAt } from './shard.ts';
@@ -22,7 +22,14 @@ it('only one machine repeats a failure of the night before', () => {
   const before = [nightOf(1, {}, [lineOf(7)])];
   const repeats = (index: number) => {
     const current = nightOf(2, { shard: { index, count: 2 } });
-    const situation = { claims: [PROMISE], known: failuresOf(before), earlier: before, current };
+    const situation = {
+      claims: [PROMISE],
+      bugs: collectBugs(before),
+      errors: [],
+      hasTimeForBugs: false,
+      earlier: before,
+      current,
+    };
     return nextJob({ ...situation, cluster: 'sim', isMain: true })?.seed;
   };
   expect([repeats(1), repeats(2)]).toEqual([undefined, 7]);

@@ -1,7 +1,10 @@
+import type { FaultKind } from '../../nemesis/fault-record.ts';
+import { makeClaimReproducer } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
 import { conditionsOf, DEFAULT_CLAIM } from '../claims/claim.ts';
 import type { StoredNight } from '../night-folder.ts';
-import type { FailureLine, NightRecord, RunResult, Tally } from '../records.ts';
+import type { Promises } from '../page.ts';
+import type { FailureLine, NightRecord, RunResult, Tally, Trials } from '../records.ts';
 import { emptyTally, withRun } from '../tally.ts';
 
 export const PROMISE: Claim = {
@@ -35,6 +38,26 @@ export function tallyOf(claim: Claim, ...results: readonly RunResult[]): Tally {
   return results.reduce(add, emptyTally(claim));
 }
 
+export function promisesOf(...claims: readonly Claim[]): Promises {
+  return { claims, knownBugs: new Map(), target: [] };
+}
+
+/** So many usual runs of PROMISE, of which some passed. */
+export function trialsOf(runs: number, passed: number = runs): Trials {
+  return { reproducer: makeClaimReproducer(lineOf(0)).id, runs, passed, costMs: 1000 * runs };
+}
+
+/** A violation with a symptom, after these faults. */
+export function bugLine(
+  seed: number,
+  kind: string,
+  faults: readonly FaultKind[] = ['partition'],
+  changes: Partial<FailureLine> = {},
+): FailureLine {
+  const findings = [changes.what ?? VIOLATION.what];
+  return lineOf(seed, { facts: { symptom: { kind }, findings, faults }, ...changes });
+}
+
 /** A line of a seed that failed. */
 export function lineOf(seed: number, changes: Partial<FailureLine> = {}): FailureLine {
   const { verdict, what, sentence, run } = VIOLATION;
@@ -62,7 +85,7 @@ export function nightOf(
 ): StoredNight {
   const day = String(number).padStart(2, '0');
   const night: NightRecord = {
-    format: 2,
+    format: 3,
     number,
     system: 'store',
     version: 'v1',
@@ -78,9 +101,12 @@ export function nightOf(
     harness: { pid: 1, startedAt: 'earlier', scope: '' },
     firstSeed: 1,
     seeds: 0,
+    trialSeeds: 0,
+    trials: [],
+    studies: [],
     running: [],
     tallies: [],
     ...changes,
   };
-  return { folder: `results/night-${number}`, night, failures };
+  return { folder: `results/night-${number}`, night, failures, repeats: [] };
 }

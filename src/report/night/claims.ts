@@ -2,12 +2,13 @@ import { SITUATION_NAMES } from '../../contract/situations.ts';
 import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import { count, countNoun, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
+import { capitalize } from '../sections/headline.ts';
 import { details, type Row, table } from '../sections/parts.ts';
 import { situationsTable } from '../sections/reached.ts';
 import { rulesTable } from '../sections/rules.ts';
 import { badge } from '../sections/verdict.ts';
 import type { ClaimRow } from './night-page-data.ts';
-import { describeOtherRuns, promiseIn } from './tally.ts';
+import { describeOtherRuns, describeRefutation, promiseIn } from './tally.ts';
 
 const COLUMNS = [
   { title: 'State' },
@@ -76,7 +77,8 @@ function row(claim: ClaimRow): Row {
 }
 
 /** An expected violation is good news: it proves that violations are found. */
-function stateBadge({ state, isViolationExpected }: ClaimRow): Html {
+function stateBadge({ state, isViolationExpected, isRefutedByKnownBugs }: ClaimRow): Html {
+  if (isRefutedByKnownBugs) return badge('inconclusive', 'refuted');
   if (state === 'not shown') return badge('inconclusive', 'not shown');
   if (state === 'upheld') return badge('valid', 'upheld');
   return isViolationExpected
@@ -93,7 +95,11 @@ function notesOf(claim: ClaimRow): readonly string[] {
   const idle = listRulesWithoutCase(rules);
   return [
     ...(isChanged ? [`Previous night: ${before}.`] : []),
-    ...(state === 'not shown'
+    ...(state === 'refuted' && !isViolationExpected
+      ? [`${capitalize(describeRefutation(claim))}.`]
+      : []),
+    ...(state === 'not shown' && claim.bugs?.length ? [`${missing}.`] : []),
+    ...(state === 'not shown' && !claim.bugs?.length
       ? [runs === 0 ? 'Not tested yet.' : `So far ${missing}, in ${countNoun(runs, 'run')}.`]
       : []),
     ...(never.length === 0 || isViolationExpected ? [] : [`Never reached: ${never.join(', ')}.`]),

@@ -19,6 +19,12 @@ export interface ClaimRow {
   readonly state: ClaimState;
   /** Its state after the previous night; null if there was none. */
   readonly before: ClaimState | null;
+  /** The names of its bugs that are not fixed. Missing in nights of older versions. */
+  readonly bugs?: readonly string[];
+  /** Whether only bugs that `splitbrain.yaml` lists refute it. */
+  readonly isRefutedByKnownBugs?: boolean;
+  /** How many of its `runs` refute it. Missing in nights of older versions. */
+  readonly violations?: number;
   /** The largest gap in the evidence; null if nothing is missing. */
   readonly missing: string | null;
   readonly runs: number;
@@ -43,16 +49,96 @@ export interface ClaimRow {
   readonly href: string | null;
 }
 
-/** Runs of one claim that failed in the same way. */
+/** `failed` of `runs` with fresh seeds showed a bug. @internal */
+export interface BugRate {
+  readonly failed: number;
+  readonly runs: number;
+}
+
+/** A bug of the store, as the last night sees it. @internal */
+export interface BugRow {
+  readonly name: string;
+  /** Its symptom, such as `stale read`. */
+  readonly title: string;
+  /**
+   * `not reproduced`: the store has changed, but too few runs have passed since. `untested`: no
+   * claim has its settings any more.
+   */
+  readonly state: 'open' | 'not reproduced' | 'fixed' | 'untested';
+  /** Whether the last night found it first. */
+  readonly isNew: boolean;
+  /** Its link in `knownBugs`; null if it is not listed there. */
+  readonly link: string | null;
+  /** The names of other bugs that may have the same cause. */
+  readonly perhaps: readonly string[];
+  /** The claims under which it was found. */
+  readonly claims: readonly string[];
+  /** The start of the night that found it first, and of the last one that did; ISO 8601. */
+  readonly since: string;
+  readonly lastSeen: string;
+  /** The first commit that is known to have it; null outside of Git. */
+  readonly firstBad: string | null;
+  /**
+   * The last commit without it, with the runs that passed from there on. `isCertain` is false if
+   * they were too few for its rate. Null if no earlier night has a commit.
+   */
+  readonly lastGood: {
+    readonly commit: string;
+    readonly runs: number;
+    readonly isCertain: boolean;
+  } | null;
+  /** The night that proved its fix, and its commit; null if none has. */
+  readonly fixedIn: { readonly startedAt: string; readonly commit: string | null } | null;
+  /** In the usual runs of its claims. */
+  readonly rate: BugRate;
+  /** The runs that prove a fix soonest; null if none has failed with a fresh seed. */
+  readonly proof:
+    | (BugRate & {
+        readonly source: 'claim' | 'original' | 'simplest' | 'borrowed';
+        /** Their scenario, relative to the page; null for the usual runs of a claim. */
+        readonly scenario: string | null;
+        /** So many must pass after the store has changed, and so many have. */
+        readonly needed: number;
+        readonly passed: number;
+        /** The runs since then that count for nothing, such as those with another violation. */
+        readonly unclear: number;
+      })
+    | null;
+  /** Its simplest run; null if none was looked for. `href` is null if the report is gone. */
+  readonly simplest: {
+    readonly faults: readonly string[];
+    /** Whether it needs each of these faults. */
+    readonly isMinimal: boolean;
+    readonly href: string | null;
+  } | null;
+  /** A few runs of the last night that found it. Those with a report come first. */
+  readonly examples: readonly [BugExample, ...BugExample[]];
+  /** Runs it against the code as it is then. */
+  readonly command: string;
+  /** Finds the commit that brought it; null without two different commits. */
+  readonly bisect: string | null;
+  /** For each of the page's nights, the runs that showed it; null before it was found. */
+  readonly nights: readonly { readonly failed: number; readonly state: BugRow['state'] | null }[];
+}
+
+/** A run that showed a bug. @internal */
+export interface BugExample
+  extends Pick<FailureRow, 'claim' | 'what' | 'sentence' | 'summary' | 'command' | 'href'> {
+  readonly seed: number;
+}
+
+/** Runs of one claim that ended with the same error, or that showed the same bug. */
 export interface FailureRow {
   readonly claim: string;
   readonly what: string;
   readonly verdict: 'violation' | 'error';
+  /** The name of the bug, for a violation. */
+  readonly bug?: string;
   readonly status: 'certain' | 'flaky' | 'fixed' | 'not tried';
   readonly isNew: boolean;
   /** The start of the night in which it appeared; ISO 8601. */
   readonly since: string;
-  /** How many of the `runs` with these seeds failed. */
+  /** How many of `runs` failed: with fresh seeds for a bug, and with these seeds for an error. */
   readonly failed: number;
   readonly runs: number;
   /** `sentence`, `command` and `href` are those of the latest run that failed. */
@@ -86,7 +172,8 @@ export interface TrendPoint {
   readonly verdict: Verdict;
   readonly version: string;
   readonly commit: string | null;
-  readonly href: string;
+  /** Null if its page is gone. */
+  readonly href: string | null;
   readonly runs: number;
   readonly operations: number;
   /** The part of the runs' time in which no client got an answer, in percent. */
@@ -117,7 +204,13 @@ export interface NightPage {
   readonly command: string;
   readonly versions: { readonly splitbrain: string; readonly node: string };
   readonly claims: readonly ClaimRow[];
-  /** New ones first, fixed ones last. */
+  /** The bug that the night planted in its own clients; null if a claim expects a violation. */
+  readonly plantedBug: { readonly isFound: boolean; readonly runs: number } | null;
+  /** New ones first, then open ones, then those that this night has proven to be fixed. */
+  readonly bugs: readonly BugRow[];
+  /** The entries of `knownBugs` that can be removed, or that no night here has found. */
+  readonly knownBugs: { readonly fixed: readonly string[]; readonly unseen: readonly string[] };
+  /** The bugs for each claim, and the errors. New ones first, fixed ones last. */
   readonly failures: readonly FailureRow[];
   /** The inconclusive runs of this night. */
   readonly inconclusive: readonly InconclusiveRow[];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { expectSelfContained, markupOf } from '../testing/html.ts';
-import type { ClaimRow, NightPage, TrendPoint } from './night-page-data.ts';
+import type { BugRow, ClaimRow, NightPage, TrendPoint } from './night-page-data.ts';
 import { renderNight } from './render-night.ts';
 
 const FAILURE: NightPage['failures'][number] = {
@@ -16,6 +16,36 @@ const FAILURE: NightPage['failures'][number] = {
   sentence: 'violation: not linearizable: process 3 read 12',
   command: 'npx splitbrain run --seed 7',
   href: 'sim-seed7/report.html',
+};
+
+const BUG: BugRow = {
+  name: 'stale-read',
+  title: 'stale read',
+  state: 'open',
+  isNew: true,
+  link: null,
+  perhaps: [],
+  claims: ['Reads by lease'],
+  since: FAILURE.since,
+  lastSeen: FAILURE.since,
+  firstBad: 'abc1234',
+  lastGood: { commit: 'fed4321', runs: 90, isCertain: true },
+  fixedIn: null,
+  rate: { failed: 2, runs: 60 },
+  proof: {
+    failed: 10,
+    runs: 30,
+    source: 'simplest',
+    scenario: null,
+    needed: 44,
+    passed: 0,
+    unclear: 0,
+  },
+  simplest: { faults: ['partition'], isMinimal: true, href: null },
+  examples: [{ ...FAILURE, seed: 7 }],
+  command: 'npx splitbrain repeat stale-read',
+  bisect: 'git bisect start abc1234 fed4321',
+  nights: [{ failed: 12, state: 'open' }],
 };
 
 function page(changes: Partial<NightPage> = {}): string {
@@ -58,6 +88,9 @@ function page(changes: Partial<NightPage> = {}): string {
     command: 'npx splitbrain nightly',
     versions: { splitbrain: '0.1.0', node: '24.0.0' },
     claims: [claim],
+    plantedBug: null,
+    bugs: [],
+    knownBugs: { fixed: [], unseen: [] },
     failures: [],
     inconclusive: [],
     nights: [night],
@@ -69,16 +102,18 @@ describe('the page of a night', () => {
   it('words its headlines from the stored reasons, or from the sentences of an older night', () => {
     const worded = { sentence: 'Oh no', summary: 'a reason of its own' };
     expect(page(worded)).toContain('<h1>A reason of its own</h1>');
-    expect(page({ failures: [{ ...FAILURE, ...worded }] })).toContain('<p>A reason of its own</p>');
-    expect(page({ failures: [FAILURE] })).toContain('<p>Not linearizable: process 3 read 12</p>');
+    expect(page({ bugs: [{ ...BUG, examples: [{ ...BUG.examples[0], ...worded }] }] })).toContain(
+      '<p>A reason of its own</p>',
+    );
+    expect(page({ bugs: [BUG] })).toContain('<p>Not linearizable: process 3 read 12</p>');
   });
 
   it('says first whether there is a reason to worry', () => {
     expect(page()).toContain('Nothing to worry about.');
-    const failed = { verdict: 'violation', failures: [FAILURE] } as const;
-    expect(page(failed)).toContain('Look at this today: the store has a new problem.');
-    const known = { ...FAILURE, isNew: false };
-    expect(page({ ...failed, failures: [known] })).toContain('Nothing new, but the store still');
+    const failed = { verdict: 'violation', bugs: [BUG] } as const;
+    expect(page(failed)).toContain('Look at this today: the store has a new bug.');
+    const known = { ...BUG, isNew: false };
+    expect(page({ ...failed, bugs: [known] })).toContain('Nothing new, but the store still');
   });
 
   it('tells errors of the test from failures of the store', () => {
@@ -92,22 +127,38 @@ describe('the page of a night', () => {
     expect(html).toContain(
       'Nothing to worry about in the store, but the test itself failed at times.',
     );
-    expect(html).toContain('<dd>0</dd><dt>new violations</dt>');
     expect(html).toContain('<dd>1</dd><dt>test error</dt>');
     expect(html).toMatch(/Toxiproxy failed while .*Reads by lease.* was tested/);
   });
 
-  it('shows how certain a failure is, and how to repeat it', () => {
-    const html = page({ verdict: 'violation', failures: [FAILURE] });
-    expect(html).toContain('It fails each time: in all 2 runs with such a seed.');
-    expect(html).toContain('npx splitbrain run --seed 7');
-    expect(html).toContain('href="sim-seed7/report.html"');
+  it('leads with what is new, since when, how often and the command, and ends with the claims', () => {
+    const fixed = { ...BUG, name: 'outage', state: 'fixed', isNew: false } as const;
+    const html = page({
+      bugs: [BUG, { ...BUG, isNew: false }, fixed],
+      plantedBug: { isFound: false, runs: 3 },
+    });
+    const inOrder = [
+      'New bugs',
+      'commit abc1234',
+      '2 of 60 usual runs; 10 of 30 runs of its simplest scenario',
+      'sim-seed7/report.html',
+      BUG.command,
+      'git bisect start',
+      'Open bugs',
+      'Proven fixes',
+      'Not checked',
+      'id="claims"',
+    ];
+    expect(html).toMatch(new RegExp(inOrder.join('.*'), 's'));
   });
 
   it('loads nothing, and escapes values', () => {
     expectSelfContained(page());
     const evil = '</script><img src=x onerror=alert(1)>';
-    const html = page({ failures: [{ ...FAILURE, claim: evil, sentence: evil }], sentence: evil });
+    const html = page({
+      bugs: [{ ...BUG, title: evil, examples: [{ ...BUG.examples[0], sentence: evil }] }],
+      sentence: evil,
+    });
     expect(markupOf(html)).not.toContain('<img');
   });
 });

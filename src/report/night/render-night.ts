@@ -1,5 +1,4 @@
 import { inflect } from '../../../checker/plural.ts';
-import { findRecoveryProblem, OUTAGE } from '../../run/findings/finding.ts';
 import { asset } from '../assets.ts';
 import { count, countNoun, date, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
@@ -7,6 +6,8 @@ import { renderPage } from '../page.ts';
 import { capitalize, headline, logExcerpt, pageHeadline } from '../sections/headline.ts';
 import { command, facts, section } from '../sections/parts.ts';
 import { badge } from '../sections/verdict.ts';
+import { adviseOnKnownBugs, isNewBug, listErrors, listUnchecked } from './briefing.ts';
+import { bugCards } from './bugs.ts';
 import { claimsTable } from './claims.ts';
 import { countInconclusive, describeInconclusive, inconclusiveList } from './inconclusive.ts';
 import type { ClaimRow, FailureRow, NightPage } from './night-page-data.ts';
@@ -15,19 +16,23 @@ import { trends } from './trends.ts';
 
 /** Answers the first question of the morning: is there a reason to worry? */
 function adviceOf(page: NightPage): string {
-  const { verdict, failures } = page;
+  const { verdict, bugs } = page;
   const doubt = describeInconclusive(page);
   switch (verdict) {
     case 'valid':
       if (doubt !== null) return `No violation was found, but ${doubt}. See below why.`;
-      return failures.some(isTestError)
+      if (bugs.some(({ state }) => state !== 'fixed')) return 'Only known bugs are left.';
+      return listErrors(page).length > 0
         ? 'Nothing to worry about in the store, but the test itself failed at times.'
         : 'Nothing to worry about.';
     case 'violation':
-      return failures.some(({ isNew, verdict: one }) => isNew && one === 'violation')
-        ? 'Look at this today: the store has a new problem.'
-        : 'Nothing new, but the store still has known problems.';
+      return bugs.some(isNewBug)
+        ? 'Look at this today: the store has a new bug.'
+        : 'Nothing new, but the store still has open bugs.';
     case 'inconclusive':
+      if (bugs.some(({ state, link }) => state === 'not reproduced' && link === null)) {
+        return 'A bug may be fixed, but too few runs have passed to be sure.';
+      }
       if (doubt !== null) return `No violation was found, but evidence is missing, and ${doubt}.`;
       return 'No problem was found, but there are too few runs to be sure.';
     case 'error':
@@ -38,17 +43,13 @@ function adviceOf(page: NightPage): string {
 function top(page: NightPage): Html {
   const { claims, nights } = page;
   const night = nights.at(-1);
-  const found = page.failures.filter(
-    ({ isNew, verdict }) => isNew && verdict === 'violation',
-  ).length;
-  const errors = page.failures.filter(isTestError).length;
+  const errors = listErrors(page).length;
   const inconclusive = countInconclusive(page);
   const { upheld, broken } = countExpected(claims);
   const numbers: readonly (readonly [string, string])[] = [
     [`${upheld + broken} of ${claims.length}`, 'claims as expected'],
-    [count(found), inflect(found, 'new violation')],
     ...(errors === 0 ? [] : [[count(errors), inflect(errors, 'test error')] as const]),
-    [count(night?.runs ?? 0), 'runs this night'],
+    [count(night?.runs ?? 0), 'runs of claims this night'],
     ...(inconclusive === 0 ? [] : [[count(inconclusive), 'of them inconclusive'] as const]),
     [count(night?.operations ?? 0), 'operations checked'],
   ];
@@ -82,7 +83,10 @@ function about(page: NightPage): Html {
       ['Ended', endedAt === null ? 'not yet' : date(endedAt)],
       ['Time', `${durationOfMs(spentMs)} of ${durationOfMs(budgetMs)}, ${busy} % of it in runs`],
       ['Store', `${page.system}, version ${version}`],
-      ...(commit === null ? [] : [['Commit of splitbrain.yaml', commit] as const]),
+      ...(commit === null ? [] : [['Commit', commit] as const]),
+      ...(page.plantedBug?.isFound
+        ? [['Test of the test', 'It found the bug that it plants in its own clients.'] as const]
+        : []),
       ['Tested by', `splitbrain ${versions.splitbrain}, Node ${versions.node}`],
     ]),
     command('Run another night', text),
@@ -102,7 +106,7 @@ export function renderNight(page: NightPage): string {
       masthead(`${page.system}, night of ${date(page.startedAt)}`),
       h('main', null, [
         top(page),
-        page.failures.length > 0 && section('failures', 'Failures', failureList(page.failures)),
+        ...briefing(page),
         section('claims', 'Claims', claimsTable(page.claims)),
         page.inconclusive.length > 0 &&
           section('inconclusive', 'Inconclusive runs', inconclusiveList(page.inconclusive)),
@@ -113,28 +117,25 @@ export function renderNight(page: NightPage): string {
   });
 }
 
-/** All that is known about a failure whose run left no report. */
-export function renderFailure(system: string, failure: FailureRow): string {
-  const note =
-    'This run has no records. It failed before it made any, or its folder was deleted. To get them, repeat the run.';
-  return renderPage({
-    title: `${failure.verdict}: ${system} · splitbrain`,
-    styles: [asset('style/night.css')],
-    scripts: [asset('browser/copy.js')],
-    body: [
-      masthead(system),
-      h(
-        'main',
-        null,
-        section(
-          'failure',
-          'Failure',
-          failureList([{ ...failure, href: null }]),
-          h('p', null, note),
-        ),
-      ),
-    ],
-  });
+/** New bugs, open ones, proven fixes, errors, and what was not checked. */
+function briefing(page: NightPage): readonly Html[] {
+  const { bugs, nights } = page;
+  const fixed = bugs.filter(({ state }) => state === 'fixed');
+  const groups = [
+    ['new', 'New bugs', bugs.filter(isNewBug)],
+    ['open', 'Open bugs', bugs.filter((bug) => !isNewBug(bug) && !fixed.includes(bug))],
+    ['fixed', 'Proven fixes', fixed],
+  ] as const;
+  const errors = listErrors(page);
+  const unchecked = listUnchecked(page).map((phrase) => h('li', null, capitalize(phrase)));
+  return [
+    ...groups.map(
+      ([id, title, some]) => some.length > 0 && section(id, title, bugCards(some, nights)),
+    ),
+    ...adviseOnKnownBugs(page).map((advice) => h('p', { class: 'notice' }, advice)),
+    errors.length > 0 && section('errors', 'Errors of the test', errors.map(errorCard)),
+    unchecked.length > 0 && section('unchecked', 'Not checked', h('ul', null, unchecked)),
+  ];
 }
 
 /** The claims of a store without the rest of the night. */
@@ -163,45 +164,28 @@ function masthead(text: string): Html {
   );
 }
 
-/** Each failure with its age, how certain it is, and how to repeat it. */
-function failureList(failures: readonly FailureRow[]): Html {
-  if (failures.length === 0) return h('p', null, 'No run has failed.');
-  return failures.map((failure) =>
-    h('article', { class: `failure ${failure.status}` }, [
-      h('p', { class: 'kicker' }, [statusBadge(failure), h('span', null, ageOf(failure))]),
-      h('h3', null, titleOf(failure)),
-      h('p', null, pageHeadline(failure)),
-      logExcerpt(failure),
-      h('p', { class: 'sentence' }, rateOf(failure)),
-      failure.href !== null && h('p', null, h('a', { href: failure.href }, 'See the report')),
-      failure.status !== 'fixed' && command('Repeat the run', failure.command),
+/** An error with its age, how certain it is, and how to repeat it. */
+function errorCard(error: FailureRow): Html {
+  const { isNew, what, claim, href } = error;
+  return h('article', { class: 'failure' }, [
+    h('p', { class: 'kicker' }, [
+      badge('error', isNew ? 'new test error' : 'known test error'),
+      h('span', null, ageOf(error)),
     ]),
-  );
-}
-
-/** Whether splitbrain or the machine failed, which says nothing about the store. */
-function isTestError({ status, verdict }: FailureRow): boolean {
-  return verdict === 'error' && status !== 'fixed';
-}
-
-function titleOf(failure: FailureRow): string {
-  const { claim, what } = failure;
-  if (!isTestError(failure) && findRecoveryProblem(what) === null) return `${claim}: ${what}`;
-  return capitalize(`${what} while '${claim}' was tested`);
-}
-
-function statusBadge({ status, isNew, verdict, what }: FailureRow): Html {
-  if (status === 'fixed') return badge('valid', 'fixed');
-  const kind = what === OUTAGE ? 'outage' : (findRecoveryProblem(what) ?? 'violation');
-  const name = verdict === 'error' ? 'test error' : kind;
-  return badge(verdict, isNew ? `new ${name}` : `known ${name}`);
+    h('h3', null, capitalize(`${what} while '${claim}' was tested`)),
+    h('p', null, pageHeadline(error)),
+    logExcerpt(error),
+    h('p', { class: 'sentence' }, rateOf(error)),
+    href?.includes('#') === false && h('p', null, h('a', { href }, 'See the report')),
+    command('Repeat the run', error.command),
+  ]);
 }
 
 function ageOf({ since, isNew }: FailureRow): string {
   return isNew ? 'Found this night' : `Since the night of ${date(since).slice(0, 10)}`;
 }
 
-/** How certain the failure is. */
+/** How certain the error is. */
 function rateOf({ status, failed, runs, seeds }: FailureRow): string {
   const others = seeds === 1 ? '' : ` ${countNoun(seeds, 'seed')} failed like this.`;
   switch (status) {
@@ -211,9 +195,7 @@ function rateOf({ status, failed, runs, seeds }: FailureRow): string {
         : `It fails each time: in all ${runs} runs with such a seed.${others}`;
     case 'flaky':
       return `Repeated with the same seed, it failed in ${failed} of ${runs} runs.${others}`;
-    case 'fixed':
-      return 'The seeds that failed before have passed with this version of the store.';
-    case 'not tried':
+    default:
       return 'This night has not tried it again yet.';
   }
 }

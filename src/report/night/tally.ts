@@ -1,4 +1,4 @@
-import { inflect } from '../../../checker/plural.ts';
+import { inflect, plural } from '../../../checker/plural.ts';
 import { FAILED_RESTART, OUTAGE, UNCAUGHT } from '../../run/findings/finding.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import type { ClaimRow } from './night-page-data.ts';
@@ -9,8 +9,15 @@ export function countExpected(claims: readonly ClaimRow[]): {
   readonly broken: number;
 } {
   const upheld = claims.filter((claim) => !claim.isViolationExpected && claim.state === 'upheld');
-  const broken = claims.filter((claim) => claim.isViolationExpected && claim.state === 'refuted');
-  return { upheld: upheld.length, broken: broken.length };
+  return { upheld: upheld.length, broken: claims.filter(isAsExpected).length - upheld.length };
+}
+
+export function isAsExpected({
+  state,
+  isViolationExpected,
+  isRefutedByKnownBugs,
+}: ClaimRow): boolean {
+  return state === (isViolationExpected || isRefutedByKnownBugs ? 'refuted' : 'upheld');
 }
 
 /** `5 of 5 claims as expected: 3 upheld, 2 known to be broken`. */
@@ -23,6 +30,19 @@ export function tallyText(claims: readonly ClaimRow[]): string {
   const noun = inflect(claims.length, 'claim');
   const detail = parts.length === 0 ? '' : `: ${parts.join(', ')}`;
   return `${upheld + broken} of ${claims.length} ${noun} as expected${detail}`;
+}
+
+/** `violation in 2 of 57 runs: stale-read`. */
+export function describeRefutation(claim: ClaimRow): string {
+  const { runs, violations, bugs = [], isRefutedByKnownBugs } = claim;
+  const names = `${isRefutedByKnownBugs ? 'known ' : ''}${inflect(bugs.length, 'bug')} ${bugs.join(', ')}`;
+  if (violations === undefined) return 'a violation was found';
+  const share = `${violations.toLocaleString('en')} of ${plural(runs, 'run')}`;
+  if (bugs.length === 0) return `violation in ${share}`;
+  if (runs === 0) return names;
+  return violations === 0
+    ? `${names}, although its ${plural(runs, 'run')} with this version missed it`
+    : `${names}, in ${share}`;
 }
 
 /** What all claims say that the store is, in a word or two. */

@@ -81,7 +81,11 @@ const COLUMNS = [
 function nightsTable(nights: readonly TrendPoint[]): Html {
   const rows = nights.toReversed().map((night) => ({
     cells: [
-      h('a', { href: night.href }, date(night.startedAt).slice(0, 16)),
+      h(
+        night.href === null ? 'span' : 'a',
+        { href: night.href },
+        date(night.startedAt).slice(0, 16),
+      ),
       badge(night.verdict),
       [night.version, night.commit !== null && h('div', { class: 'sentence' }, night.commit)],
       count(night.runs),

@@ -6,7 +6,7 @@ import type { VerdictFile } from './results.ts';
 /** The outcome of a case that did not pass. */
 interface JunitProblem {
   /** `failure`: the store is broken. `error`: the test did not work. */
-  readonly kind: 'failure' | 'error';
+  readonly kind: 'failure' | 'error' | 'skipped';
   readonly message: string;
   readonly type?: string;
   readonly details?: string;

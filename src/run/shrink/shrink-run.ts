@@ -2,7 +2,7 @@ import { renameSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { forFile } from '../../base/command-line.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
-import { faultActions } from '../../nemesis/scenario/scenario.ts';
+import { faultActions, type Scenario } from '../../nemesis/scenario/scenario.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import type { PlannedRun } from '../plan/plan.ts';
 import { RUN_FILES, writeJson } from '../records/folder.ts';
@@ -10,7 +10,7 @@ import type { VerdictFile } from '../records/results.ts';
 import { executeRun, type RunOutcome, type RunRequest } from '../run.ts';
 import { canReplace, planReduced } from './reductions.ts';
 import { exactRepeater, RealRepeater, type RunWatcher, type SharedRequest } from './repeat.ts';
-import { type FailedRun, type Simplest, shrink } from './shrink.ts';
+import { type FailedRun, type ShrinkRequest, type Simplest, shrink } from './shrink.ts';
 
 /** Beside the records of a run that failed: the simplest run that fails in the same way. */
 const FOLDER = 'shrunk';
@@ -35,10 +35,13 @@ export interface ShrunkFile {
 /** The simplest run, and what is known about it. */
 export interface ShrunkOutcome extends RunOutcome {
   readonly shrunk: ShrunkFile;
+  readonly scenario: Scenario;
 }
 
 /** A finished run to shrink, and where to report the progress. */
-export interface ShrinkRunRequest extends Pick<RunRequest, 'startedAt'> {
+export interface ShrinkRunRequest
+  extends Pick<RunRequest, 'startedAt'>,
+    Pick<ShrinkRequest, 'keepsSymptom'> {
   readonly folder: string;
   readonly plan: PlannedRun;
   readonly verdict: VerdictFile;
@@ -89,7 +92,7 @@ export async function shrinkRun(request: ShrinkRunRequest): Promise<ShrunkOutcom
     writeJson(join(work, FILE), shrunk);
     rmSync(results, { recursive: true, force: true });
     renameSync(work, results);
-    return { ...outcome, folder: join(folder, shrunk.run), shrunk };
+    return { ...outcome, folder: join(folder, shrunk.run), shrunk, scenario };
   } finally {
     rmSync(work, { recursive: true, force: true });
   }

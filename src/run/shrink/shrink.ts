@@ -2,6 +2,8 @@ import { UsageError } from '../../base/errors.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Settings, System } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
+import { readSymptom } from '../findings/stored-findings.ts';
+import { isSameSymptom, type Symptom } from '../findings/symptom.ts';
 import { pickOptions } from '../plan/config.ts';
 import { planPhases } from '../plan/phases.ts';
 import type { PlannedRun } from '../plan/plan.ts';
@@ -38,6 +40,8 @@ export interface ShrinkRequest {
   /** Ends the search. What was found so far counts. */
   readonly stop: StopSignal;
   readonly repeater: Repeater;
+  /** Whether a simpler run must have the same symptom too, and so belong to the same bug. */
+  readonly keepsSymptom?: boolean;
   readonly onProgress?: (best: FailedRun) => void;
 }
 
@@ -155,9 +159,11 @@ class Attempts {
   readonly #original: VerdictFile;
   readonly #stop: StopSignal;
   readonly #repeater: Repeater;
+  readonly #symptom: Symptom | null;
   readonly #tried = new Set<string>();
 
-  constructor({ plan, verdict, stop, repeater }: ShrinkRequest) {
+  constructor({ plan, verdict, stop, repeater, keepsSymptom }: ShrinkRequest) {
+    this.#symptom = keepsSymptom ? readSymptom(verdict) : null;
     this.#plan = plan;
     this.#original = verdict;
     this.#stop = stop;
@@ -191,7 +197,8 @@ class Attempts {
       const untilMs = (expectedMs ?? Number.POSITIVE_INFINITY) + MARGIN_MS;
       for (let tries = this.#repeater.isExact ? 1 : TRIES; tries > 0; tries--) {
         const verdict = await this.#repeater.run(plan, this.#stop, untilMs);
-        if (canReplace(verdict, this.#original)) return { scenario, verdict };
+        const isSame = this.#symptom === null || isSameSymptom(this.#symptom, readSymptom(verdict));
+        if (isSame && canReplace(verdict, this.#original)) return { scenario, verdict };
         if (this.#stop.stopped) return null;
       }
       return null;

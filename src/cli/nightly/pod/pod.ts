@@ -10,10 +10,10 @@ import {
   removeEarlierShards,
   waitForShards,
 } from '../../../nightly/shards/job.ts';
-import { mergeShards } from '../../../nightly/shards/merge.ts';
+import { mergeShards, renewReports } from '../../../nightly/shards/merge.ts';
 import { MAX_SHARDS } from '../../../nightly/shards/shard.ts';
 import { wordVerdict } from '../../../run/findings/wording.ts';
-import { definitionFile } from '../../../systems/definition-file.ts';
+import { DEFINITION_FILE, definitionFile, isFile } from '../../../systems/definition-file.ts';
 import { print } from '../../terminal/print.ts';
 import { describeOptions, introduce, listing } from '../../usage/help.ts';
 import { NightView } from '../night-view.ts';
@@ -79,7 +79,9 @@ export const podCommand: CommandModule<object, PodArguments> = {
     const count = checkCount('--machines', args.machines, 1, MAX_SHARDS);
     const index = checkCount('--index', args.index, 0, count);
     const patienceMs = parseDurationMs(args.wait, '--wait');
-    if (args.system !== undefined) checkRunsInPod(definitionFile(args.system));
+    if (args.system !== undefined || isFile(DEFINITION_FILE)) {
+      checkRunsInPod(definitionFile(args.system ?? DEFINITION_FILE));
+    }
     const job = { results: args.results, job: args.job, count };
     process.exitCode =
       index < count ? await runShard(args, job, index + 1) : await merge(args, job, patienceMs);
@@ -102,7 +104,7 @@ async function runShard(args: PodArguments, job: JobOfShards, index: number): Pr
 }
 
 async function merge(args: PodArguments, job: JobOfShards, patienceMs: number): Promise<number> {
-  const store = await readStore(args.system);
+  const store = await readStore(args);
   const folders = await waitForShards(job, patienceMs, (indexes) => {
     const names = indexes.map((index) => `${index}/${job.count}`);
     print(`Waiting for ${inflect(names.length, 'shard')} ${names.join(', ')}`);
@@ -118,8 +120,8 @@ async function merge(args: PodArguments, job: JobOfShards, patienceMs: number): 
     folders,
     command,
     store,
-    claims: store.claims,
   });
+  await renewReports(outcome.folder);
   removeEarlierShards(job);
   new NightView(false).end(outcome, false);
   return POD_CODES[outcome.page.verdict];

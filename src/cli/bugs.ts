@@ -1,0 +1,50 @@
+import type { CommandModule } from 'yargs';
+import { plural } from '../../checker/plural.ts';
+import { forReader } from '../base/command-line.ts';
+import { readNights } from '../nightly/night-folder.ts';
+import { describeStore } from '../nightly/page.ts';
+import { printBug } from './nightly/bug-lines.ts';
+import { readStore, STORE_FLAGS } from './nightly/store.ts';
+import { print, printJson, printLine } from './terminal/print.ts';
+import {
+  describeOptions,
+  type Flags,
+  introduce,
+  JSON_OPTION,
+  RESULTS_OPTION,
+} from './usage/help.ts';
+
+const OPTIONS = { ...STORE_FLAGS, results: RESULTS_OPTION, json: JSON_OPTION } as const;
+
+export const bugsCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
+  builder: (yargs) =>
+    introduce(yargs, {
+      usage: 'bugs [options]',
+      about:
+        'List the bugs that splitbrain nightly has found in a store, as its last night sees them: since which commit, how often, and whether they are fixed.',
+      example: ['bugs', '--system', 'examples/etcd'],
+    }).options(describeOptions(OPTIONS)) as never,
+  handler: async ({ results, json, ...flags }) => {
+    const store = await readStore(flags);
+    const nights = readNights(results, store);
+    const { bugs } = describeStore({ ...store, nights, from: '' });
+    const version = nights.at(-1)?.night.version ?? null;
+    if (json) return printJson({ system: store.name, version, bugs });
+    if (version === null) {
+      const nightly = forReader.command('nightly', ...store.target);
+      return print(
+        `No night in '${results}' has tested ${store.name}. To start one, run: ${nightly}`,
+      );
+    }
+    print(`${plural(bugs.length, 'bug')} in ${plural(nights.length, 'night')} of ${store.name}`);
+    for (const bug of bugs) {
+      printBug(bug);
+      const files = [
+        ['report', bug.examples[0].href],
+        ['scenario', bug.proof?.scenario],
+      ] as const;
+      for (const [label, path] of files)
+        if (path) printLine(`    ${label.padEnd(9)}${forReader.path(path)}`);
+    }
+  },
+};

@@ -1,0 +1,15 @@
+import type { System } from '../../contract/system.ts';
+import type { StoreSource } from '../../nightly/store-identity.ts';
+import { bundledSystem, loadSystem } from '../../systems/index.ts';
+
+/**
+ * Loads the store of a night or of `repeat`, in the main thread or in a worker.
+ *
+ * @throws UsageError if its files have a mistake, or its nodes do not start
+ */
+export async function loadSource({ definition, node, program }: StoreSource): Promise<System> {
+  if (definition !== null) return await loadSystem(definition, program?.workload);
+  if (node === undefined) return bundledSystem('sim');
+  const { loadProgram } = await import('../../systems/maelstrom/index.ts');
+  return await loadProgram(node, program?.nodes, program?.workload, program?.latencyMs);
+}

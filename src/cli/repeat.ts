@@ -1,0 +1,184 @@
+import { join } from 'node:path';
+import type { CommandModule } from 'yargs';
+import { parseDurationMs } from '../base/duration.ts';
+import { messageOf, UsageError } from '../base/errors.ts';
+import { addRepeats } from '../nightly/night-folder.ts';
+import { type RepeatOutcome, repeatFailure } from '../nightly/repeat/repeat.ts';
+import { onlyThisVersion } from '../nightly/repeat/subject.ts';
+import { planRun } from '../run/plan/plan.ts';
+import { makeFolders, RUN_FILES, readRunFile } from '../run/records/folder.ts';
+import { NIGHTLY_OPTIONS, readJobs } from './nightly/options.ts';
+import { repeatCommand as formatRunCommand, STORE_FLAGS } from './nightly/store.ts';
+import { Interrupt } from './process/interrupt.ts';
+import { debugRun, requireDebuggable } from './repeat/debug.ts';
+import { type FoundSubject, findSubject, NoSuchFailure } from './repeat/find-subject.ts';
+import { RepeatView, wordOutcome } from './repeat/repeat-view.ts';
+import { print, printJson, tell } from './terminal/print.ts';
+import {
+  describeOptions,
+  type Flags,
+  introduce,
+  JSON_OPTION,
+  listing,
+  RESULTS_OPTION,
+} from './usage/help.ts';
+
+const BUDGET = '30m';
+/** The answer is known by then, so nobody should have to wait long. */
+const MEASURE_MS = 60_000;
+
+const OPTIONS = {
+  bisect: {
+    type: 'boolean',
+    default: false,
+    describe: 'End with the exit codes that git bisect run expects, and record nothing',
+  },
+  debug: {
+    type: 'boolean',
+    default: false,
+    describe:
+      'For a JavaScript node in the simulator: stop in the debugger, where your code sends the forbidden message or the wrong answer',
+  },
+  budget: {
+    type: 'string',
+    defaultDescription: `${BUDGET}, or a minute more to measure the rate of a bug that has shown`,
+    describe: 'Real time for all runs together, at most',
+  },
+  ...STORE_FLAGS,
+  jobs: NIGHTLY_OPTIONS.jobs,
+  results: {
+    ...RESULTS_OPTION,
+    describe: 'Folder with the nights, such as the artifact of a CI job',
+  },
+  json: JSON_OPTION,
+} as const;
+
+type RepeatArguments = Flags<typeof OPTIONS> & { readonly bug: string };
+
+const CODES = { fixed: 0, reproduced: 1, 'cannot tell yet': 2 } as const;
+/** Git skips a commit after the first, and gives up after the second. */
+const BISECT = { skip: 125, abort: 128 } as const;
+
+const CODE_TEXTS = [
+  ['0', 'fixed: so many fresh runs have passed that the bug would have shown'],
+  ['1', 'reproduced'],
+  ['2', `cannot tell yet; with --bisect ${BISECT.skip}, also if the store does not start`],
+  ['3', 'error: splitbrain or the machine failed'],
+  [
+    '64',
+    `wrong arguments; with --bisect ${BISECT.abort} if there is no such bug, and after Ctrl-C`,
+  ],
+] as const;
+
+const STOP_TEXTS = {
+  first: 'Stopping. The runs so far count.',
+  second: 'Stopping without a result.',
+};
+
+export const repeatCommand: CommandModule<object, RepeatArguments> = {
+  builder: (yargs) =>
+    introduce(yargs, {
+      usage: 'repeat <bug> [options]',
+      about:
+        'Run a bug against the code as it is now: first the seeds that have failed, then fresh ones. A seed that passes proves nothing, so a bug is fixed only when enough fresh runs have passed for its rate.',
+      example: ['repeat', 'stale-read'],
+    })
+      .positional('bug', {
+        type: 'string',
+        demandOption: true,
+        describe: 'Its name, as a night prints it; or the folder or seed of a run that failed',
+      })
+      .options(describeOptions(OPTIONS))
+      .epilogue(listing('Exit codes', CODE_TEXTS)) as never,
+  handler: async (args) => {
+    if (args.bisect) {
+      process.exitCode = await bisect(args);
+      return;
+    }
+    const found = await findSubject(args.bug, args, args.results);
+    if (args.debug) requireDebuggable(found.system);
+    const { outcome } = await repeat(args, found);
+    if (args.debug && outcome.example?.run)
+      await debug(found, join(args.results, outcome.example.run));
+    process.exitCode = CODES[outcome.result];
+  },
+};
+
+/** Git takes every other exit code for a bad commit, so no error may escape. */
+async function bisect(args: RepeatArguments): Promise<number> {
+  let isSkippable = false;
+  try {
+    if (args.debug) throw new UsageError('--debug does not work with --bisect. Remove one.');
+    parseDurationMs(args.budget ?? BUDGET, '--budget');
+    readJobs(args);
+    isSkippable = true;
+    const found = await findSubject(args.bug, args, args.results);
+    const { name, evidence } = found.subject;
+    const subject = { ...found.subject, evidence: onlyThisVersion(evidence) };
+    const { outcome, isStopped } = await repeat(args, { ...found, subject });
+    if (outcome.result !== 'cannot tell yet') return CODES[outcome.result];
+    if (isStopped) return BISECT.abort;
+    if (outcome.isUnchanged)
+      tell(`This commit is bad all the same: it has the code in which ${name} was seen.`);
+    return outcome.isUnchanged ? CODES.reproduced : BISECT.skip;
+  } catch (error) {
+    tell(`splitbrain: ${messageOf(error)}`);
+    return isSkippable && !(error instanceof NoSuchFailure) ? BISECT.skip : BISECT.abort;
+  }
+}
+
+async function repeat(
+  args: RepeatArguments,
+  { subject, store, source, system }: FoundSubject,
+): Promise<{ readonly outcome: RepeatOutcome; readonly isStopped: boolean }> {
+  const { results, json } = args;
+  const budgetMs = parseDurationMs(args.budget ?? BUDGET, '--budget');
+  const view = new RepeatView(subject.name, results, json);
+  // The debugger should get the simplest run, which comes first.
+  const jobs = args.debug ? 1 : readJobs(args);
+  makeFolders(results);
+  if (!json)
+    print(`Repeating ${subject.name} on ${system.name}, version ${subject.evidence.version}`);
+  const interrupt = new Interrupt(() => view.clear(), STOP_TEXTS);
+  const outcome = await repeatFailure({
+    subject,
+    source,
+    results,
+    jobs,
+    budgetMs,
+    measureMs: args.bisect || args.debug ? 0 : args.budget === undefined ? MEASURE_MS : budgetMs,
+    systems: [system],
+    claims: store.claims,
+    stop: interrupt.stop,
+    commandOf: (claim, job) => formatRunCommand(store, claim, job),
+    onCluster: (cluster) => interrupt.watch(cluster),
+    onProgress: (progress) => view.show(progress),
+  }).finally(() => {
+    interrupt.release();
+    view.clear();
+  });
+  if (json) printJsonOf(subject.name, outcome, results);
+  else view.end(outcome);
+  // A search that ends at its first failure would overstate the rate.
+  if (!args.bisect && !args.debug) addRepeats(subject.folder, outcome.lines);
+  return { outcome, isStopped: interrupt.stop.stopped };
+}
+
+function printJsonOf(bug: string, outcome: RepeatOutcome, results: string): void {
+  const { result, runs, proof, example } = outcome;
+  printJson({
+    bug,
+    result,
+    sentence: wordOutcome(bug, outcome),
+    runs,
+    rate: proof?.rate ?? null,
+    needed: proof?.needed ?? null,
+    passed: proof?.passed ?? null,
+    folder: example?.run ? join(results, example.run) : null,
+  });
+}
+
+async function debug({ system }: FoundSubject, folder: string): Promise<void> {
+  const { seed } = readRunFile(folder).config;
+  await debugRun(planRun({ seed, system, scenario: join(folder, RUN_FILES.scenario) }), folder);
+}

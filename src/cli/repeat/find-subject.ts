@@ -1,0 +1,188 @@
+/** Finds the failure that the argument of `repeat` names, and the store to run it on. */
+import { existsSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { forReader } from '../../base/command-line.ts';
+import { parseDurationMs } from '../../base/duration.ts';
+import { UsageError } from '../../base/errors.ts';
+import { suggest } from '../../base/suggest.ts';
+import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import type { System } from '../../contract/system.ts';
+import type { Bug } from '../../nightly/bugs/bug.ts';
+import { collectBugs } from '../../nightly/bugs/collect.ts';
+import {
+  readNightFolder,
+  readNightFolders,
+  readNights,
+  type StoredNight,
+} from '../../nightly/night-folder.ts';
+import { describeBug, describeRun, type Subject } from '../../nightly/repeat/subject.ts';
+import { PLANTED_OPTION } from '../../nightly/runs/planted-bug.ts';
+import { locateStore, type StoreSource } from '../../nightly/store-identity.ts';
+import { isSameSymptom } from '../../run/findings/symptom.ts';
+import { RUN_FILES, readRunFile, readVerdictFile } from '../../run/records/folder.ts';
+import { findRun } from '../../run/records/list.ts';
+import type { RunFile } from '../../run/records/results.ts';
+import { DEFINITION_FILE, isFile } from '../../systems/definition-file.ts';
+import { bundledSystem, findBundledStore } from '../../systems/index.ts';
+import { loadSource } from '../nightly/load-source.ts';
+import { type ClaimedStore, isBundled, readStore, type StoreFlags } from '../nightly/store.ts';
+import { announce, targetOf } from '../run/stored-target.ts';
+
+/** The argument names no failure, whichever commit is checked out. */
+export class NoSuchFailure extends UsageError {}
+
+/** A failure, and the store as it is now. */
+export interface FoundSubject {
+  readonly subject: Subject;
+  readonly store: ClaimedStore;
+  readonly source: StoreSource;
+  /** The store in the runtime in which it failed. */
+  readonly system: System;
+}
+
+/**
+ * @param name of a bug, or the folder, id or seed of a run
+ * @throws NoSuchFailure if there is neither
+ * @throws UsageError if the store cannot be loaded
+ */
+export async function findSubject(
+  name: string,
+  flags: StoreFlags,
+  results: string,
+): Promise<FoundSubject> {
+  const folder = name.replace(/[/\\]report\.html$/, '');
+  if (existsSync(join(folder, RUN_FILES.run))) return await findInRun(folder, flags);
+  const bugName = name.trim().toLowerCase();
+  const stores = groupByStore(readNightFolders(results)).map((nights) => ({
+    nights,
+    names: collectBugs(nights).map((bug) => bug.name),
+  }));
+  const owner = stores.findLast(({ names }) => names.includes(bugName))?.nights.at(-1);
+  if (owner === undefined) {
+    const names = stores.flatMap((store) => store.names);
+    return await findInRun(findNamedRun(name, results, names), flags);
+  }
+  const findIn = (store: ClaimedStore) => {
+    const nights = readNights(results, store);
+    const bug = collectBugs(nights).find((one) => one.name === bugName);
+    return bug && findInBug(bug, nights, store);
+  };
+  const store = await readStore(flags);
+  const stored = hasChosen(flags) ? null : chooseStoreOf(owner);
+  const found = (await findIn(store)) ?? (stored && (await findIn(await readNamedStore(stored))));
+  if (found) return found;
+  throw new UsageError(
+    `${bugName} is a bug of the store '${owner.night.system}' in ${owner.folder}. Name that store with --system or --node, as for that night: ${owner.night.command}`,
+  );
+}
+
+async function findInBug(
+  bug: Bug,
+  nights: readonly StoredNight[],
+  store: ClaimedStore,
+): Promise<FoundSubject> {
+  const isInDocker =
+    isBundled(store) && bug.reproducers.every(({ cluster }) => cluster === 'docker');
+  const system = isInDocker ? bundledSystem('docker') : store.system;
+  const subject = describeBug(bug, nights, await readVersion(store.system));
+  return { subject, store, system, source: { definition: store.definition, node: store.node } };
+}
+
+async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubject> {
+  const run = readRunFile(folder);
+  const verdict = readVerdictFile(folder);
+  if (verdict?.verdict !== 'violation') {
+    throw new NoSuchFailure(
+      `${folder} has no violation. To make that run again, run: ${run.command}`,
+    );
+  }
+  if (run.config.system.settingsNotes?.expectedViolation?.option === PLANTED_OPTION) {
+    throw new NoSuchFailure(
+      `${folder} shows the bug that a night plants in its own clients, not one of the store. To list those, run: ${forReader.command('bugs')}`,
+    );
+  }
+  const isChosen = hasChosen(flags) || isStoreHere(run);
+  const store = isChosen ? await readStore(flags) : await readNamedStore(targetOf(run));
+  const nights = readNightFolder(dirname(folder))
+    ? readNights(dirname(dirname(folder)), store)
+    : [];
+  const { symptom } = verdict;
+  const bug = collectBugs(nights).findLast(
+    (one) => one.symptom && symptom && isSameSymptom(one.symptom, symptom),
+  );
+  if (bug !== undefined) return await findInBug(bug, nights, store);
+  const source = {
+    definition: store.definition,
+    node: store.node,
+    program: describeProgram(folder, run),
+  };
+  const system = (isBundled(store) && findBundledStore(run.config)) || (await loadSource(source));
+  return {
+    subject: describeRun(folder, run, verdict, await readVersion(system)),
+    store,
+    source,
+    system,
+  };
+}
+
+/** What the flags of a run chose for its program. A number of nodes from its seed is in its scenario. */
+function describeProgram(folder: string, run: RunFile): NonNullable<StoreSource['program']> {
+  const { workload, nodes } = run.config;
+  const needs = Object(Object(new YamlFile(join(folder, RUN_FILES.scenario)).value).run);
+  const { latency } = run.target === undefined ? {} : targetOf(run);
+  return {
+    workload,
+    nodes: 'nodes' in needs ? undefined : nodes.length,
+    latencyMs: latency === undefined ? undefined : parseDurationMs(latency, '--latency'),
+  };
+}
+
+function findNamedRun(name: string, results: string, bugs: readonly string[]): string {
+  try {
+    return findRun(name, results);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    const help =
+      bugs.length === 0
+        ? ' No night there has found a bug. If the nights are elsewhere, pass --results.'
+        : `${suggest(name, bugs)} Its nights have found ${bugs.join(', ')}.`;
+    throw new NoSuchFailure(
+      `there is no bug or run '${name}' in '${forReader.path(results)}'.${help}`,
+    );
+  }
+}
+
+function groupByStore(all: readonly StoredNight[]): readonly (readonly StoredNight[])[] {
+  const groups = new Map<string, StoredNight[]>();
+  for (const stored of all.filter(({ night }) => night.shard === undefined)) {
+    const key = `${stored.night.system} ${stored.night.node ?? locateStore(stored)}`;
+    groups.set(key, [...(groups.get(key) ?? []), stored]);
+  }
+  return [...groups.values()];
+}
+
+/** The store that a night names; null if it is not on this machine. */
+function chooseStoreOf(stored: StoredNight): StoreFlags | null {
+  if (stored.night.node !== undefined) return { node: stored.night.node };
+  const file = locateStore(stored);
+  if (file === undefined) return null;
+  return file === null ? {} : { system: relative('', file) };
+}
+
+async function readNamedStore({ system, node }: StoreFlags): Promise<ClaimedStore> {
+  announce({ system, node });
+  return await readStore({ system, node }, true);
+}
+
+function isStoreHere({ config }: RunFile): boolean {
+  if (!isFile(DEFINITION_FILE) || findBundledStore(config) !== null) return false;
+  return Object(new YamlFile(DEFINITION_FILE).text).name === config.system.name;
+}
+
+function hasChosen({ system, node }: StoreFlags): boolean {
+  return system !== undefined || node !== undefined;
+}
+
+async function readVersion(system: System): Promise<string> {
+  return await system.version(system.chooseSettings({}));
+}

@@ -1,0 +1,83 @@
+import { join } from 'node:path';
+import { plural } from '../../../checker/plural.ts';
+import { forReader } from '../../base/command-line.ts';
+import type { RepeatOutcome } from '../../nightly/repeat/repeat.ts';
+import { describeProgress, describeRate } from '../../report/night/briefing.ts';
+import { omitVerdict } from '../../run/findings/wording.ts';
+import { RUN_FILES } from '../../run/records/folder.ts';
+import { clearLiveLine, print, printLine, showLiveLine } from '../terminal/print.ts';
+import { quoteLines } from '../terminal/text.ts';
+
+/** A log gets a line of progress so often. */
+const LOG_INTERVAL_MS = 30_000;
+
+/** What `repeat` prints while it goes on, and at its end. */
+export class RepeatView {
+  readonly #name: string;
+  readonly #results: string;
+  readonly #isSilent: boolean;
+  #hasShownExample = false;
+  #shownMs = performance.now();
+
+  constructor(name: string, results: string, isSilent: boolean) {
+    this.#name = name;
+    this.#results = results;
+    this.#isSilent = isSilent;
+  }
+
+  show({ example, proof, runs, isUnchanged }: RepeatOutcome): void {
+    if (this.#isSilent) return;
+    if (example !== null && !this.#hasShownExample) {
+      this.#hasShownExample = true;
+      this.clear();
+      for (const line of quoteLines(`  seed ${example.seed}: ${omitVerdict(example)}`)) print(line);
+      this.#printReport(example.run);
+    }
+    const isProving = proof !== null && !isUnchanged;
+    const state = example
+      ? 'measuring its rate'
+      : isProving
+        ? describeProgress({ proof })
+        : 'looking for it';
+    const line = `  ${plural(runs, 'run')}: ${state}`;
+    if (process.stdout.isTTY) return showLiveLine(line);
+    if (performance.now() - this.#shownMs < LOG_INTERVAL_MS) return;
+    this.#shownMs = performance.now();
+    print(line);
+  }
+
+  clear(): void {
+    if (process.stdout.isTTY && !this.#isSilent) clearLiveLine();
+  }
+
+  end(outcome: RepeatOutcome): void {
+    for (const other of outcome.others) {
+      const [reason] = other.sentence.split('\n');
+      print(`  ${plural(other.runs, 'run')} ended in another way: ${reason}`);
+      this.#printReport(other.run);
+    }
+    print(wordOutcome(this.#name, outcome));
+  }
+
+  #printReport(run: string | null): void {
+    if (run !== null)
+      printLine(`  report  ${forReader.path(join(this.#results, run, RUN_FILES.report))}`);
+  }
+}
+
+/** The last line of `repeat`. It begins with the result. */
+export function wordOutcome(name: string, outcome: RepeatOutcome): string {
+  const { result, proof, runs, isUnchanged } = outcome;
+  const rate = proof && describeRate({ ...proof.rate, source: proof.reproducer.source });
+  if (result === 'reproduced') return `reproduced: ${name}${rate ? `, so far in ${rate}` : ''}`;
+  if (isUnchanged) {
+    return `cannot tell yet: ${name} did not show in ${plural(runs, 'run')}, but the store has not changed since it did`;
+  }
+  if (proof === null) {
+    return `cannot tell yet: ${name} did not show in ${plural(runs, 'run')}, but its rate is unknown. To measure it, repeat this command with the code that failed`;
+  }
+  if (result === 'fixed') {
+    return `fixed: ${name} showed in ${rate}, and now ${proof.passed.toLocaleString('en')} fresh runs have passed`;
+  }
+  return `cannot tell yet: ${name} is ${describeProgress({ proof })}. Runs add up, so repeat this command, or raise --budget`;
+}

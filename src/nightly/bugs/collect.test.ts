@@ -1,0 +1,158 @@
+import { describe, expect, it } from 'vitest';
+import type { FaultKind } from '../../nemesis/fault-record.ts';
+import type { StoredNight } from '../night-folder.ts';
+import { describeStore } from '../page.ts';
+import type { Study } from '../records.ts';
+import { bugLine, nightOf, PROMISE, promisesOf, trialsOf } from '../testing/nights.ts';
+
+const listBugs = (nights: readonly StoredNight[], claims = [PROMISE]) =>
+  describeStore({ ...promisesOf(...claims), nights, from: '' }).bugs;
+const summarize = (...nights: readonly StoredNight[]) =>
+  listBugs(nights).map(({ name, isNew, state }) => `${name}: ${isNew ? 'new' : state}`);
+
+const stale = (...seeds: readonly number[]) => seeds.map((seed) => bugLine(seed, 'stale read'));
+/** A night in which all ten runs showed a stale read. Then 44 runs prove a fix. */
+const frequent = (number: number, changes = {}) =>
+  nightOf(number, { trials: [trialsOf(10, 0)], ...changes }, stale(0, 1, 2, 3, 4, 5, 6, 7, 8, 9));
+const clean = (number: number, version: string, runs: number, commit: string | null = null) =>
+  nightOf(number, { version, commit, trials: [trialsOf(runs)] });
+
+function studyOf(seed: number, ...faults: readonly FaultKind[]): Study {
+  const simplest = { run: 'run', seed, faults, isMinimal: true };
+  return { claim: PROMISE.name, cluster: 'sim', seed, reproducers: [], simplest };
+}
+
+describe('the identity of a bug', () => {
+  it('is its symptom, under any claim and any label', () => {
+    const other = bugLine(2, 'stale read', ['partition'], { claim: 'other', what: 'wrong answer' });
+    const second = nightOf(2, { version: 'v2' }, [other, bugLine(3, 'lost write')]);
+    expect(summarize(nightOf(1, {}, stale(1)), second)).toEqual([
+      'lost-write: new',
+      'stale-read: open',
+    ]);
+  });
+
+  it('includes the details of the symptom, which give its name a hash', () => {
+    const thrownIn = (seed: number, detail: string) =>
+      bugLine(seed, '', [], {
+        facts: { symptom: { kind: 'TypeError', detail }, findings: [], faults: [] },
+      });
+    const [first, second] = listBugs([
+      nightOf(1, {}, [thrownIn(1, 'in vote'), thrownIn(2, 'in commit')]),
+    ]);
+    expect([first?.name, first?.title]).toEqual([
+      expect.stringMatching(/^typeerror-\w{4}$/),
+      'TypeError in vote',
+    ]);
+    expect(second?.perhaps).toEqual([first?.name]);
+    expect(listBugs([nightOf(1, {}, [thrownIn(9, 'in commit')])])[0]?.name).toBe(second?.name);
+  });
+
+  it('includes whether its simplest run needs faults, and a restart', () => {
+    const first = nightOf(1, { studies: [studyOf(1, 'partition')] }, stale(1));
+    const later = (...faults: readonly FaultKind[]) =>
+      nightOf(2, { version: 'v2', studies: [studyOf(2, ...faults)] }, stale(2));
+    expect(summarize(first, later('pause', 'lossy'))).toEqual(['stale-read: open']);
+    for (const night of [later('crash'), later()]) {
+      expect(summarize(first, night)).toEqual(['stale-read-2: new', 'stale-read: not reproduced']);
+      expect(listBugs([first, night])[0]?.perhaps).toEqual(['stale-read']);
+    }
+  });
+
+  it('excludes a run that failed before any fault that the bug needs', () => {
+    const first = nightOf(1, {}, [bugLine(1, 'stale read', ['crash'])]);
+    expect(summarize(first, nightOf(2, { version: 'v2' }, stale(2)))[0]).toBe('stale-read-2: new');
+  });
+
+  it('does not let a rare bug hide a frequent one that looks alike', () => {
+    const rare = nightOf(1, { trials: [trialsOf(100, 98)] }, stale(50, 51));
+    expect(summarize(rare, frequent(2, { version: 'v2' }))).toEqual([
+      'stale-read-2: new',
+      'stale-read: not reproduced',
+    ]);
+    const usual = nightOf(
+      2,
+      { version: 'v2', trials: [trialsOf(100, 94)] },
+      stale(1, 2, 3, 4, 5, 6),
+    );
+    expect(summarize(rare, usual)).toEqual(['stale-read: open']);
+  });
+
+  it('is new if the symptom of a fixed bug comes back', () => {
+    const nights = [frequent(1), clean(2, 'v2', 44)];
+    expect(summarize(...nights, frequent(3, { version: 'v3' }))).toEqual([
+      'stale-read-2: new',
+      'stale-read: fixed',
+    ]);
+    expect(summarize(...nights, frequent(3, { version: 'v2' }))).toEqual(['stale-read: new']);
+  });
+});
+
+it('the id under which nights store the runs of a claim never changes', () => {
+  expect(trialsOf(1).reproducer).toMatchInlineSnapshot(`"bd695d1f"`);
+});
+
+describe('the runs that prove a fix', () => {
+  it('add up over nights and versions', () => {
+    const nights = [frequent(1), clean(2, 'v2', 20), clean(3, 'v3', 20), clean(4, 'v3', 4)];
+    expect(listBugs(nights.slice(0, 3))[0]).toMatchObject({
+      state: 'not reproduced',
+      proof: { passed: 40 },
+    });
+    expect(summarize(...nights)).toEqual(['stale-read: fixed']);
+  });
+
+  it('start again when the bug shows, and those in between lower its rate', () => {
+    const again = nightOf(3, { version: 'v3', trials: [trialsOf(5, 4)] }, stale(77));
+    const [bug] = listBugs([frequent(1), clean(2, 'v2', 40), again, clean(4, 'v4', 10)]);
+    expect(bug).toMatchObject({ rate: { failed: 11, runs: 55 }, proof: { passed: 10 } });
+  });
+
+  it('include those of repeat', () => {
+    const repeats = [
+      { ...trialsOf(40), bug: 'stale-read', version: 'v2', failed: 0, isReproduced: false },
+    ];
+    expect(summarize({ ...frequent(1), repeats }, clean(2, 'v2', 4))).toEqual([
+      'stale-read: fixed',
+    ]);
+  });
+
+  it('are not demanded once no claim has the settings of the bug', () => {
+    const stateWith = (changes: object) =>
+      listBugs([frequent(1)], [{ ...PROMISE, ...changes }])[0]?.state;
+    expect(stateWith({ name: 'renamed', faults: ['crash'] })).toBe('open');
+    expect(stateWith({ settings: { reads: 'log' } })).toBe('untested');
+  });
+});
+
+describe('the commits of a bug', () => {
+  const found = nightOf(5, { version: 'v3', commit: 'e', trials: [trialsOf(20, 19)] }, stale(1));
+
+  it('go back until enough runs have passed for its rate', () => {
+    const [bug] = listBugs([
+      clean(1, 'v0', 100, 'a'),
+      clean(2, 'v1', 100, 'b'),
+      clean(3, 'v2', 5, 'c'),
+      clean(4, 'v3', 0, 'd'),
+      found,
+    ]);
+    expect(bug).toMatchObject({
+      firstBad: 'd',
+      lastGood: { commit: 'b', runs: 105, isCertain: true },
+      bisect: 'git bisect start d b && git bisect run npx splitbrain repeat stale-read --bisect',
+    });
+  });
+
+  it('say so if all earlier nights are too few', () => {
+    expect(listBugs([clean(1, 'v0', 9, 'a'), found])[0]?.lastGood).toEqual({
+      commit: 'a',
+      runs: 9,
+      isCertain: false,
+    });
+  });
+
+  it('give no bisection to a change that was not committed', () => {
+    const dirty = { ...found, night: { ...found.night, commit: 'e+123456' } };
+    expect(listBugs([clean(1, 'v0', 99, 'a'), dirty])[0]?.bisect).toBeNull();
+  });
+});

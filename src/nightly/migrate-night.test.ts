@@ -1,0 +1,82 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { readNightFolder, type StoredNight, saveFailures } from './night-folder.ts';
+import { pageOf } from './page.ts';
+import type { FailureLine, NightRecord } from './records.ts';
+import {
+  bugLine,
+  lineOf,
+  nightOf,
+  PROMISE,
+  promisesOf,
+  tallyOf,
+  trialsOf,
+  VALID,
+  VIOLATION,
+} from './testing/nights.ts';
+
+const results = mkdtempSync(join(tmpdir(), 'splitbrain-migrate-'));
+afterAll(() => rmSync(results, { recursive: true }));
+
+/** Writes a night as format 2 had it, and reads it. */
+function readOld(
+  number: number,
+  changes: Partial<NightRecord>,
+  lines: readonly FailureLine[],
+): StoredNight {
+  const { trials, trialSeeds, studies, ...night } = nightOf(number, { seeds: 4, ...changes }).night;
+  const folder = join(results, `night-${number}`);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, 'night.json'), JSON.stringify({ ...night, format: 2 }));
+  saveFailures(folder, lines);
+  return readNightFolder(folder) as StoredNight;
+}
+
+/** Seed 2 failed, and again when it was repeated. Three other seeds passed. */
+const old = () =>
+  readOld(1, { tallies: [tallyOf(PROMISE, VALID, VIOLATION, VIOLATION, VALID, VALID)] }, [
+    lineOf(2),
+    lineOf(2),
+  ]);
+const pageAfter = (...nights: readonly [...StoredNight[], StoredNight]) =>
+  pageOf(nights, promisesOf(PROMISE));
+const passing = (number: number, version: string, runs: number) =>
+  nightOf(number, { version, trials: [trialsOf(runs)], tallies: [tallyOf(PROMISE, VALID)] }, [
+    lineOf(2, { verdict: 'valid', isRepeated: true }),
+  ]);
+
+describe('a failure of a night of format 2', () => {
+  it('is a bug whose rate leaves out the repetitions of its seed', () => {
+    expect(pageAfter(old()).bugs).toMatchObject([
+      { name: 'not-linearizable', rate: { failed: 1, runs: 4 } },
+    ]);
+  });
+
+  it('stays open after an update, although its seed passes and the version is spelled in another way', () => {
+    const { bugs, claims, failures } = pageAfter(old(), passing(2, 'v1 of today', 5000));
+    expect([bugs[0]?.state, claims[0]?.state]).toEqual(['open', 'refuted']);
+    expect(failures).toMatchObject([{ claim: PROMISE.name, isNew: false, status: 'certain' }]);
+  });
+
+  it('is fixed like any other once the store changes', () => {
+    expect(pageAfter(old(), passing(2, 'v2', 0), passing(3, 'v3', 500)).bugs[0]?.state).toBe(
+      'fixed',
+    );
+  });
+
+  it('matches by claim and label until it has facts, and keeps its name', () => {
+    const lines = [bugLine(8, 'stale read'), bugLine(9, 'lost write')];
+    const { bugs } = pageAfter(old(), nightOf(2, { version: 'v2' }, lines));
+    expect(bugs.map(({ name, title, isNew }) => [name, title, isNew])).toEqual([
+      ['lost-write', 'lost write', true],
+      ['not-linearizable', 'stale read', false],
+    ]);
+  });
+
+  it('stays closed if a night of format 2 has closed it', () => {
+    const closing = readOld(2, { version: 'v2', firstSeed: 50 }, [lineOf(2, { verdict: 'valid' })]);
+    expect(pageAfter(old(), closing, passing(3, 'v3', 1)).bugs).toEqual([]);
+  });
+});

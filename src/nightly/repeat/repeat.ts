@@ -1,0 +1,193 @@
+import { randomInt } from 'node:crypto';
+import { Stop } from '../../run/stop.ts';
+import { Budget } from '../budget.ts';
+import {
+  type BugEvidence,
+  chooseTrial,
+  count,
+  judgeBug,
+  type Proof,
+  type Sample,
+} from '../bugs/measure.ts';
+import { restoreClaim } from '../bugs/reproducers.ts';
+import type { Claim } from '../claims/claim.ts';
+import type { Job, RepeatLine, Reproducer, RunResult } from '../records.ts';
+import { makeReportKey } from '../runs/run-in-folder.ts';
+import { Runner, type RunnerRequest } from '../runs/runner.ts';
+import { isShownBy, type Subject } from './subject.ts';
+
+/** Without a rate, no number of runs proves a fix. So many look whether the failure is still there. */
+const RUNS_WITHOUT_RATE = 20;
+
+/** A failure to repeat, and the means to do it. */
+export interface RepeatRequest extends RunnerRequest {
+  readonly subject: Subject;
+  readonly claims: readonly Claim[];
+  /** Gets the run that reproduces it, and the first that fails in each other way. */
+  readonly results: string;
+  readonly budgetMs: number;
+  /** For how long its rate may be measured once it has shown. */
+  readonly measureMs: number;
+  readonly onProgress: (outcome: RepeatOutcome) => void;
+}
+
+/** What the runs of `repeat` have shown so far. */
+export interface RepeatOutcome {
+  readonly result: 'reproduced' | 'fixed' | 'cannot tell yet';
+  /** Whether this version of the store is known to have the bug. */
+  readonly isUnchanged: boolean;
+  /** With earlier measurements. Null if no rate is known. */
+  readonly proof: Proof | null;
+  /** All runs, also those of old seeds. */
+  readonly runs: number;
+  /** The first run that showed it. */
+  readonly example: (RunResult & { readonly seed: number }) | null;
+  /** The first run of each kind that neither passed nor showed it, with their number. */
+  readonly others: readonly (RunResult & { readonly runs: number })[];
+  /** What was measured, for `repeats.jsonl`. */
+  readonly lines: readonly RepeatLine[];
+}
+
+/**
+ * Repeats the seeds of a failure, and then gives it fresh ones: until it shows, until so many have
+ * passed that it is fixed, or until the time is over.
+ */
+export async function repeatFailure(request: RepeatRequest): Promise<RepeatOutcome> {
+  return await new Repetition(request).run();
+}
+
+/** One call of `repeat` in progress. */
+class Repetition {
+  readonly #request: RepeatRequest;
+  readonly #end: Stop;
+  readonly #runner: Runner;
+  readonly #budget: Budget;
+  readonly #replays: Job[];
+  readonly #reproducers: readonly Reproducer[];
+  readonly #samples: Sample[] = [];
+  readonly #others = new Map<string, RepeatOutcome['others'][number]>();
+  #example: RepeatOutcome['example'] = null;
+  #measuredUntilMs = Number.POSITIVE_INFINITY;
+  #runs = 0;
+
+  constructor(request: RepeatRequest) {
+    const { subject, claims, systems, results, budgetMs, stop } = request;
+    const canRun = (one: Reproducer) =>
+      one.cluster === systems[0].cluster && restoreClaim(claims, one) !== undefined;
+    this.#request = request;
+    this.#end = new Stop(stop);
+    this.#runner = new Runner({ ...request, stop: this.#end }, results);
+    this.#reproducers = subject.evidence.reproducers.filter(canRun);
+    this.#replays = subject.replays.filter(({ reproducer }) => reproducer && canRun(reproducer));
+    const durationMs = Math.max(0, ...this.#reproducers.map((one) => one.durationMs));
+    this.#budget = new Budget({ budgetMs, spentMs: 0, busyMs: 0 }, durationMs);
+  }
+
+  async run(): Promise<RepeatOutcome> {
+    try {
+      await Promise.all(this.#runner.lanes.map((cluster) => this.#work(cluster)));
+    } finally {
+      await this.#runner.close();
+    }
+    return this.#conclude();
+  }
+
+  async #work(cluster: Job['cluster']): Promise<void> {
+    while (!this.#end.stopped && (this.#runs === 0 || this.#budget.hasTimeFor(cluster))) {
+      const job = this.#next();
+      const claim = job?.reproducer && restoreClaim(this.#request.claims, job.reproducer);
+      if (job === null || claim === undefined) return;
+      const shown = this.#example === null ? [] : [this.#example];
+      const wanted = {
+        verdicts: [],
+        known: [...shown, ...this.#others.values()].map(makeReportKey),
+      };
+      const startMs = performance.now();
+      const result = await this.#budget.measure(cluster, 0, () =>
+        this.#runner.run(job, claim, wanted),
+      );
+      if (result !== null) this.#note(job, result, performance.now() - startMs);
+    }
+  }
+
+  #next(): Job | null {
+    const replay = this.#example === null ? this.#replays.shift() : undefined;
+    if (replay !== undefined) return replay;
+    const reproducer = this.#chooseReproducer();
+    if (reproducer === null) return null;
+    const { claim, cluster, durationMs } = reproducer;
+    return { claim, cluster, durationMs, reproducer, seed: randomInt(2 ** 32), why: 'trial' };
+  }
+
+  #chooseReproducer(): Reproducer | null {
+    const evidence = this.#gatherEvidence();
+    const { state, proof } = judgeBug(evidence);
+    const trial = chooseTrial(evidence);
+    if (this.#example !== null) return performance.now() < this.#measuredUntilMs ? trial : null;
+    if (proof === null) return this.#runs < RUNS_WITHOUT_RATE ? trial : null;
+    if (state !== 'open') return trial;
+    // The store is the same, so the bug will show. A fix is out of the question.
+    return this.#runs < proof.needed ? proof.reproducer : null;
+  }
+
+  #note({ seed, why, reproducer }: Job, result: RunResult, costMs: number): void {
+    const { subject, measureMs, onProgress } = this.#request;
+    const isShown = isShownBy(subject, result);
+    const isPassed = result.verdict === 'valid';
+    this.#runs++;
+    if (why === 'trial' && reproducer !== undefined) {
+      const counts = { runs: 1, passed: Number(isPassed), failed: Number(isShown) };
+      const { version } = subject.evidence;
+      this.#samples.push({
+        reproducer: reproducer.id,
+        version,
+        ...counts,
+        costMs: Math.round(costMs),
+      });
+    }
+    if (isShown && this.#example === null) {
+      this.#example = { ...result, seed };
+      this.#measuredUntilMs = performance.now() + measureMs;
+      if (measureMs === 0) this.#end.set();
+    } else if (!isShown && !isPassed) {
+      const first = this.#others.get(makeReportKey(result)) ?? { ...result, runs: 0 };
+      this.#others.set(makeReportKey(result), { ...first, runs: first.runs + 1 });
+    }
+    onProgress(this.#conclude());
+  }
+
+  #gatherEvidence(): BugEvidence {
+    const { evidence } = this.#request.subject;
+    const { version, badVersions, samples } = evidence;
+    const isNewlyBad = this.#example !== null && !badVersions.includes(version);
+    return {
+      ...evidence,
+      reproducers: this.#reproducers,
+      samples: [...samples, ...this.#samples],
+      ...(isNewlyBad && { badVersions: [...badVersions, version], laterVersions: [] }),
+    };
+  }
+
+  #conclude(): RepeatOutcome {
+    const { name, evidence: before } = this.#request.subject;
+    const { state, proof } = judgeBug(this.#gatherEvidence());
+    const isReproduced = this.#example !== null;
+    // A stop may have come before the old seeds had run.
+    const isFixed = state === 'fixed' && !this.#end.stopped;
+    const own = { ...before, samples: this.#samples };
+    const lines = this.#reproducers.map((one) => ({
+      bug: name,
+      ...count(own, one, [before.version]),
+      isReproduced,
+    }));
+    return {
+      result: isReproduced ? 'reproduced' : isFixed ? 'fixed' : 'cannot tell yet',
+      isUnchanged: before.badVersions.includes(before.version),
+      proof,
+      runs: this.#runs,
+      example: this.#example,
+      others: [...this.#others.values()],
+      lines: lines.filter(({ runs }, i) => runs > 0 || (isReproduced && i === 0)),
+    };
+  }
+}

@@ -1,0 +1,170 @@
+/**
+ * What a night says first. The log, GitHub's summary, JUnit and the page all show these words, in
+ * this order: new bugs, open ones, proven fixes, and what was not checked.
+ */
+import { inflect } from '../../../checker/plural.ts';
+import { addCases } from '../../contract/rule-cases.ts';
+import { SITUATION_NAMES } from '../../contract/situations.ts';
+import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
+import { omitVerdict } from '../../run/findings/wording.ts';
+import { count, countNoun } from '../format.ts';
+import { describeInconclusive } from './inconclusive.ts';
+import type { BugRate, BugRow, NightPage } from './night-page-data.ts';
+
+/** A label and its text. */
+export type BugFact = readonly [label: string, text: string];
+
+/** One bug in words. */
+export interface BugBrief {
+  readonly status: 'new' | 'known' | BugRow['state'];
+  /** What its example did, without the verdict. Further lines are from a node's log. */
+  readonly example: string;
+  readonly facts: readonly BugFact[];
+  readonly commands: readonly BugFact[];
+}
+
+const SOURCES = {
+  claim: 'usual runs',
+  original: 'runs of its scenario',
+  simplest: 'runs of its simplest scenario',
+  borrowed: "runs of another bug's scenario",
+} as const;
+
+/** Whether somebody has to look at it today. */
+export function isNewBug({ isNew, link, state }: BugRow): boolean {
+  return isNew && link === null && state === 'open';
+}
+
+export function briefBug(bug: BugRow): BugBrief {
+  const { state, link, perhaps, simplest, examples, command, bisect } = bug;
+  const isOver = state === 'fixed';
+  const facts: readonly (BugFact | false)[] = [
+    state !== 'open' && ['state', describeState(bug)],
+    ['since', describeSince(bug)],
+    ['rate', describeRates(bug)],
+    simplest !== null && !isOver && ['needs', describeNeeds(simplest)],
+    perhaps.length > 0 && !isOver && ['perhaps', `the same as ${perhaps.join(' or ')}`],
+    link !== null && ['known', link],
+  ];
+  const commands: readonly (BugFact | false)[] = [
+    !isOver && ['repeat', command],
+    state === 'open' && link === null && bisect !== null && ['bisect', bisect],
+  ];
+  const isKnown = link !== null && (state === 'open' || state === 'not reproduced');
+  return {
+    status: isNewBug(bug) ? 'new' : isKnown ? 'known' : state,
+    example: omitVerdict({ ...examples[0], verdict: 'violation' }),
+    facts: facts.filter((fact) => fact !== false),
+    commands: commands.filter((fact) => fact !== false),
+  };
+}
+
+/** `not reproduced in 40 of 180 runs`. */
+export function describeProgress({
+  proof,
+}: {
+  readonly proof: { readonly passed: number; readonly needed: number } | null;
+}): string {
+  if (proof === null) return 'not reproduced, but its rate was never measured';
+  return `not reproduced in ${count(proof.passed)} of ${countNoun(proof.needed, 'run')}`;
+}
+
+function describeState(bug: BugRow): string {
+  const { state, proof, fixedIn } = bug;
+  if (state === 'untested') return 'not tested, because no claim has its settings any more';
+  if (state === 'fixed' && proof !== null) {
+    const where = fixedIn?.commit ? ` by commit ${fixedIn.commit}` : '';
+    return `fixed${where}: ${count(proof.passed)} fresh runs have passed, as its rate demands`;
+  }
+  const unclear = proof?.unclear ?? 0;
+  const others =
+    unclear === 0
+      ? ''
+      : `; ${countNoun(unclear, 'other run')} failed in another way or proved nothing`;
+  return `the store has changed, and the bug is ${describeProgress(bug)}${others}`;
+}
+
+function describeSince({ since, firstBad, lastGood }: BugRow): string {
+  const night = `the night of ${since.slice(0, 10)}`;
+  if (firstBad === null) return night;
+  const first = `commit ${firstBad} at the latest (${night})`;
+  if (lastGood === null) return `${first}; no night has tested an older version`;
+  const doubt = lastGood.isCertain ? '' : ', but these are too few to rule it out';
+  return `${first}; not seen in ${countNoun(lastGood.runs, 'run')} before, back to ${lastGood.commit}${doubt}`;
+}
+
+/** `3 of 57 usual runs`. */
+export function describeRate({
+  failed,
+  runs,
+  source,
+}: BugRate & { readonly source: keyof typeof SOURCES }): string {
+  return `${count(failed)} of ${count(runs)} ${SOURCES[source]}`;
+}
+
+function describeRates({ rate, proof }: BugRow): string {
+  const rates = [
+    { ...rate, source: 'claim' } as const,
+    ...(proof?.source === 'claim' ? [] : [proof]),
+  ];
+  const parts = rates.flatMap((one) => (one === null || one.runs === 0 ? [] : describeRate(one)));
+  return parts.length === 0 ? 'not measured yet' : parts.join('; ');
+}
+
+function describeNeeds({ faults, isMinimal }: NonNullable<BugRow['simplest']>): string {
+  if (faults.length === 0) return 'no fault';
+  return isMinimal ? faults.join(', ') : `at most ${faults.join(', ')}`;
+}
+
+/** What the user should change in `knownBugs`. */
+export function adviseOnKnownBugs({ knownBugs }: Pick<NightPage, 'knownBugs'>): readonly string[] {
+  return [
+    ...knownBugs.fixed.map(
+      (name) => `${name} is fixed. Remove it from knownBugs in splitbrain.yaml.`,
+    ),
+    ...knownBugs.unseen.map(
+      (name) =>
+        `knownBugs lists ${name}, but no night in this folder has found a bug with that name.`,
+    ),
+  ];
+}
+
+/** What the night says nothing about, each in a phrase. */
+export function listUnchecked(page: NightPage): readonly string[] {
+  const promises = page.claims.filter((claim) => !claim.isViolationExpected);
+  const weak = promises.filter(
+    ({ state, bugs = [] }) => state === 'not shown' && bugs.length === 0,
+  );
+  const stopped = promises.filter(({ isRefutedByKnownBugs }) => isRefutedByKnownBugs);
+  const never = SITUATION_NAMES.filter((name) => {
+    const counts = promises.flatMap(({ situations }) => situations?.[name] ?? []);
+    return counts.length > 0 && counts.every((runs) => runs === 0);
+  });
+  const cases = addCases(promises.map(({ rules }) => rules));
+  const idle = listRulesWithoutCase(cases);
+  const inconclusive = describeInconclusive(page);
+  return [
+    ...weak.map(({ name, missing }) => `'${name}' lacks evidence (${missing})`),
+    ...stopped.flatMap(({ name, violations = 0, runs }) =>
+      violations === 0
+        ? []
+        : `'${name}' showed known bugs in ${count(violations)} of ${countNoun(runs, 'run')}, which may hide others`,
+    ),
+    ...(page.plantedBug?.isFound === false
+      ? ['whether the test works: the bug that it plants in its clients was not found']
+      : []),
+    ...(inconclusive === null ? [] : [inconclusive]),
+    ...(never.length === 0
+      ? []
+      : [`${inflect(never.length, 'situation')} never reached: ${never.join(', ')}`]),
+    ...(idle.length === 0
+      ? []
+      : [`${inflect(idle.length, 'rule')} without a case: ${idle.join(', ')}`]),
+    ...describeBlindness(cases).map((phrase) => `the rules were blind: ${phrase}`),
+  ];
+}
+
+/** The runs that ended with an error, which says nothing about the store. */
+export function listErrors({ failures }: Pick<NightPage, 'failures'>): NightPage['failures'] {
+  return failures.filter(({ verdict }) => verdict === 'error');
+}
