@@ -133,7 +133,7 @@ it('every morning of a week in a Git repository is right', async () => {
   const found = await playNight(([bug]) => isMeasured(bug) && bug?.simplest !== null);
   expect(found.morning).toEqual([1, 'refuted', 'value new']);
   expect(found.bugs[0]).toMatchObject({ firstBad: bad, lastGood: { commit: good } });
-  const script = (found.bugs[0]?.bisect ?? '').replace(
+  const script = (found.bugs[0]?.bisect ?? '').replaceAll(
     'npx splitbrain',
     `${shellWord(process.execPath)} ${shellWord(BIN)}`,
   );

@@ -139,7 +139,8 @@ describe('the commits of a bug', () => {
     expect(bug).toMatchObject({
       firstBad: 'd',
       lastGood: { commit: 'b', runs: 105, isCertain: true },
-      bisect: 'git bisect start d b && git bisect run npx splitbrain repeat stale-read --bisect',
+      bisect:
+        'npx splitbrain repeat stale-read; git bisect start d b && git bisect run npx splitbrain repeat stale-read --bisect',
     });
   });
 

@@ -14,6 +14,8 @@ import { addRates } from './rate.ts';
 import { nameScenarioFile } from './reproducers.ts';
 
 const MAX_EXAMPLES = 5;
+/** With fewer failures, a good commit needs so many runs that a bisection first measures the rate. */
+const MIN_FAILED = 3;
 
 /** What a store's `splitbrain.yaml` says today, and how a command names the store. */
 export interface Promises {
@@ -56,6 +58,8 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
     ...(results === 'results' ? [] : ['--results', results]),
   ];
   const command = forFile.command(...words);
+  const bisect = formatBisect(commits, command, last.night.startedIn);
+  const isVague = (proof?.rate.failed ?? 0) < MIN_FAILED;
   return {
     name,
     title:
@@ -86,7 +90,7 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
     simplest: findSimplest(bug, from),
     examples: listExamples(bug, from),
     command,
-    bisect: formatBisect(commits, command, last.night.startedIn),
+    bisect: bisect !== null && isVague ? `${command}; ${bisect}` : bisect,
     nights: listNights(bug, context.nights, evidence),
   };
 }
