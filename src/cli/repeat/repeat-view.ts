@@ -67,7 +67,7 @@ export class RepeatView {
 
 /** The last line of `repeat`. It begins with the result. */
 export function wordOutcome(name: string, outcome: RepeatOutcome): string {
-  const { result, proof, runs, isUnchanged } = outcome;
+  const { result, proof, runs, isUnchanged, isBlocked } = outcome;
   const rate = proof && describeRate({ ...proof.rate, source: proof.reproducer.source });
   if (result === 'reproduced') return `reproduced: ${name}${rate ? `, so far in ${rate}` : ''}`;
   if (isUnchanged) {
@@ -79,5 +79,8 @@ export function wordOutcome(name: string, outcome: RepeatOutcome): string {
   if (result === 'fixed') {
     return `fixed: ${name} showed in ${rate}, and now ${proof.passed.toLocaleString('en')} fresh runs have passed`;
   }
-  return `cannot tell yet: ${name} is ${describeProgress({ proof })}. Runs add up, so repeat this command, or raise --budget`;
+  const advice = isBlocked
+    ? 'Its other runs end in another way, so fix that first'
+    : 'To make more runs, raise --budget';
+  return `cannot tell yet: ${name} is ${describeProgress({ proof })}. ${advice}`;
 }

@@ -36,6 +36,8 @@ export interface RepeatOutcome {
   readonly result: 'reproduced' | 'fixed' | 'cannot tell yet';
   /** Whether this version of the store is known to have the bug. */
   readonly isUnchanged: boolean;
+  /** Whether more runs would prove nothing, because they all end in another way. */
+  readonly isBlocked: boolean;
   /** With earlier measurements. Null if no rate is known. */
   readonly proof: Proof | null;
   /** All runs, also those of old seeds. */
@@ -170,7 +172,8 @@ class Repetition {
 
   #conclude(): RepeatOutcome {
     const { name, evidence: before } = this.#request.subject;
-    const { state, proof } = judgeBug(this.#gatherEvidence());
+    const evidence = this.#gatherEvidence();
+    const { state, proof } = judgeBug(evidence);
     const isReproduced = this.#example !== null;
     // A stop may have come before the old seeds had run.
     const isFixed = state === 'fixed' && !this.#end.stopped;
@@ -183,6 +186,7 @@ class Repetition {
     return {
       result: isReproduced ? 'reproduced' : isFixed ? 'fixed' : 'cannot tell yet',
       isUnchanged: before.badVersions.includes(before.version),
+      isBlocked: state === 'not reproduced' && chooseTrial(evidence) === null,
       proof,
       runs: this.#runs,
       example: this.#example,
