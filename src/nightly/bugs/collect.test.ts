@@ -78,6 +78,19 @@ describe('the identity of a bug', () => {
     expect(summarize(rare, usual)).toEqual(['stale-read: open']);
   });
 
+  it('is new if the symptom had vanished in between, and then the old bug is not called fixed', () => {
+    const back = (number: number) =>
+      nightOf(number, { version: 'v3', trials: [trialsOf(100, 99)] }, stale(70 + number));
+    const nights = [frequent(1), clean(2, 'v2', 5), back(3)];
+    expect(summarize(...nights)).toEqual(['stale-read-2: new', 'stale-read: not reproduced']);
+    expect(summarize(...nights, back(4))).toEqual([
+      'stale-read-2: open',
+      'stale-read: not reproduced',
+    ]);
+    expect(summarize(...nights, clean(4, 'v4', 1))).toContain('stale-read: fixed');
+    expect(summarize(frequent(1), clean(2, 'v2', 1), back(3))).toEqual(['stale-read: open']);
+  });
+
   it('is new if the symptom of a fixed bug comes back', () => {
     const nights = [frequent(1), clean(2, 'v2', 44)];
     expect(summarize(...nights, frequent(3, { version: 'v3' }))).toEqual([
@@ -103,7 +116,7 @@ describe('the runs that prove a fix', () => {
   });
 
   it('start again when the bug shows, and those in between lower its rate', () => {
-    const again = nightOf(3, { version: 'v3', trials: [trialsOf(5, 4)] }, stale(77));
+    const again = nightOf(3, { version: 'v2', trials: [trialsOf(5, 4)] }, stale(77));
     const [bug] = listBugs([frequent(1), clean(2, 'v2', 40), again, clean(4, 'v4', 10)]);
     expect(bug).toMatchObject({ rate: { failed: 11, runs: 55 }, proof: { passed: 10 } });
   });

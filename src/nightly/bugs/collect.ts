@@ -6,6 +6,8 @@ import {
   addNeeds,
   findRelatives,
   hasFaultsOf,
+  hasOpenTwin,
+  hasVanished,
   isTooFrequent,
   looksLike,
   nameBug,
@@ -26,10 +28,10 @@ export function collectBugs(nights: readonly StoredNight[]): readonly Bug[] {
 export function addNight(known: readonly Bug[], nights: readonly StoredNight[]): readonly Bug[] {
   const stored = nights.at(-1);
   if (stored === undefined) return known;
-  const bugs = new NightSorter(known, stored).sort();
+  const bugs = new NightSorter(known, stored, nights.slice(0, -1)).sort();
   if (stored.night.format === 2) return bugs.filter((bug) => !wasClosed(bug, stored));
   return bugs.map((bug) => {
-    if (bug.fixedIn !== null) return bug;
+    if (bug.fixedIn !== null || hasOpenTwin(bug, bugs, stored.night.version)) return bug;
     // What `repeat` adds to a night's folder came after that night.
     const evidence = gatherEvidence(bug, nights, stored.night.version, nights.slice(0, -1));
     return judgeBug(evidence).state === 'fixed' ? { ...bug, fixedIn: stored } : bug;
@@ -52,6 +54,8 @@ interface Pile {
   readonly isNew: boolean;
   /** Null if the bug appeared in this version of the store, so that all its violations define it. */
   readonly needs: Needs | null;
+  /** Whether it was fixed in an earlier version, or had probably gone. Then its symptom is a new bug. */
+  readonly isGone: boolean;
   lines: FailureLine[];
 }
 
@@ -63,12 +67,20 @@ class NightSorter {
   /** The bug of each seed that has failed. */
   readonly #owners = new Map<string, Pile>();
 
-  constructor(known: readonly Bug[], stored: StoredNight) {
+  constructor(known: readonly Bug[], stored: StoredNight, earlier: readonly StoredNight[]) {
+    const { version } = stored.night;
+    const before = earlier.at(-1)?.night.version ?? version;
     this.#stored = stored;
     this.#studies = new Map(stored.night.studies.map((study) => [seedKey(study), study]));
     this.#piles = known.map((bug) => {
       const isBornHere = bug.sightings[0].stored.night.version === stored.night.version;
-      return { bug, isNew: false, needs: isBornHere ? null : bug.needs, lines: [] };
+      // On a version that an earlier night has tested, the bug has only been rarer than it seemed.
+      const isGone =
+        bug.fixedIn === null
+          ? (version !== before || hasOpenTwin(bug, known, version)) &&
+            hasVanished(gatherEvidence(bug, earlier, before))
+          : bug.fixedIn.night.version !== version;
+      return { bug, isNew: false, needs: isBornHere ? null : bug.needs, isGone, lines: [] };
     });
     for (const pile of this.#piles) {
       for (const line of getLastSighting(pile.bug).lines) this.#owners.set(seedKey(line), pile);
@@ -96,8 +108,7 @@ class NightSorter {
   #findPile(line: FailureLine): Pile | undefined {
     const { version } = this.#stored.night;
     const study = this.#studies.get(seedKey(line));
-    const alike = this.#piles.filter(({ bug, lines }) => {
-      const isGone = bug.fixedIn !== null && bug.fixedIn.night.version !== version;
+    const alike = this.#piles.filter(({ bug, isGone, lines }) => {
       const symptom = bug.symptom ?? lines[0]?.facts?.symptom ?? null;
       return !isGone && looksLike({ ...bug, symptom }, line);
     });
@@ -132,7 +143,7 @@ class NightSorter {
       perhaps: findRelatives(line, others),
       fixedIn: null,
     };
-    const pile = { bug, isNew: true, needs: null, lines: [] };
+    const pile = { bug, isNew: true, needs: null, isGone: false, lines: [] };
     this.#piles.push(pile);
     return pile;
   }

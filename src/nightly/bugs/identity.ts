@@ -3,12 +3,21 @@ import { FAULT_TYPES, type FaultKind } from '../../nemesis/faults/list.ts';
 import { isSameSymptom } from '../../run/findings/symptom.ts';
 import type { FailureLine, NightRecord, Study } from '../records.ts';
 import { type Bug, getLastSighting, type Needs, type Sighting } from './bug.ts';
-import { addRates, findHighestRate, findLowestRate, type Rate } from './rate.ts';
+import { type BugEvidence, count } from './measure.ts';
+import {
+  addRates,
+  countRunsToRuleOut,
+  findHighestRate,
+  findLowestRate,
+  type Rate,
+} from './rate.ts';
 import { findReproducerId, makeShortHash } from './reproducers.ts';
 
 const MAX_NAME = 32;
 /** A change of timing may make a bug so much more frequent. More than that is another bug. */
 const MAX_GROWTH = 1.5;
+/** The probability with which a bug would have shown at its measured rate. */
+const VANISHED = 0.99;
 
 /** Whether a violation looks like a bug. Without facts, only its claim and its label can tell. */
 export function looksLike(bug: Bug, line: FailureLine): boolean {
@@ -66,6 +75,25 @@ export function isTooFrequent(
     .filter(({ before }) => before.runs > 0);
   const most = findHighestRate(addRates(pairs.map(({ before }) => before)));
   return findLowestRate(addRates(pairs.map(({ now }) => now))) > MAX_GROWTH * most;
+}
+
+/** Whether so many runs of later versions have passed that the bug had probably gone. */
+export function hasVanished(evidence: BugEvidence): boolean {
+  const { reproducers, badVersions, laterVersions } = evidence;
+  return reproducers.some((one) => {
+    const needed = countRunsToRuleOut(count(evidence, one, badVersions), VANISHED);
+    return one.source === 'claim' && count(evidence, one, laterVersions).passed >= needed;
+  });
+}
+
+/** Whether another bug with the same symptom shows in this version. Then the two may be one. */
+export function hasOpenTwin(bug: Bug, bugs: readonly Bug[], version: string): boolean {
+  return bugs.some(
+    (other) =>
+      other.name !== bug.name &&
+      looksLike(bug, getLastSighting(other).lines[0]) &&
+      getLastSighting(other).stored.night.version === version,
+  );
 }
 
 /** A name from the symptom. If that is taken, it gets a number. */

@@ -45,7 +45,8 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
     (fixedIn ?? last).night.version,
     nights.slice(0, -1),
   );
-  const { state, proof } = judgeBug(evidence);
+  const { state: measured, proof } = judgeBug(evidence);
+  const state = measured === 'fixed' && fixedIn === null ? 'not reproduced' : measured;
   const claims = findClaimsOf(bug, context.claims).map((claim) => claim.name);
   const latest = getLastSighting(bug);
   const usual = bug.reproducers.filter(({ source }) => source === 'claim');

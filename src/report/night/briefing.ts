@@ -76,6 +76,9 @@ function describeState(bug: BugRow): string {
     const where = fixedIn?.commit ? ` by commit ${fixedIn.commit}` : '';
     return `fixed${where}: ${count(proof.passed)} fresh runs have passed, as its rate demands`;
   }
+  if (proof !== null && proof.passed >= proof.needed) {
+    return `${describeProgress(bug)}, but another bug has the same symptom`;
+  }
   const unclear = proof?.unclear ?? 0;
   const others =
     unclear === 0
