@@ -11,6 +11,8 @@ export interface Bug {
   readonly name: string;
   /** Null as long as only nights of format 2 have seen it. */
   readonly symptom: Symptom | null;
+  /** The other symptoms that it has shown now and then. */
+  readonly variants: readonly Symptom[];
   /** The nights that found it, oldest first. */
   readonly sightings: readonly [Sighting, ...Sighting[]];
   readonly reproducers: readonly Reproducer[];

@@ -78,6 +78,24 @@ describe('the identity of a bug', () => {
     expect(summarize(rare, usual)).toEqual(['stale-read: open']);
   });
 
+  it('includes rare variants from the version in which it came, but no symptom that comes later', () => {
+    const withRare = (number: number, version: string, kind: string, changes = {}) => {
+      const night = frequent(number, { version });
+      return { ...night, failures: [bugLine(50 + number, kind, [], changes), ...night.failures] };
+    };
+    const first = withRare(1, 'v1', 'missed write');
+    expect(listBugs([first])).toMatchObject([
+      { name: 'stale-read', variants: ['missed write'], perhaps: [] },
+    ]);
+    expect(summarize(first, withRare(2, 'v2', 'missed write'))).toEqual(['stale-read: open']);
+    expect(summarize(first, withRare(2, 'v2', 'lost write'))[0]).toBe('lost-write: new');
+    // Without the frequent bug, it is a bug of its own.
+    expect(summarize(first, nightOf(2, { version: 'v2' }, [bugLine(70, 'missed write')]))[0]).toBe(
+      'missed-write: new',
+    );
+    expect(summarize(withRare(1, 'v1', 'outage', { what: 'no service' }))).toHaveLength(2);
+  });
+
   it('is new if the symptom had vanished in between, and then the old bug is not called fixed', () => {
     const back = (number: number) =>
       nightOf(number, { version: 'v3', trials: [trialsOf(100, 99)] }, stale(70 + number));

@@ -1,4 +1,5 @@
 /** Sorts the violations of nights into bugs. The records of the nights are all that it needs. */
+import { formatSymptom } from '../../run/findings/symptom.ts';
 import type { StoredNight } from '../night-folder.ts';
 import { type FailureLine, type Reproducer, type Study, seedKey } from '../records.ts';
 import { type Bug, gatherEvidence, getLastSighting, type Needs, type Sighting } from './bug.ts';
@@ -9,6 +10,7 @@ import {
   hasOpenTwin,
   hasVanished,
   isTooFrequent,
+  isVariant,
   looksLike,
   nameBug,
 } from './identity.ts';
@@ -57,6 +59,8 @@ interface Pile {
   /** Whether it was fixed in an earlier version, or had probably gone. Then its symptom is a new bug. */
   readonly isGone: boolean;
   lines: FailureLine[];
+  /** Tonight's violations that are rare forms of it. They do not count for its rate. */
+  readonly variants: FailureLine[];
 }
 
 /** Gives each violation of one night to a known bug or a new one. */
@@ -80,7 +84,14 @@ class NightSorter {
           ? (version !== before || hasOpenTwin(bug, known, version)) &&
             hasVanished(gatherEvidence(bug, earlier, before))
           : bug.fixedIn.night.version !== version;
-      return { bug, isNew: false, needs: isBornHere ? null : bug.needs, isGone, lines: [] };
+      return {
+        bug,
+        isNew: false,
+        needs: isBornHere ? null : bug.needs,
+        isGone,
+        lines: [],
+        variants: [],
+      };
     });
     for (const pile of this.#piles) {
       for (const line of getLastSighting(pile.bug).lines) this.#owners.set(seedKey(line), pile);
@@ -102,7 +113,23 @@ class NightSorter {
       this.#owners.set(seedKey(line), pile);
     }
     for (const pile of [...this.#piles]) this.#splitIfTooFrequent(pile);
-    return this.#piles.map((pile) => this.#update(pile));
+    const bugs = this.#dropVariants().map((pile) => this.#update(pile));
+    const names = new Set(bugs.map(({ name }) => name));
+    return bugs.map((bug) => ({ ...bug, perhaps: bug.perhaps.filter((name) => names.has(name)) }));
+  }
+
+  /** Gives the violations of new piles that are only variants to their bug, and returns the others. */
+  #dropVariants(): readonly Pile[] {
+    const { version } = this.#stored.night;
+    const largestFirst = this.#piles.toSorted((a, b) => b.lines.length - a.lines.length);
+    const kept = new Set<Pile>();
+    for (const pile of largestFirst) {
+      const isHost = ({ bug, lines }: Pile) => isVariant(bug, lines, pile.lines, version);
+      const host = pile.isNew ? [...kept].find(isHost) : undefined;
+      if (host === undefined) kept.add(pile);
+      for (const line of pile.lines) host?.variants.push(line);
+    }
+    return this.#piles.filter((pile) => kept.has(pile));
   }
 
   #findPile(line: FailureLine): Pile | undefined {
@@ -138,12 +165,13 @@ class NightSorter {
       name: nameBug(line, others),
       symptom: line.facts?.symptom ?? null,
       sightings: [this.#makeSighting([line], true)],
+      variants: [],
       reproducers: [],
       needs: { ranks: [], least: Number.POSITIVE_INFINITY },
       perhaps: findRelatives(line, others),
       fixedIn: null,
     };
-    const pile = { bug, isNew: true, needs: null, isGone: false, lines: [] };
+    const pile = { bug, isNew: true, needs: null, isGone: false, lines: [], variants: [] };
     this.#piles.push(pile);
     return pile;
   }
@@ -166,15 +194,23 @@ class NightSorter {
     ];
   }
 
-  #update({ bug, isNew, lines: [first, ...others] }: Pile): Bug {
+  #update({ bug, isNew, variants: rare, lines: [first, ...others] }: Pile): Bug {
     if (first === undefined) return bug;
     const sighting = this.#makeSighting([first, ...others], isNew || bug.fixedIn !== null);
     const symptom = bug.symptom ?? first.facts?.symptom ?? null;
     const sightings: Bug['sightings'] = isNew ? [sighting] : [...bug.sightings, sighting];
-    const reproducers = this.#listReproducers(bug, sighting);
+    const ofClaims = rare.filter(({ scenario }) => scenario === undefined);
+    const reproducers = this.#listReproducers(
+      bug,
+      [...sighting.lines, ...ofClaims],
+      sighting.studies,
+    );
+    const all = [...bug.variants, ...rare.flatMap(({ facts }) => facts?.symptom ?? [])];
+    const variants = [...new Map(all.map((one) => [formatSymptom(one), one])).values()];
     return {
       ...bug,
       symptom,
+      variants,
       sightings,
       reproducers,
       needs: addNeeds(bug.needs, sighting),
@@ -204,7 +240,11 @@ class NightSorter {
    * Scenarios come only from the first night that has any. A later one may belong to a second bug
    * that looks alike, whose fix would then close both.
    */
-  #listReproducers(bug: Bug, { lines, studies }: Sighting): readonly Reproducer[] {
+  #listReproducers(
+    bug: Bug,
+    lines: readonly FailureLine[],
+    studies: readonly Study[],
+  ): readonly Reproducer[] {
     const hasScenario = bug.reproducers.some(({ source }) => source === 'original');
     const all = [
       ...this.#piles.flatMap((pile) => pile.bug.reproducers),

@@ -2,6 +2,7 @@
 import { FAULT_TYPES, type FaultKind } from '../../nemesis/faults/list.ts';
 import { isSameSymptom } from '../../run/findings/symptom.ts';
 import type { FailureLine, NightRecord, Study } from '../records.ts';
+import { refutesClaim } from '../tally.ts';
 import { type Bug, getLastSighting, type Needs, type Sighting } from './bug.ts';
 import { type BugEvidence, count } from './measure.ts';
 import {
@@ -18,6 +19,8 @@ const MAX_NAME = 32;
 const MAX_GROWTH = 1.5;
 /** The probability with which a bug would have shown at its measured rate. */
 const VANISHED = 0.99;
+/** Of the failures of a bug. A variant that is known may have twice as many. */
+const VARIANT_SHARE = 0.1;
 
 /** Whether a violation looks like a bug. Without facts, only its claim and its label can tell. */
 export function looksLike(bug: Bug, line: FailureLine): boolean {
@@ -75,6 +78,30 @@ export function isTooFrequent(
     .filter(({ before }) => before.runs > 0);
   const most = findHighestRate(addRates(pairs.map(({ before }) => before)));
   return findLowestRate(addRates(pairs.map(({ now }) => now))) > MAX_GROWTH * most;
+}
+
+/**
+ * Whether a few wrong answers or broken rules are only a rare form of a bug that shows far more
+ * often. Among thousands of failures, one mistake shows in almost every way. A bug gets such variants
+ * only in the version in which it came, so they never cover a symptom that a later change brings.
+ *
+ * @param own tonight's violations with the bug's own symptom
+ */
+export function isVariant(
+  bug: Bug,
+  own: readonly FailureLine[],
+  others: readonly FailureLine[],
+  version: string,
+): boolean {
+  const [mine, other] = [own[0], others[0]];
+  const symptom = other?.facts?.symptom;
+  if (!mine?.facts || !other || !symptom || !refutesClaim(mine) || !refutesClaim(other))
+    return false;
+  if (isSameSymptom(mine.facts.symptom, symptom)) return false;
+  const most = VARIANT_SHARE * own.length;
+  if (bug.variants.some((one) => isSameSymptom(one, symptom)))
+    return others.length <= Math.max(1, 2 * most);
+  return bug.sightings[0].stored.night.version === version && others.length <= most;
 }
 
 /** Whether so many runs of later versions have passed that the bug had probably gone. */

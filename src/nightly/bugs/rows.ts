@@ -2,6 +2,7 @@
 import { dirname, relative } from 'node:path';
 import { forFile, shellWord } from '../../base/command-line.ts';
 import type { BugExample, BugRow } from '../../report/night/night-page-data.ts';
+import { formatSymptom } from '../../run/findings/symptom.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import type { Claim } from '../claims/claim.ts';
 import { linkFrom, type StoredNight } from '../night-folder.ts';
@@ -63,10 +64,8 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
   const isVague = (proof?.rate.failed ?? 0) < MIN_FAILED;
   return {
     name,
-    title:
-      symptom === null
-        ? sightings[0].lines[0].what
-        : [symptom.kind, symptom.detail].join(' ').trim(),
+    title: formatSymptom(symptom ?? { kind: sightings[0].lines[0].what }),
+    variants: bug.variants.map(formatSymptom),
     state: claims.length === 0 && state !== 'fixed' ? 'untested' : state,
     isNew: latest.isNew && latest.stored.folder === last.folder,
     link: knownBugs.get(name) ?? null,
@@ -169,10 +168,10 @@ function listNights(
   });
 }
 
-/** New bugs first, then open ones, and fixed ones last. */
+/** New bugs first, then open ones, and fixed ones last. Among equals, the most frequent one leads. */
 export function sortBugRows(rows: readonly BugRow[]): readonly BugRow[] {
   const states = ['open', 'not reproduced', 'untested', 'fixed'];
   const rank = ({ state, isNew, link }: BugRow) =>
     4 * states.indexOf(state) + (link === null ? 0 : 2) + (isNew ? 0 : 1);
-  return rows.toSorted((a, b) => rank(a) - rank(b));
+  return rows.toSorted((a, b) => rank(a) - rank(b) || b.rate.failed - a.rate.failed);
 }

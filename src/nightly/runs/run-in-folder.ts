@@ -9,6 +9,7 @@ import type { FaultKind } from '../../nemesis/fault-record.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { writeReport } from '../../report/write.ts';
 import { readFindings, readSymptom } from '../../run/findings/stored-findings.ts';
+import { formatSymptom } from '../../run/findings/symptom.ts';
 import type { PlannedRun } from '../../run/plan/plan.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { listRuns } from '../../run/records/list.ts';
@@ -51,8 +52,7 @@ export function makeReportKey(run: {
   readonly what: string;
   readonly facts?: Pick<FailureFacts, 'symptom'> | undefined;
 }): string {
-  const { kind, detail = '' } = run.facts?.symptom ?? { kind: run.what };
-  return `${kind} ${detail}`;
+  return formatSymptom(run.facts?.symptom ?? { kind: run.what });
 }
 
 /** Runs one seed. Its records stay in the folder of the night if they are wanted. */

@@ -43,6 +43,7 @@ export function briefBug(bug: BugRow): BugBrief {
     ['since', describeSince(bug)],
     ['rate', describeRates(bug)],
     simplest !== null && !isOver && ['needs', describeNeeds(simplest)],
+    bug.variants.length > 0 && !isOver && ['rarely', bug.variants.join('; ')],
     perhaps.length > 0 && !isOver && ['perhaps', `the same as ${perhaps.join(' or ')}`],
     link !== null && ['known', link],
   ];
@@ -147,7 +148,7 @@ export function listUnchecked(page: NightPage): readonly string[] {
   const idle = listRulesWithoutCase(cases);
   const inconclusive = describeInconclusive(page);
   return [
-    ...weak.map(({ name, missing }) => `'${name}' lacks evidence (${missing})`),
+    ...weak.map(({ name }) => `'${name}' lacks evidence`),
     ...stopped.flatMap(({ name, violations = 0, runs }) =>
       violations === 0
         ? []

@@ -60,6 +60,8 @@ export interface BugRow {
   readonly name: string;
   /** Its symptom, such as `stale read`. */
   readonly title: string;
+  /** Other symptoms that it has shown now and then. */
+  readonly variants: readonly string[];
   /**
    * `not reproduced`: the store has changed, but too few runs have passed since. `untested`: no
    * claim has its settings any more.

@@ -21,6 +21,7 @@ const FAILURE: NightPage['failures'][number] = {
 const BUG: BugRow = {
   name: 'stale-read',
   title: 'stale read',
+  variants: [],
   state: 'open',
   isNew: true,
   link: null,

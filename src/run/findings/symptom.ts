@@ -13,3 +13,8 @@ export interface Symptom {
 export function isSameSymptom(a: Symptom, b: Symptom): boolean {
   return a.kind === b.kind && a.detail === b.detail;
 }
+
+/** Such as `TypeError in onVote, handle`. */
+export function formatSymptom({ kind, detail }: Symptom): string {
+  return detail === undefined ? kind : `${kind} ${detail}`;
+}
