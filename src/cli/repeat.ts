@@ -115,6 +115,11 @@ async function bisect(args: RepeatArguments): Promise<number> {
     const found = await findSubject(args.bug, args, args.results);
     const { name, evidence } = found.subject;
     const subject = { ...found.subject, evidence: onlyThisVersion(evidence) };
+    if (subject.symptom === null && evidence.badVersions.includes(evidence.version)) {
+      throw new NoSuchFailure(
+        `an older splitbrain found ${name}, so no commit can count as good. Run a night that finds it again first.`,
+      );
+    }
     const { outcome, isStopped } = await repeat(args, { ...found, subject });
     if (outcome.result !== 'cannot tell yet') return CODES[outcome.result];
     if (isStopped) return BISECT.abort;

@@ -306,10 +306,19 @@ class Night {
     this.#request.onRun(job, claim, result);
   }
 
-  /** Whether an earlier night has probably made the same run, because their `--seed` is close. */
+  /**
+   * Whether an earlier night has probably made the same run, because their `--seed` is close. While
+   * a fix is being proven, its version does not matter: most changes leave a run as it was.
+   */
   #hasRun(job: Job): boolean {
-    const hasSeed = ({ night: { version, firstSeed, seeds } }: StoredNight) =>
-      version === this.#request.version && job.seed >= firstSeed && job.seed < firstSeed + seeds;
+    const isOld = ({ night }: StoredNight) => night.version !== this.#request.version;
+    const isProving = this.#known.bugs.some(
+      (bug) => bug.fixedIn === null && isOld(getLastSighting(bug).stored),
+    );
+    const hasSeed = (stored: StoredNight) => {
+      const { firstSeed, seeds } = stored.night;
+      return (isProving || !isOld(stored)) && job.seed >= firstSeed && job.seed < firstSeed + seeds;
+    };
     return job.why !== 'trial' && getTraits(job).isRepeatable && this.#earlier.some(hasSeed);
   }
 

@@ -120,7 +120,7 @@ export function describeStore(
   context: RowContext,
   collected: readonly Bug[] = collectBugs(context.nights),
 ): Pick<NightPage, 'claims' | 'bugs'> {
-  const bugs = sortBugRows(collected.map((bug) => makeBugRow(bug, context)));
+  const bugs = sortBugRows(collected.map((bug) => makeBugRow(bug, collected, context)));
   const own = context.claims.filter(({ hasPlantedBug }) => !hasPlantedBug);
   return { claims: own.map((claim) => claimRow(claim, bugs, context)), bugs };
 }

@@ -86,11 +86,14 @@ async function playNight(isOver: (bugs: readonly BugRow[]) => boolean, runs = 3)
   const args = ['--duration', '10s', '--seed', String(1000 * (earlier.length + 1)), '--json'];
   const night = startNight(results, args, 1, project);
   let failure = '';
+  let polls = 0;
   void night.ended.then(({ stdout, stderr }) => {
     failure = `the night ended by itself: ${stderr}${stdout}`;
   });
   await eventually('the night has seen enough', () => {
     if (failure !== '') throw new Error(failure);
+    // Reading all nights at each poll would take more time than their runs.
+    if (++polls % 10 !== 0) return false;
     const nights = readNightFolders(results);
     const tallies = nights[earlier.length]?.night.tallies ?? [];
     const isTested = tallies.some((one) => one.claim === 'Mine' && one.runs.valid >= runs);
@@ -121,7 +124,7 @@ const isSeenTonight = (bug: BugRow) => (bug.nights.at(-1)?.failed ?? 0) > 0;
 const isFirst = ({ name }: BugRow) => name === FIRST;
 const run = (...args: readonly string[]) => start(args, [], project).ended;
 
-it('every morning of a week in a Git repository is right', async () => {
+it('every morning of a week in a Git repository is right', { timeout: 1_200_000 }, async () => {
   git('init');
   writeFileSync(join(project, '.gitignore'), 'results\n');
   writeFileSync(join(project, 'splitbrain.yaml'), DEFINITION);

@@ -1,13 +1,13 @@
 /** Finds the failure that the argument of `repeat` names, and the store to run it on. */
 import { existsSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { forReader } from '../../base/command-line.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import type { System } from '../../contract/system.ts';
-import type { Bug } from '../../nightly/bugs/bug.ts';
+import type { Bug, Sighting } from '../../nightly/bugs/bug.ts';
 import { collectBugs } from '../../nightly/bugs/collect.ts';
 import {
   readNightFolder,
@@ -18,7 +18,6 @@ import {
 import { describeBug, describeRun, type Subject } from '../../nightly/repeat/subject.ts';
 import { PLANTED_OPTION } from '../../nightly/runs/planted-bug.ts';
 import { locateStore, type StoreSource } from '../../nightly/store-identity.ts';
-import { isSameSymptom } from '../../run/findings/symptom.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../../run/records/folder.ts';
 import { findRun } from '../../run/records/list.ts';
 import type { RunFile } from '../../run/records/results.ts';
@@ -84,7 +83,7 @@ async function findInBug(
   const isInDocker =
     isBundled(store) && bug.reproducers.every(({ cluster }) => cluster === 'docker');
   const system = isInDocker ? bundledSystem('docker') : store.system;
-  const subject = describeBug(bug, nights, await readVersion(store.system));
+  const subject = describeBug(bug, collectBugs(nights), nights, await readVersion(store.system));
   return { subject, store, system, source: { definition: store.definition, node: store.node } };
 }
 
@@ -106,10 +105,10 @@ async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubjec
   const nights = readNightFolder(dirname(folder))
     ? readNights(dirname(dirname(folder)), store)
     : [];
-  const { symptom } = verdict;
-  const bug = collectBugs(nights).findLast(
-    (one) => one.symptom && symptom && isSameSymptom(one.symptom, symptom),
-  );
+  const hasRun = ({ stored, lines }: Sighting) =>
+    basename(stored.folder) === basename(resolve(folder, '..')) &&
+    lines.some((line) => line.run === basename(folder));
+  const bug = collectBugs(nights).find(({ sightings }) => sightings.some(hasRun));
   if (bug !== undefined) return await findInBug(bug, nights, store);
   const source = {
     definition: store.definition,

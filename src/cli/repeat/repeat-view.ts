@@ -71,7 +71,7 @@ export function wordOutcome(name: string, outcome: RepeatOutcome): string {
   const rate = proof && describeRate({ ...proof.rate, source: proof.reproducer.source });
   if (result === 'reproduced') return `reproduced: ${name}${rate ? `, so far in ${rate}` : ''}`;
   if (isUnchanged) {
-    return `cannot tell yet: ${name} did not show in ${plural(runs, 'run')}, but the store has not changed since it did`;
+    return `cannot tell yet: ${name} did not show in ${plural(runs, 'run')}, but the store is not known to have changed since it did`;
   }
   if (proof === null) {
     return `cannot tell yet: ${name} did not show in ${plural(runs, 'run')}, but its rate is unknown. To measure it, repeat this command with the code that failed`;
@@ -80,7 +80,7 @@ export function wordOutcome(name: string, outcome: RepeatOutcome): string {
     return `fixed: ${name} showed in ${rate}, and now ${proof.passed.toLocaleString('en')} fresh runs have passed`;
   }
   const advice = isBlocked
-    ? 'Its other runs end in another way, so fix that first'
+    ? 'Another failure may hide it, so fix that first'
     : 'To make more runs, raise --budget';
   return `cannot tell yet: ${name} is ${describeProgress({ proof })}. ${advice}`;
 }

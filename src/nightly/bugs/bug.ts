@@ -1,7 +1,7 @@
 import type { Symptom } from '../../run/findings/symptom.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { StoredNight } from '../night-folder.ts';
-import type { FailureLine, Reproducer, Study } from '../records.ts';
+import type { FailureLine, RepeatLine, Reproducer, Study } from '../records.ts';
 import { refutesClaim } from '../tally.ts';
 import type { BugEvidence, Sample } from './measure.ts';
 
@@ -89,14 +89,16 @@ export function gatherEvidence(
   // Versions of format 2 cannot be compared with today's, so the store counts as unchanged.
   while (nights[end - 1]?.night.format === 2) end++;
   const versions = nights.map(({ night }) => night.version);
+  const ofSightings = [...versions, version].slice(positions[0], end);
+  const isNews = (line: RepeatLine) =>
+    line.bug === bug.name && line.isReproduced && !ofSightings.includes(line.version);
   const badVersions = [
-    ...new Set([
-      ...[...versions, version].slice(positions[0], end),
-      ...ofRepeats.filter(({ isReproduced }) => isReproduced).map((one) => one.version),
-    ]),
+    ...new Set([...ofSightings, ...ofRepeats.filter(isNews).map((one) => one.version)]),
   ];
+  // Runs that passed before `repeat` saw the bug again prove nothing.
+  const start = Math.max(end, 1 + repeated.findLastIndex(({ repeats }) => repeats.some(isNews)));
   // Other code, such as a commit of a bisection, has only its own runs.
-  const later = version === versions.at(-1) ? versions.slice(end) : [version];
+  const later = version === versions.at(-1) ? [...versions.slice(start), version] : [version];
   return {
     reproducers: bug.reproducers,
     samples: [...ofNights, ...ofRepeats].filter(({ runs, failed }) => runs + failed > 0),
@@ -114,7 +116,7 @@ export function findClaimsOf(bug: Bug, claims: readonly Claim[]): readonly Claim
   const isRefuting = refutesClaim(bug.sightings[0].lines[0]);
   const promises = claims.filter(({ expect }) => !isRefuting || expect === 'linearizable');
   const describe = ({ settings, consistency, workload }: Partial<Claim>) =>
-    JSON.stringify([settings, consistency, workload]);
+    JSON.stringify([Object.entries(settings ?? {}).sort(), consistency, workload]);
   const found = bug.reproducers.flatMap(({ claim: name, conditions }) => {
     const alike = promises.filter((claim) => describe(claim) === describe(JSON.parse(conditions)));
     return alike.find((claim) => claim.name === name) ?? alike;

@@ -78,7 +78,7 @@ describe('the identity of a bug', () => {
     expect(summarize(rare, usual)).toEqual(['stale-read: open']);
   });
 
-  it('includes rare variants from the version in which it came, but no symptom that comes later', () => {
+  it('includes rare variants from its first night, but no symptom that comes later', () => {
     const withRare = (number: number, version: string, kind: string, changes = {}) => {
       const night = frequent(number, { version });
       return { ...night, failures: [bugLine(50 + number, kind, [], changes), ...night.failures] };
@@ -88,7 +88,7 @@ describe('the identity of a bug', () => {
       { name: 'stale-read', variants: ['missed write'], perhaps: [] },
     ]);
     expect(summarize(first, withRare(2, 'v2', 'missed write'))).toEqual(['stale-read: open']);
-    expect(summarize(first, withRare(2, 'v2', 'lost write'))[0]).toBe('lost-write: new');
+    expect(summarize(first, withRare(2, 'v1', 'lost write'))[0]).toBe('lost-write: new');
     // Without the frequent bug, it is a bug of its own.
     expect(summarize(first, nightOf(2, { version: 'v2' }, [bugLine(70, 'missed write')]))[0]).toBe(
       'missed-write: new',
@@ -146,6 +146,36 @@ describe('the runs that prove a fix', () => {
     expect(summarize({ ...frequent(1), repeats }, clean(2, 'v2', 4))).toEqual([
       'stale-read: fixed',
     ]);
+  });
+
+  it('do not count if the bug has only got another name', () => {
+    const thrownIn = (detail: string) => (seed: number) =>
+      bugLine(seed, '', [], {
+        facts: { symptom: { kind: 'TypeError', detail }, findings: [], faults: [] },
+      });
+    const before = nightOf(1, { trials: [trialsOf(3, 0)] }, [1, 2, 3].map(thrownIn('in vote')));
+    const renamed = nightOf(2, { version: 'v2', trials: [trialsOf(500, 499)] }, [
+      thrownIn('in onVote')(4),
+    ]);
+    expect(listBugs([before, renamed]).map(({ state }) => state)).toEqual([
+      'open',
+      'not reproduced',
+    ]);
+  });
+
+  it('no longer count once repeat has seen the bug, or its code is back', () => {
+    const seenIn = (version: string) => [
+      { ...trialsOf(0), bug: 'stale-read', version, failed: 0, isReproduced: true },
+    ];
+    const nights = [frequent(1), clean(2, 'v2', 44)] as const;
+    const withRepeat = (version: string) => [nights[0], { ...nights[1], repeats: seenIn(version) }];
+    expect(summarize(...withRepeat('v2'), clean(3, 'v2', 9))).toEqual(['stale-read: open']);
+    expect(summarize(...withRepeat('v3'), clean(3, 'v4', 9))).toEqual([
+      'stale-read: not reproduced',
+    ]);
+    expect(summarize(...withRepeat('v1'), clean(3, 'v4', 9))).toEqual(['stale-read: fixed']);
+    expect(summarize(...nights, clean(3, 'v1', 0))).toEqual(['stale-read: open']);
+    expect(summarize(...nights, frequent(3))).toEqual(['stale-read: open']);
   });
 
   it('are not demanded once no claim has the settings of the bug', () => {

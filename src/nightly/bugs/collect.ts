@@ -30,14 +30,22 @@ export function collectBugs(nights: readonly StoredNight[]): readonly Bug[] {
 export function addNight(known: readonly Bug[], nights: readonly StoredNight[]): readonly Bug[] {
   const stored = nights.at(-1);
   if (stored === undefined) return known;
-  const bugs = new NightSorter(known, stored, nights.slice(0, -1)).sort();
-  if (stored.night.format === 2) return bugs.filter((bug) => !wasClosed(bug, stored));
-  return bugs.map((bug) => {
-    if (bug.fixedIn !== null || hasOpenTwin(bug, bugs, stored.night.version)) return bug;
-    // What `repeat` adds to a night's folder came after that night.
-    const evidence = gatherEvidence(bug, nights, stored.night.version, nights.slice(0, -1));
-    return judgeBug(evidence).state === 'fixed' ? { ...bug, fixedIn: stored } : bug;
-  });
+  const { version, format } = stored.night;
+  const earlier = nights.slice(0, -1);
+  // What `repeat` adds to a night's folder came after that night.
+  const isProven = (bug: Bug) =>
+    judgeBug(gatherEvidence(bug, nights, version, earlier)).state === 'fixed';
+  // The old code may be back, or `repeat` may have seen the bug.
+  const reopened = known.map((bug) =>
+    bug.fixedIn === null || isProven(bug) ? bug : { ...bug, fixedIn: null },
+  );
+  const bugs = new NightSorter(reopened, stored, earlier).sort();
+  if (format === 2) return bugs.filter((bug) => !wasClosed(bug, stored));
+  return bugs.map((bug) =>
+    bug.fixedIn === null && !hasOpenTwin(bug, bugs, version) && isProven(bug)
+      ? { ...bug, fixedIn: stored }
+      : bug,
+  );
 }
 
 /** A night of format 2 closed a failure when one of its seeds passed with another version. */
@@ -82,7 +90,7 @@ class NightSorter {
       const isGone =
         bug.fixedIn === null
           ? (version !== before || hasOpenTwin(bug, known, version)) &&
-            hasVanished(gatherEvidence(bug, earlier, before))
+            hasVanished(gatherEvidence(bug, earlier, before), version)
           : bug.fixedIn.night.version !== version;
       return {
         bug,
@@ -120,11 +128,10 @@ class NightSorter {
 
   /** Gives the violations of new piles that are only variants to their bug, and returns the others. */
   #dropVariants(): readonly Pile[] {
-    const { version } = this.#stored.night;
     const largestFirst = this.#piles.toSorted((a, b) => b.lines.length - a.lines.length);
     const kept = new Set<Pile>();
     for (const pile of largestFirst) {
-      const isHost = ({ bug, lines }: Pile) => isVariant(bug, lines, pile.lines, version);
+      const isHost = ({ bug, lines, isNew }: Pile) => isVariant(bug, lines, pile.lines, isNew);
       const host = pile.isNew ? [...kept].find(isHost) : undefined;
       if (host === undefined) kept.add(pile);
       for (const line of pile.lines) host?.variants.push(line);

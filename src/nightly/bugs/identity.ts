@@ -83,7 +83,7 @@ export function isTooFrequent(
 /**
  * Whether a few wrong answers or broken rules are only a rare form of a bug that shows far more
  * often. Among thousands of failures, one mistake shows in almost every way. A bug gets such variants
- * only in the version in which it came, so they never cover a symptom that a later change brings.
+ * only while it is new, so somebody sees them, and they never cover what comes later.
  *
  * @param own tonight's violations with the bug's own symptom
  */
@@ -91,7 +91,7 @@ export function isVariant(
   bug: Bug,
   own: readonly FailureLine[],
   others: readonly FailureLine[],
-  version: string,
+  isNew: boolean,
 ): boolean {
   const [mine, other] = [own[0], others[0]];
   const symptom = other?.facts?.symptom;
@@ -101,26 +101,34 @@ export function isVariant(
   const most = VARIANT_SHARE * own.length;
   if (bug.variants.some((one) => isSameSymptom(one, symptom)))
     return others.length <= Math.max(1, 2 * most);
-  return bug.sightings[0].stored.night.version === version && others.length <= most;
+  return isNew && others.length <= most;
 }
 
-/** Whether so many runs of later versions have passed that the bug had probably gone. */
-export function hasVanished(evidence: BugEvidence): boolean {
+/** Whether so many runs of later versions have passed that the bug had probably gone before this version. */
+export function hasVanished(evidence: BugEvidence, version: string): boolean {
   const { reproducers, badVersions, laterVersions } = evidence;
+  if (badVersions.includes(version)) return false;
   return reproducers.some((one) => {
     const needed = countRunsToRuleOut(count(evidence, one, badVersions), VANISHED);
     return one.source === 'claim' && count(evidence, one, laterVersions).passed >= needed;
   });
 }
 
-/** Whether another bug with the same symptom shows in this version. Then the two may be one. */
+/**
+ * Whether another bug shows in this version that may be this one in disguise. It has the same
+ * symptom, or the same kind and came only afterwards, like an exception in a renamed function.
+ */
 export function hasOpenTwin(bug: Bug, bugs: readonly Bug[], version: string): boolean {
-  return bugs.some(
-    (other) =>
-      other.name !== bug.name &&
-      looksLike(bug, getLastSighting(other).lines[0]) &&
-      getLastSighting(other).stored.night.version === version,
-  );
+  return bugs.some((other) => {
+    const { lines, stored } = getLastSighting(other);
+    if (other.name === bug.name || stored.night.version !== version) return false;
+    const isHeir = other.symptom?.kind === bug.symptom?.kind && hasComeAfter(other, bug);
+    return looksLike(bug, lines[0]) || (bug.symptom !== null && isHeir);
+  });
+}
+
+export function hasComeAfter(later: Bug, earlier: Bug): boolean {
+  return later.sightings[0].stored.night.number > getLastSighting(earlier).stored.night.number;
 }
 
 /** A name from the symptom. If that is taken, it gets a number. */

@@ -9,6 +9,7 @@ import { linkFrom, type StoredNight } from '../night-folder.ts';
 import { type FailureLine, seedKey } from '../records.ts';
 import { type Bug, findClaimsOf, gatherEvidence, getLastSighting } from './bug.ts';
 import { findCommits } from './commits.ts';
+import { looksLike } from './identity.ts';
 import type { KnownBugs } from './known-bugs.ts';
 import { type BugEvidence, count, judgeBug } from './measure.ts';
 import { addRates } from './rate.ts';
@@ -33,7 +34,7 @@ export interface RowContext extends Promises {
 }
 
 /** A bug as the last of the nights sees it. */
-export function makeBugRow(bug: Bug, context: RowContext): BugRow {
+export function makeBugRow(bug: Bug, all: readonly Bug[], context: RowContext): BugRow {
   const { knownBugs, from } = context;
   const { name, symptom, sightings, fixedIn, perhaps } = bug;
   // After its fix, the figures of a bug stay as they were.
@@ -60,7 +61,11 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
     ...(results === 'results' ? [] : ['--results', results]),
   ];
   const command = forFile.command(...words);
-  const bisect = formatBisect(commits, command, last.night.startedIn);
+  // An older bug with the same symptom would make good commits look bad.
+  const isMasked = all
+    .slice(0, all.indexOf(bug))
+    .some((other) => other.fixedIn === null && looksLike(other, sightings[0].lines[0]));
+  const bisect = isMasked ? null : formatBisect(commits, command, last.night.startedIn);
   const isVague = (proof?.rate.failed ?? 0) < MIN_FAILED;
   return {
     name,

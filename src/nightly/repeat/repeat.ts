@@ -14,7 +14,7 @@ import type { Claim } from '../claims/claim.ts';
 import type { Job, RepeatLine, Reproducer, RunResult } from '../records.ts';
 import { makeReportKey } from '../runs/run-in-folder.ts';
 import { Runner, type RunnerRequest } from '../runs/runner.ts';
-import { isShownBy, type Subject } from './subject.ts';
+import { isDisguisedIn, isShownBy, type Subject } from './subject.ts';
 
 /** Without a rate, no number of runs proves a fix. So many look whether the failure is still there. */
 const RUNS_WITHOUT_RATE = 20;
@@ -36,7 +36,7 @@ export interface RepeatOutcome {
   readonly result: 'reproduced' | 'fixed' | 'cannot tell yet';
   /** Whether this version of the store is known to have the bug. */
   readonly isUnchanged: boolean;
-  /** Whether more runs would prove nothing, because they all end in another way. */
+  /** Whether more runs would prove nothing, because another failure stops them all, or looks alike. */
   readonly isBlocked: boolean;
   /** With earlier measurements. Null if no rate is known. */
   readonly proof: Proof | null;
@@ -171,12 +171,15 @@ class Repetition {
   }
 
   #conclude(): RepeatOutcome {
-    const { name, evidence: before } = this.#request.subject;
+    const { subject } = this.#request;
+    const { name, evidence: before } = subject;
+    const others = [...this.#others.values()];
+    const isInDoubt = subject.hasTwin || others.some((other) => isDisguisedIn(subject, other));
     const evidence = this.#gatherEvidence();
     const { state, proof } = judgeBug(evidence);
     const isReproduced = this.#example !== null;
     // A stop may have come before the old seeds had run.
-    const isFixed = state === 'fixed' && !this.#end.stopped;
+    const isFixed = state === 'fixed' && !isInDoubt && !this.#end.stopped;
     const own = { ...before, samples: this.#samples };
     const lines = this.#reproducers.map((one) => ({
       bug: name,
@@ -186,11 +189,11 @@ class Repetition {
     return {
       result: isReproduced ? 'reproduced' : isFixed ? 'fixed' : 'cannot tell yet',
       isUnchanged: before.badVersions.includes(before.version),
-      isBlocked: state === 'not reproduced' && chooseTrial(evidence) === null,
+      isBlocked: state === 'fixed' ? isInDoubt : chooseTrial(evidence) === null,
       proof,
       runs: this.#runs,
       example: this.#example,
-      others: [...this.#others.values()],
+      others,
       lines: lines.filter(({ runs }, i) => runs > 0 || (isReproduced && i === 0)),
     };
   }

@@ -3,6 +3,7 @@ import { readFindings } from '../../run/findings/stored-findings.ts';
 import { isSameSymptom, type Symptom } from '../../run/findings/symptom.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { type Bug, gatherEvidence, getLastSighting } from '../bugs/bug.ts';
+import { hasComeAfter, hasOpenTwin } from '../bugs/identity.ts';
 import type { BugEvidence } from '../bugs/measure.ts';
 import { readReproducers } from '../bugs/reproducers.ts';
 import { listReplays } from '../bugs/work.ts';
@@ -16,6 +17,10 @@ export interface Subject {
   /** Null if an older version recorded it. Then `what`, the key of its finding, must do. */
   readonly symptom: Symptom | null;
   readonly what: string;
+  /** The symptoms of the bugs that the store had beside it. */
+  readonly others: readonly Symptom[];
+  /** Whether a night has seen a bug in this version that looks alike. */
+  readonly hasTwin: boolean;
   /** The runs that have failed, the simplest first. */
   readonly replays: readonly Job[];
   readonly evidence: BugEvidence;
@@ -28,14 +33,30 @@ export function isShownBy({ symptom, what }: Subject, result: RunResult): boolea
   return symptom === null ? result.what === what : isSameSymptom(symptom, result.facts.symptom);
 }
 
-/** @param version of the store, as it is now */
-export function describeBug(bug: Bug, nights: readonly StoredNight[], version: string): Subject {
+/** Whether a run may show it under another symptom, like an exception in a renamed function. */
+export function isDisguisedIn({ symptom, others }: Subject, { facts }: RunResult): boolean {
+  if (symptom === null || facts?.symptom.kind !== symptom.kind) return false;
+  return !others.some((one) => isSameSymptom(one, facts.symptom));
+}
+
+/**
+ * @param all the bugs of the store
+ * @param version of the store, as it is now
+ */
+export function describeBug(
+  bug: Bug,
+  all: readonly Bug[],
+  nights: readonly StoredNight[],
+  version: string,
+): Subject {
   const evidence = gatherEvidence(bug, nights, version);
   const isSimplest = ({ reproducer }: Job) => Number(reproducer?.source === 'simplest');
   return {
     name: bug.name,
     symptom: bug.symptom,
     what: bug.sightings[0].lines[0].what,
+    others: all.flatMap((other) => (hasComeAfter(other, bug) ? [] : (other.symptom ?? []))),
+    hasTwin: bug.fixedIn === null && hasOpenTwin(bug, all, version),
     replays: listReplays(bug).toSorted((a, b) => isSimplest(b) - isSimplest(a)),
     // A fixed bug may have come back, so the runs that proved its fix do not count again.
     evidence: bug.fixedIn === null ? evidence : onlyThisVersion(evidence),
@@ -62,6 +83,8 @@ export function describeRun(
     name: runId,
     symptom: verdict.symptom ?? null,
     what: readFindings(verdict)[0]?.key ?? '',
+    others: [],
+    hasTwin: false,
     replays,
     evidence: onlyThisVersion({
       reproducers,

@@ -78,7 +78,7 @@ function describeState(bug: BugRow): string {
     return `fixed${where}: ${count(proof.passed)} fresh runs have passed, as its rate demands`;
   }
   if (proof !== null && proof.passed >= proof.needed) {
-    return `${describeProgress(bug)}, but another bug has the same symptom`;
+    return `${describeProgress(bug)}, but another bug looks alike`;
   }
   const unclear = proof?.unclear ?? 0;
   const others =

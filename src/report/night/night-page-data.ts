@@ -117,7 +117,7 @@ export interface BugRow {
   readonly examples: readonly [BugExample, ...BugExample[]];
   /** Runs it against the code as it is then. */
   readonly command: string;
-  /** Finds the commit that brought it; null without two different commits. */
+  /** Finds the commit that brought it; null without two different commits, or beside an older bug that looks alike. */
   readonly bisect: string | null;
   /** For each of the page's nights, the runs that showed it; null before it was found. */
   readonly nights: readonly { readonly failed: number; readonly state: BugRow['state'] | null }[];

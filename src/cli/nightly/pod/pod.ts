@@ -25,7 +25,7 @@ import { EXIT_UNFINISHED, POD_CODES } from './pod-codes.ts';
 
 /** The flags of the command that a CronJob's pod runs. */
 interface PodArguments
-  extends Pick<NightlyArguments, 'budget' | 'system' | 'duration' | 'seed' | 'results'> {
+  extends Pick<NightlyArguments, 'budget' | 'system' | 'jobs' | 'duration' | 'seed' | 'results'> {
   readonly job: string;
   readonly index: number;
   readonly machines: number;
@@ -41,7 +41,7 @@ const CODES = [
   [`${EXIT_UNFINISHED}`, 'a shard was stopped; the next pod continues it'],
 ] as const;
 
-const { budget, system, duration, seed, results } = NIGHTLY_OPTIONS;
+const { budget, system, jobs, duration, seed, results } = NIGHTLY_OPTIONS;
 
 export const podCommand: CommandModule<object, PodArguments> = {
   command: 'pod',
@@ -69,6 +69,7 @@ export const podCommand: CommandModule<object, PodArguments> = {
           },
           budget,
           system,
+          jobs,
           duration,
           seed,
           results,
