@@ -7,7 +7,7 @@ import { RUN_FILES, readRunFile, readVerdictFile } from '../run/records/folder.t
 import { findRun } from '../run/records/list.ts';
 import type { RunFile } from '../run/records/results.ts';
 import { shrinkFailure } from './run/shrink-failure.ts';
-import { announce, targetOf } from './run/stored-target.ts';
+import { announce, readStoredTarget } from './run/stored-target.ts';
 import { chooseTarget, TARGET_OPTIONS, type TargetArguments, targetWords } from './run/target.ts';
 import { describeOptions, introduce, RESULTS_OPTION } from './usage/help.ts';
 
@@ -47,7 +47,7 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
     const run = readRunFile(folder);
     const { config } = run;
     const isSame = args.node === undefined && args.system === undefined;
-    const own = isSame ? targetOf(run) : withLatency(args, run);
+    const own = isSame ? readStoredTarget(run) : withLatency(args, run);
     if (isSame) announce(own);
     const chosen = { ...own, workload: config.workload, nodes: undefined };
     const isProgram = own.node !== undefined;
@@ -64,5 +64,5 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
 /** Another build of the program gets the same network as the run had. */
 function withLatency(args: TargetArguments, run: RunFile): TargetArguments {
   if (args.node === undefined || run.target === undefined) return args;
-  return { ...args, latency: targetOf(run).latency };
+  return { ...args, latency: readStoredTarget(run).latency };
 }

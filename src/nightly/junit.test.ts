@@ -5,9 +5,9 @@ import type { FailureLine, Tally } from './records.ts';
 import {
   BROKEN,
   lineOf,
+  makePromises,
   nightOf,
   PROMISE,
-  promisesOf,
   tallyOf,
   VALID,
   VIOLATION,
@@ -16,7 +16,7 @@ import {
 /** The first element in each case: of bugs, of what was not checked, of the claims, and of the night. */
 function casesOf(tallies: readonly Tally[], ...failures: readonly FailureLine[]) {
   const xml = formatNightJunit(
-    pageOf([nightOf(1, { tallies }, failures)], promisesOf(PROMISE, BROKEN)),
+    pageOf([nightOf(1, { tallies }, failures)], makePromises(PROMISE, BROKEN)),
   );
   return [...xml.matchAll(/<testcase [^>]*?(?:\/>|>\s*<(\w+))/g)].map(([, element]) => element);
 }

@@ -8,11 +8,11 @@ import type { FailureLine, NightRecord } from './records.ts';
 import {
   bugLine,
   lineOf,
+  makePromises,
+  makeTrials,
   nightOf,
   PROMISE,
-  promisesOf,
   tallyOf,
-  trialsOf,
   VALID,
   VIOLATION,
 } from './testing/nights.ts';
@@ -41,9 +41,9 @@ const old = () =>
     lineOf(2),
   ]);
 const pageAfter = (...nights: readonly [...StoredNight[], StoredNight]) =>
-  pageOf(nights, promisesOf(PROMISE));
+  pageOf(nights, makePromises(PROMISE));
 const passing = (number: number, version: string, runs: number) =>
-  nightOf(number, { version, trials: [trialsOf(runs)], tallies: [tallyOf(PROMISE, VALID)] }, [
+  nightOf(number, { version, trials: [makeTrials(runs)], tallies: [tallyOf(PROMISE, VALID)] }, [
     lineOf(2, { verdict: 'valid', isRepeated: true }),
   ]);
 

@@ -13,9 +13,9 @@ import { sumOf } from './tally.ts';
 import {
   BROKEN,
   lineOf,
+  makePromises,
   nightOf,
   PROMISE,
-  promisesOf,
   tallyOf,
   VALID,
   VIOLATION,
@@ -33,7 +33,7 @@ function pageAfter(...results: readonly RunResult[]) {
     verdict === 'violation' ? lineOf(seed, { what }) : [],
   );
   const tallies = [tallyOf(PROMISE, ...results), found];
-  return pageOf([nightOf(1, { tallies }, lines)], promisesOf(PROMISE, BROKEN));
+  return pageOf([nightOf(1, { tallies }, lines)], makePromises(PROMISE, BROKEN));
 }
 
 describe('outages and failed restarts', () => {
@@ -65,7 +65,7 @@ describe('outages and failed restarts', () => {
       { job, claim: BROKEN, result: OUTAGE, command: '', costMs: 1, isRepeated: false },
       { spentMs: 0, busyMs: 0 },
     );
-    const { claims, failures } = pageOf([journal.stored], promisesOf(BROKEN));
+    const { claims, failures } = pageOf([journal.stored], makePromises(BROKEN));
     expect([claims[0]?.state, failures[0]?.what]).toEqual(['not shown', 'no service']);
   });
 
@@ -79,7 +79,7 @@ describe('outages and failed restarts', () => {
     saveNight(folder, nightOf(1, { tallies: [old] }).night);
     saveFailures(folder, [lineOf(1, { what: OUTAGE.what })]);
     const stored = readNightFolder(folder) ?? nightOf(1);
-    expect(pageOf([stored], promisesOf(PROMISE)).claims[0]?.state).toBe('upheld');
+    expect(pageOf([stored], makePromises(PROMISE)).claims[0]?.state).toBe('upheld');
   });
 });
 
@@ -115,7 +115,7 @@ it('a page links only to files that exist, also if CI has kept only the records 
     lineOf(3, { verdict: 'error', what: 'three', run: 'gone' }),
   ]);
   const tonight = { ...nightOf(2, {}, [lineOf(1, { what: 'one', run: 'kept' })]), folder };
-  const { index } = writeIndex([earlier, tonight], promisesOf(PROMISE));
+  const { index } = writeIndex([earlier, tonight], makePromises(PROMISE));
   const links = [...readFileSync(index, 'utf8').matchAll(/<a href="([^"#]+)/g)].map(([, to]) => to);
   expect(links).toContain('kept/report.html');
   expect(links.filter((link = '') => !existsSync(join(folder, link)))).toEqual([]);

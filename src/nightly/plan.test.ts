@@ -6,10 +6,10 @@ import { nextJob, type Situation } from './plan.ts';
 import {
   BROKEN,
   lineOf,
+  makeTrials,
   nightOf,
   PROMISE,
   tallyOf,
-  trialsOf,
   VALID,
   VIOLATION,
 } from './testing/nights.ts';
@@ -66,7 +66,7 @@ describe('a night', () => {
   });
 
   it('studies a new bug and then measures it, but only within the share of bugs', () => {
-    const base = { tallies: [found], trials: [trialsOf(20, 19)] };
+    const base = { tallies: [found], trials: [makeTrials(20, 19)] };
     const lines = [lineOf(7, { run: 'kept' })];
     const withTime = { hasTimeForBugs: true };
     expect(next(nightOf(1, base, lines))?.why).toBe('evidence');

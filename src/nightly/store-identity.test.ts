@@ -6,7 +6,7 @@ import { listNights, makeNightFolder, readNights, saveNight } from './night-fold
 import type { NightRecord } from './records.ts';
 import { mergeShards } from './shards/merge.ts';
 import { recordStore, type StoreIdentity } from './store-identity.ts';
-import { nightOf, PROMISE, promisesOf } from './testing/nights.ts';
+import { makePromises, nightOf, PROMISE } from './testing/nights.ts';
 
 const BUNDLED = { name: 'raft-kv', definition: null };
 
@@ -59,6 +59,6 @@ it('shards of a store are not merged into a night of another one of the same nam
   addNight(1, BUNDLED, { shard: { index: 1, count: 1 } });
   const request = { results, folders: [results], claims: [PROMISE], command: '' };
   expect(() =>
-    mergeShards({ ...request, store: { ...makeStore('one'), ...promisesOf() } }),
+    mergeShards({ ...request, store: { ...makeStore('one'), ...makePromises() } }),
   ).toThrow('the shards tested another store that is named raft-kv.');
 });

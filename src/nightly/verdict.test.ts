@@ -5,11 +5,11 @@ import {
   BROKEN,
   bugLine,
   lineOf,
+  makePromises,
+  makeTrials,
   nightOf,
   PROMISE,
-  promisesOf,
   tallyOf,
-  trialsOf,
   VALID,
   VIOLATION,
 } from './testing/nights.ts';
@@ -18,7 +18,7 @@ const tallies = [tallyOf(PROMISE, VALID), tallyOf(BROKEN, VIOLATION)];
 const page = (...nights: Parameters<typeof nightOf>[]) => {
   const [first, ...others] = nights.map((night) => nightOf(...night)).reverse();
   if (first === undefined) throw new Error('no night');
-  return pageOf([...others.reverse(), first], promisesOf(PROMISE, BROKEN));
+  return pageOf([...others.reverse(), first], makePromises(PROMISE, BROKEN));
 };
 
 describe('a night', () => {
@@ -50,9 +50,9 @@ describe('a night', () => {
 
   it('is a violation while the store is unchanged, and inconclusive until a fix is proven', () => {
     const lines = Array.from({ length: 10 }, (_, seed) => bugLine(seed, 'stale read'));
-    const first = [1, { tallies, trials: [trialsOf(10, 0)] }, lines] as const;
+    const first = [1, { tallies, trials: [makeTrials(10, 0)] }, lines] as const;
     const pageAfter = (version: string, runs: number) =>
-      page([...first], [2, { tallies, version, trials: [trialsOf(runs)] }]);
+      page([...first], [2, { tallies, version, trials: [makeTrials(runs)] }]);
     expect(page([...first]).sentence).toBe('violation: 1 new bug: stale-read');
     expect(pageAfter('v1', 500).sentence).toBe('violation: no new bug; still open: stale-read');
     expect(pageAfter('v2', 43).sentence).toMatch(
@@ -64,7 +64,7 @@ describe('a night', () => {
 
   it('stays green with a bug that the team knows, but not with a second one', () => {
     const promises = {
-      ...promisesOf(PROMISE),
+      ...makePromises(PROMISE),
       knownBugs: new Map([['stale-read', 'https://a.example']]),
     };
     const known = pageOf([nightOf(1, {}, [bugLine(1, 'stale read')])], promises);
@@ -79,7 +79,7 @@ describe('a night', () => {
     const pageAfter = (result: typeof VALID) =>
       pageOf(
         [nightOf(1, { tallies: [tallyOf(PROMISE, VALID), tallyOf(PLANTED_BUG, result)] })],
-        promisesOf(PROMISE, PLANTED_BUG),
+        makePromises(PROMISE, PLANTED_BUG),
       );
     expect(pageAfter(VIOLATION).sentence).toBe('valid: 1 of 1 claim as expected: 1 upheld');
     expect(pageAfter(VALID).sentence).toMatch(

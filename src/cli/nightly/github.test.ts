@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { pageOf } from '../../nightly/page.ts';
 import {
   lineOf,
+  makePromises,
   nightOf,
   PROMISE,
-  promisesOf,
   tallyOf,
   VIOLATION,
 } from '../../nightly/testing/nights.ts';
@@ -14,14 +14,16 @@ const sentence = 'violation: not linearizable: 100% <b>of\nit</b>';
 const tallies = [tallyOf(PROMISE, VIOLATION)];
 const known = nightOf(1, { tallies }, [lineOf(1, { what: 'the old one' })]);
 const tonight = nightOf(2, { tallies }, [lineOf(2, { sentence })]);
-const page = pageOf([known, tonight], promisesOf(PROMISE));
+const page = pageOf([known, tonight], makePromises(PROMISE));
 
 it('GitHub shows an annotation for each open bug, new ones first', () => {
   expect(annotationsOf(page)).toEqual([
     '::error title=new bug%3A not-linearizable::not linearizable: 100%25 <b>of%0Ait</b>%0Asince: the night of 2026-01-02%0Arate: 1 of 1 usual runs%0Arepeat: npx splitbrain repeat not-linearizable',
     expect.stringContaining('::error title=open bug%3A the-old-one::'),
   ]);
-  const [unfinished] = annotationsOf(pageOf([nightOf(1, { endedAt: null })], promisesOf(PROMISE)));
+  const [unfinished] = annotationsOf(
+    pageOf([nightOf(1, { endedAt: null })], makePromises(PROMISE)),
+  );
   expect(unfinished).toMatch(
     /^::warning title=splitbrain::inconclusive: the night is not finished/,
   );
@@ -30,7 +32,7 @@ it('GitHub shows an annotation for each open bug, new ones first', () => {
 it('GitHub warns of inconclusive runs, with their reasons and seeds', () => {
   const weak = { ...VIOLATION, verdict: 'inconclusive', sentence: 'inconclusive: idle' } as const;
   const night = nightOf(1, { tallies: [tallyOf(PROMISE, weak, weak)] });
-  expect(annotationsOf(pageOf([night], promisesOf(PROMISE))).at(-1)).toBe(
+  expect(annotationsOf(pageOf([night], makePromises(PROMISE))).at(-1)).toBe(
     '::warning title=inconclusive runs::2 of 2 runs were inconclusive:%0Apromise: idle (2 runs, seeds 0, 1)',
   );
 });

@@ -5,9 +5,9 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { pageOf } from '../../nightly/page.ts';
 import {
   lineOf,
+  makePromises,
   nightOf,
   PROMISE,
-  promisesOf,
   tallyOf,
   VALID,
 } from '../../nightly/testing/nights.ts';
@@ -20,7 +20,11 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 const nightThat = (night: ReturnType<typeof nightOf>) => async () => {
-  return { folder: 'night', index: 'night/index.html', page: pageOf([night], promisesOf(PROMISE)) };
+  return {
+    folder: 'night',
+    index: 'night/index.html',
+    page: pageOf([night], makePromises(PROMISE)),
+  };
 };
 const BROKEN = nightThat(
   nightOf(1, { tallies: [tallyOf(PROMISE, VALID)] }, [

@@ -12,7 +12,7 @@ import { afterAll, expect, it } from 'vitest';
 import { shellWord } from '../../base/command-line.ts';
 import { readNightFolders } from '../../nightly/night-folder.ts';
 import { describeStore } from '../../nightly/page.ts';
-import { promisesOf } from '../../nightly/testing/nights.ts';
+import { makePromises } from '../../nightly/testing/nights.ts';
 import type { BugRow } from '../../report/night/night-page-data.ts';
 import { BIN, eventually, start, temporaryFolder } from '../testing/command.ts';
 import { listNightFolders, startNight } from '../testing/night.ts';
@@ -101,7 +101,7 @@ async function playNight(isOver: (bugs: readonly BugRow[]) => boolean, runs = 3)
     return (
       isTested &&
       isPlantedFound &&
-      isOver(describeStore({ ...promisesOf(), nights, from: '' }).bugs)
+      isOver(describeStore({ ...makePromises(), nights, from: '' }).bugs)
     );
   }).catch((error) => {
     night.kill('SIGKILL');

@@ -25,7 +25,7 @@ import { DEFINITION_FILE, isFile } from '../../systems/definition-file.ts';
 import { bundledSystem, findBundledStore } from '../../systems/index.ts';
 import { loadSource } from '../nightly/load-source.ts';
 import { type ClaimedStore, isBundled, readStore, type StoreFlags } from '../nightly/store.ts';
-import { announce, targetOf } from '../run/stored-target.ts';
+import { announce, readStoredTarget } from '../run/stored-target.ts';
 
 /** The argument names no failure, whichever commit is checked out. */
 export class NoSuchFailure extends UsageError {}
@@ -101,7 +101,7 @@ async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubjec
     );
   }
   const isChosen = hasChosen(flags) || isStoreHere(run);
-  const store = isChosen ? await readStore(flags) : await readNamedStore(targetOf(run));
+  const store = isChosen ? await readStore(flags) : await readNamedStore(readStoredTarget(run));
   const nights = readNightFolder(dirname(folder))
     ? readNights(dirname(dirname(folder)), store)
     : [];
@@ -128,7 +128,7 @@ async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubjec
 function describeProgram(folder: string, run: RunFile): NonNullable<StoreSource['program']> {
   const { workload, nodes } = run.config;
   const needs = Object(Object(new YamlFile(join(folder, RUN_FILES.scenario)).value).run);
-  const { latency } = run.target === undefined ? {} : targetOf(run);
+  const { latency } = run.target === undefined ? {} : readStoredTarget(run);
   return {
     workload,
     nodes: 'nodes' in needs ? undefined : nodes.length,

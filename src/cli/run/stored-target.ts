@@ -7,7 +7,7 @@ import { tellLine } from '../terminal/print.ts';
 import type { TargetArguments } from './target.ts';
 
 /** The store of a run, as options of a command. */
-export function targetOf({ target, config }: RunFile): TargetArguments {
+export function readStoredTarget({ target, config }: RunFile): TargetArguments {
   if (target === undefined && findBundledStore(config) === null) {
     throw new UsageError(
       `the run does not say how to start ${config.system.name}. Pass --node or --system.`,

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { saveNight } from '../../nightly/night-folder.ts';
 import { pageOf } from '../../nightly/page.ts';
 import type { NightRecord } from '../../nightly/records.ts';
-import { nightOf, PROMISE, promisesOf, tallyOf, VALID } from '../../nightly/testing/nights.ts';
+import { makePromises, nightOf, PROMISE, tallyOf, VALID } from '../../nightly/testing/nights.ts';
 import { frontPage } from './front-page.ts';
 
 it('shows the claims of each store as they are after its latest night', () => {
@@ -16,7 +16,7 @@ it('shows the claims of each store as they are after its latest night', () => {
     const { night, failures } = nightOf(number, changes);
     mkdirSync(join(folder, 'run-1'), { recursive: true });
     writeFileSync(join(folder, 'run-1', 'report.html'), '');
-    const { claims } = pageOf([{ folder, night, failures, repeats: [] }], promisesOf(PROMISE));
+    const { claims } = pageOf([{ folder, night, failures, repeats: [] }], makePromises(PROMISE));
     saveNight(folder, { ...night, claims });
   };
   const tallies = [tallyOf(PROMISE, { ...VALID, run: 'run-1' })];

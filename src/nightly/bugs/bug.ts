@@ -110,9 +110,9 @@ export function gatherEvidence(
 
 /**
  * The claims under which a bug was found, also if they were renamed or got other faults. If there is
- * none, the store no longer promises what the bug breaks.
+ * none, the bug breaks nothing that the store promises.
  */
-export function findClaimsOf(bug: Bug, claims: readonly Claim[]): readonly Claim[] {
+export function findAffectedClaims(bug: Bug, claims: readonly Claim[]): readonly Claim[] {
   const isRefuting = refutesClaim(bug.sightings[0].lines[0]);
   const promises = claims.filter(({ expect }) => !isRefuting || expect === 'linearizable');
   const describe = ({ settings, consistency, workload }: Partial<Claim>) =>

@@ -3,19 +3,19 @@ import type { FaultKind } from '../../nemesis/fault-record.ts';
 import type { StoredNight } from '../night-folder.ts';
 import { describeStore } from '../page.ts';
 import type { Study } from '../records.ts';
-import { bugLine, nightOf, PROMISE, promisesOf, trialsOf } from '../testing/nights.ts';
+import { bugLine, makePromises, makeTrials, nightOf, PROMISE } from '../testing/nights.ts';
 
 const listBugs = (nights: readonly StoredNight[], claims = [PROMISE]) =>
-  describeStore({ ...promisesOf(...claims), nights, from: '' }).bugs;
+  describeStore({ ...makePromises(...claims), nights, from: '' }).bugs;
 const summarize = (...nights: readonly StoredNight[]) =>
   listBugs(nights).map(({ name, isNew, state }) => `${name}: ${isNew ? 'new' : state}`);
 
 const stale = (...seeds: readonly number[]) => seeds.map((seed) => bugLine(seed, 'stale read'));
 /** A night in which all ten runs showed a stale read. Then 44 runs prove a fix. */
 const frequent = (number: number, changes = {}) =>
-  nightOf(number, { trials: [trialsOf(10, 0)], ...changes }, stale(0, 1, 2, 3, 4, 5, 6, 7, 8, 9));
+  nightOf(number, { trials: [makeTrials(10, 0)], ...changes }, stale(0, 1, 2, 3, 4, 5, 6, 7, 8, 9));
 const clean = (number: number, version: string, runs: number, commit: string | null = null) =>
-  nightOf(number, { version, commit, trials: [trialsOf(runs)] });
+  nightOf(number, { version, commit, trials: [makeTrials(runs)] });
 
 function studyOf(seed: number, ...faults: readonly FaultKind[]): Study {
   const simplest = { run: 'run', seed, faults, isMinimal: true };
@@ -65,14 +65,14 @@ describe('the identity of a bug', () => {
   });
 
   it('does not let a rare bug hide a frequent one that looks alike', () => {
-    const rare = nightOf(1, { trials: [trialsOf(100, 98)] }, stale(50, 51));
+    const rare = nightOf(1, { trials: [makeTrials(100, 98)] }, stale(50, 51));
     expect(summarize(rare, frequent(2, { version: 'v2' }))).toEqual([
       'stale-read-2: new',
       'stale-read: not reproduced',
     ]);
     const usual = nightOf(
       2,
-      { version: 'v2', trials: [trialsOf(100, 94)] },
+      { version: 'v2', trials: [makeTrials(100, 94)] },
       stale(1, 2, 3, 4, 5, 6),
     );
     expect(summarize(rare, usual)).toEqual(['stale-read: open']);
@@ -98,7 +98,7 @@ describe('the identity of a bug', () => {
 
   it('is new if the symptom had vanished in between, and then the old bug is not called fixed', () => {
     const back = (number: number) =>
-      nightOf(number, { version: 'v3', trials: [trialsOf(100, 99)] }, stale(70 + number));
+      nightOf(number, { version: 'v3', trials: [makeTrials(100, 99)] }, stale(70 + number));
     const nights = [frequent(1), clean(2, 'v2', 5), back(3)];
     expect(summarize(...nights)).toEqual(['stale-read-2: new', 'stale-read: not reproduced']);
     expect(summarize(...nights, back(4))).toEqual([
@@ -120,7 +120,7 @@ describe('the identity of a bug', () => {
 });
 
 it('the id under which nights store the runs of a claim never changes', () => {
-  expect(trialsOf(1).reproducer).toMatchInlineSnapshot(`"bd695d1f"`);
+  expect(makeTrials(1).reproducer).toMatchInlineSnapshot(`"bd695d1f"`);
 });
 
 describe('the runs that prove a fix', () => {
@@ -134,14 +134,14 @@ describe('the runs that prove a fix', () => {
   });
 
   it('start again when the bug shows, and those in between lower its rate', () => {
-    const again = nightOf(3, { version: 'v2', trials: [trialsOf(5, 4)] }, stale(77));
+    const again = nightOf(3, { version: 'v2', trials: [makeTrials(5, 4)] }, stale(77));
     const [bug] = listBugs([frequent(1), clean(2, 'v2', 40), again, clean(4, 'v4', 10)]);
     expect(bug).toMatchObject({ rate: { failed: 11, runs: 55 }, proof: { passed: 10 } });
   });
 
   it('include those of repeat', () => {
     const repeats = [
-      { ...trialsOf(40), bug: 'stale-read', version: 'v2', failed: 0, isReproduced: false },
+      { ...makeTrials(40), bug: 'stale-read', version: 'v2', failed: 0, isReproduced: false },
     ];
     expect(summarize({ ...frequent(1), repeats }, clean(2, 'v2', 4))).toEqual([
       'stale-read: fixed',
@@ -153,8 +153,8 @@ describe('the runs that prove a fix', () => {
       bugLine(seed, '', [], {
         facts: { symptom: { kind: 'TypeError', detail }, findings: [], faults: [] },
       });
-    const before = nightOf(1, { trials: [trialsOf(3, 0)] }, [1, 2, 3].map(thrownIn('in vote')));
-    const renamed = nightOf(2, { version: 'v2', trials: [trialsOf(500, 499)] }, [
+    const before = nightOf(1, { trials: [makeTrials(3, 0)] }, [1, 2, 3].map(thrownIn('in vote')));
+    const renamed = nightOf(2, { version: 'v2', trials: [makeTrials(500, 499)] }, [
       thrownIn('in onVote')(4),
     ]);
     expect(listBugs([before, renamed]).map(({ state }) => state)).toEqual([
@@ -165,7 +165,7 @@ describe('the runs that prove a fix', () => {
 
   it('no longer count once repeat has seen the bug, or its code is back', () => {
     const seenIn = (version: string) => [
-      { ...trialsOf(0), bug: 'stale-read', version, failed: 0, isReproduced: true },
+      { ...makeTrials(0), bug: 'stale-read', version, failed: 0, isReproduced: true },
     ];
     const nights = [frequent(1), clean(2, 'v2', 44)] as const;
     const withRepeat = (version: string) => [nights[0], { ...nights[1], repeats: seenIn(version) }];
@@ -187,7 +187,7 @@ describe('the runs that prove a fix', () => {
 });
 
 describe('the commits of a bug', () => {
-  const found = nightOf(5, { version: 'v3', commit: 'e', trials: [trialsOf(20, 19)] }, stale(1));
+  const found = nightOf(5, { version: 'v3', commit: 'e', trials: [makeTrials(20, 19)] }, stale(1));
 
   it('go back until enough runs have passed for its rate', () => {
     const [bug] = listBugs([

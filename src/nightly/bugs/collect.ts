@@ -6,7 +6,7 @@ import { type Bug, gatherEvidence, getLastSighting, type Needs, type Sighting } 
 import {
   addNeeds,
   findRelatives,
-  hasFaultsOf,
+  fitsNeeds,
   hasOpenTwin,
   hasVanished,
   isTooFrequent,
@@ -150,7 +150,7 @@ class NightSorter {
       (pile) => pile === this.#owners.get(seedKey(line)) || this.#hasScenario(pile, line.scenario),
     );
     if (owner !== undefined) return owner;
-    const fitting = alike.filter(({ needs }) => needs === null || hasFaultsOf(needs, line, study));
+    const fitting = alike.filter(({ needs }) => needs === null || fitsNeeds(needs, line, study));
     const isSeenHere = ({ bug, lines }: Pile) =>
       lines.length > 0 || getLastSighting(bug).stored.night.version === version;
     return fitting.findLast(isSeenHere) ?? fitting.at(-1);

@@ -49,7 +49,7 @@ export function addNeeds(needs: Needs, { lines, studies }: Sighting): Needs {
 }
 
 /** Whether the faults of a violation are those that a bug needs. */
-export function hasFaultsOf({ ranks, least }: Needs, line: FailureLine, study?: Study): boolean {
+export function fitsNeeds({ ranks, least }: Needs, line: FailureLine, study?: Study): boolean {
   const faults = study?.simplest?.faults ?? line.facts?.faults;
   if (faults === undefined || least === Number.POSITIVE_INFINITY) return true;
   const rank = rankFaults(faults);

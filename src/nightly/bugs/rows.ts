@@ -7,7 +7,7 @@ import { RUN_FILES } from '../../run/records/folder.ts';
 import type { Claim } from '../claims/claim.ts';
 import { linkFrom, type StoredNight } from '../night-folder.ts';
 import { type FailureLine, seedKey } from '../records.ts';
-import { type Bug, findClaimsOf, gatherEvidence, getLastSighting } from './bug.ts';
+import { type Bug, findAffectedClaims, gatherEvidence, getLastSighting } from './bug.ts';
 import { findCommits } from './commits.ts';
 import { looksLike } from './identity.ts';
 import type { KnownBugs } from './known-bugs.ts';
@@ -49,7 +49,7 @@ export function makeBugRow(bug: Bug, all: readonly Bug[], context: RowContext): 
   );
   const { state: measured, proof } = judgeBug(evidence);
   const state = measured === 'fixed' && fixedIn === null ? 'not reproduced' : measured;
-  const claims = findClaimsOf(bug, context.claims).map((claim) => claim.name);
+  const claims = findAffectedClaims(bug, context.claims).map((claim) => claim.name);
   const latest = getLastSighting(bug);
   const usual = bug.reproducers.filter(({ source }) => source === 'claim');
   const commits = findCommits(bug, nights, evidence);

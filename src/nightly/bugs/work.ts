@@ -4,7 +4,7 @@ import type { Claim } from '../claims/claim.ts';
 import type { StoredNight } from '../night-folder.ts';
 import { type FailureLine, type Job, type NextJob, seedKey } from '../records.ts';
 import { ownsSeed } from '../shards/shard.ts';
-import { type Bug, findClaimsOf, gatherEvidence, getLastSighting } from './bug.ts';
+import { type Bug, findAffectedClaims, gatherEvidence, getLastSighting } from './bug.ts';
 import { chooseTrial, count } from './measure.ts';
 import { findReproducerId, restoreClaim } from './reproducers.ts';
 
@@ -103,7 +103,7 @@ function nextTrial(situation: BugSituation): NextJob | null {
 }
 
 function listOpen({ bugs, claims }: BugSituation): readonly Bug[] {
-  return bugs.filter((bug) => bug.fixedIn === null && findClaimsOf(bug, claims).length > 0);
+  return bugs.filter((bug) => bug.fixedIn === null && findAffectedClaims(bug, claims).length > 0);
 }
 
 function repeatLine(bug: Bug, line: FailureLine, why: Job['why']): readonly Job[] {

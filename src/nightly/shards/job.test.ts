@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { saveNight } from '../night-folder.ts';
 import type { NightRecord } from '../records.ts';
-import { nightOf, PROMISE, promisesOf } from '../testing/nights.ts';
+import { makePromises, nightOf, PROMISE } from '../testing/nights.ts';
 import { markIfFailed, waitForShards } from './job.ts';
 import { mergeShards } from './merge.ts';
 
@@ -39,7 +39,7 @@ it('does not wait for a shard that has failed, and the night says why it did', a
   const { page } = mergeShards({
     results,
     folders,
-    store: { ...store, ...promisesOf(PROMISE) },
+    store: { ...store, ...makePromises(PROMISE) },
     command: '',
   });
   expect(page.sentence).toBe('error: shard 2/2 did not finish: no start');

@@ -8,9 +8,9 @@ import type { NightRecord } from '../records.ts';
 import type { StoreIdentity } from '../store-identity.ts';
 import {
   lineOf,
+  makePromises,
   nightOf,
   PROMISE,
-  promisesOf,
   tallyOf,
   VALID,
   VIOLATION,
@@ -31,7 +31,7 @@ const merge = () => {
   return mergeShards({
     results: results ?? '',
     folders: [shards ?? ''],
-    store: { ...store, ...promisesOf(PROMISE) },
+    store: { ...store, ...makePromises(PROMISE) },
     command: 'merge',
   });
 };

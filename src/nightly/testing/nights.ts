@@ -38,12 +38,12 @@ export function tallyOf(claim: Claim, ...results: readonly RunResult[]): Tally {
   return results.reduce(add, emptyTally(claim));
 }
 
-export function promisesOf(...claims: readonly Claim[]): Promises {
+export function makePromises(...claims: readonly Claim[]): Promises {
   return { claims, knownBugs: new Map(), target: [] };
 }
 
 /** So many usual runs of PROMISE, of which some passed. */
-export function trialsOf(runs: number, passed: number = runs): Trials {
+export function makeTrials(runs: number, passed: number = runs): Trials {
   return { reproducer: makeClaimReproducer(lineOf(0)).id, runs, passed, costMs: 1000 * runs };
 }
 
