@@ -1,0 +1,76 @@
+import type { NodeId } from '../../base/network.ts';
+import type { SourceFrame } from '../../contract/source-line.ts';
+
+/**
+ * What the folder of a run shows of its nodes. Each list is in the order of time, on the run's clock,
+ * and empty if the system does not record it.
+ */
+export interface NodeRecords {
+  readonly roles: readonly RoleChange[];
+  readonly logs: readonly LogChange[];
+  readonly messages: readonly NodeMessage[];
+  readonly answers: readonly SentAnswer[];
+  readonly output: readonly OutputLine[];
+  readonly sources: readonly SendingLine[];
+  /** For each of these lists that was too long: the time that it covers. */
+  readonly excerpts: Readonly<
+    Partial<Record<'logs' | 'messages' | 'output', readonly [fromNs: number, toNs: number]>>
+  >;
+}
+
+/** From `atNs` on, a node has this role, as far as its events show. */
+export interface RoleChange {
+  readonly atNs: number;
+  readonly node: NodeId;
+  readonly role: 'follower' | 'candidate' | 'leader';
+  readonly term: number;
+}
+
+/** From `atNs` on, a node's log of entries is known to reach this far. */
+export interface LogChange {
+  readonly atNs: number;
+  readonly node: NodeId;
+  readonly lastIndex: number;
+  /** Null if the node has not shown it. */
+  readonly commitIndex: number | null;
+  /**
+   * Where the last few terms of the log begin, rising. The term of an entry before the first of them
+   * is unknown. Missing if it is as in the node's previous change.
+   */
+  readonly terms?: readonly (readonly [firstIndex: number, term: number])[];
+}
+
+/** A message between two nodes. */
+export interface NodeMessage {
+  /** When it was sent. */
+  readonly atNs: number;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** As JSON, with long values shortened. */
+  readonly body: string;
+  /** Empty if it never arrived, and longer than 1 if it was repeated. Null if that is unknown. */
+  readonly arrivalsNs: readonly number[] | null;
+  /** An index into `sources`. */
+  readonly source?: number;
+}
+
+/** When a node sent the answer that its client got at `receivedNs`, the time in the history. */
+export interface SentAnswer {
+  readonly atNs: number;
+  readonly node: NodeId;
+  readonly receivedNs: number;
+  /** An index into `sources`. */
+  readonly source?: number;
+}
+
+/** A line that a node printed. */
+export interface OutputLine {
+  readonly atNs: number;
+  readonly node: NodeId;
+  readonly text: string;
+}
+
+/** A line of the user's source that sends messages. */
+export interface SendingLine extends SourceFrame {
+  readonly text: string;
+}
