@@ -104,3 +104,28 @@ export function date(iso: string): string {
 export function phaseName(name: PhaseName): string {
   return name === 'final' ? 'final reads' : name;
 }
+
+/** Shortens a text in its middle, because lists and keys often differ only at the end. */
+export function shorten(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text;
+  const half = Math.floor((maxLength - 1) / 2);
+  return `${partOf(text, 0, maxLength - 1 - half)}…${partOf(text, -half)}`;
+}
+
+/** Words a message in JSON, which may be cut off: `AppendEntries term 4, entries []`. */
+export function formatBody(json: string): string {
+  const [typed = '', type = ''] = /"type":"([^"]*)",?/.exec(json) ?? [];
+  const rest = json
+    .replace(typed, '')
+    .replaceAll(/,?"(msg_id|in_reply_to)":\d+/g, '')
+    .replaceAll(/^\{,?|,?\}$/g, '')
+    .replaceAll(/"(\w+)":|("(?:[^"\\]|\\.)*")|,/g, (_, name, text) =>
+      name === undefined ? (text ?? ', ') : `${name} `,
+    );
+  return `${type} ${rest}`.trim();
+}
+
+/** `a`, `a or b`, `a, b or c`. */
+export function joinWords(words: readonly string[], last: 'and' | 'or'): string {
+  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`;
+}

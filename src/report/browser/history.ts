@@ -1,5 +1,3 @@
-import { readData } from './data.ts';
-import { startTimeline } from './timeline/timeline.ts';
-import { View } from './view.ts';
+import { startExplorers } from './start.ts';
 
-void readData().then((data) => startTimeline(data, new View(data.endNs)));
+void startExplorers();

@@ -1,25 +1,8 @@
 import { startCharts } from './charts/charts.ts';
-import { readData } from './data.ts';
-import { foldStory, startStory } from './story.ts';
-import { startTimeline } from './timeline/timeline.ts';
-import { View } from './view.ts';
+import { startExplorers } from './start.ts';
 
-foldStory();
-
-void readData().then((data) => {
-  const view = new View(data.endNs);
-  startTimeline(data, view);
-  startStory(view);
-  startCharts(data, view);
+// The charts are those of the original run, whose explorer comes last.
+void startExplorers().then((all) => {
+  const last = all.at(-1);
+  if (last !== undefined && document.getElementById('charts') !== null) startCharts(last);
 });
-
-/** Links at the top lead to sections that may be folded. */
-function reveal(): void {
-  const target = document.getElementById(location.hash.slice(1));
-  const folded = target?.closest('details');
-  if (!folded || folded.open) return;
-  folded.open = true;
-  target?.scrollIntoView();
-}
-addEventListener('hashchange', reveal);
-reveal();

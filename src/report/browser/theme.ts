@@ -25,27 +25,3 @@ export function onThemeChange(redraw: () => void): void {
     redraw();
   });
 }
-
-const hatches = new Map<string, CanvasPattern | null>();
-
-/** Diagonal stripes, for operations whose outcome is unknown. */
-export function hatch(ctx: CanvasRenderingContext2D, stripe: string): CanvasPattern | string {
-  if (!hatches.has(stripe)) {
-    const tile = document.createElement('canvas');
-    tile.width = 6;
-    tile.height = 6;
-    const pen = tile.getContext('2d');
-    if (pen) {
-      pen.strokeStyle = stripe;
-      pen.lineWidth = 2.4;
-      for (const shift of [-6, 0, 6]) {
-        pen.beginPath();
-        pen.moveTo(shift - 1, 7);
-        pen.lineTo(shift + 7, -1);
-        pen.stroke();
-      }
-    }
-    hatches.set(stripe, ctx.createPattern(tile, 'repeat'));
-  }
-  return hatches.get(stripe) ?? stripe;
-}

@@ -1,19 +1,26 @@
 import { visible } from '../../../checker/history/visible.ts';
+import type { ObjectOrder } from '../../../checker/states.ts';
 import { type FaultTimes, findCertainSpan } from '../../base/fault-times.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { operationText, phaseName } from '../format.ts';
+import type { NodeRecords } from '../records/node-records.ts';
 import { bucketsOf } from './buckets.ts';
 import { clockSeriesOf } from './clocks.ts';
 import { lanesOf } from './lanes.ts';
 import type { ReportedOperation } from './operations.ts';
 import { type Band, type OperationColumns, OUTCOMES, type PageData } from './page-data.ts';
-import type { Violation } from './violation.ts';
 
-/** How much the timeline shows around a broken invariant. */
-const BEFORE_NS = 1e9;
-const AFTER_NS = 0.5e9;
+const NO_RECORDS: NodeRecords = {
+  roles: [],
+  logs: [],
+  messages: [],
+  answers: [],
+  output: [],
+  sources: [],
+  excerpts: {},
+};
 
 /** Numbers names in the order of their first use. */
 class Names {
@@ -28,24 +35,15 @@ class Names {
   }
 }
 
-/** The latest time that any record has. */
-function endOf(verdict: Judged, notes: PageData['moments'], ops: readonly ReportedOperation[]) {
-  return Math.max(
-    1,
-    notes.at(-1)?.atNs ?? 0,
-    ...verdict.phases.map((phase) => phase.endNs),
-    ...verdict.faults.map((fault) => fault.endNs ?? 0),
-    ops.reduce((end, op) => Math.max(end, op.endNs ?? op.startNs), 0),
-  );
-}
-
-/** A fault, or something else that the timeline shows like one. */
-type Span = Pick<Band, 'id' | 'kind' | 'what' | 'hadEffect'> & FaultTimes;
+/** A fault, or something else that the picture shows like one. */
+type Span = Pick<Band, 'id' | 'kind' | 'what' | 'hadEffect' | 'nodes'> &
+  Partial<Pick<Band, 'withoutMajority'>> &
+  FaultTimes;
 
 function listRestartSpans({ restarts = [] }: Judged, names: NodeNames): readonly Span[] {
   return restarts.map(({ node, ...times }, i) => {
-    const what = `${visible(nodeName(node, names))}, not by splitbrain`;
-    return { id: `r${i + 1}`, kind: 'restart', what, hadEffect: true, ...times };
+    const what = `restarted ${nodeName(node, names)}, not by splitbrain`;
+    return { id: `r${i + 1}`, kind: 'restart', what, nodes: [node], hadEffect: true, ...times };
   });
 }
 
@@ -61,93 +59,69 @@ export function arrangeBands(faults: readonly Span[], endNs: number): Band[] {
     const free = rowsEndNs.findIndex((rowEndNs) => rowEndNs <= span.startNs);
     const row = free === -1 ? rowsEndNs.length : free;
     rowsEndNs[row] = span.endNs;
+    const { id, kind, what, hadEffect, nodes, withoutMajority = [] } = fault;
     const certain = findCertainSpan(fault);
     const inForceNs = certain && ([certain.fromNs, Math.min(certain.toNs, span.endNs)] as const);
-    const isWhole = inForceNs?.[0] === span.startNs && inForceNs[1] === span.endNs;
-    return {
-      id: fault.id,
-      kind: fault.kind,
-      what: fault.what,
-      hadEffect: fault.hadEffect,
-      row,
-      ...span,
-      ...(isWhole ? {} : { inForceNs }),
-    };
+    const hit = { nodes: [...new Set([...nodes, ...withoutMajority])], withoutMajority };
+    return { id, kind, what: visible(what), hadEffect, row, inForceNs, ...hit, ...span };
   });
 }
 
-/** The starts of the phases, and the first finding for each invariant. */
-function momentsOf({ phases, invariants }: Judged): PageData['moments'] {
-  const broken = (invariants?.findings ?? []).flatMap(({ invariant, atNs }) =>
-    atNs === null ? [] : [{ name: `✗ ${invariant}`, atNs }],
-  );
-  const firstOfEach = broken.filter(
-    ({ name }, i) => broken.findIndex((b) => b.name === name) === i,
-  );
-  const starts = phases.map(({ name, startNs }) => ({ name: phaseName(name), atNs: startNs }));
-  return [...starts, ...firstOfEach].sort((a, b) => a.atNs - b.atNs);
-}
-
-/** The time around the first broken invariant; null if there is none. */
-function windowOf({ invariants }: Judged): PageData['window'] {
-  const atNs = invariants?.findings.find((finding) => finding.atNs !== null)?.atNs ?? null;
-  return atNs === null ? null : { fromNs: Math.max(0, atNs - BEFORE_NS), toNs: atNs + AFTER_NS };
-}
-
-/** Who took part, and what a reader wants to see beside the operations. */
-export interface Scene extends Pick<PageData, 'nodes' | 'nodeNames' | 'areEvents'> {
+/** What a page is made of, besides the verdict. */
+export interface Material
+  extends Pick<PageData, 'nodes' | 'nodeNames' | 'areEvents' | 'focus'>,
+    Partial<Pick<PageData, 'moments' | 'records' | 'notes'>> {
+  readonly operations: readonly ReportedOperation[];
+  readonly orders: readonly ObjectOrder[];
   /** How many clients there were at a time; 0 if that is unknown. */
   readonly concurrency: number;
-  readonly notes?: PageData['moments'];
-  /**
-   * For each key, the operations in the order that explains most answers. Default: those of the
-   * counterexamples
-   */
-  readonly orders?: readonly (readonly number[])[];
 }
 
-type Judged = Pick<
-  VerdictFile,
-  'check' | 'faults' | 'restarts' | 'phases' | 'invariants' | 'leaders' | 'clocks'
->;
+type Judged = Pick<VerdictFile, 'check' | 'faults' | 'restarts' | 'phases' | 'leaders' | 'clocks'>;
 
 /** An empty column if nothing is known. */
 function unlessNull<T>(column: readonly (T | null)[]): readonly (T | null)[] {
   return column.every((value) => value === null) ? [] : column;
 }
 
-function indexOf({ operation }: Violation['related'][number]): number {
-  return operation.index;
+/** The earliest and the latest time that any record has. */
+function findExtent({ operations, moments = [], notes = [] }: Material, verdict: Judged) {
+  const times = [
+    ...[moments[0], moments.at(-1), notes[0], notes.at(-1)].flatMap((one) => one?.atNs ?? []),
+    ...verdict.phases.flatMap((phase) => [phase.startNs, phase.endNs]),
+    ...verdict.faults.flatMap((fault) => fault.endNs ?? []),
+    ...(operations[0] === undefined ? [] : [operations[0].startNs]),
+  ];
+  const startNs = times.length === 0 ? 0 : Math.min(...times);
+  const lastNs = operations.reduce((end, op) => Math.max(end, op.endNs ?? op.startNs), startNs);
+  return { startNs, endNs: Math.max(startNs + 1, lastNs, ...times) };
 }
 
-/** Collects what the page's script draws; null if no operation was recorded. */
-export function pageDataOf(
-  scene: Scene,
-  verdict: Judged,
-  operations: readonly ReportedOperation[],
-  violation: Violation | null,
-): PageData | null {
-  if (operations.length === 0) return null;
-  const { nodes, nodeNames, concurrency, areEvents = false, notes = [] } = scene;
-  const counterexamples = verdict.check?.counterexamples ?? [];
-  const orders = scene.orders ?? counterexamples.map((one) => one.partialLinearization);
-  const placeOf = new Map(orders.flatMap((order) => order.map((id, at) => [id, at + 1])));
-  const endNs = endOf(verdict, notes, operations);
+function showRecords(records: NodeRecords): NodeRecords {
+  return {
+    ...records,
+    messages: records.messages.map((one) => ({ ...one, body: visible(one.body) })),
+    output: records.output.map((one) => ({ ...one, text: visible(one.text) })),
+    sources: records.sources.map((one) => ({
+      ...one,
+      file: visible(one.file),
+      text: visible(one.text),
+    })),
+  };
+}
+
+/** Collects what the explorer and the charts show. All text in it is safe to display. */
+export function collectPageData(material: Material, verdict: Judged): PageData {
+  const { nodes, nodeNames, concurrency, areEvents, operations, moments = [] } = material;
+  const { startNs, endNs } = findExtent(material, verdict);
   const lanes = lanesOf(operations, concurrency, endNs);
-  const keys = new Names();
-  const functions = new Names();
-  const errors = new Names();
-  const violating = new Set(
-    counterexamples.flatMap(({ violatingOperation, anomaly }) => [
-      violatingOperation,
-      ...(anomaly?.cycle.map(({ from }) => from) ?? []),
-    ]),
-  );
-  const shown = new Set([...violating, ...(violation?.related ?? []).map(indexOf)]);
-  const columnOf = new Map<number, number>();
-  for (const [column, { index }] of operations.entries()) {
-    if (shown.has(index)) columnOf.set(index, column);
-  }
+  const [keys, functions, errors] = [new Names(), new Names(), new Names()];
+  const wrong = (verdict.check?.counterexamples ?? []).flatMap(({ violatingOperation, anomaly }) => [
+    violatingOperation,
+    ...(anomaly?.cycle.map(({ from }) => from) ?? []),
+  ]);
+  const positions = new Map<number, number>();
+  for (const [at, { index }] of operations.entries()) positions.set(index, at);
   const columns: OperationColumns = {
     index: operations.map((op) => op.index),
     process: operations.map(({ process }) =>
@@ -159,60 +133,44 @@ export function pageDataOf(
     error: operations.map((op) => (op.error === null ? -1 : errors.number(op.error))),
     startNs: operations.map((op) => op.startNs),
     lengthNs: operations.map((op) => (op.endNs === null ? null : op.endNs - op.startNs)),
-    outcome: operations.map((op) =>
-      OUTCOMES.indexOf(violating.has(op.index) ? 'violation' : op.outcome),
-    ),
+    outcome: operations.map((op) => OUTCOMES.indexOf(op.outcome)),
     text: operations.map((op) => visible(operationText(op))),
     node: unlessNull(operations.map((op) => op.node)),
     logIndex: unlessNull(operations.map((op) => op.logIndex)),
     term: unlessNull(operations.map((op) => op.term)),
-    state: unlessNull(operations.map(({ state }) => (state === undefined ? null : visible(state)))),
-    place: unlessNull(operations.map((op) => placeOf.get(op.index) ?? null)),
   };
+  const phases = verdict.phases.map(({ name, startNs }) => ({
+    name: phaseName(name),
+    atNs: startNs,
+  }));
   return {
     ...(areEvents && { areEvents }),
+    startNs,
     endNs,
     ...(operations.every(({ key }) => key === null) && { isKeyless: true }),
     keys: keys.list.map(visible),
     functions: functions.list.map(visible),
     errors: errors.list.map(visible),
-    laneCount: [...lanes.values()].reduce((max, lane) => Math.max(max, lane), 0) + 1,
+    laneCount: [...lanes.values()].reduce((max, lane) => Math.max(max, lane + 1), 0),
     operations: columns,
+    wrong: [...new Set(wrong)].flatMap((index) => positions.get(index) ?? []),
+    violationName: describePromise(verdict.check).violation,
+    // An excerpt lacks some operations, and an order with gaps would show wrong states.
+    orders: material.orders
+      .filter((order) => order.operations.every((id) => positions.has(id)))
+      .map((order) => ({
+        operations: order.operations.map((id) => positions.get(id) ?? -1),
+        states: order.states.map(visible),
+      })),
     bands: arrangeBands([...verdict.faults, ...listRestartSpans(verdict, nodeNames)], endNs),
-    moments: [...momentsOf(verdict), ...notes].sort((a, b) => a.atNs - b.atNs),
+    moments: [...phases, ...moments].sort((a, b) => a.atNs - b.atNs),
     leaders: verdict.leaders,
     nodes,
     nodeNames: nodeNames?.map(visible),
-    buckets: bucketsOf(operations, endNs),
+    records: showRecords(material.records ?? NO_RECORDS),
+    notes: material.notes ?? [],
+    buckets: bucketsOf(nodes.length === 0 ? [] : operations, endNs),
     clocks: clockSeriesOf(verdict.clocks, verdict.faults),
-    window: violation ?? windowOf(verdict),
-    violationName: describePromise(verdict.check).violation,
-    violation: violation && violationData(violation, columns, columnOf),
-    otherViolations: counterexamples.slice(1).flatMap((other) => {
-      const operation = columnOf.get(other.violatingOperation);
-      return operation === undefined ? [] : [{ operation, key: columns.key[operation] ?? -1 }];
-    }),
-  };
-}
-
-/** @param columnOf an operation's index in the columns, by its invoke index */
-function violationData(
-  { operation, related }: Violation,
-  { key }: OperationColumns,
-  columnOf: ReadonlyMap<number, number>,
-): PageData['violation'] {
-  const at = columnOf.get(operation.index) ?? -1;
-  const columnsOf = (chosen: typeof related) =>
-    chosen.flatMap((one) => columnOf.get(one.operation.index) ?? []);
-  const others = related.filter((one) => one.operation !== operation);
-  const cycle = related.filter(({ relation }) => relation === 'cycle');
-  return {
-    operation: at,
-    key: key[at] ?? -1,
-    ...(cycle.length > 0 && {
-      label: `a cycle of ${cycle.map((one) => `T${indexOf(one)}`).join(', ')}`,
-    }),
-    writers: columnsOf(others.filter(({ relation }) => relation === 'writer')),
-    conflicting: columnsOf(others.filter(({ isConflicting }) => isConflicting)),
+    focus: material.focus,
   };
 }

@@ -1,11 +1,16 @@
+import type { Possibilities } from '../../../checker/states.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
+import type { NodeRecords } from '../records/node-records.ts';
 import type { Buckets } from './buckets.ts';
 import type { ClockSeries } from './clocks.ts';
 
-/** How an operation ended. `violation`: its answer is wrong. */
-export const OUTCOMES = ['ok', 'fail', 'info', 'violation'] as const;
+/** How an operation ended. */
+export const OUTCOMES = ['ok', 'fail', 'info'] as const;
 
-/** All operations, one array per attribute. As JSON this takes a third of the size of objects. */
+/**
+ * All operations in the order of their calls, one array per attribute. As JSON this takes a third of
+ * the size of objects. The rest of the data names an operation by its position in these arrays.
+ */
 export interface OperationColumns {
   readonly index: readonly number[];
   readonly process: readonly (number | string)[];
@@ -20,39 +25,76 @@ export interface OperationColumns {
   /** Indices into `OUTCOMES`. */
   readonly outcome: readonly number[];
   readonly text: readonly string[];
-  /** This and the next four are empty if nothing is known. */
+  /** This and the next two are empty if nothing is known. */
   readonly node: readonly (number | null)[];
   readonly logIndex: readonly (number | null)[];
   readonly term: readonly (number | null)[];
-  /**
-   * Its place, from 1, in the order that explains most answers on its key. Null if it is not in
-   * there.
-   */
-  readonly place: readonly (number | null)[];
-  /** The state after it in that order, in the words of a custom model. */
-  readonly state: readonly (string | null)[];
 }
 
-/** A fault as a coloured band in the background. */
+/** A fault, or something else that is drawn like one. */
 export interface Band {
   readonly id: string;
   readonly kind: string;
   readonly what: string;
+  /** The nodes that it hit, and those that it cut off from a majority. */
+  readonly nodes: readonly number[];
+  readonly withoutMajority: readonly number[];
   /** Null if it was not measured. */
   readonly hadEffect: boolean | null;
   /** From its request until it was healed. */
   readonly startNs: number;
   readonly endNs: number;
-  /** The part of that time in which it was certainly in force. Default: all of it */
-  readonly inForceNs?: readonly [from: number, to: number] | null;
-  /** The names of faults that overlap are on different rows. */
+  /** The part of that time in which it was certainly in force; null if there is none. */
+  readonly inForceNs: readonly [from: number, to: number] | null;
+  /** In the charts, faults that overlap are on different rows. */
   readonly row: number;
 }
 
-/** Everything that the page's script draws. Embedded in the page as JSON. */
+/** Something that a node did, as the verdict tells it. */
+export interface Note {
+  readonly atNs: number;
+  readonly node: number;
+  /** The rest of a sentence that begins with the name of the node. */
+  readonly text: string;
+  /** The messages behind it, and what the nodes had by then. */
+  readonly details: readonly string[];
+}
+
+/** One numbered row of the picture: an operation, or an index into `notes`. */
+export type Step = ({ readonly operation: number } | { readonly note: number }) & {
+  readonly isWrong?: boolean;
+};
+
+/** What the picture opens on. */
+export interface Focus {
+  /** The name of this view, such as `The contradiction`. */
+  readonly title: string;
+  /** In the order of time. */
+  readonly steps: readonly Step[];
+  /** How many operations the contradiction has, if the steps are only some of them. */
+  readonly culprits?: number;
+  /** What the picture calls its wrong step, such as `impossible`. */
+  readonly verdict: string;
+  /** Moments besides those of the steps that the picture must show. */
+  readonly momentsNs: readonly number[];
+  /** A time in which no write succeeded. */
+  readonly outageNs?: readonly [from: number, to: number];
+  /** Here too, operations are positions in the columns. */
+  readonly possibilities?: Possibilities;
+}
+
+/** An order of the operations on one object, and its states before and after each of them. */
+export interface Order {
+  readonly operations: readonly number[];
+  /** Empty if they are unknown. */
+  readonly states: readonly string[];
+}
+
+/** Everything that a page shows of one run or history. */
 export interface PageData {
   /** Whether times are positions of events, `EVENT_NS` apart, because the history has no times. */
   readonly areEvents?: boolean;
+  readonly startNs: number;
   readonly endNs: number;
   /** Whether operations have no key: they are transactions, or all on one object. */
   readonly isKeyless?: boolean;
@@ -61,35 +103,24 @@ export interface PageData {
   readonly errors: readonly string[];
   readonly laneCount: number;
   readonly operations: OperationColumns;
+  /** The operations with a wrong answer, on any key. */
+  readonly wrong: readonly number[];
+  /** What those are called: `not linearizable`, or `wrong answer` if something else was checked. */
+  readonly violationName: string;
+  readonly orders: readonly Order[];
+  /** In the order of their starts. */
   readonly bands: readonly Band[];
-  /** The starts of phases, and the first time that each invariant was broken; rising. */
+  /** The starts of the phases of a run, or the events of a history's nemesis; rising. */
   readonly moments: readonly { readonly name: string; readonly atNs: number }[];
   readonly leaders: VerdictFile['leaders'];
   readonly nodes: readonly number[];
   /** What users call nodes 1, 2, and so on. Default: n1, n2, … */
   readonly nodeNames?: readonly string[] | undefined;
+  readonly records: NodeRecords;
+  /** In the order of time. */
+  readonly notes: readonly Note[];
   readonly buckets: Buckets;
   readonly clocks: ClockSeries | null;
-  /** What the timeline shows at first; null for the whole run. */
-  readonly window: { readonly fromNs: number; readonly toNs: number } | null;
-  /**
-   * What violations are called: `not linearizable`, or `wrong answer` if something else was
-   * checked.
-   */
-  readonly violationName: string;
-  /** True if `violation` is only the answer at which an inconclusive search was stuck. */
-  readonly isUnproven?: boolean;
-  /** The violation that the page explains. Operations are given as indices into the columns. */
-  readonly violation: {
-    readonly operation: number;
-    readonly key: number;
-    /** What the timeline calls the violation, if no single operation is to blame. */
-    readonly label?: string;
-    /** The operations that wrote the value which the violating operation read. */
-    readonly writers: readonly number[];
-    /** The other operations of the contradiction. */
-    readonly conflicting: readonly number[];
-  } | null;
-  /** The violating operations of other keys, as indices into the columns. */
-  readonly otherViolations: readonly { readonly key: number; readonly operation: number }[];
+  /** Null if the picture opens on the whole run. */
+  readonly focus: Focus | null;
 }

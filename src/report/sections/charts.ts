@@ -45,8 +45,7 @@ export function chartsSection(data: PageData, operations: readonly ReportedOpera
     h(
       'p',
       { class: 'note' },
-      'Drag to zoom, double-click to show the whole run, click to see the operations at that time in the timeline. ' +
-        'The stripes above each chart are the faults, in the colours of the timeline. When the timeline is zoomed in, a bar at the bottom marks its time range.',
+      'Drag to zoom, double-click to show the whole run, and click to move the cursor. The stripes above each chart are the faults.',
     ),
     chart('chart-throughput', 'Throughput', 'completed operations a second'),
     chart(
@@ -58,7 +57,7 @@ export function chartsSection(data: PageData, operations: readonly ReportedOpera
         mark('ok-write', '■', 'write ok'),
         mark('fail', '×', 'fail'),
         mark('info', '▲', 'info'),
-        data.violation !== null && mark('violation', '▲', data.violationName),
+        data.wrong.length > 0 && mark('violation', '▲', data.violationName),
       ]),
     ),
     data.leaders.length > 0 &&

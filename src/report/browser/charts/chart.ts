@@ -1,9 +1,8 @@
 /*! uPlot: Copyright (c) Leon Sorokin, MIT License, https://github.com/leeoniya/uPlot */
 import uPlot from 'uplot';
 import type { PageData } from '../../data/page-data.ts';
-import { element } from '../data.ts';
 import { color } from '../theme.ts';
-import { countRows, paintMoments, paintStripes } from '../timeline/bands.ts';
+import { placeLabels } from '../../explorer/picture/labels.ts';
 
 /** The properties in which the charts differ. */
 export interface ChartPlan {
@@ -20,6 +19,7 @@ export interface ChartPlan {
 
 /** The height of a row of faults above a chart. */
 const STRIPE_PX = 5;
+const MAX_STRIPES = 6;
 
 const CURSOR_EVENTS = ['mousemove', 'mouseenter', 'mouseleave'];
 
@@ -34,19 +34,41 @@ export function clipped(chart: uPlot, paint: (ctx: CanvasRenderingContext2D) => 
   chart.ctx.restore();
 }
 
-function bandsHook(data: PageData): (chart: uPlot) => void {
+function element(id: string): HTMLElement {
+  return document.getElementById(id) as HTMLElement;
+}
+
+function countRows(bands: PageData['bands']): number {
+  return Math.min(MAX_STRIPES, Math.max(0, ...bands.map(({ row }) => row + 1)));
+}
+
+/** Paints the faults as stripes above a chart, and the starts of the phases as lines in it. */
+function bandsHook({ bands, moments }: PageData): (chart: uPlot) => void {
   return (chart) => {
-    const { left, top, width, height } = chart.bbox;
-    const x = (ns: number): number => chart.valToPos(ns / 1e9, 'x', true);
-    const box = { left, right: left + width, top, bottom: top + height, x };
+    const { ctx, bbox } = chart;
     const scale = devicePixelRatio || 1;
-    const stripesTop = top - countRows(data.bands) * STRIPE_PX * scale;
-    paintStripes(chart.ctx, data.bands, { ...box, top: stripesTop }, STRIPE_PX * scale);
-    clipped(chart, (ctx) => {
-      ctx.font = `${10 * scale}px system-ui, sans-serif`;
+    const [left, right, bottom] = [bbox.left, bbox.left + bbox.width, bbox.top + bbox.height];
+    const x = (ns: number): number => chart.valToPos(ns / 1e9, 'x', true);
+    const rowPx = STRIPE_PX * scale;
+    for (const { kind, row, startNs, endNs } of bands) {
+      const [from, to] = [Math.max(left, x(startNs)), Math.min(right, x(endNs))];
+      if (from > to || row >= MAX_STRIPES) continue;
+      ctx.fillStyle = color(kind);
+      ctx.fillRect(from, bbox.top + (row - countRows(bands)) * rowPx, Math.max(1, to - from), rowPx * 0.7);
+    }
+    const lines = moments
+      .filter(({ atNs }) => x(atNs) >= left && x(atNs) <= right)
+      .map(({ name, atNs }) => ({ left: x(atNs) / scale, right: x(atNs) / scale, texts: [name] }));
+    const labels = placeLabels(lines, { left: left / scale, right: right / scale });
+    clipped(chart, () => {
+      ctx.font = `${11 * scale}px system-ui, sans-serif`;
       ctx.textAlign = 'left';
       ctx.textBaseline = 'bottom';
-      paintMoments(ctx, data.moments, box, box.bottom - 6 * scale, scale);
+      ctx.fillStyle = color('muted');
+      for (const line of lines) {
+        for (let y = bbox.top; y < bottom; y += 6 * scale) ctx.fillRect(line.left * scale, y, scale, 3 * scale);
+      }
+      for (const label of labels) if (label) ctx.fillText(label.text, label.x * scale, bottom - 6 * scale);
     });
   };
 }
@@ -70,7 +92,7 @@ function axes(plan: ChartPlan): uPlot.Axis[] {
     gap: 5,
     values: (_, splits) => splits.map((s) => `${Number(s.toFixed(6))} s`),
   };
-  // The timeline has the same left edge, so that the bands of all charts are aligned.
+  // With the same left edge, the stripes of all charts are aligned.
   return [time, { ...look, size: isNarrow ? 38 : 56, gap: 4, ...plan.axis }];
 }
 

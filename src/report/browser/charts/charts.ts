@@ -1,16 +1,14 @@
 import type uPlot from 'uplot';
-import type { PageData } from '../../data/page-data.ts';
-import { element } from '../data.ts';
+import type { ExplorerControls } from '../explorer-controls.ts';
 import { onThemeChange } from '../theme.ts';
-import type { View } from '../view.ts';
 import { startChart } from './chart.ts';
 import { plansOf } from './plans.ts';
 
-/** How much of the run the timeline shows after a click on a chart. */
+/** How much of the run the picture shows after a click on a chart. */
 const CLICKED_NS = 1e9;
 
-/** A click shows the operations at that time in the timeline. The end of a drag does not. */
-function listenToClicks(chart: uPlot, view: View): void {
+/** A click shows the operations at that time in the picture. The end of a drag does not. */
+function listenToClicks(chart: uPlot, explorer: ExplorerControls): void {
   let pressX = 0;
   chart.over.addEventListener('pointerdown', (event) => {
     pressX = event.clientX;
@@ -18,30 +16,31 @@ function listenToClicks(chart: uPlot, view: View): void {
   chart.over.addEventListener('click', (event) => {
     if (Math.abs(event.clientX - pressX) >= 4) return;
     const atNs = chart.posToVal(event.offsetX, 'x') * 1e9;
-    view.show(atNs - CLICKED_NS / 2, atNs + CLICKED_NS / 2);
-    element('timeline').scrollIntoView();
+    const span = { fromNs: atNs - CLICKED_NS / 2, toNs: atNs + CLICKED_NS / 2 };
+    explorer.show({ ...explorer.state, ...span, rows: 'clients', atNs, selected: null });
+    explorer.element.scrollIntoView();
   });
 }
 
-/** Marks on a chart which part of the run the timeline shows. */
-function markView(chart: uPlot, data: PageData, view: View): void {
+/** Marks the explorer's cursor on a chart. */
+function markCursor(chart: uPlot, explorer: ExplorerControls): void {
   const mark = document.createElement('div');
-  mark.className = 'view-mark';
+  mark.className = 'cursor-mark';
   chart.over.append(mark);
   const place = (): void => {
-    const from = Math.max(0, chart.valToPos(view.fromNs / 1e9, 'x'));
-    const to = Math.min(chart.over.clientWidth, chart.valToPos(view.toNs / 1e9, 'x'));
-    mark.hidden = view.spanNs > data.endNs * 0.98 || to < from;
-    mark.style.left = `${from}px`;
-    mark.style.width = `${Math.max(3, to - from)}px`;
+    const x = chart.valToPos(explorer.state.atNs / 1e9, 'x');
+    mark.hidden = !(x >= 0 && x <= chart.over.clientWidth);
+    mark.style.left = `${x}px`;
   };
-  view.onChange(place);
+  explorer.onChange(place);
   chart.hooks.draw = [...(chart.hooks.draw ?? []), place];
   place();
 }
 
 /** Draws the charts. They zoom together and share the cursor. */
-export function startCharts(data: PageData, view: View): void {
+export function startCharts(explorer: ExplorerControls): void {
+  const { scene } = explorer.view;
+  const { data } = scene;
   const charts: uPlot[] = [];
   const setAll = (min: number, max: number): void => {
     for (const chart of charts) {
@@ -50,7 +49,7 @@ export function startCharts(data: PageData, view: View): void {
     }
   };
   const showAll = (): void => setAll(0, data.endNs / 1e9);
-  for (const plan of plansOf(data)) charts.push(startChart(plan, data, showAll));
+  for (const plan of plansOf(scene)) charts.push(startChart(plan, data, showAll));
   for (const chart of charts) {
     chart.hooks.setScale = [
       (_, scale) => {
@@ -58,8 +57,8 @@ export function startCharts(data: PageData, view: View): void {
         if (scale === 'x' && min !== undefined && max !== undefined) setAll(min, max);
       },
     ];
-    listenToClicks(chart, view);
-    markView(chart, data, view);
+    listenToClicks(chart, explorer);
+    markCursor(chart, explorer);
   }
   showAll();
   onThemeChange(() => {

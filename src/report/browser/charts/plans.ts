@@ -1,6 +1,7 @@
 import type uPlot from 'uplot';
 import { nodeName } from '../../../base/network.ts';
 import type { PageData } from '../../data/page-data.ts';
+import type { Scene } from '../../explorer/scene.ts';
 import { color, nodeColor } from '../theme.ts';
 import type { ChartPlan } from './chart.ts';
 import { leadersPlan } from './leaders.ts';
@@ -42,7 +43,8 @@ function throughputPlan(data: PageData): ChartPlan {
   };
 }
 
-function latencyPlan(data: PageData): ChartPlan {
+function latencyPlan(scene: Scene): ChartPlan {
+  const { data } = scene;
   const lengths = data.operations.lengthNs.filter((ns) => ns !== null);
   const longestMs = lengths.reduce((longest, ns) => Math.max(longest, ns / 1e6), 1);
   const shortestMs = lengths.reduce((shortest, ns) => Math.min(shortest, ns / 1e6), 1);
@@ -73,7 +75,7 @@ function latencyPlan(data: PageData): ChartPlan {
         filter: (_, splits) => splits.map((ms) => (isPowerOfTen(ms) ? ms : null)),
       },
     },
-    paint: (chart) => paintScatter(chart, data),
+    paint: (chart) => paintScatter(chart, scene),
   };
 }
 
@@ -103,11 +105,12 @@ function clockPlan(
 }
 
 /** The charts of a page, from top to bottom. */
-export function plansOf(data: PageData): ChartPlan[] {
+export function plansOf(scene: Scene): ChartPlan[] {
+  const { data } = scene;
   const { clocks } = data;
   return [
     throughputPlan(data),
-    latencyPlan(data),
+    latencyPlan(scene),
     ...(data.leaders.length > 0 ? [leadersPlan(data)] : []),
     ...(clocks ? [clockPlan(data, 'chart-offsets', clocks.offsetS, 3)] : []),
     ...(clocks?.rate ? [clockPlan(data, 'chart-rates', clocks.rate, 3)] : []),

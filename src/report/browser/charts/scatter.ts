@@ -1,7 +1,5 @@
 import type uPlot from 'uplot';
-import type { PageData } from '../../data/page-data.ts';
-import { cell } from '../data.ts';
-import { type BarStyle, styleOf } from '../outcome.ts';
+import type { BarStyle, Scene } from '../../explorer/scene.ts';
 import { color } from '../theme.ts';
 import { clipped } from './chart.ts';
 
@@ -40,9 +38,9 @@ export const SHORTEST_MS = 0.01;
 /**
  * Paints a mark for every answered operation: when it was called, how long it took, how it ended.
  */
-export function paintScatter(chart: uPlot, data: PageData): void {
+export function paintScatter(chart: uPlot, scene: Scene): void {
   const scale = devicePixelRatio || 1;
-  const { operations: ops } = data;
+  const { operations: ops } = scene.data;
   const fromS = chart.scales.x?.min ?? 0;
   const toS = chart.scales.x?.max ?? 0;
   clipped(chart, (ctx) => {
@@ -52,9 +50,9 @@ export function paintScatter(chart: uPlot, data: PageData): void {
       ctx.globalAlpha = alpha;
       for (let i = 0; i < ops.startNs.length; i++) {
         const lengthNs = ops.lengthNs[i] ?? null;
-        const startS = cell(ops.startNs, i) / 1e9;
+        const startS = scene.getCallNs(i) / 1e9;
         if (lengthNs === null || startS < fromS || startS > toS) continue;
-        if (styleOf(data, i) !== style) continue;
+        if (scene.getStyle(i) !== style) continue;
         const y = chart.valToPos(Math.max(SHORTEST_MS, lengthNs / 1e6), 'y', true);
         mark(ctx, chart.valToPos(startS, 'x', true), y, size * scale);
       }

@@ -1,0 +1,156 @@
+import { render } from 'preact';
+import { ACTIONS, renderExplorer } from '../explorer/explorer.ts';
+import { findPlot } from '../explorer/picture/drawing.ts';
+import type { View, ViewState } from '../explorer/view.ts';
+
+/** A pointer that moves less has clicked. */
+const DRAG_PX = 4;
+/** A click this near to a short operation selects it. */
+const NEAR_PX = 5;
+/** Browsers limit how often a page may change its address. */
+const ADDRESS_DELAY_MS = 150;
+
+const KEYS: Readonly<Record<string, (view: View, state: ViewState) => ViewState>> = {
+  ArrowLeft: ACTIONS.previous,
+  ArrowRight: ACTIONS.next,
+  'Shift ArrowLeft': (view, state) => view.pan(state, -0.25),
+  'Shift ArrowRight': (view, state) => view.pan(state, 0.25),
+  '+': ACTIONS.in,
+  '=': ACTIONS.in,
+  '-': ACTIONS.out,
+  0: ACTIONS.whole,
+};
+
+/** Connects one explorer to the mouse, the keyboard and the address. */
+export class ExplorerControls {
+  readonly view: View;
+  readonly element: HTMLElement;
+  #state: ViewState;
+  #widthPx = 0;
+  #addressTimer: ReturnType<typeof setTimeout> | undefined;
+  #drag: { readonly x: number; readonly state: ViewState; isMoving: boolean } | null = null;
+  readonly #listeners: (() => void)[] = [];
+
+  constructor(element: HTMLElement, view: View) {
+    this.view = view;
+    this.element = element;
+    this.#state = view.initial;
+    element.addEventListener('click', (event) => this.#click(event));
+    element.addEventListener('input', (event) => this.#edit(event.target));
+    element.addEventListener('wheel', (event) => this.#turnWheel(event), { passive: false });
+    element.addEventListener('pointerdown', (event) => {
+      const isPicture = (event.target as Element).closest('.picture') !== null;
+      this.#drag = isPicture ? { x: event.clientX, state: this.#state, isMoving: false } : null;
+    });
+    addEventListener('pointermove', (event) => this.#movePointer(event));
+    new ResizeObserver(() => {
+      if (element.clientWidth !== this.#widthPx) this.#render();
+    }).observe(element);
+  }
+
+  get state(): ViewState {
+    return this.#state;
+  }
+
+  onChange(listener: () => void): void {
+    this.#listeners.push(listener);
+  }
+
+  /** Shows a state that the address names already. */
+  restore(state: ViewState): void {
+    clearTimeout(this.#addressTimer);
+    this.#state = state;
+    this.#render();
+  }
+
+  show(state: ViewState): void {
+    this.restore(state);
+    this.#addressTimer = setTimeout(() => {
+      const address = this.view.toAddress(state);
+      const { run } = this.element.dataset;
+      if (run !== undefined) address.set('run', run);
+      history.replaceState(null, '', `#${address}`);
+    }, ADDRESS_DELAY_MS);
+  }
+
+  pressKey(event: KeyboardEvent): void {
+    const { key, shiftKey, ctrlKey, metaKey, altKey } = event;
+    const target = event.target as Element;
+    if (ctrlKey || metaKey || altKey) return;
+    if (target.matches('input')) {
+      if (key === 'Enter') this.show(this.view.step(this.#state, shiftKey ? -1 : 1));
+      if (key === 'Escape') this.element.querySelector<HTMLElement>('.picture')?.focus();
+      return;
+    }
+    // These use the arrow keys themselves.
+    if (target.matches('select, pre, .table-scroll')) return;
+    const action = (shiftKey ? KEYS[`Shift ${key}`] : undefined) ?? KEYS[key];
+    const isVertical = (key === 'ArrowUp' || key === 'ArrowDown') && target.matches('.picture');
+    if (key === '/') this.element.querySelector('input')?.focus();
+    else if (isVertical) this.show(this.view.jump(this.#state, key === 'ArrowUp' ? -1 : 1));
+    else if (action === undefined) return;
+    else this.show(action(this.view, this.#state));
+    event.preventDefault();
+  }
+
+  #render(): void {
+    // A folded explorer has no width.
+    if (this.element.clientWidth === 0) return;
+    if (this.#widthPx === 0) this.element.replaceChildren();
+    this.#widthPx = this.element.clientWidth;
+    render(renderExplorer(this.view, this.#state, this.#widthPx), this.element);
+    this.element.classList.add('live');
+    for (const listener of this.#listeners) listener();
+  }
+
+  /** Where a pointer is along the time axis, from 0 to 1. */
+  #findShare(clientX: number): number {
+    const { left, right } = findPlot(this.#widthPx);
+    const x = clientX - this.element.getBoundingClientRect().left - this.element.clientLeft;
+    return (x - left) / (right - left);
+  }
+
+  #click({ target, clientX }: MouseEvent): void {
+    const { view, state } = this;
+    const wasDragged = this.#drag?.isMoving === true;
+    this.#drag = null;
+    const clicked = (target as Element).closest<HTMLElement>('[data-action], [data-event], [data-lane], .picture');
+    if (clicked === null || wasDragged) return;
+    const { action, event = '', lane } = clicked.dataset;
+    const id = view.events.parseId(event);
+    const share = this.#findShare(clientX);
+    if (action !== undefined) this.show(ACTIONS[action as keyof typeof ACTIONS](view, state));
+    else if (id !== null) {
+      // A long fault or operation may begin far outside the picture, which should stay in place.
+      const kept = clicked.closest('.picture') && { fromNs: state.fromNs, toNs: state.toNs };
+      this.show({ ...view.select(state, id), ...kept });
+    } else if (share >= 0 && share <= 1) {
+      const [fromNs, toNs] = [-NEAR_PX, NEAR_PX].map((px) => view.findTime(state, this.#findShare(clientX + px)));
+      const hit = lane === undefined ? null : view.findOperation(Number(lane), fromNs ?? 0, toNs ?? 0);
+      const moved = view.moveCursor(state, Math.round(view.findTime(state, share)));
+      this.show(hit === null ? moved : { ...view.select(state, hit), fromNs: state.fromNs, toNs: state.toNs });
+    }
+  }
+
+  #edit(target: EventTarget | null): void {
+    if (target instanceof HTMLInputElement) this.show({ ...this.#state, query: target.value });
+    if (target instanceof HTMLSelectElement) {
+      this.show({ ...this.#state, key: target.value === '' ? null : Number(target.value) });
+    }
+  }
+
+  #turnWheel(event: WheelEvent): void {
+    const { target, ctrlKey, metaKey, deltaY, clientX } = event;
+    if (!(ctrlKey || metaKey) || (target as Element).closest('.picture') === null) return;
+    event.preventDefault();
+    this.show(this.view.zoom(this.#state, Math.exp(deltaY / 300), this.#findShare(clientX)));
+  }
+
+  #movePointer({ buttons, clientX }: PointerEvent): void {
+    const drag = this.#drag;
+    if (drag === null || buttons === 0) return;
+    drag.isMoving ||= Math.abs(clientX - drag.x) >= DRAG_PX;
+    const share = this.#findShare(drag.x) - this.#findShare(clientX);
+    if (drag.isMoving) this.show(this.view.pan(drag.state, share));
+  }
+}

@@ -1,0 +1,182 @@
+import type { Step } from '../data/page-data.ts';
+import { formatBody } from '../format.ts';
+import type { NodeMessage } from '../records/node-records.ts';
+import { countEarly, type Scene } from './scene.ts';
+
+/** Events at the same time are listed in this order. */
+const KINDS = ['moment', 'fault', 'call', 'output', 'note', 'message', 'answer', 'heal'] as const;
+export type EventKind = (typeof KINDS)[number];
+
+/** One event of a page. `at` is its position in its list of the data, such as that of an operation. */
+export interface EventId {
+  readonly kind: EventKind;
+  readonly at: number;
+}
+
+/** An event in words. */
+export interface EventLine extends EventId {
+  readonly atNs: number;
+  readonly who: string;
+  readonly text: string;
+}
+
+/** Which events are listed. */
+export interface EventFilter {
+  /** Null for the operations on all keys. */
+  readonly key: number | null;
+  /** Words that must all appear, in any case. */
+  readonly query: string;
+}
+
+/** A place in the list of all events: at an event, or else just after all events of a time. */
+export interface Cursor {
+  readonly atNs: number;
+  readonly selected: EventId | null;
+}
+
+export function isSameEvent(a: EventId | null, b: EventId | null): boolean {
+  return a?.kind === b?.kind && a?.at === b?.at;
+}
+
+/** Such as `answer-85`, as in the address. */
+export function formatEventId({ kind, at }: EventId): string {
+  return `${kind}-${at}`;
+}
+
+/** The event at which a step is decided. */
+export function findStepEvent(scene: Scene, step: Step): EventId {
+  if ('note' in step) return { kind: 'note', at: step.note };
+  const hasEnded = scene.data.operations.lengthNs[step.operation] !== null;
+  return { kind: hasEnded ? 'answer' : 'call', at: step.operation };
+}
+
+/** `dropped`, `delivered 2 times`; empty if it arrived once, or if that is unknown. */
+export function describeFate({ arrivalsNs }: NodeMessage): string {
+  if (arrivalsNs === null || arrivalsNs.length === 1) return '';
+  return arrivalsNs.length === 0 ? 'dropped' : `delivered ${arrivalsNs.length} times`;
+}
+
+/** The calls, answers, messages, output and faults of a page, as one list in the order of time. */
+export class EventList {
+  readonly #scene: Scene;
+  readonly #healed: readonly number[];
+
+  constructor(scene: Scene) {
+    this.#scene = scene;
+    const endsNs = scene.data.bands.map(({ endNs }) => endNs);
+    this.#healed = [...endsNs.keys()]
+      .filter((at) => (endsNs[at] as number) < scene.data.endNs)
+      .sort((a, b) => (endsNs[a] as number) - (endsNs[b] as number));
+  }
+
+  /** Null if the page has no such event. */
+  parseId(text: string): EventId | null {
+    const [, name, digits = ''] = /^([a-z]+)-(\d+)$/.exec(text) ?? [];
+    const kind = KINDS.find((one) => one === name);
+    const all = kind === 'answer' ? 'call' : kind === 'heal' ? 'fault' : kind;
+    return kind && all && +digits < this.#count(all) ? { kind, at: +digits } : null;
+  }
+
+  getTime({ kind, at }: EventId): number {
+    const { records, bands, notes, moments } = this.#scene.data;
+    switch (kind) {
+      case 'call':
+        return this.#scene.getCallNs(at);
+      case 'answer':
+        return this.#scene.getAnswerNs(at);
+      case 'fault':
+        return bands[at]?.startNs ?? 0;
+      case 'heal':
+        return bands[at]?.endNs ?? 0;
+      default: {
+        const lists = { message: records.messages, output: records.output, note: notes };
+        return (kind === 'moment' ? moments : lists[kind])[at]?.atNs ?? 0;
+      }
+    }
+  }
+
+  describe(id: EventId): EventLine {
+    const [who, text] = this.#word(id);
+    return { ...id, atNs: this.getTime(id), who, text };
+  }
+
+  /** Up to `limit` events next to the cursor, the nearest first. The selected one is not among them. */
+  list(cursor: Cursor, direction: 1 | -1, filter: EventFilter, limit: number): EventLine[] {
+    const words = filter.query.toLowerCase().split(/\s+/).filter(Boolean);
+    const lines = KINDS.flatMap((kind) => {
+      const found: EventLine[] = [];
+      const length = this.#count(kind);
+      const before = countEarly(length, (place) => this.#compare(this.#get(kind, place), cursor) < 0);
+      let place = direction === 1 ? before : before - 1;
+      for (; place >= 0 && place < length && found.length < limit; place += direction) {
+        const id = this.#get(kind, place);
+        if (isSameEvent(id, cursor.selected) || !this.#isOnKey(id, filter.key)) continue;
+        const line = this.describe(id);
+        const text = words.length === 0 ? '' : `${line.who} ${line.text}`.toLowerCase();
+        if (words.every((word) => text.includes(word))) found.push(line);
+      }
+      return found;
+    });
+    return lines
+      .sort((a, b) => direction * this.#compare(a, { atNs: b.atNs, selected: b }))
+      .slice(0, limit);
+  }
+
+  #compare(id: EventId, { atNs, selected }: Cursor): number {
+    const laterNs = this.getTime(id) - atNs;
+    if (laterNs !== 0 || selected === null) return laterNs || -1;
+    return KINDS.indexOf(id.kind) - KINDS.indexOf(selected.kind) || id.at - selected.at;
+  }
+
+  #isOnKey({ kind, at }: EventId, key: number | null): boolean {
+    const isOperation = kind === 'call' || kind === 'answer';
+    return !isOperation || key === null || this.#scene.data.operations.key[at] === key;
+  }
+
+  #count(kind: EventKind): number {
+    const { records, bands, notes, moments, operations } = this.#scene.data;
+    if (kind === 'answer') return this.#scene.answered.length;
+    const { messages: message, output } = records;
+    const lists = { moment: moments, fault: bands, call: operations.index, note: notes };
+    return { ...lists, message, output, heal: this.#healed }[kind].length;
+  }
+
+  /** The event of a kind that has this place in the order of time. */
+  #get(kind: EventKind, place: number): EventId {
+    if (kind === 'answer') return { kind, at: this.#scene.answered[place] as number };
+    return { kind, at: kind === 'heal' ? (this.#healed[place] as number) : place };
+  }
+
+  #word({ kind, at }: EventId): readonly [who: string, text: string] {
+    const scene = this.#scene;
+    const { records, bands, notes, moments, operations, keys, functions, isKeyless } = scene.data;
+    switch (kind) {
+      case 'call':
+      case 'answer': {
+        const on = isKeyless ? '' : ` on ${keys[operations.key[at] ?? 0]}`;
+        const node = operations.node[at] ?? null;
+        const from = node === null ? '' : `, from ${scene.nameNode(node)}`;
+        const text =
+          kind === 'call'
+            ? `calls ${functions[operations.f[at] ?? 0]}${on}`
+            : `${scene.describeOperation(at)}${on}${from}`;
+        return [scene.nameProcess(at), text];
+      }
+      case 'message': {
+        const message = records.messages[at] as NodeMessage;
+        const fate = describeFate(message);
+        const link = `${scene.nameNode(message.from)} → ${scene.nameNode(message.to)}`;
+        return [link, `${fate && `(${fate}) `}${formatBody(message.body)}`];
+      }
+      case 'output':
+      case 'note': {
+        const { node = 0, text = '' } = (kind === 'note' ? notes : records.output)[at] ?? {};
+        return [scene.nameNode(node), kind === 'note' ? text : `prints: ${text}`];
+      }
+      case 'moment':
+        return [scene.nodes.length > 0 ? 'phase' : 'nemesis', moments[at]?.name ?? ''];
+      default:
+        return [kind === 'fault' ? 'fault' : 'fault ends', bands[at]?.what ?? ''];
+    }
+  }
+}

@@ -1,0 +1,50 @@
+import { type Html, h } from '../../html.ts';
+import type { LogChange } from '../../records/node-records.ts';
+import { colourTerm, describeRole, labelFault, type Scene } from '../scene.ts';
+
+const SHOWN_ENTRIES = 7;
+
+/** The role, the faults and the log of entries of each node, at the cursor. */
+export function renderNodes(scene: Scene, atNs: number): Html {
+  const logs = new Map(scene.nodes.map((node) => [node, scene.findLog(node, atNs)]));
+  const lastIndex = Math.max(0, ...[...logs.values()].map((log) => log?.lastIndex ?? 0));
+  const rows = scene.nodes.map((node) => {
+    const role = scene.findRole(node, atNs);
+    const faults = scene.listFaults(node, atNs).map((band) => labelFault(band, node)[0]);
+    const facts = [...(role ? [describeRole(role)] : []), ...new Set(faults)];
+    return h('li', null, [
+      h('strong', null, scene.nameNode(node)),
+      h('span', null, facts.join(' · ') || '–'),
+      renderLog(logs.get(node), lastIndex),
+    ]);
+  });
+  const note =
+    lastIndex > 0
+      ? 'The last entries that each node has shown. Colour is the term. Dashed: not known to be committed there.'
+      : scene.data.records.roles.length === 0 &&
+        scene.data.leaders.length > 0 &&
+        'Nodes were asked every 0.25 s who leads.';
+  return h('div', { class: 'panel nodes' }, [
+    h('h2', null, `The nodes at ${scene.formatTime(atNs)}`),
+    h('ul', null, rows),
+    note && h('p', { class: 'note' }, note),
+  ]);
+}
+
+/** Equal indexes are in one column. A log that is far behind shows only its last entry, on the left. */
+function renderLog(log: LogChange | undefined, newestIndex: number): Html {
+  if (log === undefined || newestIndex === 0) return null;
+  const first = Math.max(1, newestIndex - SHOWN_ENTRIES + 1);
+  const isBehind = log.lastIndex < first && log.lastIndex > 0;
+  const length = Math.max(0, log.lastIndex - first + 1);
+  const indexes = isBehind ? [log.lastIndex] : Array.from({ length }, (_, at) => first + at);
+  const cells = indexes.map((index) => {
+    const [, term] = log.terms?.findLast(([from]) => from <= index) ?? [];
+    const isCommitted = index <= (log.commitIndex ?? 0);
+    const name = `entry ${term === undefined ? '' : colourTerm(term)} ${isCommitted ? 'committed' : ''}`;
+    const title = `entry ${index}, ${term === undefined ? 'term unknown' : `term ${term}`}`;
+    return h('span', { class: name, title }, index);
+  });
+  const gap = isBehind && h('span', { class: 'behind' }, `${newestIndex - log.lastIndex} behind`);
+  return h('span', { class: 'log' }, [cells, gap]);
+}

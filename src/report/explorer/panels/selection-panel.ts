@@ -1,0 +1,155 @@
+import { describeFrame } from '../../../contract/source-line.ts';
+import type { Band } from '../../data/page-data.ts';
+import { count, duration, joinWords, shorten } from '../../format.ts';
+import { type Html, h } from '../../html.ts';
+import type { NodeMessage } from '../../records/node-records.ts';
+import { countEarly, type Scene } from '../scene.ts';
+import type { View, ViewState } from '../view.ts';
+
+const code = (text: string) => h('code', null, text);
+const line = (...parts: Html[]) => h('p', null, parts);
+
+/** All that is known about the selected event. */
+export function renderSelection({ scene, events }: View, state: ViewState): Html {
+  const { selected, atNs } = state;
+  const wrap = (title: string, body: Html) =>
+    h('div', { class: 'panel selection', 'aria-live': 'polite' }, [h('h2', null, title), body]);
+  if (selected === null) {
+    return wrap('Selection', [
+      renderState(scene, state),
+      line('Click an operation, a message or a fault, or press ← and →.'),
+    ]);
+  }
+  const { kind, at } = selected;
+  const { who, text } = events.describe(selected);
+  const { records, bands, notes } = scene.data;
+  switch (kind) {
+    case 'call':
+    case 'answer':
+      return wrap(`Operation of ${who}`, renderOperation(scene, at));
+    case 'message':
+      return wrap(`Message ${who}`, renderMessage(scene, records.messages[at] as NodeMessage));
+    case 'fault':
+    case 'heal':
+      return wrap(`Fault ${bands[at]?.id}`, renderFault(scene, bands[at] as Band));
+    default: {
+      const details = kind === 'note' ? (notes[at]?.details ?? []) : [];
+      const sent = kind === 'note' && records.messages.find((one) => one.from === notes[at]?.node && one.atNs === atNs);
+      return wrap(`${who} at ${scene.formatTime(atNs)}`, [
+        line(text),
+        details.map((detail) => line(code(detail))),
+        sent && renderSource(scene, sent.source),
+      ]);
+    }
+  }
+}
+
+/** The state of the chosen key at the cursor. */
+function renderState(scene: Scene, { key, atNs }: ViewState): Html {
+  const { pointsNs = [], states = [] } = (key !== null && scene.findOrder(key)) || {};
+  const place = countEarly(pointsNs.length, (at) => (pointsNs[at] as number) <= atNs);
+  const isOver = place === pointsNs.length && scene.data.wrong.length > 0;
+  const state = isOver ? undefined : states[place];
+  return state !== undefined && line('State here, in the order that was found: ', code(state));
+}
+
+function renderOperation(scene: Scene, operation: number): Html {
+  const { operations, keys, isKeyless, areEvents } = scene.data;
+  const [callNs, answerNs] = [scene.getCallNs(operation), scene.getAnswerNs(operation)];
+  const [node = null, logIndex = null, term = null] = [
+    operations.node[operation],
+    operations.logIndex[operation],
+    operations.term[operation],
+  ];
+  const sent = scene.findSentAnswer(operation);
+  const took = areEvents ? '' : `, after ${duration(answerNs - callNs)}`;
+  const end =
+    operations.lengthNs[operation] === null
+      ? 'never answered'
+      : `ended at ${scene.formatTime(answerNs)}${took}`;
+  const origin = [
+    ...(node === null ? [] : [`node ${scene.nameNode(node)}`]),
+    ...(sent === undefined ? [] : [`sent at ${scene.formatTime(sent.atNs)}`]),
+    ...(logIndex === null ? [] : [`log entry ${logIndex}`]),
+    ...(term === null ? [] : [`term ${term}`]),
+  ];
+  return [
+    line(
+      code(scene.describeOperation(operation)),
+      !isKeyless && [' on ', code(keys[operations.key[operation] ?? 0] ?? '')],
+    ),
+    line(`Called at ${scene.formatTime(callNs)} (event ${operations.index[operation]}), ${end}.`),
+    origin.length > 0 && line(`Answer: ${origin.join(', ')}.`),
+    renderPlace(scene, operation),
+    renderCandidates(scene, operation),
+    renderSource(scene, sent?.source),
+  ];
+}
+
+/** Where an operation is in the order that explains the answers. */
+function renderPlace(scene: Scene, operation: number): Html {
+  const order = scene.findOrder(scene.data.operations.key[operation] ?? 0);
+  if (order === undefined) return null;
+  const place = order.operations.indexOf(operation);
+  if (place < 0) {
+    const last = scene.data.wrong.includes(operation) ? order.states.at(-1) : undefined;
+    return last !== undefined && line('One order of all earlier answers ends in ', code(last), '.');
+  }
+  const [before, after] = order.states.slice(place, place + 2);
+  const point = scene.formatTime(order.pointsNs[place] ?? 0);
+  return [
+    line(`It takes effect at ${point}, as number ${count(place + 1)} in the order that was found.`),
+    before !== undefined && line('State before: ', code(before), ', after: ', code(after ?? '')),
+  ];
+}
+
+/** For the refused operation: each state that it could have met, and why that fails. */
+function renderCandidates(scene: Scene, operation: number): Html {
+  const { steps = [], possibilities } = scene.data.focus ?? {};
+  const isRefused = steps[scene.findStepNumber(operation) - 1]?.isWrong === true;
+  if (!isRefused || possibilities === undefined || possibilities.candidates.length === 0) return null;
+  const quote = (at: number) => code(shorten(scene.describeOperation(at), 60));
+  const items = possibilities.candidates.map(({ order, state, refused }) => {
+    const numbers = order.map((at) => String(scene.findStepNumber(at)));
+    const start = order.length === 0 ? 'At first' : `After ${joinWords(numbers, 'and')}`;
+    const why =
+      refused === operation
+        ? [', in which ', quote(operation), ' is impossible.']
+        : [`. That fits, but then ${scene.findStepNumber(refused)} (`, quote(refused), ') is impossible.'];
+    return h('li', null, [`${start}, the state is `, code(state), why]);
+  });
+  return [line('Each place among the numbered operations fails:'), h('ul', null, items)];
+}
+
+function renderMessage(scene: Scene, { atNs, body, arrivalsNs, source }: NodeMessage): Html {
+  const delays = (arrivalsNs ?? []).map((arrivalNs) => duration(arrivalNs - atNs));
+  const fate =
+    arrivalsNs === null
+      ? 'The records do not show whether it arrived'
+      : delays.length === 0
+        ? 'It was dropped'
+        : `It arrived after ${joinWords(delays, 'and')}`;
+  return [
+    line(code(body)),
+    line(`Sent at ${scene.formatTime(atNs)}. ${fate}.`),
+    renderSource(scene, source),
+  ];
+}
+
+function renderSource(scene: Scene, source: number | undefined): Html {
+  const found = scene.data.records.sources[source ?? -1];
+  return found && line('Sent by ', h('strong', null, describeFrame(found)), ': ', code(found.text));
+}
+
+function renderFault(scene: Scene, { what, startNs, endNs, inForceNs, hadEffect }: Band): Html {
+  const [start, end] = [startNs, endNs].map((ns) => scene.formatTime(ns));
+  const [from = start, to = end] = inForceNs?.map((ns) => scene.formatTime(ns)) ?? [];
+  const isExact = inForceNs !== null && from === start && to === end;
+  const effect = hadEffect ? 'It had an effect' : 'No effect was seen';
+  return [
+    line(what),
+    !isExact && line(`Requested at ${start}, and over by ${end}.`),
+    inForceNs !== null && line(`Certainly in force from ${from} to ${to}.`),
+    line(`${hadEffect === null ? 'Its effect was not measured' : effect}.`),
+  ];
+}

@@ -1,0 +1,109 @@
+import { shorten } from '../../format.ts';
+import { h } from '../../html.ts';
+import { type BarStyle, countEarly } from '../scene.ts';
+import { type Bar, type Drawing, round } from './drawing.ts';
+
+/** The rows share this height, as far as they stay readable. */
+const TOTAL_PX = 250;
+const MIN_ROW_PX = 3;
+const MAX_ROW_PX = 21;
+const LABELLED_ROW_PX = 16;
+/** Among more operations, hardly a label fits. */
+const MAX_LABELLED = 600;
+/** Rare outcomes come last, so that no other bar hides them. */
+const STYLES: readonly BarStyle[] = ['ok-read', 'ok-write', 'fail', 'info', 'violation'];
+
+/** Joins the bars of one style that touch, so that the size of a path depends on the screen alone. */
+class BarPath {
+  readonly #lefts: number[] = [];
+  readonly #rights: number[] = [];
+  readonly #done: [lane: number, left: number, right: number][] = [];
+
+  /** The bars of a lane must come from left to right. */
+  add(lane: number, left: number, right: number): void {
+    const lastRight = this.#rights[lane];
+    if (lastRight !== undefined && left <= lastRight) {
+      this.#rights[lane] = Math.max(lastRight, right);
+      return;
+    }
+    if (lastRight !== undefined) this.#done.push([lane, this.#lefts[lane] as number, lastRight]);
+    this.#lefts[lane] = left;
+    this.#rights[lane] = right;
+  }
+
+  format(top: number, rowPx: number, barPx: number): string {
+    const open = this.#lefts.flatMap((left, lane) => [[lane, left, this.#rights[lane] ?? 0] as const]);
+    return [...this.#done, ...open]
+      .map(([lane, left, right]) => `M${round(left)} ${top + lane * rowPx}H${round(right)}v${barPx}H${round(left)}z`)
+      .join('');
+  }
+}
+
+/** Draws a row for each client. Operations on other keys than the chosen one are pale. */
+export function drawClients(drawing: Drawing): void {
+  const { scene, state, plot } = drawing;
+  const { laneCount, operations } = scene.data;
+  const rowPx = Math.min(MAX_ROW_PX, Math.max(MIN_ROW_PX, Math.floor(TOTAL_PX / laneCount)));
+  const barPx = rowPx - (rowPx > 8 ? 3 : 1);
+  const top = drawing.y;
+  const paths = new Map([...STYLES, 'other-key'].map((name) => [name, new BarPath()]));
+  const firstInLane = new Map<number, number>();
+  const shown: number[] = [];
+  const called = countEarly(operations.index.length, (at) => scene.getCallNs(at) <= state.toNs);
+  for (let at = 0; at < called; at++) {
+    const answerNs = scene.getAnswerNs(at);
+    if (answerNs < state.fromNs) continue;
+    const lane = operations.lane[at] ?? 0;
+    const isOnKey = state.key === null || operations.key[at] === state.key;
+    const style = isOnKey ? scene.getStyle(at) : 'other-key';
+    const { left, right } = drawing.clip(scene.getCallNs(at), answerNs, style === 'violation' ? 4 : 1);
+    paths.get(style)?.add(lane, left, right);
+    if (!firstInLane.has(lane)) firstInLane.set(lane, at);
+    if (isOnKey && shown.length <= MAX_LABELLED) shown.push(at);
+  }
+  for (const name of ['other-key', ...STYLES]) {
+    drawing.path('marks', `bar ${name}`, paths.get(name)?.format(top, rowPx, barPx) ?? '');
+  }
+  for (const [lane, first] of firstInLane) {
+    const y = top + lane * rowPx;
+    const box = { x: plot.left, y, width: plot.right - plot.left, height: rowPx };
+    drawing.add('back', h('rect', { ...box, class: 'client', 'data-lane': lane }));
+    const name = scene.nameProcess(first);
+    if (rowPx >= 14) drawing.nameRow([name, name.replace(/^process /, 'p')], y + barPx / 2, 'muted');
+    if (rowPx < LABELLED_ROW_PX || shown.length > MAX_LABELLED) continue;
+    const own = shown.filter((at) => operations.lane[at] === lane);
+    drawing.labelBars(own.map((at) => makeBar(drawing, at)), y + barPx / 2);
+  }
+  const findTop = (at: number) => top + (operations.lane[at] ?? 0) * rowPx;
+  if (shown.length <= MAX_LABELLED) drawPoints(drawing, findTop, barPx);
+  const { kind, at = 0 } = state.selected ?? {};
+  if ((kind === 'call' || kind === 'answer') && drawing.isVisible(scene.getCallNs(at), scene.getAnswerNs(at))) {
+    drawing.bar({ ...makeBar(drawing, at), class: 'chosen' }, findTop(at) - 1, barPx + 2, 'cursor');
+  }
+  drawing.y = top + laneCount * rowPx + 2;
+}
+
+function makeBar(drawing: Drawing, operation: number): Bar {
+  const { scene } = drawing;
+  const number = scene.findStepNumber(operation);
+  const text = shorten(scene.data.operations.text[operation] ?? '', 40);
+  return {
+    ...drawing.clip(scene.getCallNs(operation), scene.getAnswerNs(operation)),
+    class: scene.getStyle(operation),
+    texts: number === 0 ? [text] : [`${number} ${text}`, `${number}`],
+  };
+}
+
+/** Marks the linearization points of the chosen key, and joins them in their order. */
+function drawPoints(drawing: Drawing, findTop: (operation: number) => number, barPx: number): void {
+  const { scene, state } = drawing;
+  const order = state.key === null ? undefined : scene.findOrder(state.key);
+  const points = (order?.pointsNs ?? []).flatMap((atNs, place) =>
+    drawing.isVisible(atNs)
+      ? { x: round(drawing.x(atNs)), y: findTop(order?.operations[place] ?? 0) }
+      : [],
+  );
+  drawing.path('cursor', 'point', points.map(({ x, y }) => `M${x} ${y - 1}v${barPx + 2}`).join(''));
+  const line = points.map(({ x, y }, at) => `${at === 0 ? 'M' : 'L'}${x} ${y + barPx / 2}`);
+  drawing.path('lines', 'link', line.join(''));
+}

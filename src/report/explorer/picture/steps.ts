@@ -1,0 +1,108 @@
+import type { Step } from '../../data/page-data.ts';
+import { count, shorten } from '../../format.ts';
+import { h } from '../../html.ts';
+import { findStepEvent, formatEventId, isSameEvent } from '../events.ts';
+import { type Drawing, round } from './drawing.ts';
+import { type Extent, measure, placeLabels, wrap } from './labels.ts';
+
+const ROW_PX = 23;
+const BAR_PX = 18;
+const LINE_PX = 15;
+const MAX_OPERATION_LENGTH = 90;
+const MAX_NOTE_LENGTH = 150;
+
+/**
+ * Draws a numbered row for each step of the failure.
+ *
+ * @returns the middle of each row
+ */
+export function drawSteps(drawing: Drawing): readonly number[] {
+  const { steps = [], culprits } = drawing.scene.data.focus ?? {};
+  if (culprits !== undefined) {
+    const text = `${steps.length} of the ${count(culprits)} operations that contradict each other`;
+    drawLines(drawing, text, { left: 0, right: 0 }, 'muted');
+  }
+  return steps.map((step, at) => drawStep(drawing, step, at + 1));
+}
+
+function describeStep({ scene, state }: Drawing, step: Step): string {
+  const { notes, operations, keys, isKeyless, focus } = scene.data;
+  const verdict = step.isWrong ? ` ✗ ${focus?.verdict}` : '';
+  if ('note' in step) return shorten(notes[step.note]?.text ?? '', MAX_NOTE_LENGTH) + verdict;
+  const { operation } = step;
+  const key = operations.key[operation] ?? 0;
+  const node = operations.node[operation] ?? null;
+  const on = isKeyless || key === state.key ? '' : ` on ${shorten(keys[key] ?? '', 20)}`;
+  const via = node === null ? '' : ` · ${scene.nameNode(node)}`;
+  return shorten(scene.describeOperation(operation), MAX_OPERATION_LENGTH) + on + via + verdict;
+}
+
+/** Writes a text on lines of its own, as near to its mark as it fits. */
+function drawLines(drawing: Drawing, text: string, mark: Extent, name: string): void {
+  const { left, right } = drawing.plot;
+  const lines = wrap(text, right - left);
+  const x = Math.max(left, Math.min(mark.left, right - Math.max(...lines.map(measure))));
+  for (const line of lines) {
+    drawing.text(line, x, drawing.y + LINE_PX / 2 + 1, name);
+    drawing.y += LINE_PX;
+  }
+}
+
+function drawStep(drawing: Drawing, step: Step, number: number): number {
+  const { scene, state, plot } = drawing;
+  const [fromNs, toNs] = scene.getStepTimes(step);
+  const event = findStepEvent(scene, step);
+  const operation = 'operation' in step ? step.operation : null;
+  // An operation with an unknown outcome may take effect at any later time.
+  const isOpen = operation !== null && scene.getOutcome(operation) === 'info';
+  const extent = drawing.clip(fromNs, isOpen ? scene.getAnswerNs(operation) : toNs, 6);
+  const mark = operation === null ? { left: extent.left - 5, right: extent.left + 5 } : extent;
+  const text = `${number} ${describeStep(drawing, step)}`;
+  const style = operation === null ? 'event' : scene.getStyle(operation);
+  const name = step.isWrong ? 'violation' : style === 'violation' ? 'ok-write' : style;
+  const beside = step.isWrong ? 'beside wrong' : 'beside';
+  const [label = null] = placeLabels([{ ...mark, texts: [text] }], plot);
+  if (label === null) drawLines(drawing, text, mark, beside);
+  const middleY = drawing.y + ROW_PX / 2;
+  if (label !== null) drawing.text(label.text, label.x, middleY, label.isInside ? `on ${name}` : beside);
+  const row = { x: 0, y: drawing.y, width: drawing.widthPx, height: ROW_PX };
+  const rowName = isSameEvent(event, state.selected) ? 'step selected' : 'step';
+  drawing.add('back', h('rect', { ...row, class: rowName, 'data-event': formatEventId(event) }));
+  if (drawing.isVisible(fromNs, isOpen ? Infinity : toNs)) {
+    const height = operation === null ? 10 : BAR_PX;
+    drawing.bar({ ...mark, class: name, event }, middleY - height / 2, height);
+    if (isOpen) drawing.path('lines', 'open', `M${round(mark.right)} ${middleY + BAR_PX / 2}H${plot.right}`);
+  }
+  const process = operation === null ? '' : scene.nameProcess(operation);
+  const node = 'note' in step ? scene.data.notes[step.note]?.node : undefined;
+  drawing.nameRow(
+    node === undefined ? [process, process.replace(/^process /, 'p')] : [scene.nameNode(node)],
+    middleY,
+  );
+  drawing.y += ROW_PX;
+  return middleY;
+}
+
+/** Draws a line from each step to the lane of its node. An answer leaves when the node sent it. */
+export function connectSteps(
+  drawing: Drawing,
+  rowsY: readonly number[],
+  lanesY: ReadonlyMap<number, number>,
+): void {
+  const { scene } = drawing;
+  const { focus, notes, operations } = scene.data;
+  for (const [at, rowY] of rowsY.entries()) {
+    const step = focus?.steps[at] as Step;
+    const node = 'note' in step ? notes[step.note]?.node : operations.node[step.operation];
+    const laneY = lanesY.get(node ?? 0);
+    const [, endNs] = scene.getStepTimes(step);
+    const sentNs = 'note' in step ? endNs : scene.findSentAnswer(step.operation)?.atNs;
+    if (laneY === undefined || !drawing.isVisible(endNs) || !drawing.isVisible(sentNs ?? endNs)) continue;
+    const [rowX, laneX] = [endNs, sentNs ?? endNs].map((atNs) => round(drawing.x(atNs)));
+    const name = step.isWrong ? 'wrong' : '';
+    drawing.path('lines', `link ${name}`, `M${rowX} ${rowY}L${laneX} ${laneY}`);
+    // Without the node's own time, a dot would claim that it answered when the client heard it.
+    if (sentNs === undefined) continue;
+    drawing.add('cursor', h('circle', { class: `dot ${name}`, cx: laneX, cy: laneY - 8, r: 3.5 }));
+  }
+}

@@ -1,0 +1,91 @@
+import type { Possibilities } from '../../../../checker/states.ts';
+import { joinWords, shorten } from '../../format.ts';
+import { countEarly } from '../scene.ts';
+import type { Bar, Drawing } from './drawing.ts';
+import { measure, wrap } from './labels.ts';
+
+const BAND_PX = 19;
+/** More states than this would each be narrower than a few pixels. */
+const MAX_STATES = 300;
+
+/** Draws the band below the clients: the values that the key could have, or the time of an outage. */
+export function drawValues(drawing: Drawing): void {
+  const { scene, state } = drawing;
+  const { possibilities, outageNs } = scene.data.focus ?? {};
+  if (outageNs !== undefined) {
+    const bar = { ...drawing.clip(...outageNs), class: 'outage', texts: ['no write succeeds'] };
+    drawBand(drawing, ['writes'], drawing.isVisible(...outageNs) ? [bar] : []);
+  } else if (state.rows === 'steps' && possibilities !== undefined) {
+    drawPossibilities(drawing, possibilities);
+  } else if (state.key !== null && state.rows === 'clients') drawOrder(drawing, state.key);
+}
+
+function drawBand(drawing: Drawing, names: readonly string[], bars: readonly Bar[]): void {
+  drawing.y += 5;
+  drawing.nameRow(names, drawing.y + BAND_PX / 2, 'muted');
+  drawing.barRow(bars, drawing.y, BAND_PX, true);
+  drawing.y += BAND_PX + 3;
+}
+
+function nameBand({ scene: { data }, state }: Drawing): readonly string[] {
+  const key = data.isKeyless ? undefined : data.keys[state.key ?? -1];
+  return key === undefined ? ['state'] : [`value of ${key}`, key];
+}
+
+/** The best way to name some states first, and then shorter ones. */
+function listTexts(states: readonly string[]): readonly string[] {
+  const join = (length: number) => joinWords(states.map((one) => shorten(one, length)), 'or');
+  return [join(60), join(16), ...(states.length > 1 ? [`${states.length} values`] : [])];
+}
+
+function drawPossibilities(drawing: Drawing, { spans, candidates }: Possibilities): void {
+  const { scene, state, plot } = drawing;
+  const steps = scene.data.focus?.steps ?? [];
+  const wrong = steps.find(({ isWrong }) => isWrong);
+  const endNs = wrong === undefined ? state.toNs : scene.getStepTimes(wrong)[1];
+  const startsNs = spans.map(({ since }) => {
+    if (since === undefined) return -Infinity;
+    const { event, operation } = since;
+    return event === 'call' ? scene.getCallNs(operation) : scene.getAnswerNs(operation);
+  });
+  const bars = spans.flatMap(({ states }, at) => {
+    const [fromNs, toNs] = [startsNs[at] as number, startsNs[at + 1] ?? endNs];
+    if (states.length === 0 || fromNs >= toNs || !drawing.isVisible(fromNs, toNs)) return [];
+    const texts = listTexts(states);
+    const name = states.length > 1 ? 'values' : 'value';
+    return { ...drawing.clip(fromNs, toNs), class: name, texts, title: texts[0] ?? '' };
+  });
+  drawBand(drawing, nameBand(drawing), bars);
+  const number = wrong === undefined ? 0 : steps.indexOf(wrong) + 1;
+  const found = [...new Set(candidates.map((one) => one.state))];
+  const isAlwaysRefused = candidates.every(({ refused }) => scene.findStepNumber(refused) === number);
+  if (found.length === 0 || found.length > 4 || !isAlwaysRefused) return;
+  const text = `✗ these operations leave only ${listTexts(found)[found.length > 2 ? 1 : 0]} for ${number}`;
+  for (const line of wrap(text, plot.right - plot.left)) {
+    const x = Math.max(plot.left, Math.min(plot.right, drawing.x(endNs)) - measure(line));
+    drawing.text(line, x, drawing.y + 6, 'beside wrong');
+    drawing.y += 15;
+  }
+}
+
+/** The states between the linearization points. */
+function drawOrder(drawing: Drawing, key: number): void {
+  const { scene, state } = drawing;
+  const { pointsNs = [], states = [] } = scene.findOrder(key) ?? {};
+  const countUntil = (atNs: number) =>
+    countEarly(pointsNs.length, (at) => (pointsNs[at] as number) <= atNs);
+  const [first, last] = [countUntil(state.fromNs), countUntil(state.toNs)];
+  if (states.length === 0 || last - first > MAX_STATES) return;
+  // No order goes on after a wrong answer.
+  const wrong = scene.data.wrong.find((at) => scene.data.operations.key[at] === key);
+  const endNs = wrong === undefined ? scene.data.endNs : scene.getAnswerNs(wrong);
+  const bars: Bar[] = [];
+  for (let from = first, to = first; from <= last; from = ++to) {
+    while (to < last && states[to + 1] === states[from]) to++;
+    const [fromNs, toNs] = [pointsNs[from - 1] ?? -Infinity, Math.min(pointsNs[to] ?? endNs, endNs)];
+    if (fromNs > toNs || !drawing.isVisible(fromNs, toNs)) continue;
+    const texts = listTexts([states[from] ?? '']);
+    bars.push({ ...drawing.clip(fromNs, toNs), class: 'value', texts, title: texts[0] ?? '' });
+  }
+  drawBand(drawing, nameBand(drawing), bars);
+}

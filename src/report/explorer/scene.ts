@@ -1,0 +1,265 @@
+import { nodeName } from '../../base/network.ts';
+import { NS_PER_S } from '../../base/time.ts';
+import { isRead } from '../data/is-read.ts';
+import { EVENT_NS } from '../data/operations.ts';
+import { type Band, type Order, OUTCOMES, type PageData, type Step } from '../data/page-data.ts';
+import type { LogChange, RoleChange, SentAnswer } from '../records/node-records.ts';
+
+/** How an operation is drawn. Each style is also the name of a colour in tokens.css. */
+export type BarStyle = 'violation' | 'fail' | 'info' | 'ok-read' | 'ok-write';
+
+/** A time in which a node had one role. */
+export interface RoleSpan {
+  readonly fromNs: number;
+  readonly toNs: number;
+  readonly role: RoleChange['role'];
+  readonly term: number | null;
+}
+
+/** An order with a linearization point for each of its operations. */
+export interface TimedOrder extends Order {
+  readonly pointsNs: readonly number[];
+}
+
+/** During these faults, a node has no process. */
+const DOWN: readonly string[] = ['crash', 'power-cut'];
+
+/** How many of the first `length` positions come before the first one for which `isEarly` is false. */
+export function countEarly(length: number, isEarly: (at: number) => boolean): number {
+  let [low, high] = [0, length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (isEarly(middle)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Answers questions about the data of a page. It builds each index when it is first needed. */
+export class Scene {
+  readonly data: PageData;
+  /** In the order of their names, in which n0 comes first. */
+  readonly nodes: readonly number[];
+  readonly #wrong: ReadonlySet<number>;
+  readonly #isRead: readonly boolean[];
+  readonly #known = new Map<string, unknown>();
+
+  constructor(data: PageData) {
+    this.data = data;
+    this.nodes = data.nodes.toSorted((a, b) =>
+      this.nameNode(a).localeCompare(this.nameNode(b), 'en', { numeric: true }),
+    );
+    this.#wrong = new Set(data.wrong);
+    this.#isRead = data.functions.map(isRead);
+  }
+
+  nameNode(node: number): string {
+    return nodeName(node, this.data.nodeNames);
+  }
+
+  /** `process 3`, or the name that the history gives a client. */
+  nameProcess(operation: number): string {
+    const process = this.data.operations.process[operation] ?? '';
+    return typeof process === 'number' ? `process ${process}` : process;
+  }
+
+  /** `12.640 s`, with enough digits to tell apart moments that are `apartNs` apart. */
+  formatTime(ns: number, apartNs: number = this.#resolutionNs): string {
+    if (this.data.areEvents) return `event ${Math.round(ns / EVENT_NS)}`;
+    const digits = Math.ceil(Math.log10(NS_PER_S / apartNs) - 1e-9);
+    return `${(ns / NS_PER_S).toFixed(Math.min(9, Math.max(0, digits)))} s`;
+  }
+
+  /** A millisecond, unless the whole history is too short for that. */
+  get #resolutionNs(): number {
+    const { startNs, endNs, operations } = this.data;
+    const gapNs = (endNs - startNs) / (operations.index.length + 1);
+    return gapNs >= 1e6 ? 1e6 : gapNs >= 1e3 ? 1e3 : 1;
+  }
+
+  getCallNs(operation: number): number {
+    return this.data.operations.startNs[operation] ?? 0;
+  }
+
+  /** When its client got the answer or gave up; the end of the run if it did neither. */
+  getAnswerNs(operation: number): number {
+    const lengthNs = this.data.operations.lengthNs[operation] ?? null;
+    return lengthNs === null ? this.data.endNs : this.getCallNs(operation) + lengthNs;
+  }
+
+  getOutcome(operation: number): (typeof OUTCOMES)[number] {
+    return OUTCOMES[this.data.operations.outcome[operation] ?? 0] ?? 'ok';
+  }
+
+  getError(operation: number): string | undefined {
+    return this.data.errors[this.data.operations.error[operation] ?? -1];
+  }
+
+  getStyle(operation: number): BarStyle {
+    if (this.#wrong.has(operation)) return 'violation';
+    const outcome = this.getOutcome(operation);
+    if (outcome !== 'ok') return outcome;
+    return this.#isRead[this.data.operations.f[operation] ?? 0] ? 'ok-read' : 'ok-write';
+  }
+
+  /** The operation with its outcome: `write 5`, `cas 1→2 failed: mismatch`. */
+  describeOperation(operation: number): string {
+    const text = this.data.operations.text[operation] ?? '';
+    const outcome = this.getOutcome(operation);
+    const error = this.getError(operation);
+    if (outcome === 'ok') return text;
+    if (outcome === 'info') return `${text}, outcome unknown${error ? ` (${error})` : ''}`;
+    return `${text} failed${error ? `: ${error}` : ''}`;
+  }
+
+  /** The number of an operation in the picture; 0 if it has none. */
+  findStepNumber(operation: number): number {
+    const steps = this.data.focus?.steps ?? [];
+    return steps.findIndex((step) => 'operation' in step && step.operation === operation) + 1;
+  }
+
+  /** When a step began and ended. An operation without an answer is only its call. */
+  getStepTimes(step: Step): readonly [fromNs: number, toNs: number] {
+    if ('note' in step) {
+      const atNs = this.data.notes[step.note]?.atNs ?? 0;
+      return [atNs, atNs];
+    }
+    const callNs = this.getCallNs(step.operation);
+    return [callNs, callNs + (this.data.operations.lengthNs[step.operation] ?? 0)];
+  }
+
+  /** The operations that have ended, in the order of their ends. */
+  get answered(): readonly number[] {
+    return this.#remember('answered', () => {
+      const { lengthNs } = this.data.operations;
+      const endsNs = Float64Array.from(lengthNs, (_, at) => this.getAnswerNs(at));
+      return [...lengthNs.keys()]
+        .filter((at) => lengthNs[at] !== null)
+        .sort((a, b) => (endsNs[a] as number) - (endsNs[b] as number));
+    });
+  }
+
+  /** The order of the operations on a key. Each point is in the middle of the time that it may have. */
+  findOrder(key: number): TimedOrder | undefined {
+    return this.#remember(`order ${key}`, () => {
+      const { orders, operations } = this.data;
+      const order =
+        orders.find((one) => operations.key[one.operations[0] ?? -1] === key) ??
+        // One object may have many keys.
+        (orders.length === 1 && orders[0]?.operations.some((at) => operations.key[at] === key)
+          ? orders[0]
+          : undefined);
+      if (order === undefined) return undefined;
+      let earliestNs = -Infinity;
+      const pointsNs = order.operations.map((at) => {
+        earliestNs = Math.max(earliestNs, this.getCallNs(at));
+        return earliestNs;
+      });
+      let latestNs = this.data.endNs;
+      for (let place = pointsNs.length - 1; place >= 0; place--) {
+        const at = order.operations[place] as number;
+        if (this.getOutcome(at) !== 'info') latestNs = Math.min(latestNs, this.getAnswerNs(at));
+        pointsNs[place] = ((pointsNs[place] as number) + latestNs) / 2;
+      }
+      return { ...order, pointsNs };
+    });
+  }
+
+  /** When and where the node sent the answer to an operation, if that was recorded. */
+  findSentAnswer(operation: number): SentAnswer | undefined {
+    const sent = this.#remember('answers', () => {
+      const { answers } = this.data.records;
+      return new Map(answers.map((one) => [`${one.node} ${one.receivedNs}`, one]));
+    });
+    return sent.get(`${this.data.operations.node[operation]} ${this.getAnswerNs(operation)}`);
+  }
+
+  /** The roles of a node. Without events of Raft, only the times in which it was seen to lead. */
+  listRoles(node: number): readonly RoleSpan[] {
+    return this.#remember(`roles ${node}`, () => {
+      const { records, leaders, bands, endNs } = this.data;
+      const shown =
+        records.roles.length > 0
+          ? records.roles.filter((one) => one.node === node)
+          : leaders.map(({ atNs, term, ...seen }) => {
+              return { atNs, term, role: seen.node === node ? ('leader' as const) : null };
+            });
+      const stops = bands.flatMap(({ kind, nodes, inForceNs }) =>
+        DOWN.includes(kind) && nodes.includes(node) && inForceNs
+          ? { atNs: inForceNs[0], role: null, term: null }
+          : [],
+      );
+      const changes = [...shown, ...stops].sort((a, b) => a.atNs - b.atNs);
+      return changes.flatMap(({ atNs, role, term }, at) =>
+        role === null ? [] : { fromNs: atNs, toNs: changes[at + 1]?.atNs ?? endNs, role, term },
+      );
+    });
+  }
+
+  findRole(node: number, atNs: number): RoleSpan | undefined {
+    return this.listRoles(node).findLast(({ fromNs, toNs }) => fromNs <= atNs && atNs <= toNs);
+  }
+
+  /** What is known of a node's log of entries at a moment. */
+  findLog(node: number, atNs: number): LogChange | undefined {
+    const { logs, excerpts } = this.data.records;
+    if (atNs > (excerpts.logs?.[1] ?? Infinity)) return undefined;
+    const own = this.#remember(`logs ${node}`, () => {
+      let terms: LogChange['terms'] = [];
+      return logs
+        .filter((one) => one.node === node)
+        .map((one) => {
+          terms = one.terms ?? terms ?? [];
+          return { ...one, terms };
+        });
+    });
+    return own[countEarly(own.length, (at) => (own[at]?.atNs ?? 0) <= atNs) - 1];
+  }
+
+  /** The faults that were certainly in force on a node for all of this time. */
+  listFaults(node: number, fromNs: number, toNs: number = fromNs): readonly Band[] {
+    return this.data.bands.filter(
+      ({ nodes, inForceNs }) =>
+        nodes.includes(node) && inForceNs && inForceNs[0] <= fromNs && toNs <= inForceNs[1],
+    );
+  }
+
+  #remember<T>(name: string, compute: () => T): T {
+    if (!this.#known.has(name)) this.#known.set(name, compute());
+    return this.#known.get(name) as T;
+  }
+}
+
+/** `leader, term 4`. */
+export function describeRole({ role, term }: RoleSpan): string {
+  return term === null ? role : `${role}, term ${term}`;
+}
+
+const FAULT_LABELS: Readonly<Record<string, string>> = {
+  partition: 'partitioned',
+  slow: 'slow links',
+  hold: 'messages held',
+  lossy: 'lossy links',
+  crash: 'crashed',
+  restart: 'restarted',
+  'power-cut': 'power cut',
+  ambush: 'crashes at rare moments',
+  pause: 'paused',
+  skew: 'clock skewed',
+  transfer: 'leadership transfer',
+  membership: 'membership change',
+  damage: 'files damaged',
+};
+
+/** What a fault means for one node, the most exact words first. */
+export function labelFault(band: Band, node: number | null): readonly string[] {
+  const isCutOff = band.kind === 'partition' && band.withoutMajority.some((one) => one === node);
+  if (isCutOff) return ['cut off from a majority', 'cut off'];
+  const label = FAULT_LABELS[band.kind] ?? band.kind.replace('-', ' ');
+  return band.hadEffect === false ? [`${label}, no effect seen`, label] : [label];
+}
+
+/** The class that colours a term. Neighbouring terms differ. */
+export function colourTerm(term: number | null): string {
+  return `term-${(term ?? 1) % 5}`;
+}
