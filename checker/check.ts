@@ -3,6 +3,7 @@ import { engines } from './engines/index.ts';
 import { type History, paired } from './history/operations.ts';
 import type { Paired } from './history/paired.ts';
 import { Memory } from './memory.ts';
+import { rememberModel } from './model-states/checked-model.ts';
 import { modelOf } from './models/index.ts';
 import type { Model } from './models/model.ts';
 import { ObjectChecks, type WorkerResults } from './partition/object-checks.ts';
@@ -161,6 +162,8 @@ export const NOTHING_ANSWERED = 'no operation was answered, so the history prove
 export function combineResults(objects: ObjectChecks, elsewhere?: WorkerResults): CheckResult {
   const results = objects.results(elsewhere);
   const { model, limits, isStopped } = objects;
+  // The list survives a spread of the result.
+  rememberModel(results, model);
   const isSilent = results.every(({ answered }) => answered === 0);
   const undecided = results.find((result) => result.exhausted !== null);
   const exhausted = undecided?.exhausted ?? null;

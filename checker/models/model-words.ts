@@ -72,7 +72,7 @@ export function explainWithOwnWords(model: Model): Model {
 }
 
 /** A mistake in the wording must not cost the user the page. */
-function callSafely(describe: () => string | undefined): string | undefined {
+export function callSafely(describe: () => string | undefined): string | undefined {
   try {
     const text = describe();
     return text === undefined ? undefined : shorten(String(text));

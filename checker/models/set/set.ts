@@ -87,7 +87,7 @@ function encodeElement(value: Json): string {
 }
 
 /** Returns the set's elements as JSON values. The state stores them as `encodeElement` strings. */
-function decodeElements(state: Json): Json[] {
+export function decodeElements(state: Json): Json[] {
   return (isList(state) ? state : []).map((element) => {
     const text = String(element);
     if (text.startsWith('"')) return text.slice(1);

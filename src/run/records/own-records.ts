@@ -1,18 +1,24 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { HistoryEvent } from '../../../checker/history/event.ts';
+import { paired } from '../../../checker/history/operations.ts';
+import { findStoredStates } from '../../../checker/model-states/find-states.ts';
+import { modelOf } from '../../../checker/models/index.ts';
 import { MODULE_COPY, type OwnOperations } from '../../../workloads/own/own-operations.ts';
 import { forReader } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
+import type { CheckSummary } from '../findings/check-summary.ts';
 import { formatModelCommand, RUN_FILES, writeWhole } from './folder.ts';
 import type { RunFile } from './results.ts';
 
 /**
- * What a run of the user's own operations keeps: a copy of their module, and the model's words. A
- * folder may come from somebody else, so the copy runs only if the user names it.
+ * What a run of the user's own operations keeps: a copy of their module, and the model's words and
+ * states. A folder may come from somebody else, so the copy runs only if the user names it.
  */
 
 const WORDS = 'words.json';
+const STATES = 'states.json';
 
 export function saveModule(folder: string, { source }: OwnOperations): void {
   writeWhole(join(folder, MODULE_COPY), source);
@@ -20,6 +26,17 @@ export function saveModule(folder: string, { source }: OwnOperations): void {
 
 export function saveWords(folder: string, words: ReadonlyMap<number, unknown>): void {
   if (words.size > 0) writeWhole(join(folder, WORDS), JSON.stringify([...words]));
+}
+
+export function saveStates(
+  folder: string,
+  history: readonly HistoryEvent[],
+  check: CheckSummary | null,
+  { model }: OwnOperations,
+): void {
+  if (check === null) return;
+  const states = findStoredStates(paired(history), modelOf(model), check.counterexamples);
+  writeWhole(join(folder, STATES), JSON.stringify(states));
 }
 
 export function hashHistory(folder: string): string {

@@ -15,7 +15,7 @@ import { conclude } from '../verdict/conclude.ts';
 import { RUN_FILES, readRunFile, readVerdictFile, writeJson, writeWhole } from './folder.ts';
 import { readJsonLines } from './json-lines.ts';
 import { formatRunJunit } from './junit.ts';
-import { hashHistory, requireSameOperations, saveWords } from './own-records.ts';
+import { hashHistory, requireSameOperations, saveStates, saveWords } from './own-records.ts';
 import type { RunObservation, RunRecords } from './records.ts';
 import type { VerdictFile } from './results.ts';
 
@@ -112,6 +112,7 @@ export function writeVerdict(folder: string, records: RunRecords): VerdictFile {
   const { history, ownOperations } = records;
   if (ownOperations !== undefined) {
     saveWords(folder, wordOperations(history, verdict.check, ownOperations));
+    saveStates(folder, history, verdict.check, ownOperations);
     verdict = { ...verdict, historyDigest: hashHistory(folder) };
   }
   writeJson(join(folder, RUN_FILES.verdict), verdict);

@@ -2,6 +2,7 @@ import { chooseCriterion, type Result } from '../../../checker/criteria.ts';
 import { paired } from '../../../checker/history/operations.ts';
 import type { CheckOptions, HistoryEvent } from '../../../checker/index.ts';
 import { HistoryError } from '../../../checker/index.ts';
+import { recallModel, rememberModel } from '../../../checker/model-states/checked-model.ts';
 import { ModelError } from '../../../checker/models/custom-model.ts';
 import { collectModelWords, type ModelWords } from '../../../checker/models/model-words.ts';
 import { pairLeniently } from '../../../workloads/guarantee.ts';
@@ -39,7 +40,11 @@ export function checkHistory(
   if (history.every(({ process }) => process === 'nemesis')) return { check: null };
   const summarize = (result: Result) =>
     summarizeCheck(result, (operation) => answeredAtNs(history, operation), true);
-  if (checked !== undefined) return { check: summarize(checked) };
+  if (checked !== undefined) {
+    const check = summarize(checked);
+    rememberModel(check, recallModel(checked.results));
+    return { check };
+  }
   const { consistency, system } = run.config;
   const request = { model: own?.model ?? run.model, initialValue: guarantee?.initialValue };
   const nodeOf = findAnsweringNodes(history, (node) => nodeName(node, system.nodeNames));

@@ -1,0 +1,113 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Result } from '../../../checker/criteria.ts';
+import type { HistoryEvent } from '../../../checker/history/event.ts';
+import { paired } from '../../../checker/history/operations.ts';
+import type { Paired } from '../../../checker/history/paired.ts';
+import { recallModel } from '../../../checker/model-states/checked-model.ts';
+import {
+  findStates,
+  findStoredStates,
+  MAX_ORDERED,
+  NO_STATES,
+} from '../../../checker/model-states/find-states.ts';
+import type { KnownOrder } from '../../../checker/model-states/orders.ts';
+import { modelOf } from '../../../checker/models/index.ts';
+import type { Model } from '../../../checker/models/model.ts';
+import type { ModelWords } from '../../../checker/models/model-words.ts';
+import type { CheckResult, PartitionResult } from '../../../checker/result.ts';
+import type { ModelStates } from '../../../checker/states.ts';
+import type { CounterexampleSummary } from '../../run/findings/check-summary.ts';
+import type { RunFile, VerdictFile } from '../../run/records/results.ts';
+
+/**
+ * The states for the page of a history. A result of `check` knows its model and initial values.
+ *
+ * @param model needed only for a copy of a result, which has no states without it
+ */
+export function findHistoryStates(
+  history: Paired,
+  result: CheckResult,
+  first: CounterexampleSummary | undefined,
+  model?: Model,
+): ModelStates {
+  if (!isLinearizability(result)) return NO_STATES;
+  const checked = recallModel(result.results);
+  const used = checked ?? (model && modelOf(model));
+  if (used === undefined) {
+    const results = history.table.length > MAX_ORDERED ? [] : result.results;
+    const orders = results.flatMap(({ linearization: operations }) =>
+      operations === null ? [] : { operations, states: [] },
+    );
+    return { orders, possibilities: null };
+  }
+  const known = result.results.map((one) => [one.key, toKnownOrder(one, !!checked)] as const);
+  return findStates(history, used, new Map(known), first);
+}
+
+/** The states for the page of a run. No code from its folder runs. */
+export function findRunStates(
+  folder: string | null,
+  run: RunFile,
+  { check }: VerdictFile,
+  events: readonly HistoryEvent[],
+): ModelStates {
+  if (!check || !isLinearizability(check)) return NO_STATES;
+  try {
+    // `check` can judge a run with another model or initial value than its own.
+    const model = recallModel(check) ?? (run.operations ? undefined : modelOf(check.model));
+    if (model !== undefined) return findStoredStates(paired(events), model, check.counterexamples);
+    if (folder === null) return NO_STATES;
+    const file = join(folder, 'states.json');
+    if (existsSync(file)) return readStates(file);
+    return deriveFromWords(join(folder, 'words.json'), paired(events), check.counterexamples);
+  } catch {
+    // The folder is damaged, or its model is unknown to this version.
+    return NO_STATES;
+  }
+}
+
+function isLinearizability(result: Pick<Result, 'model' | 'consistency' | 'guarantee'>): boolean {
+  return result.consistency === undefined && result.guarantee === undefined;
+}
+
+/** Null if the check has already given up on the object. */
+function toKnownOrder(result: PartitionResult, isVerified: boolean): KnownOrder | null {
+  const { linearization, counterexample, unexplained } = result;
+  if (linearization !== null) return { order: linearization, isVerified };
+  const order = (counterexample ?? unexplained)?.linearizedPrefix;
+  const violatingOperation = counterexample?.violatingOperation ?? unexplained?.operation;
+  return order === undefined ? null : { order, violatingOperation };
+}
+
+function readStates(file: string): ModelStates {
+  const { orders, possibilities } = JSON.parse(readFileSync(file, 'utf8')) as ModelStates;
+  const lists = [
+    ...orders.flatMap(({ operations, states }) => [operations, states]),
+    ...(possibilities?.spans.map(({ states }) => states) ?? []),
+    ...(possibilities?.candidates.map(({ order }) => order) ?? []),
+  ];
+  return lists.every(Array.isArray) ? { orders, possibilities: possibilities ?? null } : NO_STATES;
+}
+
+/** Older versions saved only the state after each operation of a counterexample's order. */
+function deriveFromWords(
+  file: string,
+  { table }: Paired,
+  violations: readonly CounterexampleSummary[],
+): ModelStates {
+  const text = existsSync(file) ? readFileSync(file, 'utf8') : '[]';
+  const words = new Map(JSON.parse(text) as [number, ModelWords][]);
+  const orders = violations.flatMap(({ key, partialLinearization, violatingOperation }) => {
+    const endAt = table.list.find(({ id }) => id === violatingOperation)?.returnAt ?? Infinity;
+    const ordered = new Set(partialLinearization);
+    const isWhole = table.list
+      .filter((one) => one.outcome === 'ok' && one.returnAt < endAt && (key ?? one.key) === one.key)
+      .every(({ id }) => ordered.has(id));
+    const states = partialLinearization.flatMap((id) => words.get(id)?.state ?? []);
+    const hasStates = states.length > 0 && states.length === ordered.size;
+    const all = hasStates ? ['the initial state', ...states] : [];
+    return isWhole ? { operations: partialLinearization, states: all } : [];
+  });
+  return { orders, possibilities: null };
+}
