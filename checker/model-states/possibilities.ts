@@ -46,33 +46,46 @@ export function findPossibilities(
   violatingOperation: number,
 ): Possibilities | null {
   if (culprits.length > MAX_CULPRITS || !culprits.includes(violatingOperation)) return null;
-  const history = isolateCulprits(object, new Set(culprits), violatingOperation);
-  if (history === null || history.operations.length > MAX_PARTS) return null;
-  return new AllOrders(history, object.model, violatingOperation).explore();
+  for (const history of isolateCulprits(object, new Set(culprits), violatingOperation)) {
+    if (history.operations.length > MAX_PARTS) return null;
+    const found = new AllOrders(history, object.model, violatingOperation).explore();
+    if (found !== null) return found;
+  }
+  return null;
 }
 
+/** Lists the ways to read the culprits as a history, the one that assumes least first. */
 function isolateCulprits(
   { candidates, model }: ModelObject,
   ids: ReadonlySet<number>,
   violatingOperation: number,
-): SmallHistory | null {
+): SmallHistory[] {
   const operations = candidates.list.filter((one) => ids.has(recordedId(one)));
-  const endAt = operations.find(({ id }) => id === violatingOperation)?.returnAt;
-  if (endAt === undefined || endAt === Infinity) return null;
+  const endAt = operations.find(({ id }) => id === violatingOperation)?.returnAt ?? Infinity;
+  const starts = possibleStarts(model, operations);
+  if (endAt === Infinity || starts === null) return [];
   const omitted = candidates.list.filter(
     (one) => one.callAt <= endAt && !ids.has(recordedId(one)) && !model.isPure(one),
   );
   const describe = chooseStateWords(model);
-  const starts = possibleStarts(model, operations);
-  const whole = starts && { operations, starts, isStartKnown: !model.isInitialUnknown, describe };
-  if (whole && model.restrict && omitted.length > 0) return leaveOutValues(whole, omitted, model);
-  const isComplete = !omitted.some((one) => hasAnswer(one) && one.returnAt < endAt);
-  if (isComplete || createValueLookup(model, candidates.list) !== null) return whole;
-  // The culprits come from the middle of the history, where the state is not the initial one. No
-  // answer shows how often a reentrant lock was acquired before.
-  if (!isBuiltIn(model) || model.name === 'reentrant-lock') return null;
-  const any = model.startsFor?.(operations) ?? model.growth?.startsFor(operations);
-  return any ? { operations, starts: any, isStartKnown: false, describe } : null;
+  const whole = { operations, starts, isStartKnown: !model.isInitialUnknown, describe };
+  if (model.restrict && omitted.length > 0) return [leaveOutValues(whole, omitted, model)];
+  if (!omitted.some((one) => hasAnswer(one) && one.returnAt < endAt)) return [whole];
+  // No answer shows how often a reentrant lock was acquired before.
+  if (!isBuiltIn(model) || model.name === 'reentrant-lock') return [];
+  if (model.name === 'fifo-queue') return [mentionOthers(whole)];
+  // The culprits come from the middle of the history, where the state is not the initial one.
+  const any =
+    model.startsFor?.(operations) ??
+    model.growth?.startsFor(operations) ??
+    model.possibleInitialValues?.(operations, MAX_STEPS);
+  const lists = [any, createValueLookup(model, candidates.list) && starts];
+  return lists.flatMap((list) => (list ? { ...whole, starts: list, isStartKnown: false } : []));
+}
+
+/** For a collection that also holds elements which no culprit touches. */
+function mentionOthers(history: SmallHistory): SmallHistory {
+  return { ...history, describe: (state) => `${history.describe(state)} + any others` };
 }
 
 /** Reduces the reads of a set or a list to the elements that no other operation explains. */
@@ -90,7 +103,7 @@ function leaveOutValues(
   }
   const operations = history.operations.flatMap((one) => model.restrict?.(one, values) ?? []);
   if ([...others].every((value) => values.has(value))) return { ...history, operations };
-  return { ...history, operations, describe: (state) => `${history.describe(state)} + others` };
+  return mentionOthers({ ...history, operations });
 }
 
 /** Follows every order of a few operations through time, until the violating operation is answered. */
@@ -164,7 +177,7 @@ class AllOrders {
     return [...all.values()];
   }
 
-  /** Returns null if the violating operation fits somewhere. */
+  /** Returns null if the violating operation fits somewhere, or may fit. */
   #listCandidates(possible: readonly Configuration[]): Candidate[] | null {
     const wrong = this.#select(({ id }) => id === this.#wrong);
     const candidates = new Map<string, Candidate>();
@@ -173,6 +186,8 @@ class AllOrders {
       const last = next && this.#findRefused(next);
       if (last === null) return null;
       const refused = last === undefined ? this.#wrong : recordedId(last);
+      // An unknown state does not tell the reader why the operation is refused.
+      if (!from.isKnown && last === undefined) return null;
       const state = this.#describe(from);
       const key = `${refused} ${state}`;
       if (!candidates.has(key)) candidates.set(key, { order: from.order, state, refused });
