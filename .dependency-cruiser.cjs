@@ -43,7 +43,7 @@ const folders = {
     'workloads',
     'checker',
   ],
-  'src/report': ['src/base', contract, 'checker', 'workloads', 'src/run'],
+  'src/report': ['src/base', contract, 'checker', 'workloads', 'src/invariants', 'src/run'],
   'src/nightly': [
     'src/base',
     'checker',

@@ -9,7 +9,7 @@ import { parseLine } from './read-trace.ts';
  * All nodes share one file. If the harness is killed, the events of all nodes then end at the same
  * moment, so the cause of each event is there, too.
  */
-const OBSERVED_FILE = 'raft.jsonl';
+export const OBSERVED_FILE = 'raft.jsonl';
 
 const BUFFER_LENGTH = 256 * 1024;
 

@@ -1,0 +1,59 @@
+import type { NodeId } from '../../base/network.ts';
+import { isUnclear, type Role, type TraceLine } from '../events.ts';
+
+/** A node's role, as far as its events show. */
+export interface KnownRole {
+  readonly role: Role;
+  readonly term: number;
+}
+
+/** What the events so far show of one node. */
+interface NodeRole extends KnownRole {
+  /** False after a restart whose event does not show the term on the node's disk. */
+  readonly isTermCertain: boolean;
+  /** The term of its last `term` event. */
+  readonly promisedTerm: number;
+}
+
+/** Follows the roles and terms of nodes through the events of one source and one Raft group. */
+export class RoleTracker {
+  readonly #nodes = new Map<NodeId, NodeRole>();
+  readonly #onChange: (node: NodeId, role: KnownRole) => void;
+
+  /** @param onChange may be called several times for one moment; the last call counts */
+  constructor(onChange: (node: NodeId, role: KnownRole) => void) {
+    this.#onChange = onChange;
+  }
+
+  add(line: TraceLine): void {
+    // A server that failed to start has no term, and a broken promise is no event of the node.
+    if (line.incarnation === 0 || isUnclear(line) || line.ev === 'brokenPromise') return;
+    const known = this.#nodes.get(line.node);
+    const next = findNextRole(known, line);
+    if (next === undefined || next === known) return;
+    this.#nodes.set(line.node, next);
+    const { role, term } = next;
+    if (role !== known?.role || term !== known.term) this.#onChange(line.node, { role, term });
+  }
+}
+
+function findNextRole(known: NodeRole | undefined, line: TraceLine): NodeRole | undefined {
+  const { term, ev } = line;
+  const isFromMessages = line.source === 'messages';
+  const promisedTerm = ev === 'term' ? term : (known?.promisedTerm ?? 0);
+  const enter = (role: Role): NodeRole => ({ role, term, isTermCertain: true, promisedTerm });
+  // These events of messages have only the term that the node has promised. It may be in a later one.
+  if (isFromMessages && (ev === 'start' || (ev === 'role' && line.role === 'follower'))) {
+    const isTermCertain = ev !== 'start' && known?.isTermCertain === true;
+    const shown = Math.max(term, known?.term ?? term);
+    return { role: 'follower', term: shown, isTermCertain, promisedTerm };
+  }
+  if (ev === 'start') return enter('follower');
+  if (known === undefined) return ev === 'role' ? enter(line.role) : undefined;
+  // A thread may send a message of an earlier term late.
+  const isLate = isFromMessages && known.isTermCertain && term < known.term;
+  if (ev === 'role') return isLate ? known : enter(line.role);
+  const hasFallen = ev === 'term' && term < known.promisedTerm;
+  if (term > known.term || hasFallen || !known.isTermCertain) return enter('follower');
+  return promisedTerm === known.promisedTerm ? known : { ...known, promisedTerm };
+}

@@ -1,0 +1,67 @@
+import { join } from 'node:path';
+import type { NodeId } from '../../base/network.ts';
+import { nameLogFile } from '../../contract/node-files.ts';
+import type { RunFile } from '../../run/records/results.ts';
+import type { NodeRecords } from './node-records.ts';
+import { readTraffic } from './read-messages.ts';
+import { readOutput } from './read-output.ts';
+import { readProgress } from './read-progress.ts';
+import { measureFile, openNodesFolder } from './run-folder.ts';
+
+/** Later than the end of any run, and small enough for exact differences. */
+const FAR_NS = 1e15;
+
+/**
+ * Reads what the folder of a run shows of its nodes. Missing, cut and damaged files show less, but
+ * are no error.
+ *
+ * @param focusNs if a list is too long for a page, the part around this time is kept
+ */
+export async function readNodeRecords(
+  folder: string,
+  run: RunFile,
+  focusNs: number,
+): Promise<NodeRecords> {
+  const nodes = await openNodesFolder(folder, run);
+  if (nodes === null) {
+    return {
+      roles: [],
+      logs: [],
+      messages: [],
+      answers: [],
+      output: [],
+      sources: [],
+      excerpts: {},
+    };
+  }
+  const atNs = focusNs < FAR_NS ? Math.max(focusNs, -FAR_NS) : FAR_NS;
+  const { roles, logs } = await readProgress(nodes, atNs);
+  const { messages, answers, sources } = await readTraffic(nodes, atNs);
+  const output = await readOutput(nodes, atNs);
+  return {
+    roles,
+    logs: logs.items,
+    messages: messages.items,
+    answers,
+    output: output.items,
+    sources,
+    excerpts: {
+      ...(logs.span && { logs: logs.span }),
+      ...(messages.span && { messages: messages.span }),
+      ...(output.span && { output: output.span }),
+    },
+  };
+}
+
+/**
+ * The name of a node's log in `<folder>/nodes/`, such as `n0.log`. In the folder of an older version
+ * it may be `5.log`. Null if the node printed nothing.
+ */
+export function findLogName(folder: string, run: RunFile, node: NodeId): string | null {
+  const [named, numbered] = [nameLogFile(node, run.config.system.nodeNames), `${node}.log`];
+  const measure = (name: string) => measureFile(join(folder, 'nodes', name));
+  const size = measure(numbered);
+  if (size === 0) return null;
+  // A file of another size is the log of another service, or a copy that was never finished.
+  return measure(named) === size ? named : numbered;
+}
