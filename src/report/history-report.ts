@@ -7,24 +7,41 @@ import { visible } from '../../checker/history/visible.ts';
 import type { CheckResult, Model } from '../../checker/index.ts';
 import { collectModelWords } from '../../checker/models/model-words.ts';
 import { adviceFor } from '../run/findings/advice.ts';
-import { type CheckSummary, summarizeCheck } from '../run/findings/check-summary.ts';
-import { describePromise, listLevelFacts, type PromiseWords } from '../run/findings/promise.ts';
+import {
+  type CheckSummary,
+  type CounterexampleSummary,
+  summarizeCheck,
+} from '../run/findings/check-summary.ts';
+import { describePromise, listLevelFacts } from '../run/findings/promise.ts';
 import type { VerdictFile } from '../run/records/results.ts';
 import { asset } from './assets.ts';
-import { pageDataOf } from './data/collect.ts';
-import { addModelWords } from './data/model-words.ts';
-import { EVENT_NS, type ReportedOperation, reportedOperations } from './data/operations.ts';
-import { type Violation, violationOf } from './data/violation.ts';
+import { type Brief, paragraph, RECORDS, renderBrief, renderGuess } from './brief/brief.ts';
+import { endSentence, splitHeadline } from './brief/sentence.ts';
+import {
+  type AnswerWords,
+  blame,
+  findWrongOperation,
+  wordCounterexample,
+} from './brief/wrong-answer.ts';
+import { collectPageData } from './data/collect.ts';
+import { focusOnAnswers, nameWrongAnswer } from './data/focus.ts';
+import { findHistoryStates } from './data/model-states.ts';
+import {
+  addModelWords,
+  EVENT_NS,
+  type ReportedOperation,
+  reportedOperations,
+} from './data/operations.ts';
+import { packData } from './data/packing.ts';
+import { Scene } from './explorer/scene.ts';
+import { View } from './explorer/view.ts';
 import { count, countNoun, durationOfMs, moment } from './format.ts';
 import { h } from './html.ts';
 import { renderPage } from './page.ts';
-import { advice } from './sections/advice.ts';
-import { anomalyFigure, otherAnomaliesSection } from './sections/cycle.ts';
-import { pageHeadline } from './sections/headline.ts';
-import { command, facts, section } from './sections/parts.ts';
-import { historyTimeline } from './sections/timeline.ts';
-import { badge } from './sections/verdict.ts';
-import { unexplainedSection, violationSection } from './sections/violation.ts';
+import { cycleFigure, otherAnomaliesSection } from './sections/cycle.ts';
+import { answersTable } from './sections/findings.ts';
+import { masthead } from './sections/frame.ts';
+import { facts, section } from './sections/parts.ts';
 
 /** Additional information for the page of a history. */
 export interface HistoryReportOptions {
@@ -38,24 +55,12 @@ export interface HistoryReportOptions {
   readonly model?: Model;
 }
 
-/** In longer histories, nobody follows the order, and it would make the page much larger. */
-const MAX_ORDERED = 200_000;
-
-const STUCK = 'The search found no order for one answer, and did not prove that there is none.';
-
-const listMeanings = (promise: PromiseWords): Record<CheckResult['verdict'], string> => ({
-  valid: promise.isOrder
-    ? 'An order of the operations explains every answer.'
-    : 'The store kept its promise.',
-  violation: promise.isOrder
-    ? `Clients got answers that ${promise.broken}.`
-    : `The store broke its promise that ${promise.name}.`,
-  inconclusive: 'This history proves nothing about the store.',
-});
+/** How many operations a search that was stuck shows before the blamed one. */
+const STUCK_STEPS = 4;
 
 /**
  * Renders a checked history as a single HTML file without external resources: what went wrong, and
- * every operation on a timeline. Events of the process `nemesis` are shown there, too.
+ * every operation in a picture. Events of the process `nemesis` are shown there, too.
  *
  * @throws HistoryError if the history is malformed
  */
@@ -67,78 +72,54 @@ export function renderReport(
   return renderExcerpt(history, result, options, Number.POSITIVE_INFINITY);
 }
 
-/** Like `renderReport`, but the timeline has only about `maxDrawn` operations near the violation. */
+/** Like `renderReport`, but the picture has only about `maxDrawn` operations near the violation. */
 export function renderExcerpt(
   history: History,
   result: CheckResult,
-  { name = 'history', command: again, remarks = [], model }: HistoryReportOptions,
+  options: HistoryReportOptions,
   maxDrawn: number,
 ): string {
+  const { name = 'history', model } = options;
   const all = paired(history);
   const areEvents = all.clock === 'index';
-  const orders = all.table.length > MAX_ORDERED ? [] : listOrders(result);
-  const plain = reportedOperations(all);
-  const operations =
-    model === undefined ? plain : addModelWords(plain, collectModelWords(all, orders, model));
-  const answeredAt = answerTimes(operations, result);
-  const check = summarizeCheck(result, answeredAt);
-  const promise = describePromise(check);
+  const words = model === undefined ? new Map() : collectModelWords(all, [], model);
+  const operations = addModelWords(reportedOperations(all), words);
+  const check = summarizeCheck(result, answerTimes(operations, result));
   const [first] = check.counterexamples;
-  const wrong = first && (promise.isOrder ? '' : `${first.kind}: `) + first.explanation;
-  const unexplained = result.verdict === 'inconclusive' ? result.unexplained : undefined;
-  const doubt = unexplained?.explanation ?? result.exhausted;
-  const why = wrong ?? doubt ?? (promise.isOrder ? 'the history is ' : '') + promise.name;
-  const levels = listLevelFacts(result);
-  const verdict = { verdict: result.verdict, sentence: `${result.verdict}: ${why}`, check };
-  const violation = violationOf(operations, first ?? null);
-  const stuck =
-    unexplained && violationOf(operations, { violatingOperation: unexplained.operation });
-  const drawn = chooseDrawn(operations, violation ?? stuck ?? null, check, maxDrawn);
-  const excerpt = `The timeline shows ${count(drawn.length)} of ${count(operations.length)} operations. For all of them, check again with --report FILE.`;
-  const data = pageDataOf(
-    {
-      nodes: [],
-      concurrency: 0,
-      areEvents,
-      notes: listNotes(all.notes ?? [], areEvents),
-      orders,
-    },
-    { ...verdict, ...NO_RUN },
-    drawn,
-    violation ?? stuck ?? null,
-  );
+  const blamed = first ?? findStuck(result);
+  const drawn = chooseDrawn(operations, blamed, check, maxDrawn);
+  const { orders, possibilities } = findHistoryStates(all, result, first, model);
+  const label = first === undefined ? 'unexplained' : nameWrongAnswer(check);
+  const found = blamed === undefined ? null : focusOnAnswers(drawn, blamed, label, possibilities);
+  const focus =
+    found && first === undefined ? { ...found, title: 'The unexplained answer' } : found;
+  const moments = listNotes(all.notes ?? [], areEvents);
+  const material = {
+    nodes: [],
+    concurrency: 0,
+    areEvents,
+    operations: drawn,
+    orders,
+    moments,
+    focus,
+  };
+  const scene = new Scene(collectPageData(material, { ...NO_RUN, check }));
+  const view = drawn.length === 0 ? null : new View(scene);
+  const brief = briefHistory({ result, check, scene, operations, drawn }, options);
+  const promise = describePromise(check);
+  const answers = answersTable(check.counterexamples, areEvents);
+  const checked = `${count(result.operations)} operations on ${countNoun(result.partitions, 'object')}`;
   return renderPage({
     title: `${result.verdict}: ${name} · splitbrain`,
     styles: [asset('style/report.css')],
-    scripts: [asset('browser/copy.js'), ...(data === null ? [] : [asset('browser/history.js')])],
-    data: data && stuck ? { ...data, violationName: 'unexplained', isUnproven: true } : data,
+    scripts: [asset('browser/copy.js'), ...(view === null ? [] : [asset('browser/history.js')])],
+    data: [packData(scene.data)],
     body: [
-      h(
-        'header',
-        { class: 'masthead' },
-        h('p', null, [h('strong', null, 'splitbrain'), ` ${name}`]),
-      ),
+      masthead(name, [...(answers ? [['findings', 'Findings'] as const] : []), ['check', 'Check']]),
       h('main', null, [
-        h('header', { class: `verdict ${result.verdict}` }, [
-          h('p', { class: 'kicker' }, [
-            badge(result.verdict),
-            h('span', null, stuck ? STUCK : listMeanings(promise)[result.verdict]),
-          ]),
-          h('h1', null, pageHeadline(verdict)),
-          anomalyFigure(first?.anomaly, operations),
-          levels.length > 0 && facts(levels),
-          promise.isLinearizability && advice(adviseOnViolation(operations, violation, areEvents)),
-          // The verdict rests on these, so they are beside it.
-          remarks
-            .filter((remark) => remark !== why)
-            .map((remark) => h('p', { class: 'note' }, remark)),
-          again !== undefined && command('Check it again', again),
-        ]),
-        violationSection(verdict, violation, { nodeLogs: [], messages: [] }, { areEvents }),
-        stuck && unexplainedSection(stuck, { areEvents }),
+        renderBrief(brief, view),
+        answers && section('findings', 'Findings', answers),
         otherAnomaliesSection(result, operations),
-        data !== null && historyTimeline(data),
-        drawn.length < operations.length && h('p', { class: 'note' }, excerpt),
         section(
           'check',
           'Check',
@@ -146,10 +127,8 @@ export function renderExcerpt(
             ['Result', result.verdict],
             ['Model', result.model],
             ...(promise.fact[0] === 'Model' ? [] : [promise.fact]),
-            [
-              'Checked',
-              `${count(result.operations)} operations on ${countNoun(result.partitions, 'object')}`,
-            ],
+            ['Checked', checked],
+            ...(result.exhausted === null ? [] : [['Ended early', result.exhausted] as const]),
             ['Took', durationOfMs(check.durationMs)],
           ]),
         ),
@@ -158,38 +137,104 @@ export function renderExcerpt(
   });
 }
 
+/** A checked history, with the part of it that the page draws. */
+interface HistoryEvidence {
+  readonly result: CheckResult;
+  readonly check: CheckSummary;
+  readonly scene: Scene;
+  readonly operations: readonly ReportedOperation[];
+  readonly drawn: readonly ReportedOperation[];
+}
+
+function briefHistory(evidence: HistoryEvidence, options: HistoryReportOptions): Brief {
+  const { result, check, operations, drawn } = evidence;
+  const { command, remarks = [] } = options;
+  const { kind, headline, rest } = wordResult(evidence);
+  const [first, ...others] = check.counterexamples;
+  const promise = describePromise(check);
+  const advice = first && promise.isLinearizability ? adviseOnViolation(evidence) : undefined;
+  const levels = listLevelFacts(result).map(([title, value]) => `${title}: ${value}.`);
+  const excerpt = `The picture has ${count(drawn.length)} of ${count(operations.length)} operations. For all of them, check again with --report FILE.`;
+  const why = result.unexplained?.explanation ?? result.exhausted;
+  return {
+    verdict: result.verdict,
+    kind,
+    headline,
+    columns: [
+      [result.verdict === 'valid' ? 'What was checked' : RECORDS, [paragraph(rest, ...levels)]],
+      ['Probable cause', renderGuess(advice)],
+    ],
+    command: command === undefined ? undefined : ['Check it again', command],
+    remarks: [
+      // The verdict rests on these, so they are beside it.
+      ...remarks.filter((remark) => remark !== why),
+      drawn.length < operations.length && excerpt,
+      others.length > 0 && h('a', { href: '#findings' }, promise.describeOthers(others.length)),
+    ],
+    figure: cycleFigure(first?.anomaly, operations),
+  };
+}
+
+function wordResult({ result, check, scene, operations, drawn }: HistoryEvidence): AnswerWords {
+  const [first] = check.counterexamples;
+  if (first !== undefined) return wordCounterexample(check, first, scene, drawn);
+  const { verdict: kind, exhausted } = result;
+  const promise = describePromise(check);
+  if (kind === 'valid') {
+    const unknown = operations.filter(({ outcome }) => outcome === 'info').length;
+    const what = promise.isOrder
+      ? `The history is ${promise.name}`
+      : `The promise holds: ${promise.name}`;
+    const rest = `${countNoun(result.operations, promise.unit)}, ${count(unknown)} of them with an unknown outcome. The verdict is about this history alone, and not about the store.`;
+    return { kind, headline: what, rest };
+  }
+  const stuck = findWrongOperation(scene);
+  if (stuck === undefined) {
+    const { headline, rest } = splitHeadline(exhausted ?? '');
+    return { kind, headline: headline || 'This history proves nothing about the store', rest };
+  }
+  return {
+    kind,
+    headline: blame(scene, stuck, true, 'The search found no order that explains'),
+    rest: `It did not prove that there is none. ${endSentence(exhausted ?? '')}`,
+  };
+}
+
+type Blamed = Pick<CounterexampleSummary, 'violatingOperation' | 'conflictingOperations'> &
+  Pick<CounterexampleSummary, 'namedOperations' | 'failedOperations'>;
+
+/** The answer at which an inconclusive search was stuck, with the last operations that it had ordered. */
+function findStuck({ verdict, unexplained }: CheckResult): Blamed | undefined {
+  if (verdict !== 'inconclusive' || unexplained === undefined) return undefined;
+  const namedOperations = unexplained.linearizedPrefix.slice(-STUCK_STEPS);
+  return { violatingOperation: unexplained.operation, namedOperations };
+}
+
 function chooseDrawn(
   operations: readonly ReportedOperation[],
-  violation: Violation | null,
+  blamed: Blamed | undefined,
   { counterexamples }: CheckSummary,
   maxDrawn: number,
 ): readonly ReportedOperation[] {
-  if (operations.length <= maxDrawn || violation === null) return operations;
+  if (operations.length <= maxDrawn || blamed === undefined) return operations;
+  const { conflictingOperations = [], namedOperations = [], failedOperations = [] } = blamed;
   const named = new Set([
-    ...violation.related.map(({ operation }) => operation.index),
+    ...[conflictingOperations.slice(-maxDrawn), namedOperations, failedOperations].flat(),
     ...counterexamples.map(({ violatingOperation }) => violatingOperation),
   ]);
-  const centre = operations.indexOf(violation.operation);
+  const centre = operations.findIndex(({ index }) => index === blamed.violatingOperation);
   return operations.filter(
     ({ index }, at) => 2 * Math.abs(at - centre) < maxDrawn || named.has(index),
   );
 }
 
 /** What only a run has. */
-const NO_RUN: Pick<VerdictFile, 'faults' | 'phases' | 'invariants' | 'leaders' | 'clocks'> = {
+const NO_RUN: Pick<VerdictFile, 'faults' | 'phases' | 'leaders' | 'clocks'> = {
   faults: [],
   phases: [],
-  invariants: null,
   leaders: [],
   clocks: [],
 };
-
-/** How the operations on each object can be ordered, as far as there is an order. */
-function listOrders({ results }: CheckResult): readonly (readonly number[])[] {
-  return results.map(
-    (one) => one.linearization ?? (one.counterexample ?? one.unexplained)?.linearizedPrefix ?? [],
-  );
-}
 
 /** When the violating operations were answered. */
 function answerTimes(
@@ -217,22 +262,19 @@ function listNotes(notes: readonly Note[], areEvents: boolean) {
 const READS = ['read', 'get'];
 
 /** What the violation of a history points at. */
-function adviseOnViolation(
-  operations: readonly ReportedOperation[],
-  violation: Violation | null,
-  areEvents: boolean,
-): VerdictFile['advice'] {
-  if (violation === null) return undefined;
-  const { operation: wrong, related } = violation;
-  const others = related.filter(
-    ({ isConflicting, operation }) => isConflicting && operation !== wrong,
-  );
+function adviseOnViolation({ scene, operations, drawn }: HistoryEvidence): VerdictFile['advice'] {
+  const { focus, areEvents } = scene.data;
+  const wrong = drawn[findWrongOperation(scene) ?? -1];
+  if (wrong === undefined) return undefined;
+  const others = (focus?.steps ?? [])
+    .flatMap((step) => ('operation' in step && drawn[step.operation]) || [])
+    .filter((operation) => operation !== wrong);
   const answers = operations
     .filter(({ key, endNs }) => key === wrong.key && endNs !== null)
     .sort((a, b) => (a.endNs ?? 0) - (b.endNs ?? 0))
     .map(toAnswerEvent);
   const answerTo = (one: ReportedOperation) => answers.filter(({ index }) => index === one.index);
-  const contradicting = [...others.map(({ operation }) => operation), wrong].flatMap(answerTo);
+  const contradicting = [...others, wrong].flatMap(answerTo);
   const at = (ns: number) => moment(ns, areEvents);
   return adviceFor(answers, contradicting, READS, { momentOf: at }) ?? undefined;
 }

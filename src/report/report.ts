@@ -1,29 +1,33 @@
 import type { HistoryEvent } from '../../checker/history/event.ts';
 import type { ModelWords } from '../../checker/models/model-words.ts';
+import type { ModelStates } from '../../checker/states.ts';
 import { countSituations } from '../contract/situations.ts';
 import type { SourceLine } from '../contract/source-line.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import { asset } from './assets.ts';
-import { pageDataOf } from './data/collect.ts';
+import { renderBrief } from './brief/brief.ts';
+import { briefRun, type RunEvidence } from './brief/run-brief.ts';
+import { collectPageData } from './data/collect.ts';
 import { nameLeaders } from './data/fault-targets.ts';
-import { addModelWords } from './data/model-words.ts';
-import type { LogLine, MessageLine } from './data/node-logs.ts';
-import { operationsOf } from './data/operations.ts';
-import { violationOf } from './data/violation.ts';
+import { focusOnRun } from './data/focus.ts';
+import { findRunStates } from './data/model-states.ts';
+import { addModelWords, operationsOf } from './data/operations.ts';
+import { packData } from './data/packing.ts';
+import { Scene } from './explorer/scene.ts';
+import { View } from './explorer/view.ts';
 import { type Html, h } from './html.ts';
 import { renderPage } from './page.ts';
+import type { NodeRecords } from './records/node-records.ts';
 import { chartsSection } from './sections/charts.ts';
 import { faultsSection } from './sections/faults.ts';
-import { footer, masthead } from './sections/frame.ts';
-import { invariantsSection } from './sections/invariants.ts';
+import { findingsSection } from './sections/findings.ts';
+import { footer, masthead, systemPhrase } from './sections/frame.ts';
+import { nextSteps } from './sections/next-steps.ts';
 import { section } from './sections/parts.ts';
 import { situationsTable } from './sections/reached.ts';
 import { rulesSection } from './sections/rules.ts';
 import { checkSection, runSection } from './sections/run.ts';
-import type { SimplestRun } from './sections/simplest.ts';
-import { timelineSection } from './sections/timeline.ts';
-import { verdictSection } from './sections/verdict.ts';
-import { violationSection } from './sections/violation.ts';
+import { describeSimplest, type SimplestRun } from './sections/simplest.ts';
 
 /** The contents of `results/<run-id>/`. */
 export interface ReportInput {
@@ -36,63 +40,108 @@ export interface ReportInput {
   readonly scenario: unknown;
   /** What the user's own model says about operations, by their index in the history. */
   readonly words?: ReadonlyMap<number, ModelWords>;
-  /** What nodes printed around the violation, if there is one. */
-  readonly nodeLogs?: readonly LogLine[];
-  /** What nodes sent each other around it, if the system recorded it. */
-  readonly messages?: readonly MessageLine[];
+  /** Default: those of a built-in model */
+  readonly states?: ModelStates;
+  readonly records?: NodeRecords;
+  /** The files in `nodes/` that a reader may want to open. */
+  readonly nodeFiles?: readonly string[];
   /** The result of a search for the simplest run, if this run was its start or its end. */
   readonly simplest?: SimplestRun | null;
   /** The contents of `source.json`, if a replay has found the line behind the violation. */
   readonly source?: SourceLine | null;
 }
 
+/** A run, prepared for a page. `view` is null if there is nothing to draw. */
+interface ShownRun extends RunEvidence {
+  readonly view: View | null;
+}
+
+function prepareRun(input: ReportInput): ShownRun {
+  const { run, events, words = new Map(), records, source = null } = input;
+  const { nodes, concurrency, system } = run.config;
+  const { nodeNames } = system;
+  const verdict = { ...input.verdict, faults: nameLeaders(input.verdict, nodeNames) };
+  const operations = addModelWords(operationsOf(events), words);
+  const { orders, possibilities } = input.states ?? findRunStates(null, run, input.verdict, events);
+  const material = {
+    nodes,
+    nodeNames,
+    concurrency,
+    operations,
+    orders,
+    ...(records && { records }),
+  };
+  const focus = focusOnRun(verdict, operations, nodeNames, possibilities);
+  const scene = new Scene(collectPageData({ ...material, ...focus }, verdict));
+  const isEmpty = operations.length === 0 && scene.data.records.output.length === 0;
+  return { run, verdict, scene, operations, source, view: isEmpty ? null : new View(scene) };
+}
+
 /**
  * Renders the report of a run as a single HTML file without external resources. If the run ended
  * early, the report names the parts that are missing, such as the history or the check.
+ *
+ * @param simpler the simplest run that fails like this one. The page then begins with it
  */
-export function renderRun(input: ReportInput): string {
-  const { run, events, scenario, nodeLogs = [], messages = [] } = input;
-  const { folder = `results/${run.runId}`, simplest = null, source = null } = input;
-  const { nodeNames } = run.config.system;
-  const verdict = { ...input.verdict, faults: nameLeaders(input.verdict, nodeNames) };
-  const plain = operationsOf(events);
-  const operations =
-    run.operations === undefined ? plain : addModelWords(plain, input.words ?? new Map());
-  const violation = violationOf(operations, verdict.check?.counterexamples[0] ?? null);
-  const { nodes, concurrency } = run.config;
-  const data = pageDataOf({ nodes, nodeNames, concurrency }, verdict, operations, violation);
+export function renderRun(input: ReportInput, simpler?: ReportInput): string {
+  const { run, scenario, folder = `results/${run.runId}`, simplest = null, nodeFiles = [] } = input;
+  const shown = prepareRun(input);
+  const leading = simpler === undefined ? shown : prepareRun(simpler);
+  const { verdict, operations, scene } = shown;
+  const brief = briefRun(leading);
+  const isLeading = simpler !== undefined || simplest?.isThisRun === true;
+  const remarks = [simplest && describeSimplest(simplest, isLeading), ...brief.remarks];
+  const sections: readonly (readonly [id: string, link: string, Html])[] = [
+    ['original', 'Original run', leading !== shown && originalSection(shown)],
+    ['findings', 'Findings', findingsSection(verdict)],
+    ['next', 'Next steps', nextSteps(run, verdict, { folder, simplest, nodeFiles })],
+    ['situations', 'Situations', situationsSection(verdict)],
+    ['rules', 'Rules', rulesSection(verdict)],
+    ['faults', 'Faults', faultsSection(run, verdict)],
+    ['charts', 'Charts', operations.length > 0 && chartsSection(scene.data, operations)],
+    ['check', 'Check', checkSection(run, verdict, operations)],
+    ['run', 'Run', runSection(run, verdict, scenario)],
+  ];
+  const present = sections.filter(([, , content]) => content);
+  const views = [...new Set([leading, shown])].flatMap(({ view }) => view ?? []);
+  const subject = `${systemPhrase(run)} · workload ${run.config.workload} · seed ${run.config.seed}`;
   return renderPage({
     title: `${verdict.verdict}: ${run.runId} · splitbrain`,
     styles: [asset('style/report.css')],
-    scripts: [asset('browser/copy.js'), ...(data === null ? [] : [asset('browser/report.js')])],
-    data,
+    scripts: [
+      asset('browser/copy.js'),
+      ...(views.length === 0 ? [] : [asset('browser/report.js')]),
+    ],
+    data: views.map((view) => packData(view.scene.data)),
     body: [
-      masthead(run, {
-        violation: (verdict.check?.counterexamples ?? []).length > 0,
-        invariants: (verdict.invariants?.findings ?? []).length > 0,
-        situations: verdict.situations !== undefined,
-        rules: verdict.invariants?.cases !== undefined,
-        charts: data !== null,
-      }),
+      masthead(
+        subject,
+        present.map(([id, link]) => [id, link]),
+      ),
       h('main', null, [
-        verdictSection(run, verdict, violation, { folder, simplest, source }),
-        violationSection(verdict, violation, { nodeLogs, messages }, { nodeNames }),
-        invariantsSection(verdict),
-        data === null
-          ? section('timeline', 'Timeline', h('p', null, 'No operation was recorded.'))
-          : timelineSection(run, data),
-        more(verdict, [
-          situationsSection(verdict),
-          rulesSection(verdict),
-          faultsSection(run, verdict),
-          data !== null && chartsSection(data, operations),
-          checkSection(run, verdict, operations),
-          runSection(run, verdict, scenario),
-        ]),
+        renderBrief({ ...brief, remarks }, leading.view),
+        present.map(([, , content]) => content),
       ]),
       footer(run),
     ],
   });
+}
+
+/** The run as it first failed. All later sections are about this one. */
+function originalSection(original: ShownRun): Html {
+  return section(
+    'original-run',
+    'The original run',
+    h(
+      'p',
+      null,
+      'The rest of this page is about the run that failed first. Its times, values and nodes differ.',
+    ),
+    h('details', null, [
+      h('summary', null, 'Show how it failed'),
+      h('div', { id: 'original' }, renderBrief(briefRun(original), original.view, 'original')),
+    ]),
+  );
 }
 
 function situationsSection({ situations }: VerdictFile): Html {
@@ -103,13 +152,4 @@ function situationsSection({ situations }: VerdictFile): Html {
     'Situations',
     situationsTable(caption, countSituations([situations]), true),
   );
-}
-
-/** Who looks for the cause of a violation rarely needs these. For a pass, they are the evidence. */
-function more({ verdict }: VerdictFile, sections: Html[]): Html {
-  if (verdict !== 'violation') return sections;
-  return h('details', { class: 'more' }, [
-    h('summary', null, 'All faults, charts, the check, and the settings of the run'),
-    ...sections,
-  ]);
 }

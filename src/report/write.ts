@@ -9,8 +9,10 @@ import { requireRoomForPage } from '../base/page-file.ts';
 import { CULPRIT_PHRASES, SOURCE_FILE, type SourceLine } from '../contract/source-line.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import type { ShrunkFile } from '../run/shrink/shrink-run.ts';
-import { readMessages, readNodeLogs } from './data/node-logs.ts';
-import { renderRun } from './report.ts';
+import { isAboutAnswers } from './data/focus.ts';
+import { findRunStates } from './data/model-states.ts';
+import { findLogName, readNodeRecords } from './records/read-records.ts';
+import { type ReportInput, renderRun } from './report.ts';
 import type { SimplestRun } from './sections/simplest.ts';
 
 /**
@@ -22,7 +24,7 @@ import type { SimplestRun } from './sections/simplest.ts';
  * @throws HarnessError if the page cannot be written
  */
 export async function writeReport(folder: string): Promise<string> {
-  const page = await renderFolder(folder, readJson(join(folder, 'verdict.json')) as VerdictFile);
+  const page = await renderFolder(folder, readVerdict(folder));
   const file = join(folder, 'report.html');
   requireRoomForPage(file, 'Move it away.');
   try {
@@ -41,27 +43,54 @@ export async function writeReport(folder: string): Promise<string> {
  * @throws UsageError if one of the run's files is missing
  */
 export async function renderFolder(folder: string, verdict: VerdictFile): Promise<string> {
+  const input = await readRun(folder, verdict);
+  const { simplest } = input;
+  if (!simplest || simplest.isThisRun) return renderRun(input);
+  const simpler = join(folder, simplest.run);
+  // A night may have removed its records, and kept only its page.
+  const isWhole = ['run.json', 'scenario.json', 'history.jsonl'].every((name) =>
+    existsSync(join(simpler, name)),
+  );
+  return renderRun(input, isWhole ? await readRun(simpler, readVerdict(simpler)) : undefined);
+}
+
+function readVerdict(folder: string): VerdictFile {
+  return readJson(join(folder, 'verdict.json')) as VerdictFile;
+}
+
+async function readRun(folder: string, verdict: VerdictFile): Promise<ReportInput> {
   const run = readJson(join(folder, 'run.json')) as RunFile;
   const scenario = readJson(join(folder, 'scenario.json'));
   const events = await readEvents(join(folder, 'history.jsonl'));
-  const violatedNs = verdict.check?.counterexamples[0]?.atNs;
-  const nodeLogs =
-    violatedNs === undefined ? [] : await readNodeLogs(folder, run.config.nodes, violatedNs);
-  const messages = violatedNs === undefined ? [] : await readMessages(folder, violatedNs);
-  const simplest = readSimplest(folder);
-  const words = readWords(folder);
-  return renderRun({
+  const logs = run.config.nodes.flatMap((node) => findLogName(folder, run, node) ?? []);
+  const traces = [
+    ...run.config.nodes.map((node) => `${node}.jsonl`),
+    'raft.jsonl',
+    'messages.jsonl',
+  ];
+  return {
     folder: forFile.path(folder),
     run,
     verdict,
     events,
     scenario,
-    words,
-    nodeLogs,
-    messages,
-    simplest,
+    words: readWords(folder),
+    states: findRunStates(folder, run, verdict, events),
+    records: await readNodeRecords(folder, run, findFailureNs(verdict)),
+    nodeFiles: [
+      ...logs.toSorted(),
+      ...traces.filter((name) => existsSync(join(folder, 'nodes', name))),
+    ],
+    simplest: readSimplest(folder),
     source: readSourceLine(folder),
-  });
+  };
+}
+
+/** When the failure in the headline happened; the end of the run if it has none. */
+function findFailureNs(verdict: VerdictFile): number {
+  const { check, clues = [], invariants, ending } = verdict;
+  const answeredNs = isAboutAnswers(verdict) ? check?.counterexamples[0]?.atNs : undefined;
+  return answeredNs ?? clues.at(-1)?.atNs ?? invariants?.findings[0]?.atNs ?? ending.atNs;
 }
 
 /** The run has saved them, because a report runs no code from a folder. */
@@ -89,7 +118,7 @@ function readSimplest(folder: string): SimplestRun | null {
     const shrunk = readJson(file) as ShrunkFile;
     const isThisRun = resolve(original, shrunk.run) === resolve(folder);
     if (original !== folder && !isThisRun) return null;
-    const { faults } = readJson(join(original, shrunk.run, 'verdict.json')) as VerdictFile;
+    const { faults } = readVerdict(join(original, shrunk.run));
     return { ...shrunk, isThisRun, done: faults.filter(({ state }) => state === 'done') };
   }
   return null;

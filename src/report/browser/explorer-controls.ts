@@ -114,7 +114,9 @@ export class ExplorerControls {
     const { view, state } = this;
     const wasDragged = this.#drag?.isMoving === true;
     this.#drag = null;
-    const clicked = (target as Element).closest<HTMLElement>('[data-action], [data-event], [data-lane], .picture');
+    const clicked = (target as Element).closest<HTMLElement>(
+      '[data-action], [data-event], [data-lane], .picture',
+    );
     if (clicked === null || wasDragged) return;
     const { action, event = '', lane } = clicked.dataset;
     const id = view.events.parseId(event);
@@ -125,10 +127,17 @@ export class ExplorerControls {
       const kept = clicked.closest('.picture') && { fromNs: state.fromNs, toNs: state.toNs };
       this.show({ ...view.select(state, id), ...kept });
     } else if (share >= 0 && share <= 1) {
-      const [fromNs, toNs] = [-NEAR_PX, NEAR_PX].map((px) => view.findTime(state, this.#findShare(clientX + px)));
-      const hit = lane === undefined ? null : view.findOperation(Number(lane), fromNs ?? 0, toNs ?? 0);
+      const [fromNs, toNs] = [-NEAR_PX, NEAR_PX].map((px) =>
+        view.findTime(state, this.#findShare(clientX + px)),
+      );
+      const hit =
+        lane === undefined ? null : view.findOperation(Number(lane), fromNs ?? 0, toNs ?? 0);
       const moved = view.moveCursor(state, Math.round(view.findTime(state, share)));
-      this.show(hit === null ? moved : { ...view.select(state, hit), fromNs: state.fromNs, toNs: state.toNs });
+      this.show(
+        hit === null
+          ? moved
+          : { ...view.select(state, hit), fromNs: state.fromNs, toNs: state.toNs },
+      );
     }
   }
 

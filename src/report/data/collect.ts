@@ -116,10 +116,12 @@ export function collectPageData(material: Material, verdict: Judged): PageData {
   const { startNs, endNs } = findExtent(material, verdict);
   const lanes = lanesOf(operations, concurrency, endNs);
   const [keys, functions, errors] = [new Names(), new Names(), new Names()];
-  const wrong = (verdict.check?.counterexamples ?? []).flatMap(({ violatingOperation, anomaly }) => [
-    violatingOperation,
-    ...(anomaly?.cycle.map(({ from }) => from) ?? []),
-  ]);
+  const wrong = (verdict.check?.counterexamples ?? []).flatMap(
+    ({ violatingOperation, anomaly }) => [
+      violatingOperation,
+      ...(anomaly?.cycle.map(({ from }) => from) ?? []),
+    ],
+  );
   const positions = new Map<number, number>();
   for (const [at, { index }] of operations.entries()) positions.set(index, at);
   const columns: OperationColumns = {

@@ -95,7 +95,9 @@ function listToldEvents({ clues = [], story = [] }: VerdictFile, names: NodeName
   const describeStates = ({ states = {} }: Partial<(typeof story)[number]> = {}) =>
     Object.entries(states).map(([node, lines]) => `${nodeName(+node, names)}: ${lines.join('; ')}`);
   const isSame = (a: Omit<Note, 'details'>, b: Omit<Note, 'details'>) =>
-    a.node === b.node && a.atNs === b.atNs && (a.text.startsWith(b.text) || b.text.startsWith(a.text));
+    a.node === b.node &&
+    a.atNs === b.atNs &&
+    (a.text.startsWith(b.text) || b.text.startsWith(a.text));
   const deciding = clues.map((clue) => ({
     ...clue,
     details: [...(clue.messages ?? []), ...describeStates(story.find((one) => isSame(one, clue)))],
@@ -110,7 +112,14 @@ function listToldEvents({ clues = [], story = [] }: VerdictFile, names: NodeName
     }));
   return [...deciding, ...others]
     .map(({ atNs, node, text, details, isDeciding, isWrong = false }) => {
-      return { atNs, node, text: visible(text), details: details.map(visible), isDeciding, isWrong };
+      return {
+        atNs,
+        node,
+        text: visible(text),
+        details: details.map(visible),
+        isDeciding,
+        isWrong,
+      };
     })
     .sort((a, b) => a.atNs - b.atNs);
 }

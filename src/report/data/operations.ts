@@ -1,5 +1,6 @@
 import type { HistoryEvent, Json } from '../../../checker/history/event.ts';
 import type { Paired } from '../../../checker/history/paired.ts';
+import type { ModelWords } from '../../../checker/models/model-words.ts';
 import { pairEvents } from '../../../workloads/pair-events.ts';
 
 /** How far apart the events of a history without times are drawn. */
@@ -25,11 +26,8 @@ export interface ReportedOperation {
   readonly node: number | null;
   readonly logIndex: number | null;
   readonly term: number | null;
-  /** If so, its name and its values do not show what it reads or writes. */
-  readonly hasCustomModel?: boolean;
-  /** How a custom model words the operation, and the state after it in the order that was found. */
+  /** How a custom model words the operation. */
   readonly text?: string | undefined;
-  readonly state?: string | undefined;
 }
 
 /** Events without a time are drawn in their order, a microsecond apart. */
@@ -100,4 +98,13 @@ export function reportedOperations({ table, clock, givenUpAt }: Paired): Reporte
       endAt === undefined ? null : endAt * unit,
     );
   });
+}
+
+/** Adds what a custom model calls the operations. */
+export function addModelWords(
+  operations: readonly ReportedOperation[],
+  words: ReadonlyMap<number, ModelWords>,
+): readonly ReportedOperation[] {
+  if (words.size === 0) return operations;
+  return operations.map((one) => ({ ...one, text: words.get(one.index)?.text }));
 }

@@ -106,7 +106,10 @@ export class EventList {
     const lines = KINDS.flatMap((kind) => {
       const found: EventLine[] = [];
       const length = this.#count(kind);
-      const before = countEarly(length, (place) => this.#compare(this.#get(kind, place), cursor) < 0);
+      const before = countEarly(
+        length,
+        (place) => this.#compare(this.#get(kind, place), cursor) < 0,
+      );
       let place = direction === 1 ? before : before - 1;
       for (; place >= 0 && place < length && found.length < limit; place += direction) {
         const id = this.#get(kind, place);

@@ -39,7 +39,8 @@ function renderToolbar(view: View, state: ViewState): Html {
   return h('div', { class: 'toolbar' }, [
     h('span', null, [
       focus && button('focus', focus.title, { 'aria-pressed': state.rows === 'steps' }),
-      focus && button('clients', 'All clients', { 'aria-pressed': state.rows === 'clients' && !isWhole }),
+      focus &&
+        button('clients', 'All clients', { 'aria-pressed': state.rows === 'clients' && !isWhole }),
       button('whole', 'Whole run', { 'aria-pressed': isWhole }),
       keys.length > 1 &&
         h('select', { 'aria-label': 'Key' }, [
@@ -53,7 +54,12 @@ function renderToolbar(view: View, state: ViewState): Html {
       button('next', '▶', named('Next event (→)')),
       button('out', '−', named('Zoom out (−)')),
       button('in', '+', named('Zoom in (+)')),
-      h('input', { type: 'search', placeholder: 'Search /', 'aria-label': 'Search the events', value: state.query }),
+      h('input', {
+        type: 'search',
+        placeholder: 'Search /',
+        'aria-label': 'Search the events',
+        value: state.query,
+      }),
     ]),
   ]);
 }
@@ -73,7 +79,11 @@ function renderLegend({ scene }: View, state: ViewState): Html {
       orders.length > 0 && state.key !== null && swatch('point', 'linearization point'),
     ],
     records.messages.length > 0 && h('li', null, '↘ message, × dropped'),
-    h('li', { class: 'keys' }, '← → events, ↑ ↓ numbered steps, drag to move, Ctrl + wheel to zoom'),
+    h(
+      'li',
+      { class: 'keys' },
+      '← → events, ↑ ↓ numbered steps, drag to move, Ctrl + wheel to zoom',
+    ),
   ]);
 }
 
@@ -84,7 +94,11 @@ function renderLegend({ scene }: View, state: ViewState): Html {
 export function renderExplorer(view: View, state: ViewState, widthPx: number): Html {
   return [
     renderToolbar(view, state),
-    h('div', { class: 'picture', tabIndex: 0, role: 'group', 'aria-label': 'Picture' }, drawPicture(view, state, widthPx)),
+    h(
+      'div',
+      { class: 'picture', tabIndex: 0, role: 'group', 'aria-label': 'Picture' },
+      drawPicture(view, state, widthPx),
+    ),
     renderLegend(view, state),
     h('div', { class: 'panels' }, [
       view.scene.nodes.length > 0 && renderNodes(view.scene, state.atNs),

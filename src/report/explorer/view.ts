@@ -38,7 +38,10 @@ export class View {
     this.events = new EventList(scene);
     const { focus, startNs, endNs, operations, keys } = scene.data;
     const steps = focus?.steps ?? [];
-    const moments = [...steps.flatMap((step) => scene.getStepTimes(step)), ...(focus?.momentsNs ?? [])];
+    const moments = [
+      ...steps.flatMap((step) => scene.getStepTimes(step)),
+      ...(focus?.momentsNs ?? []),
+    ];
     const scale = new TimeScale(moments);
     this.#stepScale = scale;
     const last = steps.findLast(({ isWrong }) => isWrong) ?? steps.at(-1);
@@ -91,7 +94,11 @@ export class View {
   }
 
   /** Shows `factor` times as much. The time at `share` stays in its place. */
-  zoom(state: ViewState, factor: number, share: number = this.findShare(state, state.atNs)): ViewState {
+  zoom(
+    state: ViewState,
+    factor: number,
+    share: number = this.findShare(state, state.atNs),
+  ): ViewState {
     const fixed = Math.min(1, Math.max(0, share));
     return this.#showShares(state, fixed - fixed * factor, fixed + (1 - fixed) * factor);
   }
@@ -156,7 +163,7 @@ export class View {
       return Number.isFinite(ns) ? ns : null;
     };
     const [fromNs, toNs, atNs] = [readTime('from'), readTime('to'), readTime('at')];
-    const key = scene.data.keys.findIndex((name) => name === address.get('key'));
+    const key = scene.data.keys.indexOf(address.get('key') ?? '\n');
     const state: ViewState = {
       ...initial,
       ...(address.get('rows') === 'clients' && { rows: 'clients' }),
@@ -167,7 +174,8 @@ export class View {
     };
     const selected = this.events.parseId(address.get('event') ?? '');
     if (selected === null && atNs === null) return state;
-    const moved = selected === null ? this.moveCursor(state, atNs ?? 0) : this.select(state, selected);
+    const moved =
+      selected === null ? this.moveCursor(state, atNs ?? 0) : this.select(state, selected);
     // The reader may have moved the picture away from the cursor.
     return address.has('from') ? { ...moved, fromNs: state.fromNs, toNs: state.toNs } : moved;
   }

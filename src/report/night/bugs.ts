@@ -1,8 +1,7 @@
 import { countNoun, date } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { capitalize, logExcerpt } from '../sections/headline.ts';
-import { command } from '../sections/parts.ts';
-import { badge } from '../sections/verdict.ts';
+import { badge, command } from '../sections/parts.ts';
 import { type BugBrief, type BugFact, briefBug } from './briefing.ts';
 import type { BugRow, TrendPoint } from './night-page-data.ts';
 

@@ -3,10 +3,9 @@ import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule
 import { count, countNoun, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { capitalize } from '../sections/headline.ts';
-import { details, type Row, table } from '../sections/parts.ts';
+import { badge, details, type Row, table } from '../sections/parts.ts';
 import { situationsTable } from '../sections/reached.ts';
 import { rulesTable } from '../sections/rules.ts';
-import { badge } from '../sections/verdict.ts';
 import type { ClaimRow } from './night-page-data.ts';
 import { describeOtherRuns, describeRefutation, promiseIn } from './tally.ts';
 

@@ -2,8 +2,7 @@ import { inflect } from '../../../checker/plural.ts';
 import { count, countNoun } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { headline } from '../sections/headline.ts';
-import { command } from '../sections/parts.ts';
-import { badge } from '../sections/verdict.ts';
+import { badge, command } from '../sections/parts.ts';
 import type { InconclusiveRow, NightPage } from './night-page-data.ts';
 
 export function countInconclusive({ inconclusive }: Pick<NightPage, 'inconclusive'>): number {

@@ -3,9 +3,8 @@ import { asset } from '../assets.ts';
 import { count, countNoun, date, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { renderPage } from '../page.ts';
-import { capitalize, headline, logExcerpt, pageHeadline } from '../sections/headline.ts';
-import { command, facts, section } from '../sections/parts.ts';
-import { badge } from '../sections/verdict.ts';
+import { capitalize, headline, logExcerpt } from '../sections/headline.ts';
+import { badge, command, facts, section } from '../sections/parts.ts';
 import { adviseOnKnownBugs, isNewBug, listErrors, listUnchecked } from './briefing.ts';
 import { bugCards } from './bugs.ts';
 import { claimsTable } from './claims.ts';
@@ -173,7 +172,7 @@ function errorCard(error: FailureRow): Html {
       h('span', null, ageOf(error)),
     ]),
     h('h3', null, capitalize(`${what} while '${claim}' was tested`)),
-    h('p', null, pageHeadline(error)),
+    h('p', null, headline(error).split('\n')[0]),
     logExcerpt(error),
     h('p', { class: 'sentence' }, rateOf(error)),
     href?.includes('#') === false && h('p', null, h('a', { href }, 'See the report')),

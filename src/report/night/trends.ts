@@ -1,7 +1,6 @@
 import { count, date } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { details, table } from '../sections/parts.ts';
-import { badge } from '../sections/verdict.ts';
+import { badge, details, table } from '../sections/parts.ts';
 import type { TrendPoint } from './night-page-data.ts';
 
 const BAR_WIDTH = 8;

@@ -7,16 +7,13 @@ import { operationText, stepTexts } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { details, section } from './parts.ts';
 
-/**
- * What an anomaly means, and its cycle: a box for each transaction, and arrows that lead back to
- * the first.
- */
-export function anomalyFigure(
+/** A box for each transaction of a cycle, and arrows that lead back to the first. */
+export function cycleFigure(
   anomaly: Anomaly | undefined,
   operations: readonly ReportedOperation[],
 ): Html {
-  if (anomaly === undefined) return null;
-  const { meaning, cycle } = anomaly;
+  const { cycle = [] } = anomaly ?? {};
+  if (cycle.length === 0) return null;
   const ids = new Set(cycle.map(({ from }) => from));
   const byId = new Map(
     operations.filter(({ index }) => ids.has(index)).map((one) => [one.index, one]),
@@ -27,17 +24,13 @@ export function anomalyFigure(
       h('p', { class: 'edge' }, [reason, ' ', h('span', { class: 'aside' }, `(${kind})`)]),
     ]),
   );
-  return [
-    h('p', { class: 'explanation' }, meaning),
-    cycle.length > 0 &&
-      h('figure', { class: 'cycle' }, [
-        h('ol', null, items),
-        h('figcaption', { class: 'note' }, [
-          'Each arrow means “must come before”. They form a cycle, so no order of these transactions explains what they read. None of them is wrong by itself.',
-          cycle.some(({ steps }) => steps !== undefined) && ' The marked steps cause the arrows.',
-        ]),
-      ]),
-  ];
+  return h('figure', { class: 'cycle' }, [
+    h('ol', null, items),
+    h('figcaption', { class: 'note' }, [
+      'Each arrow means “must come before”. None of these transactions is wrong by itself.',
+      cycle.some(({ steps }) => steps !== undefined) && ' The marked steps cause the arrows.',
+    ]),
+  ]);
 }
 
 /** After a check of all consistencies: an example of each further kind of anomaly. */
@@ -51,7 +44,8 @@ export function otherAnomaliesSection(
     .map((one) =>
       details(
         `Not ${describePromise({ consistency: one.consistency, model }).name}: ${one.name}`,
-        anomalyFigure(one, operations),
+        h('p', null, one.meaning),
+        cycleFigure(one, operations),
         // The figure has one sentence for each arrow.
         one.sentences.length !== one.cycle.length && h('p', null, one.sentences.join(' ')),
       ),

@@ -1,5 +1,5 @@
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
-import { type Html, h } from '../html.ts';
+import type { Html } from '../html.ts';
 import { repeatCommand } from '../shown-commands.ts';
 import { command } from './parts.ts';
 
@@ -14,19 +14,6 @@ export function expectedIn(
   return check?.verdict === 'violation'
     ? config.system.settingsNotes?.expectedViolation
     : undefined;
-}
-
-/**
- * Tells the reader that the settings of the run explain what clients saw; nothing if they do not.
- */
-export function expectedViolation(run: RunFile, verdict: VerdictFile): Html {
-  const expected = expectedIn(run, verdict);
-  if (expected === undefined) return null;
-  const { reason, option } = expected;
-  return h('p', { class: 'notice' }, [
-    h('strong', null, ['This violation is expected: the run used ', h('code', null, option), '.']),
-    ` ${reason}`,
-  ]);
 }
 
 /** The command that tests the store with settings for which a violation would be a bug. */

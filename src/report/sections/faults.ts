@@ -4,7 +4,7 @@ import { describePromise } from '../../run/findings/promise.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { count, duration, moment, phaseName } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { invariantsPhrase } from './invariants.ts';
+import { invariantsPhrase } from './findings.ts';
 import { details, type Fact, facts, NOT_MEASURED, section, table, yesNo } from './parts.ts';
 
 type Fault = VerdictFile['faults'][number];

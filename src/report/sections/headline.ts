@@ -1,6 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { RuleDoubt } from '../../contract/trace-check.ts';
-import { describeDoubt } from '../../run/findings/rule-wording.ts';
 import { omitVerdict } from '../../run/findings/wording.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { type Html, h } from '../html.ts';
@@ -22,18 +21,6 @@ export function findLeadingDoubt(
   verdict: Partial<Pick<VerdictFile, 'findings' | 'invariants'>>,
 ): RuleDoubt | undefined {
   return verdict.findings?.[0]?.kind === 'rule in doubt' ? verdict.invariants?.doubt : undefined;
-}
-
-/** The headline at the top of a page. A cycle has its sentences in the picture below. */
-export function pageHeadline(
-  verdict: Worded & Partial<Pick<VerdictFile, 'check' | 'findings' | 'invariants'>>,
-): string {
-  const doubt = findLeadingDoubt(verdict);
-  if (doubt) return describeDoubt(doubt);
-  const { kind, anomaly } = verdict.check?.counterexamples[0] ?? {};
-  const hasCycle = anomaly !== undefined && anomaly.cycle.length > 0;
-  if (hasCycle) return capitalize(`${kind}: ${anomaly.name}`);
-  return headline(verdict).split('\n')[0] ?? '';
 }
 
 /** The lines of a node's log with which a sentence ends, to be shown below its headline. */

@@ -1,50 +1,53 @@
 import { nodeName } from '../../base/network.ts';
-import { getTraits } from '../../contract/runtime.ts';
-import type { SourceLine } from '../../contract/source-line.ts';
 import { FAILED_RESTART, type FindingLabel, UNCAUGHT } from '../../run/findings/finding.ts';
 import { adviseOnDoubt } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
-import type { Violation } from '../data/violation.ts';
 import { moment } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { doctorCommand, recheckCommand, repeatCommand } from '../shown-commands.ts';
 import { properTest } from './expected-violation.ts';
 import { systemPhrase } from './frame.ts';
 import { headline } from './headline.ts';
-import { command, longText } from './parts.ts';
+import { command, longText, section } from './parts.ts';
 import { needText, type SimplestRun } from './simplest.ts';
 
 /** What the page of a run knows besides its options and its verdict. */
-export interface RunExtras {
+interface RunExtras {
   /** Where the run is, as commands name it. */
   readonly folder: string;
   readonly simplest: SimplestRun | null;
-  readonly source: SourceLine | null;
+  /** The files in `nodes/` that a reader may want to open. */
+  readonly nodeFiles: readonly string[];
 }
 
-/** What the reader can do now, with commands to copy. */
+/** What the reader can do besides repeating the run, with commands to copy. */
 export function nextSteps(
   run: RunFile,
   verdict: VerdictFile,
-  violation: Violation | null,
-  { simplest, folder }: RunExtras,
+  { simplest, folder, nodeFiles }: RunExtras,
 ): Html {
-  const advice = suggestNextStep(verdict, violation);
-  const doctor =
-    verdict.verdict === 'violation' && !hasNodeEnded(verdict) ? doctorCommand(run) : null;
-  return h('div', { class: 'next-steps' }, [
-    verdict.verdict !== 'valid' && h('h2', null, 'What to do next'),
+  const isViolation = verdict.verdict === 'violation';
+  const doctor = isViolation && !hasNodeEnded(verdict) ? doctorCommand(run) : null;
+  const files = nodeFiles.map((name, at) => [
+    at === 0 ? 'What the nodes wrote: ' : ', ',
+    h('a', { href: `nodes/${encodeURIComponent(name)}` }, name),
+  ]);
+  const commands = [
     properTest(run, verdict),
-    advice !== null && h('p', null, advice),
     doctor !== null &&
       command('Look for mistakes in your client, which can cause wrong answers', doctor),
-    rerun(run, verdict),
     recheck(folder, verdict),
-    verdict.verdict === 'violation' &&
+  ].filter(Boolean);
+  const parts = [
+    files.length > 0 && h('p', null, files),
+    ...commands,
+    commands.length > 0 &&
+      h('p', { class: 'note' }, 'Run commands in the folder where splitbrain is installed.'),
+    isViolation &&
       longText('Copy a bug report', 'Show it', formatBugReport(run, verdict, simplest)),
-    h('p', { class: 'note' }, 'Run these commands in the folder where splitbrain is installed.'),
-  ]);
+  ];
+  return parts.some(Boolean) && section('next', 'Next steps', ...parts);
 }
 
 function hasNodeEnded(verdict: VerdictFile): boolean {
@@ -60,37 +63,28 @@ const DOUBT_STEPS: Partial<Record<FindingLabel['kind'], string>> = {
     'Read the logs of the other nodes, in the folder nodes next to this page. If they were only slow to take over, tell splitbrain how long that takes: electionTimeout in splitbrain.yaml.',
 };
 
-function suggestNextStep(verdict: VerdictFile, violation: Violation | null): Html | null {
+/** What to do if the records point at no cause. */
+export function suggestNextStep(verdict: VerdictFile): string | null {
   switch (verdict.verdict) {
     case 'valid':
       return null;
     case 'violation':
-      if (hasNodeEnded(verdict) && (verdict.invariants?.findings.length ?? 0) === 0) {
-        return 'Read the whole log of the node. It is in the folder nodes, next to this page.';
-      }
-      return suggestTraces(verdict, violation);
+      if (hasNodeEnded(verdict))
+        return 'Read what the node printed before it ended. The events below have it.';
+      return verdict.check?.consistency !== undefined && verdict.check.verdict === 'violation'
+        ? 'Compare the isolation level that your client sets with the one that was checked. If they agree, look at how the store isolates these transactions.'
+        : 'The records point at no cause. Step through the events before the failure, and read what the nodes printed.';
     case 'inconclusive':
       if (verdict.ending.how !== 'complete') return 'Let the run finish.';
       if (verdict.invariants?.doubt) return `${adviseOnDoubt(verdict.invariants.doubt)}.`;
       if (verdict.check?.exhausted) return 'Give the check more time and memory.';
       return (
         readFindings(verdict).flatMap(({ kind }) => DOUBT_STEPS[kind] ?? [])[0] ??
-        'Change the run so that it has what is missing above, for example with a longer --duration, a higher --rate or another --seed.'
+        'Change the run so that it has what is missing, for example with a longer --duration, a higher --rate or another --seed.'
       );
     case 'error':
-      return 'Fix the cause above. The output of the nodes is in the folder nodes, next to this page.';
+      return 'Fix this cause, which says nothing about the store. The output of the nodes is in the folder nodes, next to this page.';
   }
-}
-
-function rerun(run: RunFile, { verdict }: VerdictFile): Html {
-  const again = repeatCommand(run);
-  if (verdict !== 'violation') return command('Run it again', again);
-  return getTraits(run.config).isRepeatable
-    ? command('Reproduce the violation: the same seed gives the same history', again)
-    : command(
-        'Try to reproduce the violation: timing differs from run to run, so this makes 10 runs, the first one with the same faults',
-        `${again} --seeds 10`,
-      );
 }
 
 /** Nothing if there is no history to check. */
@@ -103,25 +97,6 @@ function recheck(folder: string, { check }: VerdictFile): Html | null {
         'Check the recorded history with higher limits',
         `${again}/history.jsonl --time-limit 10m --memory-limit 4096`,
       );
-}
-
-/** Names the traces of the nodes that were involved; nothing if there are no traces. */
-function suggestTraces({ invariants }: VerdictFile, violation: Violation | null): Html | null {
-  const suspects = violation
-    ? [violation.operation.node]
-    : (invariants?.findings[0]?.events.map(({ node }) => node) ?? []);
-  const nodes = [...new Set(suspects)].filter((node) => node !== null).sort((a, b) => a - b);
-  if (invariants === null || nodes.length === 0) return null;
-  if (invariants.rules !== undefined) {
-    const file = h('a', { href: 'nodes/raft.jsonl' }, h('code', null, 'nodes/raft.jsonl'));
-    return ['Read all observed events of Raft in ', file, ' (times in nanoseconds).'];
-  }
-  const names = nodes.map((node) => `n${node}`).join(' and ');
-  const files = nodes.map((node, i) => [
-    i === 0 ? '' : ' and ',
-    h('a', { href: `nodes/${node}.jsonl` }, h('code', null, `nodes/${node}.jsonl`)),
-  ]);
-  return [`Read what ${names} did in `, files, ' (times in nanoseconds).'];
 }
 
 /**

@@ -1,3 +1,4 @@
+import type { Verdict } from '../../run/records/results.ts';
 import { type Html, h } from '../html.ts';
 
 /** A column of a table. Numbers are aligned to the right. */
@@ -99,4 +100,19 @@ export const NOT_MEASURED = 'not measured';
 export function yesNo(value: boolean | null, yes = 'yes', no = 'no'): Html {
   if (value === null) return NOT_MEASURED;
   return h('span', { class: value ? 'yes' : 'no' }, value ? `✓ ${yes}` : `✗ ${no}`);
+}
+
+const MARKS: Readonly<Record<Verdict, string>> = {
+  valid: '✓',
+  violation: '✗',
+  inconclusive: '?',
+  error: '!',
+};
+
+/** The verdict as a coloured word with a mark, because not everybody sees the colours. */
+export function badge(verdict: Verdict, word: string = verdict): Html {
+  return h('span', { class: `badge ${verdict}` }, [
+    h('span', { 'aria-hidden': 'true' }, MARKS[verdict]),
+    ` ${word}`,
+  ]);
 }

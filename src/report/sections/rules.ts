@@ -3,7 +3,6 @@ import { describeBlindness } from '../../run/findings/rule-wording.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { count } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { findLeadingDoubt } from './headline.ts';
 import { section, table, yesNo } from './parts.ts';
 
 const COLUMNS = [
@@ -46,13 +45,11 @@ export function rulesSection({ invariants }: VerdictFile): Html {
   );
 }
 
-/** What belongs beside the verdict: the events behind a doubt, or where a pass could not see. */
-export function ruleNotes(file: VerdictFile): Html {
-  const { verdict, invariants } = file;
-  const doubt = findLeadingDoubt(file);
-  if (doubt) return h('p', null, `${doubt.message}.`);
-  if (verdict !== 'valid') return null;
-  return describeBlindness(addCases(Object.values(invariants?.cases ?? {}))).map((phrase) =>
-    h('p', { class: 'note' }, [h('a', { href: '#rules' }, 'Blind rules'), `: ${phrase}.`]),
-  );
+/** Where a pass could not see. That belongs beside the verdict. */
+export function listBlindRules({ verdict, invariants }: VerdictFile): readonly Html[] {
+  if (verdict !== 'valid') return [];
+  return describeBlindness(addCases(Object.values(invariants?.cases ?? {}))).map((phrase) => [
+    h('a', { href: '#rules' }, 'Blind rules'),
+    `: ${phrase}.`,
+  ]);
 }

@@ -1,9 +1,8 @@
 import { inflect } from '../../../checker/plural.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import type { ShrunkFile } from '../../run/shrink/shrink-run.ts';
-import { countNoun, moment } from '../format.ts';
+import { countNoun } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { details } from './parts.ts';
 
 /** The result of the search for the simplest run that fails like another one. */
 export interface SimplestRun extends ShrunkFile {
@@ -14,25 +13,22 @@ export interface SimplestRun extends ShrunkFile {
 }
 
 /**
- * What the violation takes. The two runs have other nodes, times and numbers, so the page of the
- * original one only links to the simplest.
+ * What the violation takes, with a link to the other run.
+ *
+ * @param isShown whether the page begins with the simplest run
  */
-export function simplestRun(simplest: SimplestRun | null): Html {
-  if (simplest === null) return null;
-  const { run, isThisRun, done } = simplest;
-  if (!isThisRun) {
-    const link = h('a', { href: `${run}/report.html` }, 'The simplest run that fails like this');
-    return h('p', { class: 'simplest' }, [link, ` has a page of its own. ${needText(simplest)}`]);
-  }
-  const faults = done.map(({ what, startNs }) =>
-    h('li', null, startNs === null ? what : `${what}, at ${moment(startNs)}`),
+export function describeSimplest(simplest: SimplestRun, isShown: boolean): Html {
+  const { run, isThisRun } = simplest;
+  const own = h('a', { href: `${run}/report.html` }, 'simplest run');
+  const original = h(
+    'a',
+    { href: isThisRun ? '../../report.html' : '#original' },
+    'the original one',
   );
-  return h('div', { class: 'simplest' }, [
-    'This is the simplest run that fails like ',
-    h('a', { href: '../../report.html' }, 'the original one'),
-    `. ${needText(simplest)}`,
-    faults.length > 0 && details(inflect(faults.length, 'The fault'), h('ol', null, faults)),
-  ]);
+  const which = isShown
+    ? ['This is the ', isThisRun ? 'simplest run' : own, ' that fails like ', original]
+    : ['The ', own, ' that fails like this one has a page of its own'];
+  return [which, `. ${needText(simplest)}`];
 }
 
 /** How many faults it takes, and how many are not needed. */

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { gunzipSync } from 'node:zlib';
 import { expect } from 'vitest';
+import { unpackData } from '../data/packing.ts';
 import type { PageData } from '../data/page-data.ts';
 
 /** A start tag and its attributes, as a browser reads them. */
@@ -26,7 +27,7 @@ function tagsOf(html: string): Tag[] {
 /** The data for the page's script. */
 export function dataOf(html: string): PageData {
   const [, base64 = ''] = /id="data">(.*?)<\/script>/s.exec(html) ?? [];
-  return JSON.parse(gunzipSync(Buffer.from(base64, 'base64')).toString());
+  return unpackData(JSON.parse(gunzipSync(Buffer.from(base64, 'base64')).toString())[0]);
 }
 
 /** The contents of all elements with this tag. */
@@ -38,7 +39,7 @@ export function textsOf(html: string, tag: string): string[] {
 const LOADING = ['src', 'srcset', 'action', 'formaction', 'data', 'poster', 'style'];
 const FOREIGN_TAGS = ['img', 'iframe', 'object', 'embed', 'base', 'form', 'audio', 'video'];
 const OWN_LINK =
-  /^(#[\w-]+|data:,|nodes\/\d+\.jsonl|[\w./-]+\/report\.html|([\w./-]+\/)?index\.html)$/;
+  /^(#[\w-]+|data:,|nodes\/[\w.%-]+|[\w./-]+\/report\.html|([\w./-]+\/)?index\.html)$/;
 
 /** Expects that a page loads nothing, and that only its own scripts can run. */
 export function expectSelfContained(html: string): void {

@@ -1,8 +1,8 @@
 /*! uPlot: Copyright (c) Leon Sorokin, MIT License, https://github.com/leeoniya/uPlot */
 import uPlot from 'uplot';
 import type { PageData } from '../../data/page-data.ts';
-import { color } from '../theme.ts';
 import { placeLabels } from '../../explorer/picture/labels.ts';
+import { color } from '../theme.ts';
 
 /** The properties in which the charts differ. */
 export interface ChartPlan {
@@ -54,7 +54,12 @@ function bandsHook({ bands, moments }: PageData): (chart: uPlot) => void {
       const [from, to] = [Math.max(left, x(startNs)), Math.min(right, x(endNs))];
       if (from > to || row >= MAX_STRIPES) continue;
       ctx.fillStyle = color(kind);
-      ctx.fillRect(from, bbox.top + (row - countRows(bands)) * rowPx, Math.max(1, to - from), rowPx * 0.7);
+      ctx.fillRect(
+        from,
+        bbox.top + (row - countRows(bands)) * rowPx,
+        Math.max(1, to - from),
+        rowPx * 0.7,
+      );
     }
     const lines = moments
       .filter(({ atNs }) => x(atNs) >= left && x(atNs) <= right)
@@ -66,9 +71,11 @@ function bandsHook({ bands, moments }: PageData): (chart: uPlot) => void {
       ctx.textBaseline = 'bottom';
       ctx.fillStyle = color('muted');
       for (const line of lines) {
-        for (let y = bbox.top; y < bottom; y += 6 * scale) ctx.fillRect(line.left * scale, y, scale, 3 * scale);
+        for (let y = bbox.top; y < bottom; y += 6 * scale)
+          ctx.fillRect(line.left * scale, y, scale, 3 * scale);
       }
-      for (const label of labels) if (label) ctx.fillText(label.text, label.x * scale, bottom - 6 * scale);
+      for (const label of labels)
+        if (label) ctx.fillText(label.text, label.x * scale, bottom - 6 * scale);
     });
   };
 }

@@ -27,7 +27,10 @@ export function renderEvents({ events, scene }: View, state: ViewState): Html {
   });
   const isSearching = state.query.trim() !== '';
   const isEmpty = earlier.length + later.length === 0;
-  const remarks = [...(isSearching && isEmpty ? ['No other event has these words.'] : []), ...excerpts];
+  const remarks = [
+    ...(isSearching && isEmpty ? ['No other event has these words.'] : []),
+    ...excerpts,
+  ];
   return h('div', { class: 'panel events' }, [
     h('h2', null, `${isSearching ? 'Matches' : 'Events'} around ${scene.formatTime(state.atNs)}`),
     h('ol', null, lines.map(renderLine)),

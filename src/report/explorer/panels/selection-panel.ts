@@ -34,7 +34,9 @@ export function renderSelection({ scene, events }: View, state: ViewState): Html
       return wrap(`Fault ${bands[at]?.id}`, renderFault(scene, bands[at] as Band));
     default: {
       const details = kind === 'note' ? (notes[at]?.details ?? []) : [];
-      const sent = kind === 'note' && records.messages.find((one) => one.from === notes[at]?.node && one.atNs === atNs);
+      const sent =
+        kind === 'note' &&
+        records.messages.find((one) => one.from === notes[at]?.node && one.atNs === atNs);
       return wrap(`${who} at ${scene.formatTime(atNs)}`, [
         line(text),
         details.map((detail) => line(code(detail))),
@@ -107,7 +109,8 @@ function renderPlace(scene: Scene, operation: number): Html {
 function renderCandidates(scene: Scene, operation: number): Html {
   const { steps = [], possibilities } = scene.data.focus ?? {};
   const isRefused = steps[scene.findStepNumber(operation) - 1]?.isWrong === true;
-  if (!isRefused || possibilities === undefined || possibilities.candidates.length === 0) return null;
+  if (!isRefused || possibilities === undefined || possibilities.candidates.length === 0)
+    return null;
   const quote = (at: number) => code(shorten(scene.describeOperation(at), 60));
   const items = possibilities.candidates.map(({ order, state, refused }) => {
     const numbers = order.map((at) => String(scene.findStepNumber(at)));
@@ -115,7 +118,11 @@ function renderCandidates(scene: Scene, operation: number): Html {
     const why =
       refused === operation
         ? [', in which ', quote(operation), ' is impossible.']
-        : [`. That fits, but then ${scene.findStepNumber(refused)} (`, quote(refused), ') is impossible.'];
+        : [
+            `. That fits, but then ${scene.findStepNumber(refused)} (`,
+            quote(refused),
+            ') is impossible.',
+          ];
     return h('li', null, [`${start}, the state is `, code(state), why]);
   });
   return [line('Each place among the numbered operations fails:'), h('ul', null, items)];

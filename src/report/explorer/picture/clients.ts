@@ -32,9 +32,14 @@ class BarPath {
   }
 
   format(top: number, rowPx: number, barPx: number): string {
-    const open = this.#lefts.flatMap((left, lane) => [[lane, left, this.#rights[lane] ?? 0] as const]);
+    const open = this.#lefts.flatMap((left, lane) => [
+      [lane, left, this.#rights[lane] ?? 0] as const,
+    ]);
     return [...this.#done, ...open]
-      .map(([lane, left, right]) => `M${round(left)} ${top + lane * rowPx}H${round(right)}v${barPx}H${round(left)}z`)
+      .map(
+        ([lane, left, right]) =>
+          `M${round(left)} ${top + lane * rowPx}H${round(right)}v${barPx}H${round(left)}z`,
+      )
       .join('');
   }
 }
@@ -56,7 +61,11 @@ export function drawClients(drawing: Drawing): void {
     const lane = operations.lane[at] ?? 0;
     const isOnKey = state.key === null || operations.key[at] === state.key;
     const style = isOnKey ? scene.getStyle(at) : 'other-key';
-    const { left, right } = drawing.clip(scene.getCallNs(at), answerNs, style === 'violation' ? 4 : 1);
+    const { left, right } = drawing.clip(
+      scene.getCallNs(at),
+      answerNs,
+      style === 'violation' ? 4 : 1,
+    );
     paths.get(style)?.add(lane, left, right);
     if (!firstInLane.has(lane)) firstInLane.set(lane, at);
     if (isOnKey && shown.length <= MAX_LABELLED) shown.push(at);
@@ -69,15 +78,22 @@ export function drawClients(drawing: Drawing): void {
     const box = { x: plot.left, y, width: plot.right - plot.left, height: rowPx };
     drawing.add('back', h('rect', { ...box, class: 'client', 'data-lane': lane }));
     const name = scene.nameProcess(first);
-    if (rowPx >= 14) drawing.nameRow([name, name.replace(/^process /, 'p')], y + barPx / 2, 'muted');
+    if (rowPx >= 14)
+      drawing.nameRow([name, name.replace(/^process /, 'p')], y + barPx / 2, 'muted');
     if (rowPx < LABELLED_ROW_PX || shown.length > MAX_LABELLED) continue;
     const own = shown.filter((at) => operations.lane[at] === lane);
-    drawing.labelBars(own.map((at) => makeBar(drawing, at)), y + barPx / 2);
+    drawing.labelBars(
+      own.map((at) => makeBar(drawing, at)),
+      y + barPx / 2,
+    );
   }
   const findTop = (at: number) => top + (operations.lane[at] ?? 0) * rowPx;
   if (shown.length <= MAX_LABELLED) drawPoints(drawing, findTop, barPx);
   const { kind, at = 0 } = state.selected ?? {};
-  if ((kind === 'call' || kind === 'answer') && drawing.isVisible(scene.getCallNs(at), scene.getAnswerNs(at))) {
+  if (
+    (kind === 'call' || kind === 'answer') &&
+    drawing.isVisible(scene.getCallNs(at), scene.getAnswerNs(at))
+  ) {
     drawing.bar({ ...makeBar(drawing, at), class: 'chosen' }, findTop(at) - 1, barPx + 2, 'cursor');
   }
   drawing.y = top + laneCount * rowPx + 2;

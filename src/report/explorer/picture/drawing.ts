@@ -38,7 +38,13 @@ export class Drawing {
   readonly plot: Extent;
   /** Where the next row begins. */
   y = 0;
-  readonly #layers: Record<Layer, Html[]> = { back: [], lines: [], marks: [], cursor: [], labels: [] };
+  readonly #layers: Record<Layer, Html[]> = {
+    back: [],
+    lines: [],
+    marks: [],
+    cursor: [],
+    labels: [],
+  };
   readonly #toX: (atNs: number) => number;
 
   constructor(view: View, state: ViewState, widthPx: number) {
@@ -80,7 +86,10 @@ export class Drawing {
 
   /** @param middleY the middle of the line */
   text(text: string, x: number, middleY: number, name = ''): void {
-    this.add('labels', h('text', { class: name || undefined, x: round(x), y: round(middleY + 4) }, text));
+    this.add(
+      'labels',
+      h('text', { class: name || undefined, x: round(x), y: round(middleY + 4) }, text),
+    );
   }
 
   /** Names a row, left of the plot: by the first of these names that fits, or else the last, shortened. */
@@ -96,7 +105,11 @@ export class Drawing {
   bar(bar: Omit<Bar, 'texts'>, top: number, height: number, layer: Layer = 'marks'): void {
     const { left, right, event, title } = bar;
     const box = { x: round(left), y: round(top), width: round(right - left), height };
-    const properties = { ...box, class: `bar ${bar.class}`, 'data-event': event && formatEventId(event) };
+    const properties = {
+      ...box,
+      class: `bar ${bar.class}`,
+      'data-event': event && formatEventId(event),
+    };
     this.add(layer, h('rect', properties, title && h('title', null, title)));
   }
 

@@ -61,8 +61,12 @@ export function placeLabels(marks: readonly Labelled[], row: Extent): (PlacedLab
     const { left, right, texts } = marks[at] as Labelled;
     const freeFrom = Math.max(row.left, marks[at - 1]?.right ?? row.left);
     const end = Math.min(right, freeUntil);
-    const fit = (room: number) => texts.find((text) => measure(text) + 2 * PADDING_PX <= room);
-    const [inside, later, earlier] = [fit(end - left), fit(freeUntil - right), fit(left - freeFrom)];
+    const choose = (room: number) => texts.find((text) => measure(text) + 2 * PADDING_PX <= room);
+    const [inside, later, earlier] = [
+      choose(end - left),
+      choose(freeUntil - right),
+      choose(left - freeFrom),
+    ];
     const text = inside ?? later ?? earlier;
     freeUntil = Math.min(freeUntil, left);
     if (text === undefined) continue;

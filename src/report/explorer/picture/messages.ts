@@ -18,7 +18,9 @@ export function drawMessages(drawing: Drawing, lanesY: ReadonlyMap<number, numbe
   const countBefore = (atNs: number) =>
     countEarly(messages.length, (at) => (messages[at] as NodeMessage).atNs < atNs);
   const findStart = (x: number) =>
-    countBefore(drawing.view.findTime(state, Math.min(1, (x - plot.left) / (plot.right - plot.left))));
+    countBefore(
+      drawing.view.findTime(state, Math.min(1, (x - plot.left) / (plot.right - plot.left))),
+    );
   const isRepeating = findRepeating(drawing);
   const lastX = new Map<string, number>();
   let isThinned = false;
@@ -32,14 +34,16 @@ export function drawMessages(drawing: Drawing, lanesY: ReadonlyMap<number, numbe
       if (isDense) {
         const isTelling = isMarked || (state.rows === 'steps' && message.arrivalsNs?.length === 0);
         const sender = `${message.from} ${isMarked}`;
-        if (!isTelling || drawing.x(message.atNs) < (lastX.get(sender) ?? 0) + CROSS_DISTANCE_PX) continue;
+        if (!isTelling || drawing.x(message.atNs) < (lastX.get(sender) ?? 0) + CROSS_DISTANCE_PX)
+          continue;
         lastX.set(sender, drawing.x(message.atNs));
       }
       drawMessage(drawing, at, lanesY, isMarked ? 'wrong' : '');
     }
   }
   const { kind, at = 0 } = state.selected ?? {};
-  if (kind === 'message' && drawing.isVisible(state.atNs)) drawMessage(drawing, at, lanesY, 'chosen');
+  if (kind === 'message' && drawing.isVisible(state.atNs))
+    drawMessage(drawing, at, lanesY, 'chosen');
   if (!isThinned) return;
   drawing.text('zoom in to see every message', plot.left, drawing.y + 6, 'muted');
   drawing.y += 11;

@@ -27,11 +27,20 @@ export function drawNodes(drawing: Drawing): ReadonlyMap<number, number> {
   const isShared = (band: Band) =>
     band.withoutMajority.length === 0 && nodes.length > 1 && band.nodes.length === nodes.length;
   drawFaults(drawing, shown.filter(isShared), null, 'all nodes');
-  drawFaults(drawing, shown.filter((band) => band.nodes.length === 0), null, 'links');
+  drawFaults(
+    drawing,
+    shown.filter((band) => band.nodes.length === 0),
+    null,
+    'links',
+  );
   const gapPx = Math.max(6, Math.floor(GAPS_PX / nodes.length));
   for (const node of nodes) {
     drawing.y += Math.floor(gapPx / 2);
-    drawFaults(drawing, shown.filter((band) => band.nodes.includes(node) && !isShared(band)), node);
+    drawFaults(
+      drawing,
+      shown.filter((band) => band.nodes.includes(node) && !isShared(band)),
+      node,
+    );
     const middleY = drawing.y + ROLE_PX / 2;
     lanesY.set(node, middleY);
     drawing.nameRow([scene.nameNode(node)], middleY);
@@ -56,7 +65,12 @@ function listRoleBars(drawing: Drawing, node: number): readonly Bar[] {
 }
 
 /** Draws faults in as few rows as their times allow. A fault is pale while it is not certain. */
-function drawFaults(drawing: Drawing, bands: readonly Band[], node: number | null, name?: string): void {
+function drawFaults(
+  drawing: Drawing,
+  bands: readonly Band[],
+  node: number | null,
+  name?: string,
+): void {
   const rows: Bar[][] = [];
   for (const band of bands) {
     const { left, right } = drawing.clip(band.startNs, band.endNs, 3);
@@ -67,11 +81,16 @@ function drawFaults(drawing: Drawing, bands: readonly Band[], node: number | nul
     const bar = { left, right, class: `fault ${band.kind}`, event, texts, title: band.what };
     rows[row]?.push(bar);
     if (band.inForceNs !== null && drawing.isVisible(...band.inForceNs)) {
-      const certain = { ...bar, ...drawing.clip(...band.inForceNs, 3), class: `${bar.class} certain` };
+      const certain = {
+        ...bar,
+        ...drawing.clip(...band.inForceNs, 3),
+        class: `${bar.class} certain`,
+      };
       drawing.bar(certain, drawing.y + row * (FAULT_PX + 1), FAULT_PX, 'back');
     }
   }
-  if (name !== undefined && rows.length > 0) drawing.nameRow([name], drawing.y + FAULT_PX / 2, 'muted');
+  if (name !== undefined && rows.length > 0)
+    drawing.nameRow([name], drawing.y + FAULT_PX / 2, 'muted');
   for (const bars of rows) {
     drawing.barRow(bars, drawing.y, FAULT_PX);
     drawing.y += FAULT_PX + 1;
@@ -91,6 +110,10 @@ function drawMoments(drawing: Drawing): void {
   const every = Math.ceil(bars.length / MAX_MOMENTS);
   drawing.y += 2;
   drawing.nameRow([nodes.length > 0 ? 'phase' : 'nemesis'], drawing.y + FAULT_PX / 2, 'muted');
-  drawing.barRow(bars.filter((_, at) => at % every === 0), drawing.y, FAULT_PX);
+  drawing.barRow(
+    bars.filter((_, at) => at % every === 0),
+    drawing.y,
+    FAULT_PX,
+  );
   drawing.y += FAULT_PX + 3;
 }

@@ -55,7 +55,10 @@ function drawAxis(drawing: Drawing): void {
   for (const atNs of ticks.toReversed()) {
     const x = drawing.x(atNs);
     const text = scene.formatTime(atNs, apartNs);
-    const left = Math.min(Math.max(x - measure(text) / 2, plot.left - 4), widthPx - 2 - measure(text));
+    const left = Math.min(
+      Math.max(x - measure(text) / 2, plot.left - 4),
+      widthPx - 2 - measure(text),
+    );
     if (left + measure(text) > freeUntil || text === lastText) continue;
     drawing.text(text, left, 11, 'muted');
     drawing.path('back', 'grid', `M${round(x)} ${AXIS_PX - 4}V${drawing.y}`);

@@ -64,14 +64,16 @@ function drawStep(drawing: Drawing, step: Step, number: number): number {
   const [label = null] = placeLabels([{ ...mark, texts: [text] }], plot);
   if (label === null) drawLines(drawing, text, mark, beside);
   const middleY = drawing.y + ROW_PX / 2;
-  if (label !== null) drawing.text(label.text, label.x, middleY, label.isInside ? `on ${name}` : beside);
+  if (label !== null)
+    drawing.text(label.text, label.x, middleY, label.isInside ? `on ${name}` : beside);
   const row = { x: 0, y: drawing.y, width: drawing.widthPx, height: ROW_PX };
   const rowName = isSameEvent(event, state.selected) ? 'step selected' : 'step';
   drawing.add('back', h('rect', { ...row, class: rowName, 'data-event': formatEventId(event) }));
   if (drawing.isVisible(fromNs, isOpen ? Infinity : toNs)) {
     const height = operation === null ? 10 : BAR_PX;
     drawing.bar({ ...mark, class: name, event }, middleY - height / 2, height);
-    if (isOpen) drawing.path('lines', 'open', `M${round(mark.right)} ${middleY + BAR_PX / 2}H${plot.right}`);
+    if (isOpen)
+      drawing.path('lines', 'open', `M${round(mark.right)} ${middleY + BAR_PX / 2}H${plot.right}`);
   }
   const process = operation === null ? '' : scene.nameProcess(operation);
   const node = 'note' in step ? scene.data.notes[step.note]?.node : undefined;
@@ -97,7 +99,8 @@ export function connectSteps(
     const laneY = lanesY.get(node ?? 0);
     const [, endNs] = scene.getStepTimes(step);
     const sentNs = 'note' in step ? endNs : scene.findSentAnswer(step.operation)?.atNs;
-    if (laneY === undefined || !drawing.isVisible(endNs) || !drawing.isVisible(sentNs ?? endNs)) continue;
+    if (laneY === undefined || !drawing.isVisible(endNs) || !drawing.isVisible(sentNs ?? endNs))
+      continue;
     const [rowX, laneX] = [endNs, sentNs ?? endNs].map((atNs) => round(drawing.x(atNs)));
     const name = step.isWrong ? 'wrong' : '';
     drawing.path('lines', `link ${name}`, `M${rowX} ${rowY}L${laneX} ${laneY}`);

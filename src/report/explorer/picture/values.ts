@@ -34,7 +34,11 @@ function nameBand({ scene: { data }, state }: Drawing): readonly string[] {
 
 /** The best way to name some states first, and then shorter ones. */
 function listTexts(states: readonly string[]): readonly string[] {
-  const join = (length: number) => joinWords(states.map((one) => shorten(one, length)), 'or');
+  const join = (length: number) =>
+    joinWords(
+      states.map((one) => shorten(one, length)),
+      'or',
+    );
   return [join(60), join(16), ...(states.length > 1 ? [`${states.length} values`] : [])];
 }
 
@@ -58,7 +62,9 @@ function drawPossibilities(drawing: Drawing, { spans, candidates }: Possibilitie
   drawBand(drawing, nameBand(drawing), bars);
   const number = wrong === undefined ? 0 : steps.indexOf(wrong) + 1;
   const found = [...new Set(candidates.map((one) => one.state))];
-  const isAlwaysRefused = candidates.every(({ refused }) => scene.findStepNumber(refused) === number);
+  const isAlwaysRefused = candidates.every(
+    ({ refused }) => scene.findStepNumber(refused) === number,
+  );
   if (found.length === 0 || found.length > 4 || !isAlwaysRefused) return;
   const text = `✗ these operations leave only ${listTexts(found)[found.length > 2 ? 1 : 0]} for ${number}`;
   for (const line of wrap(text, plot.right - plot.left)) {
@@ -82,7 +88,10 @@ function drawOrder(drawing: Drawing, key: number): void {
   const bars: Bar[] = [];
   for (let from = first, to = first; from <= last; from = ++to) {
     while (to < last && states[to + 1] === states[from]) to++;
-    const [fromNs, toNs] = [pointsNs[from - 1] ?? -Infinity, Math.min(pointsNs[to] ?? endNs, endNs)];
+    const [fromNs, toNs] = [
+      pointsNs[from - 1] ?? -Infinity,
+      Math.min(pointsNs[to] ?? endNs, endNs),
+    ];
     if (fromNs > toNs || !drawing.isVisible(fromNs, toNs)) continue;
     const texts = listTexts([states[from] ?? '']);
     bars.push({ ...drawing.clip(fromNs, toNs), class: 'value', texts, title: texts[0] ?? '' });

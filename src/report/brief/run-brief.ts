@@ -1,0 +1,255 @@
+import { stripVTControlCharacters } from 'node:util';
+import { getTraits } from '../../contract/runtime.ts';
+import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
+import { CULPRIT_PHRASES, describeFrame, type SourceLine } from '../../contract/source-line.ts';
+import { FAILED_RESTART, isInvariant, OUTAGE, UNCAUGHT } from '../../run/findings/finding.ts';
+import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
+import { describePromise } from '../../run/findings/promise.ts';
+import { describeDoubt } from '../../run/findings/rule-wording.ts';
+import { readFindings } from '../../run/findings/stored-findings.ts';
+import { describeRefusals, omitVerdict } from '../../run/findings/wording.ts';
+import type { RunFile, VerdictFile } from '../../run/records/results.ts';
+import { isAboutAnswers } from '../data/focus.ts';
+import type { ReportedOperation } from '../data/operations.ts';
+import type { Scene } from '../explorer/scene.ts';
+import { count, countNoun, duration, durationOfMs, joinWords } from '../format.ts';
+import { type Html, h } from '../html.ts';
+import { cycleFigure } from '../sections/cycle.ts';
+import { expectedIn } from '../sections/expected-violation.ts';
+import { countOtherFindings } from '../sections/findings.ts';
+import { findLeadingDoubt } from '../sections/headline.ts';
+import { suggestNextStep } from '../sections/next-steps.ts';
+import { listBlindRules } from '../sections/rules.ts';
+import { repeatCommand } from '../shown-commands.ts';
+import { type Brief, type Column, paragraph, RECORDS, renderGuess } from './brief.ts';
+import { describeCircumstances } from './circumstances.ts';
+import { endSentence, splitHeadline } from './sentence.ts';
+import { type AnswerWords, wordCounterexample } from './wrong-answer.ts';
+
+/** What the brief of a run is made of. */
+export interface RunEvidence {
+  readonly run: RunFile;
+  readonly verdict: VerdictFile;
+  readonly scene: Scene;
+  readonly operations: readonly ReportedOperation[];
+  readonly source: SourceLine | null;
+}
+
+const MAX_NEVER = 3;
+const MAX_REASONS = 2;
+
+const FALLBACKS = {
+  valid: 'The store kept its promise in this run',
+  violation: 'The store broke a promise',
+  inconclusive: 'This run proves nothing about the store',
+  error: 'The test setup or the machine failed, which says nothing about the store',
+} as const;
+
+/** The first screen of a run. */
+export function briefRun(evidence: RunEvidence): Brief {
+  const { run, verdict, operations } = evidence;
+  const [first = '', ...log] = stripVTControlCharacters(omitVerdict(verdict)).split('\n');
+  const { kind, headline, rest } = wordVerdict(evidence, first);
+  const excerpt = log.length > 0 && h('pre', { class: 'log-excerpt', tabIndex: 0 }, log.join('\n'));
+  const isViolation = verdict.verdict === 'violation';
+  const columns: readonly Column[] = isViolation
+    ? explainViolation(evidence, rest, excerpt)
+    : verdict.verdict === 'valid'
+      ? [describeTried(run, verdict, rest), describeUntried(verdict)]
+      : explainDoubt(evidence, rest, excerpt);
+  const isUncertain = isViolation && !getTraits(run.config).isRepeatable;
+  const anomaly = isAboutAnswers(verdict) ? verdict.check?.counterexamples[0]?.anomaly : undefined;
+  return {
+    verdict: verdict.verdict,
+    kind,
+    headline,
+    columns,
+    command: isUncertain
+      ? ['Try it again: timing differs, so this makes 10 runs', `${repeatCommand(run)} --seeds 10`]
+      : [isViolation ? 'Repeat it' : 'Run it again', repeatCommand(run)],
+    remarks: listRemarks(verdict),
+    figure: cycleFigure(anomaly, operations),
+  };
+}
+
+/** @param wording the first line of the verdict's sentence */
+function wordVerdict({ verdict, scene, operations }: RunEvidence, wording: string): AnswerWords {
+  const { check, symptom, invariants } = verdict;
+  const [counterexample] = check?.counterexamples ?? [];
+  if (check && counterexample && verdict.verdict === 'violation' && isAboutAnswers(verdict)) {
+    const words = wordCounterexample(check, counterexample, scene, operations);
+    // If a rule was broken too, the symptom names that rule.
+    const isNamed = (invariants?.findings.length ?? 0) === 0 && counterexample.kind === undefined;
+    return { ...words, kind: (isNamed && symptom?.kind) || words.kind };
+  }
+  const doubt = findLeadingDoubt(verdict);
+  if (doubt)
+    return {
+      kind: verdict.verdict,
+      headline: describeDoubt(doubt),
+      rest: endSentence(doubt.message),
+    };
+  const key = verdict.verdict === 'violation' ? readFindings(verdict)[0]?.key : undefined;
+  const isLabelled = key !== undefined && wording.startsWith(`${key}: `);
+  const { headline, rest } = splitHeadline(isLabelled ? wording.slice(key.length + 2) : wording);
+  const rule = /^broken invariant '(.*)'$/.exec(key ?? '')?.[1];
+  const name = key === OUTAGE ? 'outage' : isLabelled ? key : symptom?.kind;
+  return {
+    kind: rule === undefined ? (name ?? verdict.verdict) : `broken rule: ${rule}`,
+    headline: headline ?? FALLBACKS[verdict.verdict],
+    rest: rest.replace(/:\.$/, ':'),
+  };
+}
+
+function explainViolation(evidence: RunEvidence, rest: string, excerpt: Html): readonly Column[] {
+  const { run, verdict, scene, source } = evidence;
+  const { advice, check } = verdict;
+  const isCycle = isAboutAnswers(verdict) && check?.consistency !== undefined;
+  const facts = isCycle ? [] : describeCircumstances(scene);
+  const expected = expectedIn(run, verdict);
+  const key = readFindings(verdict)[0]?.key;
+  const isUnavailable = key === OUTAGE || key === UNCAUGHT || key === FAILED_RESTART;
+  const harmless = isUnavailable && check?.verdict === 'valid' ? 'No answer was wrong.' : undefined;
+  const cause = [
+    expected &&
+      h('p', null, [
+        h('strong', null, ['Expected: the run used ', h('code', null, expected.option), '. ']),
+        expected.reason,
+      ]),
+    source !== null && renderSourceLine(source),
+    ...renderGuess(advice, expected !== undefined),
+  ];
+  // The line of source comes after the guess, and before what is folded.
+  if (advice !== undefined) cause.splice(1, 2, cause[2], cause[1]);
+  const isGuessed = advice !== undefined || expected !== undefined;
+  return [
+    [
+      RECORDS,
+      [
+        paragraph(
+          advice?.loop,
+          advice?.waits,
+          rest,
+          ...facts,
+          describeEarlierRule(verdict),
+          harmless,
+        ),
+        excerpt,
+      ],
+    ],
+    isGuessed
+      ? ['Probable cause', cause]
+      : ['Where to look', [...cause, h('p', null, suggestNextStep(verdict))]],
+  ];
+}
+
+/** Where in the user's source the node did what it must not do. The mistake may be earlier. */
+function renderSourceLine(source: SourceLine): Html {
+  return h('p', null, [
+    `${source.node} ${CULPRIT_PHRASES[source.kind]} at `,
+    h(
+      'strong',
+      { title: [source.text, ...source.frames.map(describeFrame)].join('\n') },
+      describeFrame(source),
+    ),
+    '.',
+  ]);
+}
+
+/** A rule that was broken before the answer in the headline. The guess is about that rule. */
+function describeEarlierRule(verdict: VerdictFile): string | undefined {
+  const broken = verdict.invariants?.findings.find(({ invariant }) => isInvariant(invariant));
+  const answeredNs = verdict.check?.counterexamples[0]?.atNs ?? 0;
+  if (!isAboutAnswers(verdict) || broken === undefined || (broken.atNs ?? Infinity) > answeredNs) {
+    return undefined;
+  }
+  return `Before that, '${broken.invariant}' was broken: ${broken.message}.`;
+}
+
+function explainDoubt({ verdict }: RunEvidence, rest: string, excerpt: Html): readonly Column[] {
+  const others = verdict.reasons
+    .slice(1, 1 + MAX_REASONS)
+    .map((one) => paragraph(endSentence(one)));
+  return [
+    [RECORDS, [paragraph(rest), excerpt, ...others]],
+    ['What to do', [h('p', null, suggestNextStep(verdict))]],
+  ];
+}
+
+function describeTried({ config }: RunFile, verdict: VerdictFile, rest: string): Column {
+  const { faults, effects, leaderChanges, ending, situations = {} } = verdict;
+  const planned = durationOfMs(config.durationMs);
+  const length = ending.how === 'complete' ? planned : `${duration(ending.atNs)} of ${planned}`;
+  const time = getTraits(config).hasVirtualTime ? ' of simulated time' : '';
+  const kinds = Object.entries(effects).map(([kind, { effective }]) => `${effective} ${kind}`);
+  const effective = faults.filter(({ hadEffect }) => hadEffect).length;
+  const reached = SITUATION_NAMES.filter((name) => situations[name] === true);
+  const sentences = [
+    `${length}${time} on ${countNoun(config.nodes.length, 'node')}, with ${count(verdict.operations.ok)} successful operations.`,
+    faults.length === 0
+      ? undefined
+      : `${effective} of ${countNoun(faults.length, 'fault')} had an effect: ${kinds.join(', ')}.`,
+    leaderChanges === null
+      ? undefined
+      : `The leader was seen to change ${countNoun(leaderChanges.total, 'time')}.`,
+    reached.length === 0 ? undefined : `Situations reached: ${reached.join(', ')}.`,
+  ];
+  return ['What was tried', [paragraph(rest, ...sentences)]];
+}
+
+function describeUntried(verdict: VerdictFile): Column {
+  const { faults, situations } = verdict;
+  const never = SITUATION_NAMES.filter((name) => situations?.[name] === false);
+  const unseen = SITUATION_NAMES.filter((name) => situations?.[name] === undefined).length;
+  const more = [
+    ...(never.length > MAX_NEVER ? [`${never.length - MAX_NEVER} more were never reached`] : []),
+    ...(unseen > 0 ? [`the records cannot show ${countNoun(unseen, 'situation')}`] : []),
+  ];
+  const items = [
+    ...(faults.length === 0 ? ['A fault of any kind.'] : []),
+    ...never.slice(0, MAX_NEVER).map((name) => SITUATIONS[name]),
+  ];
+  const summary = endSentence(joinWords(more, 'and'));
+  return [
+    'What never was',
+    [
+      items.length > 0 &&
+        h(
+          'ul',
+          null,
+          items.map((item) => h('li', null, item)),
+        ),
+      situations === undefined
+        ? paragraph('This version of splitbrain did not record which situations a run reached.')
+        : h(
+            'p',
+            null,
+            h(
+              'a',
+              { href: '#situations' },
+              summary ||
+                (items.length === 0 ? 'The run reached every situation.' : 'All situations'),
+            ),
+          ),
+    ],
+  ];
+}
+
+/** What the verdict rests on, and a link to what else was found. */
+function listRemarks(verdict: VerdictFile): readonly Html[] {
+  const { assumptions = [], refusals, disturbance, victim } = verdict;
+  const others = countOtherFindings(verdict) - (verdict.verdict === 'violation' ? 0 : MAX_REASONS);
+  const hasWrongAnswers = verdict.check?.verdict === 'violation' && !isAboutAnswers(verdict);
+  const also = hasWrongAnswers
+    ? `Clients also got answers that ${describePromise(verdict.check).broken}. `
+    : '';
+  return [
+    ...assumptions.map((one) => [h('strong', null, 'Assumed: '), one]),
+    refusals && `The simulator ${describeRefusals(refusals)}.`,
+    disturbance !== undefined && `Restarts: ${disturbance}.`,
+    ...describeOutside(listOutside(verdict)).map((phrase) => `Outside the run: ${phrase}.`),
+    victim !== undefined && `${victim}.`,
+    ...listBlindRules(verdict),
+    others > 0 && [also, h('a', { href: '#findings' }, countNoun(others, 'more finding'))],
+  ];
+}

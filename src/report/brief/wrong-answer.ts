@@ -1,0 +1,106 @@
+import { sameJson } from '../../../checker/history/json.ts';
+import type { CheckSummary, CounterexampleSummary } from '../../run/findings/check-summary.ts';
+import { describePromise } from '../../run/findings/promise.ts';
+import { isRead } from '../data/is-read.ts';
+import type { ReportedOperation } from '../data/operations.ts';
+import type { Scene } from '../explorer/scene.ts';
+import { countNoun, joinWords, shorten } from '../format.ts';
+import { splitHeadline } from './sentence.ts';
+
+/** The models whose reads return the last value that was written. */
+const REGISTERS: readonly string[] = ['register', 'cas-register', 'kv'];
+/** The checker's sentences that only list operations, or say how far its search got. */
+const WITHOUT_REASON = /^no order (explains|of the operations on)/;
+
+/** A counterexample in the words of the first screen. */
+export interface AnswerWords {
+  readonly kind: string;
+  readonly headline: string;
+  /** What the headline and the picture leave out. */
+  readonly rest: string;
+}
+
+/** The position of the operation that the picture marks as wrong. */
+export function findWrongOperation(scene: Scene): number | undefined {
+  const step = scene.data.focus?.steps.find(({ isWrong }) => isWrong);
+  return step !== undefined && 'operation' in step ? step.operation : undefined;
+}
+
+/** Words a counterexample. Its headline blames the same operations as the picture. */
+export function wordCounterexample(
+  check: CheckSummary,
+  { anomaly, kind, explanation }: CounterexampleSummary,
+  scene: Scene,
+  operations: readonly ReportedOperation[],
+): AnswerWords {
+  const promise = describePromise(check);
+  if (anomaly !== undefined && anomaly.cycle.length > 0) {
+    const { name, cycle, meaning } = anomaly;
+    const names = joinWords(
+      cycle.map(({ from }) => `T${from}`),
+      'and',
+    );
+    const who = cycle.length > 4 ? countNoun(cycle.length, promise.unit) : names;
+    const headline = `No order of ${who} explains what they saw, so the history is ${promise.violation}`;
+    // A stored verdict has the checker's remarks only at the end of its explanation.
+    const remarks =
+      explanation
+        .split(cycle.at(-1)?.reason ?? '\n')
+        .slice(1)
+        .at(-1) ?? '';
+    return { kind: name, headline, rest: `${meaning}${remarks}` };
+  }
+  const wrong = findWrongOperation(scene);
+  const name = anomaly?.name ?? kind ?? nameAnomaly(check, scene, operations);
+  const split = splitHeadline(explanation.replace(`${name}: `, ''));
+  const rest = [split.rest, anomaly?.meaning].filter(Boolean).join(' ');
+  const hasReason = !WITHOUT_REASON.test(explanation);
+  if (split.headline !== null && (hasReason || wrong === undefined)) {
+    return { kind: name, headline: split.headline, rest };
+  }
+  const unless = /, (unless .*)/.exec(explanation)?.[1];
+  return {
+    kind: name,
+    headline:
+      wrong === undefined
+        ? `The history is ${promise.violation}`
+        : blame(scene, wrong, promise.isOrder),
+    rest: hasReason ? rest : unless === undefined ? '' : `That holds ${unless}`,
+  };
+}
+
+/** Names a wrong answer, if nothing shorter is known about it. */
+export function blame(
+  scene: Scene,
+  operation: number,
+  isOrder: boolean,
+  start = 'No order of the operations explains',
+): string {
+  const { operations, keys, isKeyless } = scene.data;
+  const tighten = (text: string, words: number, length: number) => {
+    const all = shorten(text, length).split(' ');
+    return all.length > words ? `${all.slice(0, words).join(' ')}…` : all.join(' ');
+  };
+  const on = isKeyless ? '' : ` on ${tighten(keys[operations.key[operation] ?? 0] ?? '', 1, 24)}`;
+  const what = `‘${tighten(scene.describeOperation(operation), 6, 56)}’ by ${tighten(scene.nameProcess(operation), 2, 24)}${on}`;
+  return isOrder ? `${start} ${what}` : `The answer to ${what} is wrong`;
+}
+
+/** `stale read` if a read shows a value that the key had before another of the culprits changed it. */
+function nameAnomaly(
+  check: CheckSummary,
+  scene: Scene,
+  operations: readonly ReportedOperation[],
+): string {
+  const read = operations[findWrongOperation(scene) ?? -1];
+  const { violation } = describePromise(check);
+  if (read === undefined || !isRead(read.f) || !REGISTERS.includes(check.model)) return violation;
+  const writes = operations.filter(
+    ({ key, f, outcome, endNs }) =>
+      key === read.key && !isRead(f) && outcome === 'ok' && (endNs ?? Infinity) < read.startNs,
+  );
+  const wrote = ({ f, input = null }: ReportedOperation) =>
+    sameJson(f === 'cas' && Array.isArray(input) ? input[1] : input, read.output ?? null);
+  const isOld = (read.output ?? null) === null ? writes.length > 0 : writes.some(wrote);
+  return isOld ? 'stale read' : violation;
+}
