@@ -29,6 +29,26 @@ export interface SourceLine extends SourceFrame {
   readonly frames: readonly SourceFrame[];
 }
 
+/** The `id` and the `time` of a message or an answer, and an index into `Senders.lines`. @internal */
+export type SentBy = readonly [id: number, time: number, line: number];
+
+/** `nodes/senders.json`: the lines of a program that sent messages and answers. @internal */
+export interface Senders {
+  /** `text` is the line itself, without its indentation. */
+  readonly lines: readonly (SourceFrame & { readonly text: string })[];
+  /** For lines of `messages.jsonl`. An entry counts only if its `id` and its `time` both match. */
+  readonly messages: readonly SentBy[];
+  /** The same for `answers.jsonl`. */
+  readonly answers: readonly SentBy[];
+}
+
+/** What a replay has found in the source of a program. @internal */
+export interface FoundLines {
+  /** Null if no line is behind the culprit. */
+  readonly line: SourceLine | null;
+  readonly senders: Senders;
+}
+
 export const SOURCE_FILE = 'source.json';
 
 /** What the node does at that line, as the rest of a sentence that begins with its name. */

@@ -12,7 +12,7 @@ import type { LinkSharing } from './link-sharing.ts';
 import type { OutsideConnection } from './outside.ts';
 import type { RuntimeName } from './runtime.ts';
 import type { Situations } from './situations.ts';
-import type { Culprit, SourceLine } from './source-line.ts';
+import type { Culprit, FoundLines, SourceLine } from './source-line.ts';
 import type { TraceCheck, TraceContext } from './trace-check.ts';
 
 export { clientHostOf } from '../base/network.ts';
@@ -223,7 +223,8 @@ export interface ClusterConfig {
   /** The kinds of fault that the run may inject. Default: none that need preparation. */
   readonly faults?: readonly string[];
   /**
-   * An existing folder for the nodes' logs and traces: `<folder>/<node>.log` and `<node>.jsonl`.
+   * An existing folder for the nodes' logs and traces: `<folder>/<node>.log` and `<node>.jsonl`,
+   * with the node's number. The run gives each log the name of its node, too.
    * Copies of what nodes had on their disks are `<node>-<name>.tar.gz`. The run keeps them only if
    * it found a problem.
    */
@@ -398,8 +399,12 @@ export type Replay = (
 
 /** Looks into the source of a system's nodes while a failed run is repeated. @internal */
 export interface SourceDebugger {
-  /** The line that is behind the culprit. Null if there is none, or if the replay went differently. */
-  findLine(culprit: Culprit, replay: Replay): Promise<SourceLine | null>;
+  /**
+   * Finds the line that is behind the culprit, and those that sent messages and answers from a few
+   * seconds before it until `endNs`. Without a message or an answer to blame, these are the last few
+   * seconds before `endNs`. Null if the replay went differently.
+   */
+  findLines(culprit: Culprit | null, endNs: number, replay: Replay): Promise<FoundLines | null>;
   /**
    * Waits for a debugger, and pauses at that line. Resolves after the replay, with false if there is
    * no such line.
@@ -530,6 +535,12 @@ export interface Cluster {
   heal(): Promise<void>;
   /** Lets a check of the traces see all events until now. Without it, only the end of a run can. */
   flushTraces?(): void;
+  /**
+   * The run starts at this time of the cluster's clock. Returns true if the times in the nodes' logs
+   * now count from it.
+   * @internal
+   */
+  restartLogClock?(startNs: number): boolean;
   /** The writes of clients that one node forwarded to another, and that `lossy` delivered again. */
   listRepeatedRequests?(): readonly RepeatedRequest[];
   /**

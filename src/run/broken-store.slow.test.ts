@@ -24,6 +24,6 @@ describe('a node that stops by itself', () => {
   it('because its disk is full makes the run an error, not a violation (seed 1)', async () => {
     const diskFailures = { fullPer10k: 5, syncFailsPer10k: 0 };
     const { sentence } = await flawedRun(OPTIONS, { diskFailures });
-    expect(sentence).toMatch(/^error: node \d stopped because its disk was full or failed: ENOSPC/);
+    expect(sentence).toMatch(/^error: n\d stopped because its disk was full or failed: ENOSPC/);
   });
 });

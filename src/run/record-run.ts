@@ -117,7 +117,8 @@ export async function recordRun(
     // simulator.
     const traceNs = getTraits(config).hasVirtualTime ? startNs : Date.now() * NS_PER_MS;
     const testsReading = orders.system.isRaftStrict !== true;
-    recorder.observe({ type: 'start', traceNs, ...(testsReading && { testsReading }) });
+    const logs = cluster.restartLogClock?.(startNs) === true && { logNs: 0 };
+    recorder.observe({ type: 'start', traceNs, ...logs, ...(testsReading && { testsReading }) });
     await phases.run(startNs, stop);
   } catch (error) {
     const finding = toFinding(error);

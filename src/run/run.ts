@@ -4,6 +4,8 @@ import { describeWorkload, findWorkload } from '../../workloads/own/own.ts';
 import type { OwnOperations } from '../../workloads/own/own-operations.ts';
 import { forReader } from '../base/command-line.ts';
 import type { UsageError } from '../base/errors.ts';
+import { linkLog } from '../base/link-log.ts';
+import { nodeName } from '../base/network.ts';
 import { packageVersion } from '../base/package-folder.ts';
 import { thisProcess } from '../base/process-identity.ts';
 import type { Cluster } from '../contract/system.ts';
@@ -15,7 +17,7 @@ import { dropNodeData, makeRunFolder, RUN_FILES, writeJson } from './records/fol
 import { saveModule } from './records/own-records.ts';
 import { RUN_FORMAT, type RunFile, type VerdictFile } from './records/results.ts';
 import { writeVerdict } from './records/run-records.ts';
-import { saveSourceLine } from './source/find-line.ts';
+import { saveSourceLines } from './source/find-line.ts';
 
 /** Everything that `executeRun` needs. */
 export interface RunRequest extends RunOrders {
@@ -107,6 +109,9 @@ export async function attemptRun(
     observations,
     refusal,
   } = await recordRun(request, cluster, files, checkTraces);
+  for (const node of config.nodes) {
+    linkLog(join(nodesFolder, `${node}.log`), nodeName(node, config.system.nodeNames), true);
+  }
   const verdict = writeVerdict(folder, {
     run,
     history,
@@ -116,7 +121,7 @@ export async function attemptRun(
   });
   // Copies of the nodes' disks are large, and needed only to explain a problem.
   if (['valid', 'inconclusive'].includes(verdict.verdict)) dropNodeData(nodesFolder);
-  await saveSourceLine(request, { verdict, history, observations }, folder, request.stop);
+  await saveSourceLines(request, { verdict, history, observations }, folder, request.stop);
   return { folder, run, verdict, refusal };
 }
 

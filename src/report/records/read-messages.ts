@@ -34,11 +34,11 @@ interface NumberedMessage extends Omit<NodeMessage, 'arrivalsNs' | 'source'> {
   readonly id: unknown;
 }
 
-/** `senders.json`, with the indexes into `lines` by id. */
+/** `senders.json`, with the indexes into `lines` by id and time on the run's clock. */
 interface SenderIndex {
   readonly lines: readonly SendingLine[];
-  readonly messages: ReadonlyMap<unknown, number>;
-  readonly answers: ReadonlyMap<unknown, number>;
+  readonly messages: ReadonlyMap<string, number>;
+  readonly answers: ReadonlyMap<string, number>;
 }
 
 export async function readTraffic(folder: NodesFolder, focusNs: number): Promise<Traffic> {
@@ -47,7 +47,7 @@ export async function readTraffic(folder: NodesFolder, focusNs: number): Promise
   const arrivals = await readArrivals(folder, items);
   const messages = items.map(({ id, atNs, from, to, body }): NodeMessage => {
     const message = { atNs, from, to, body, arrivalsNs: arrivals.get(id) ?? null };
-    const source = senders.messages.get(id);
+    const source = senders.messages.size > 0 ? senders.messages.get(makeKey(id, atNs)) : undefined;
     return source === undefined ? message : { ...message, source };
   });
   const answers = await readAnswers(folder, focusNs, senders);
@@ -116,26 +116,30 @@ async function readAnswers(
     const [atNs, receivedNs] = [toRunTime(time, traceNs), toRunTime(received, traceNs)];
     const node = nodesByName.get(from);
     if (atNs === null || receivedNs === null || receivedNs < atNs || node === undefined) return;
-    const source = senders.answers.get(id);
+    const source = senders.answers.size > 0 ? senders.answers.get(makeKey(id, atNs)) : undefined;
     excerpt.add({ atNs, node, receivedNs, ...(source !== undefined && { source }) });
   });
   return excerpt.finish().items;
 }
 
-async function readSenders({ path }: NodesFolder): Promise<SenderIndex> {
+async function readSenders({ path, traceNs }: NodesFolder): Promise<SenderIndex> {
   const file = join(path, NODE_FILES.senders);
   const size = measureFile(file);
   const isReadable = size > 0 && size <= MAX_SENDERS_BYTES;
   const text = isReadable ? await readFile(file, 'utf8').catch(() => '') : '';
   const { lines, messages, answers } = parseObject(text) ?? {};
   const all = Array.isArray(lines) && lines.every(isSendingLine) ? lines : [];
-  const index = (pairs: unknown) =>
-    new Map<unknown, number>(
-      (Array.isArray(pairs) ? pairs : []).filter(
-        (pair) => Array.isArray(pair) && Number.isInteger(pair[1]) && pair[1] in all,
-      ),
+  const index = (entries: unknown) =>
+    new Map<string, number>(
+      (Array.isArray(entries) ? entries : [])
+        .filter((entry) => Array.isArray(entry) && Number.isInteger(entry[2]) && entry[2] in all)
+        .map(([id, time, line]) => [makeKey(id, toRunTime(time, traceNs)), line]),
     );
   return { lines: all, messages: index(messages), answers: index(answers) };
+}
+
+function makeKey(id: unknown, atNs: number | null): string {
+  return `${JSON.stringify(id)} ${atNs}`;
 }
 
 function isSendingLine(value: unknown): value is SendingLine {

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
-import type { NodeId } from '../../base/network.ts';
-import { nameLogFile } from '../../contract/node-files.ts';
+import { type NodeId, nameLogFile, nodeName } from '../../base/network.ts';
 import type { RunFile } from '../../run/records/results.ts';
 import type { NodeRecords } from './node-records.ts';
 import { readTraffic } from './read-messages.ts';
@@ -58,7 +57,8 @@ export async function readNodeRecords(
  * it may be `5.log`. Null if the node printed nothing.
  */
 export function findLogName(folder: string, run: RunFile, node: NodeId): string | null {
-  const [named, numbered] = [nameLogFile(node, run.config.system.nodeNames), `${node}.log`];
+  const named = nameLogFile(node, nodeName(node, run.config.system.nodeNames));
+  const numbered = `${node}.log`;
   const measure = (name: string) => measureFile(join(folder, 'nodes', name));
   const size = measure(numbered);
   if (size === 0) return null;

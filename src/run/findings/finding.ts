@@ -36,10 +36,16 @@ export interface WrongAnswer {
 /** The harness or the machine failed. */
 type ErrorFinding =
   | { readonly kind: 'harness failure'; readonly message: string }
-  | { readonly kind: 'disk failure'; readonly node: number; readonly detail: string }
+  | {
+      readonly kind: 'disk failure';
+      readonly node: number;
+      readonly name?: string;
+      readonly detail: string;
+    }
   | {
       readonly kind: 'unexplained stop';
       readonly node: number;
+      readonly name?: string;
       readonly starts: number;
       readonly stopsByFaults: number;
     }

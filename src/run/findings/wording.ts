@@ -1,5 +1,6 @@
 import { inflect, plural } from '../../../checker/plural.ts';
 import { advise, describeRestarts, type NodeFacts } from '../../base/diagnosis.ts';
+import { nameLogFile, nodeName } from '../../base/network.ts';
 import { formatSeconds, NS_PER_S } from '../../base/time.ts';
 import { FAILED_RESTART, type Finding, isInvariant, OUTAGE, UNCAUGHT } from './finding.ts';
 import { describePromise } from './promise.ts';
@@ -31,12 +32,12 @@ export function describeFinding(finding: Finding): string {
     case 'harness failure':
       return finding.message;
     case 'disk failure':
-      return `node ${finding.node} stopped because its disk was full or failed: ${finding.detail}`;
+      return `${finding.name ?? nodeName(finding.node)} stopped because its disk was full or failed: ${finding.detail}`;
     case 'unexplained stop': {
-      const { node, starts, stopsByFaults } = finding;
+      const { node, name = nodeName(node), starts, stopsByFaults } = finding;
       return (
-        `node ${node} stopped although no fault took it down: it started ${plural(starts, 'time')}, but ` +
-        `faults stopped it only ${plural(stopsByFaults, 'time')}; see the end of nodes/${node}.log`
+        `${name} stopped although no fault took it down: it started ${plural(starts, 'time')}, but ` +
+        `faults stopped it only ${plural(stopsByFaults, 'time')}; see the end of nodes/${nameLogFile(node, name)}`
       );
     }
     case 'live check failed':

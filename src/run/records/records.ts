@@ -37,10 +37,16 @@ export interface RunRecords {
  */
 export type RunObservation =
   /**
-   * The cluster is up. `traceNs` is this moment on the clock of the nodes' traces. Without
-   * `testsReading`, a rule counts even if it breaks before any fault.
+   * The cluster is up. `traceNs` is this moment on the clock of the nodes' traces, and `logNs`
+   * on that of their logs, if it differs. Without `testsReading`, a rule counts even if it breaks
+   * before any fault.
    */
-  | { readonly type: 'start'; readonly traceNs: number; readonly testsReading?: true }
+  | {
+      readonly type: 'start';
+      readonly traceNs: number;
+      readonly logNs?: number;
+      readonly testsReading?: true;
+    }
   | ({ readonly type: 'leader' } & LeaderRecord)
   | ({ readonly type: 'clock' } & ClockRecord)
   /** A node has a new process, for whatever reason. Only where others can restart nodes too. */

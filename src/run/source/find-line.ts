@@ -2,18 +2,21 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { HistoryEvent } from '../../../checker/history/event.ts';
 import { NS_PER_S } from '../../base/time.ts';
+import { NODE_FILES } from '../../contract/node-files.ts';
 import { type Culprit, SOURCE_FILE } from '../../contract/source-line.ts';
 import type { Replay } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import { FAILED_RESTART, UNCAUGHT, WRONG_ANSWER_KINDS } from '../findings/finding.ts';
 import type { PlannedRun } from '../plan/plan.ts';
 import { clusterOptionsOf, recordRun } from '../record-run.ts';
-import { writeJson } from '../records/folder.ts';
+import { RUN_FILES, writeJson, writeWhole } from '../records/folder.ts';
 import { findLast, type RunRecords } from '../records/records.ts';
 import type { VerdictFile } from '../records/results.ts';
 
 /** How long a replay goes on after its culprit, so that the user can step beyond it. */
 const AFTERMATH_NS = NS_PER_S;
+/** A replay goes on to a later culprit only if that follows within this time. */
+const MAX_TRACED_NS = 20 * NS_PER_S;
 
 /** What a failed run has left. */
 export interface FailedRecords extends Pick<RunRecords, 'history' | 'observations'> {
@@ -21,26 +24,47 @@ export interface FailedRecords extends Pick<RunRecords, 'history' | 'observation
 }
 
 /**
- * Replays a failed run, and writes the line behind its violation into its folder. Does nothing if the
- * system cannot tell such a line. Never throws, because no verdict depends on it.
+ * Replays a failed run, and writes into its folder the line behind its violation, and the lines that
+ * sent the messages around it. Does nothing if the system cannot tell such lines. Never throws,
+ * because no verdict depends on it.
  */
-export async function saveSourceLine(
+export async function saveSourceLines(
   plan: PlannedRun,
   records: FailedRecords,
   folder: string,
   stop: StopSignal,
 ): Promise<void> {
   const { sourceDebugger } = plan.system;
-  if (sourceDebugger === undefined) return;
+  if (sourceDebugger === undefined || records.verdict.verdict !== 'violation') return;
   try {
-    for (const culprit of listCulprits(records)) {
+    const culprits = listCulprits(records);
+    // An outage has no culprit, but the messages at its end show what repeats.
+    for (const [i, culprit] of (culprits.length > 0 ? culprits : [null]).entries()) {
       if (stop.stopped) return;
-      const line = await sourceDebugger.findLine(culprit, makeReplay(plan, records, culprit, stop));
-      if (line !== null) return writeJson(join(folder, SOURCE_FILE), line);
+      const lastNs = findLastNs(records, culprits.slice(i));
+      const replay = makeReplay(plan, records, culprit, stop, lastNs);
+      const found = await sourceDebugger.findLines(culprit, lastNs + AFTERMATH_NS, replay);
+      if (found === null) continue;
+      if (i === 0 && found.senders.lines.length > 0) {
+        writeWhole(
+          join(folder, RUN_FILES.nodes, NODE_FILES.senders),
+          JSON.stringify(found.senders),
+        );
+      }
+      if (found.line !== null) return writeJson(join(folder, SOURCE_FILE), found.line);
     }
   } catch {
-    // The page then has no such line.
+    // The page then has no such lines.
   }
+}
+
+/** The last moment of a failure on the cluster's clock. A wrong answer may follow a broken rule. */
+function findLastNs({ observations }: FailedRecords, culprits: readonly Culprit[]): number {
+  const startNs = findLast(observations, 'start')?.traceNs ?? 0;
+  const endNs = startNs + (findLast(observations, 'end')?.atNs ?? 0);
+  const times = culprits.map((one) => (one.kind === 'exception' ? endNs : one.atNs));
+  const [firstNs = endNs] = times;
+  return times.findLast((atNs) => atNs <= firstNs + MAX_TRACED_NS) ?? firstNs;
 }
 
 /** What a violation can be blamed on, earliest first: that is closest to the mistake. */
@@ -72,14 +96,16 @@ function findWrongAnswerNs({ check, findings = [], story = [] }: VerdictFile): n
   return check?.counterexamples[0]?.atNs ?? told?.atNs;
 }
 
-/** Repeats a run in memory until shortly after its culprit. */
+/** Repeats a run in memory until shortly after its culprit, or after `lastNs` if that is later. */
 export function makeReplay(
   { system, config, scenario }: PlannedRun,
   { history, observations }: FailedRecords,
-  culprit: Culprit,
+  culprit: Culprit | null,
   signal: StopSignal = { stopped: false },
+  lastNs = 0,
 ): Replay {
-  const blamedNs = culprit.kind === 'exception' ? Number.POSITIVE_INFINITY : culprit.atNs;
+  const blamedNs =
+    culprit === null || culprit.kind === 'exception' ? Number.POSITIVE_INFINITY : culprit.atNs;
   const untilNs = blamedNs - (findLast(observations, 'start')?.traceNs ?? 0);
   const summarize = (events: readonly HistoryEvent[]) =>
     events
@@ -89,7 +115,7 @@ export function makeReplay(
     const cluster = makeCluster({ ...clusterOptionsOf(config, scenario), runId: 'replay' });
     const stop = {
       get stopped() {
-        return signal.stopped || cluster.clock.nowNs() > blamedNs + AFTERMATH_NS;
+        return signal.stopped || cluster.clock.nowNs() > Math.max(blamedNs, lastNs) + AFTERMATH_NS;
       },
     };
     const orders = { system, config, scenario, stop, onProgress: () => {} };

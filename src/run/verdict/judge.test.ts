@@ -313,16 +313,16 @@ describe('the verdict of a run', () => {
     it('if its disk was full or failed', () => {
       const { verdict, sentence } = traced({ 1: 2 }, [{ node: 1, message: 'ENOSPC' }]);
       expect(verdict).toBe('error');
-      expect(sentence).toBe('error: node 1 stopped because its disk was full or failed: ENOSPC');
+      expect(sentence).toBe('error: n1 stopped because its disk was full or failed: ENOSPC');
     });
 
     it('if it started more often than faults took it down', () => {
       expect(traced({ 1: 2, 2: 1 }).verdict).toBe('valid');
       const { sentence } = traced({ 1: 3, 2: 1 });
       expect(sentence).toMatch(
-        /^error: node 1 stopped although no fault took it down: it started 3 times, .* 1 time;/,
+        /^error: n1 stopped although no fault took it down: it started 3 times, .* 1 time;/,
       );
-      expect(traced({ 2: 2 }).sentence).toMatch(/node 2 stopped although no fault took it down/);
+      expect(traced({ 2: 2 }).sentence).toMatch(/n2 stopped although no fault took it down/);
     });
   });
 

@@ -224,6 +224,7 @@ function findDiskFailures(facts: RunFacts): Finding[] {
   return findBrokenDisks(facts).map(({ node, message: detail }) => ({
     kind: 'disk failure',
     node,
+    name: nodeName(node, facts.nodeNames),
     detail,
   }));
 }
@@ -238,7 +239,8 @@ function findUnexplainedStops(facts: RunFacts): Finding[] {
     const hits = faults.filter((fault) => takesDown(fault) && fault.nodes.includes(node));
     if (hits.some(({ kind }) => getFaultType({ kind }).restartsNodes === 'often')) continue;
     if (starts <= 1 + hits.length || diskFailures.some((each) => each.node === node)) continue;
-    errors.push({ kind: 'unexplained stop', node, starts, stopsByFaults: hits.length });
+    const name = nodeName(node, facts.nodeNames);
+    errors.push({ kind: 'unexplained stop', node, name, starts, stopsByFaults: hits.length });
   }
   return errors;
 }

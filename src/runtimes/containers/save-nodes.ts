@@ -1,9 +1,10 @@
 import { spawn } from 'node:child_process';
 import { createWriteStream } from 'node:fs';
-import { link, mkdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { constants, createGzip } from 'node:zlib';
+import { linkLog } from '../../base/link-log.ts';
 import type { Mask } from '../../base/secrets.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { CLOCK_FOLDER } from './clocks.ts';
@@ -38,11 +39,12 @@ export async function saveNodes(layout: ClusterLayout, folder: string, mask: Mas
   await Promise.all(
     services.map(async ({ service, container }) => {
       const node = nodes.get(service);
-      const log = join(folder, `${node ?? service}.log`);
+      // A name that is a number may be that of a node's log.
+      const name = /^\d+$/.test(service) ? `service-${service}` : service;
+      const log = join(folder, `${node ?? name}.log`);
       await saveLog(container, log, mask);
       if (node === undefined) return;
-      // Not every file system has hard links, and the name may be that of another node's log.
-      if (!/^\d+$/.test(service)) await link(log, join(folder, `${service}.log`)).catch(() => {});
+      linkLog(log, service, true);
       if (trace !== null) await copyTrace(container, trace.file, join(folder, `${node}.jsonl`));
       const paths = (await dataPaths(container)).filter((path) => !notData.includes(path));
       await saveData(node, container, paths, folder);

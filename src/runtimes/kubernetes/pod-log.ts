@@ -1,5 +1,6 @@
 import { createWriteStream, type WriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
+import { linkLog } from '../../base/link-log.ts';
 import { createMask, type Secret } from '../../base/secrets.ts';
 import { SEARCHED_LINES } from '../../base/uncaught.ts';
 import { describeLogEnd } from '../remote/log-end.ts';
@@ -22,7 +23,9 @@ export class PodLog {
   constructor(kubectl: Pick<Kubectl, 'follow'>, pod: string, file: string) {
     this.#kubectl = kubectl;
     this.#pod = pod;
-    this.#file = createWriteStream(file, { flags: 'a' }).on('error', () => {});
+    this.#file = createWriteStream(file, { flags: 'a' })
+      .on('open', () => linkLog(file, pod, false))
+      .on('error', () => {});
   }
 
   /**

@@ -12,8 +12,8 @@ export interface MachineEvents {
    * little later than now.
    */
   line(line: string, atNs: number): void;
-  /** A part of what the program wrote to standard error. */
-  log(bytes: Uint8Array): void;
+  /** A part of what the program wrote to standard error. A simulated machine says when. */
+  log(bytes: Uint8Array, virtualNs?: number): void;
   /** The program is between two calls to its simulated disk. */
   changedDisk?(moment: DiskMoment): void;
   /** The program ended by itself. */

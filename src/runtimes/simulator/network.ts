@@ -59,6 +59,14 @@ interface LinkDirection {
 /** Messages of all types wait, because their receiver has restarted. */
 const RECONNECTING = Symbol('reconnecting');
 
+/** Learns what happens to the copies of one message, and changes nothing. */
+export interface CopyWatcher {
+  /** There is one more copy. */
+  duplicated(): void;
+  /** A copy will never be delivered. */
+  dropped(): void;
+}
+
 /** Returns the next random number below `limit`, for one message. */
 type Draw = (limit: number) => number;
 
@@ -89,17 +97,19 @@ export class SimNetwork {
     carries: Carried,
     deliver: () => void,
     type = '',
+    watcher?: CopyWatcher,
   ): void {
     const direction = this.#getDirection(from, to, carries);
     const stream = direction.main;
     const draw = drawsOf(stream);
     const { dropPercent, duplicatePercent, reorderMs } = stream.loss ?? NO_LOSS;
     const fate = draw(10_000);
-    if (fate < LOST_PER_10K + 100 * dropPercent) return;
-    if (this.#keepWaiting(direction, stream, type, deliver)) return;
+    if (fate < LOST_PER_10K + 100 * dropPercent) return watcher?.dropped();
+    if (this.#keepWaiting(direction, stream, type, deliver, watcher)) return;
     const isTwice = fate >= 10_000 - TWICE_PER_10K - 100 * duplicatePercent;
-    this.#deliver(stream, draw, draw(1000 * reorderMs + 1), deliver);
-    if (isTwice) this.#deliverAgain(stream, draw, deliver);
+    if (isTwice) watcher?.duplicated();
+    this.#deliver(stream, draw, draw(1000 * reorderMs + 1), deliver, false, watcher);
+    if (isTwice) this.#deliverAgain(stream, draw, deliver, watcher);
   }
 
   /** Sends data on a client's connection. It is lost only if the link is blocked. */
@@ -126,17 +136,19 @@ export class SimNetwork {
     connection: string,
     deliver: () => void,
     type = '',
+    watcher?: CopyWatcher,
   ): void {
     const direction = this.#getDirection(from, to, carries);
     const stream = connection === '' ? direction.main : this.#connection(direction, connection);
     const draw = drawsOf(stream);
     const { dropPercent, duplicatePercent, reorderMs } = stream.loss ?? NO_LOSS;
     const fate = draw(10_000);
-    if (fate < 100 * dropPercent || this.#keepWaiting(direction, stream, type, deliver)) return;
-    this.#deliver(stream, draw, draw(1000 * reorderMs + 1), deliver, reorderMs === 0);
-    if (fate >= 10_000 - 100 * duplicatePercent) {
-      this.#deliverAgain(stream, draw, deliver);
-    }
+    if (fate < 100 * dropPercent) return watcher?.dropped();
+    if (this.#keepWaiting(direction, stream, type, deliver, watcher)) return;
+    const isTwice = fate >= 10_000 - 100 * duplicatePercent;
+    if (isTwice) watcher?.duplicated();
+    this.#deliver(stream, draw, draw(1000 * reorderMs + 1), deliver, reorderMs === 0, watcher);
+    if (isTwice) this.#deliverAgain(stream, draw, deliver, watcher);
   }
 
   block(links: readonly Link[]): void {
@@ -235,6 +247,7 @@ export class SimNetwork {
     stream: Stream,
     type: string,
     deliver: () => void,
+    watcher: CopyWatcher | undefined,
   ): boolean {
     if (direction.waiting.size === 0 || stream.isBlocked) return false;
     const key = direction.waiting.has(type) ? type : RECONNECTING;
@@ -242,8 +255,8 @@ export class SimNetwork {
     if (waiting === undefined) return false;
     direction.waited.set(key, (direction.waited.get(key) ?? 0) + 1);
     waiting.push(() => {
-      if (this.#keepWaiting(direction, stream, type, deliver)) return;
-      this.#deliver(stream, drawsOf(stream), 0, deliver, true);
+      if (this.#keepWaiting(direction, stream, type, deliver, watcher)) return;
+      this.#deliver(stream, drawsOf(stream), 0, deliver, true, watcher);
     });
     return true;
   }
@@ -265,11 +278,12 @@ export class SimNetwork {
     laterUs: number,
     deliver: () => void,
     isOrdered = false,
+    watcher?: CopyWatcher,
   ): void {
     const range = draw(10_000) < LATE_PER_10K ? LATE_US : DELAY_US;
     const usualUs = range.from + draw(range.to - range.from + 1);
     const slowUs = 1000 * (this.#latencyMs + stream.latencyMs) + draw(1000 * stream.jitterMs + 1);
-    if (stream.isBlocked) return;
+    if (stream.isBlocked) return watcher?.dropped();
     if (stream.held !== null) {
       stream.held.push(deliver);
       return;
@@ -287,11 +301,12 @@ export class SimNetwork {
    * Delivers a second copy, at once or after several elections. It passes only if the link is open
    * then.
    */
-  #deliverAgain(stream: Stream, draw: Draw, deliver: () => void): void {
+  #deliverAgain(stream: Stream, draw: Draw, deliver: () => void, watcher?: CopyWatcher): void {
     const slowUs = 1000 * (this.#latencyMs + stream.latencyMs);
     const laterUs = Math.max(slowUs, draw(draw(3) === 0 ? LATE_US.from : RESENT_US.to));
     this.#scheduler.after(1000 * laterUs, () => {
       if (!stream.isBlocked && stream.held === null) deliver();
+      else watcher?.dropped();
     });
   }
 

@@ -1,8 +1,5 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { BoundedFile, NodeLog } from './node-log.ts';
+import { NodeLog } from './node-log.ts';
 
 const frames = (indent: string) => Array.from({ length: 30 }, (_, i) => `${indent}frame ${i}`);
 
@@ -49,24 +46,4 @@ test('an exception is found when the program has gone on', () => {
   const lines = log.exception.split('\n');
   expect([lines[0], lines[5]]).toEqual(['Exception in thread 4:', 'KeyError: 7']);
   expect(lines).toHaveLength(12);
-});
-
-test('a file keeps the last lines, in order, with their times', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-log-'));
-  const log = new NodeLog(join(folder, '1.log'), () => 1500);
-  log.write(Buffer.from('one\ntwo'));
-  log.close();
-  const text = readFileSync(join(folder, '1.log'), 'utf8');
-  expect(text).toBe('1970-01-01T00:00:01.500Z one\n1970-01-01T00:00:01.500Z two\n');
-
-  const file = new BoundedFile(join(folder, 'many'), 1000);
-  for (let i = 0; i < 5000; i++) file.write(`${i}\n`);
-  file.close();
-  const kept = readFileSync(join(folder, 'many'), 'utf8');
-  expect(readdirSync(folder)).toEqual(['1.log', 'many']);
-  expect(kept.length).toBeGreaterThanOrEqual(1000);
-  expect(kept.length).toBeLessThan(2100);
-  const numbers = kept.trim().split('\n').map(Number);
-  expect(numbers).toEqual(numbers.map((_, i) => 5000 - numbers.length + i));
-  rmSync(folder, { recursive: true });
 });

@@ -1,4 +1,3 @@
-import { closeSync, openSync, readFileSync, renameSync, rmSync, writeSync } from 'node:fs';
 import { mentionsFullDisk } from '../../base/failed-restart.ts';
 import { LineSplitter } from '../../base/line-splitter.ts';
 import {
@@ -9,8 +8,8 @@ import {
   type Uncaught,
 } from '../../base/uncaught.ts';
 import type { ProgramExit } from '../../runtimes/simulator/machine.ts';
+import type { LogFile } from '../../runtimes/simulator/records/log-file.ts';
 
-const FILE_BYTES = 1024 * 1024;
 const SHOWN_LINES = 5;
 const LAST_LINES = 10;
 const SHOWN_LENGTH = 500;
@@ -27,7 +26,7 @@ const PIPE_DELAY_MS = 100;
 
 /** What a node writes to standard error. */
 export class NodeLog {
-  readonly #file: BoundedFile | null;
+  readonly #file: LogFile | null;
   readonly #timeMs: () => number;
   readonly #takeLine: (line: string) => boolean;
   readonly #splitter = new LineSplitter((line) => this.#add(line));
@@ -36,25 +35,29 @@ export class NodeLog {
   #exception: string[] = [];
   /** The last line since the start that says that the disk is full. */
   #fullDisk: string | undefined;
+  /** When a simulated program last wrote something. */
+  #virtualNs: number | undefined;
   #lastLineMs = 0;
   #lastMessageMs = 0;
 
   /**
-   * @param path of a file for the last one or two MB; null to keep only the end
+   * @param file null to keep only the end
    * @param timeMs since 1970, as in other logs of the run
    * @param takeLine returns true for a line that is meant for us, and so is no part of the log
    */
   constructor(
-    path: string | null,
+    file: LogFile | null,
     timeMs: () => number,
     takeLine: (line: string) => boolean = () => false,
   ) {
     this.#takeLine = takeLine;
-    this.#file = path === null ? null : new BoundedFile(path, FILE_BYTES);
+    this.#file = file;
     this.#timeMs = timeMs;
   }
 
-  write(bytes: Uint8Array): void {
+  /** @param virtualNs when a simulated program wrote them */
+  write(bytes: Uint8Array, virtualNs?: number): void {
+    this.#virtualNs = virtualNs;
     this.#splitter.push(bytes);
   }
 
@@ -125,7 +128,6 @@ export class NodeLog {
     this.#file?.close();
   }
 
-  /** Puts the time before each line, as Docker does. */
   #add(line: string): void {
     if (this.#takeLine(line)) return;
     if (EXCEPTION.test(line)) this.#exception = [line];
@@ -134,7 +136,7 @@ export class NodeLog {
     this.#lines.push(line);
     this.#lastLineMs = this.#timeMs();
     if (this.#lines.length > 2 * SEARCHED_LINES) this.#lines = this.#lines.slice(-SEARCHED_LINES);
-    this.#file?.write(`${new Date(this.#lastLineMs).toISOString()} ${line}\n`);
+    this.#file?.write(line, this.#virtualNs);
   }
 }
 
@@ -144,71 +146,4 @@ function isReason(line: string): boolean {
 
 function quote(lines: readonly string[]): string {
   return lines.map((line) => line.slice(0, SHOWN_LENGTH)).join('\n');
-}
-
-/** Small writes would slow the simulator down. */
-const BUFFER_LENGTH = 64 * 1024;
-
-/** A file of lines that keeps only the last ones: between once and twice as much as its limit. */
-export class BoundedFile {
-  readonly #path: string;
-  readonly #limit: number;
-  readonly #delaysWrites: boolean;
-  #handle: number | null = null;
-  #length = 0;
-  #buffer = '';
-
-  /** @param delaysWrites whether some lines may be lost if this process is killed */
-  constructor(path: string, limit: number, delaysWrites = false) {
-    this.#path = path;
-    this.#limit = limit;
-    this.#delaysWrites = delaysWrites;
-  }
-
-  /** @param lines with their ends */
-  write(lines: string): void {
-    this.#buffer += lines;
-    if (!this.#delaysWrites || this.#buffer.length > BUFFER_LENGTH) this.#flush();
-  }
-
-  /** Puts both halves into one file. */
-  close(): void {
-    this.#flush();
-    if (this.#handle === null) return;
-    closeSync(this.#handle);
-    this.#handle = null;
-    const older = readIfExists(this.#older);
-    if (older === null) return;
-    const newer = readFileSync(this.#path);
-    const handle = openSync(this.#path, 'w');
-    writeSync(handle, older);
-    writeSync(handle, newer);
-    closeSync(handle);
-    rmSync(this.#older);
-  }
-
-  get #older(): string {
-    return `${this.#path}.old`;
-  }
-
-  #flush(): void {
-    if (this.#buffer === '') return;
-    this.#handle ??= openSync(this.#path, 'a');
-    this.#length += writeSync(this.#handle, this.#buffer);
-    this.#buffer = '';
-    if (this.#length < this.#limit) return;
-    closeSync(this.#handle);
-    renameSync(this.#path, this.#older);
-    this.#handle = openSync(this.#path, 'a');
-    this.#length = 0;
-  }
-}
-
-function readIfExists(path: string): Buffer | null {
-  try {
-    return readFileSync(path);
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return null;
-    throw error;
-  }
 }

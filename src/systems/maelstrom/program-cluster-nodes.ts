@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import type { Scheduler } from '../../base/clock.ts';
 import type { DiskProblem } from '../../base/disk-problem.ts';
 import { HarnessError } from '../../base/errors.ts';
@@ -13,6 +12,7 @@ import {
   type ProgramExit,
   readRefusalLine,
 } from '../../runtimes/simulator/machine.ts';
+import { LogFile } from '../../runtimes/simulator/records/log-file.ts';
 import type { Message } from './messages.ts';
 import { NodeLog } from './node-log.ts';
 import { setupRequests } from './operations.ts';
@@ -23,7 +23,8 @@ import type { ProgramWatch } from './raft-watch.ts';
 /** Where the programs run. */
 export interface ProgramRuntime {
   readonly clock: Scheduler;
-  /** The time in its logs, in ms since 1970. The simulator begins then. */
+  readonly hasVirtualTime: boolean;
+  /** The time in its records, in ms since 1970. The simulator begins then. */
   timeMs(): number;
   /** @param random for this machine alone */
   makeMachine(node: NodeId, random: Random, events: MachineEvents): Machine;
@@ -60,6 +61,7 @@ export class ClusterNodes {
   readonly #runtime: ProgramRuntime;
   readonly #owner: NodesOwner;
   readonly #programs = new Map<NodeId, ProgramNode>();
+  readonly #logFiles: LogFile[] = [];
   /** Nodes whose disk has failed since they started. They may stop because of it. */
   readonly #disksFailed = new Set<NodeId>();
   /** Nodes whose disk is full or about to fail just now. */
@@ -134,6 +136,13 @@ export class ClusterNodes {
     await Promise.all(this.#config.nodes.map(restart));
   }
 
+  /** As `Cluster.restartLogClock`. */
+  restartLogClock(startNs: number): boolean {
+    if (!this.#runtime.hasVirtualTime) return false;
+    for (const file of this.#logFiles) file.countFrom(startNs);
+    return this.#logFiles.length > 0;
+  }
+
   /** Ends the run because a program broke the protocol. */
   reportMistake(id: NodeId, problem: string): void {
     this.#fail(new HarnessError(this.get(id).describe(problem)));
@@ -144,6 +153,8 @@ export class ClusterNodes {
     const { clock } = this.#runtime;
     const nameOf = (node: NodeId) => nodeName(node, listNodeNames(nodes.length));
     const names = sortNodeNames(nodes.map(nameOf));
+    const file = nodesFolder === null ? null : new LogFile(nodesFolder, id, nameOf(id));
+    if (file !== null) this.#logFiles.push(file);
     return new ProgramNode({
       id,
       name: nameOf(id),
@@ -151,7 +162,7 @@ export class ClusterNodes {
       setup: setupRequests(this.#config.workload, names),
       clock,
       log: new NodeLog(
-        nodesFolder && join(nodesFolder, `${id}.log`),
+        file,
         () => this.#runtime.timeMs(),
         (line) => this.#takeLine(id, line),
       ),

@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import type { Scheduler, Skew } from '../../base/clock.ts';
 import type { DiskProblem } from '../../base/disk-problem.ts';
 import { ProgramError } from '../../base/errors.ts';
@@ -20,10 +19,10 @@ import { Ambush } from '../../runtimes/simulator/ambush.ts';
 import type { SimNetwork } from '../../runtimes/simulator/network.ts';
 import { NetworkedCluster } from '../../runtimes/simulator/networked-cluster.ts';
 import { Probes } from '../../runtimes/simulator/probes.ts';
+import { MessageFiles } from '../../runtimes/simulator/records/message-files.ts';
 import { noticeEvent } from '../raft-moments.ts';
 import { RareMessages } from './message-counts.ts';
 import type { Message } from './messages.ts';
-import { BoundedFile } from './node-log.ts';
 import { findForwardedKey, usesKeys, usesLists } from './operations.ts';
 import { makeProbeWrite, usesLinks, waitForFirstWrite } from './probes.ts';
 import { ClusterNodes, type NodesConfig, type ProgramRuntime } from './program-cluster-nodes.ts';
@@ -47,17 +46,19 @@ export interface ProgramClusterConfig extends NodesConfig, Pick<ClusterConfig, '
 
 /** Sees the messages of a cluster, and changes nothing. */
 export interface MessageListener {
-  /** Called when a message has left its node, and its events of Raft are known. */
-  sent(from: NodeId, message: Message): void;
-  /** Called when a client gets an answer. */
-  answered(from: NodeId, message: Message): void;
+  /**
+   * Called when a message has left its node, and its events of Raft are known.
+   *
+   * @param id as in `messages.jsonl`; null unless it goes to a node
+   */
+  sent(from: NodeId, message: Message, id: number | null): void;
+  /** Called when a client gets an answer, with its `id` in `answers.jsonl`. */
+  answered(from: NodeId, message: Message, id: number): void;
 }
 
 const CONTROL_TIMEOUT_MS = 1000;
 const MAX_REPEATED = 10_000;
 const MAX_TEXT = 300;
-const MESSAGES_FILE = 'messages.jsonl';
-const MESSAGES_BYTES = 32 * 1024 * 1024;
 
 /** A cluster of programs that speak Maelstrom's protocol. */
 export class ProgramCluster extends NetworkedCluster implements Cluster {
@@ -69,8 +70,8 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   readonly #runtime: ProgramRuntime;
   readonly #router: Router;
   readonly #programs: ClusterNodes;
-  /** All messages between nodes; null if no files are written. */
-  readonly #messages: BoundedFile | null;
+  /** Null if no files are written. */
+  readonly #messages: MessageFiles | null;
   readonly #observer: ProgramObserver;
   readonly #ambush: Ambush;
   readonly #rareMessages = new RareMessages();
@@ -88,11 +89,11 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     this.#messages =
       nodesFolder === null
         ? null
-        : new BoundedFile(join(nodesFolder, MESSAGES_FILE), MESSAGES_BYTES, true);
+        : new MessageFiles(nodesFolder, () => Math.round(runtime.timeMs() * NS_PER_MS));
     this.#programs = new ClusterNodes(config, runtime, random, {
       send: (from, message) => {
-        this.#router.send(from, message);
-        config.listener?.sent(from.id, message);
+        const id = this.#router.send(from, message);
+        config.listener?.sent(from.id, message, id);
       },
       breakConnections: (id) => this.#router.breakConnections(id),
       crash: (id) => this.crash(id),
@@ -125,13 +126,13 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
       latencyMs: config.latencyMs,
       nodes: new Map(this.#programs.all.map((program) => [program.name, program])),
       onMistake: (id, problem) => this.#programs.reportMistake(id, problem),
-      onAnswer: (from, answer) => config.listener?.answered(from, answer),
+      files: this.#messages,
+      onAnswer: (from, answer, id, sentNs) => {
+        // In real time, the history has a later moment, so nobody could find the answer in it.
+        if (runtime.hasVirtualTime) this.#messages?.addAnswer(id, this.nameOf(from), sentNs);
+        config.listener?.answered(from, answer, id);
+      },
       onSent: ({ from, to, body, text }) => {
-        const record = (flag: string) =>
-          this.#messages?.write(
-            `{"time":${runtime.timeMs() * NS_PER_MS},"from":"${from.name}","to":"${to.name}",${flag}"body":${text}}\n`,
-          );
-        record('');
         // Without Raft's events, any message may be the first of a new role.
         if (!config.watch) this.#observer.forget(from.id);
         const onArrival = config.watch?.sent(from.id, to.id, body);
@@ -140,7 +141,6 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
         return () => {
           onArrival?.();
           if (++arrivals === 1) return;
-          record('"repeated":true,');
           const key = findForwardedKey(body);
           if (key === null || this.#repeated.length >= MAX_REPEATED) return;
           const atNs = runtime.clock.nowNs();
@@ -208,6 +208,10 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     this.#messages?.close();
     this.#runtime.close();
     this.flushTraces();
+  }
+
+  restartLogClock(startNs: number): boolean {
+    return this.#programs.restartLogClock(startNs);
   }
 
   flushTraces(): void {

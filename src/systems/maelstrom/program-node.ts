@@ -70,7 +70,7 @@ export class ProgramNode {
     this.#options = options;
     this.machine = options.makeMachine({
       line: (line, atNs) => this.#receive(line, atNs),
-      log: (bytes) => options.log.write(bytes),
+      log: (bytes, virtualNs) => options.log.write(bytes, virtualNs),
       ended: (exit) => this.#onEnded(exit),
     });
     this.#epochMs = (this.machine.clock?.wallMs ?? 0) - options.clock.nowNs() / NS_PER_MS;

@@ -82,6 +82,7 @@ function makeCluster(script: Script, hasDisk = true): ProgramCluster {
     { seed: 1, nodes: [1], workload: 'register', nodesFolder: null, tellsLeader: false },
     {
       clock,
+      hasVirtualTime: true,
       timeMs: () => 0,
       close: () => {},
       makeMachine: (_, __, events) => makeMachine(clock, events, script, hasDisk),

@@ -5,6 +5,7 @@ import type { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { SimNetwork } from '../../runtimes/simulator/network.ts';
 import { OpenRequests } from '../../runtimes/simulator/open-requests.ts';
+import type { MessageFiles } from '../../runtimes/simulator/records/message-files.ts';
 import { MessageCounts } from './message-counts.ts';
 import { type Body, type Message, parseMarked, stringifyMarked } from './messages.ts';
 import { sortNodeNames } from './program-definition.ts';
@@ -31,8 +32,10 @@ export interface RouterOptions {
    * return what to call each time the message arrives.
    */
   readonly onSent: (message: SentMessage) => (() => void) | undefined;
-  /** Called with each answer when its client gets it. */
-  readonly onAnswer?: ((from: NodeId, answer: Message) => void) | undefined;
+  /** Where messages between nodes are recorded. Default: nowhere. */
+  readonly files?: MessageFiles | null;
+  /** Called with each answer when its client gets it, with the number of its request. */
+  readonly onAnswer?: (from: NodeId, answer: Message, id: number, sentNs: number) => void;
   /** Called if a node sends a message to somebody who does not exist. */
   readonly onMistake: (from: NodeId, problem: string) => void;
 }
@@ -55,6 +58,7 @@ export class Router {
   #hasServed = false;
   #lastClient = 0;
   #lastRequest = 0;
+  #lastMessage = 0;
 
   constructor(options: RouterOptions) {
     const { clock, random } = options;
@@ -73,10 +77,14 @@ export class Router {
     return `c${++this.#lastClient}`;
   }
 
-  /** Sends a message of a node. */
-  send(from: ProgramNode, message: Message): void {
+  /**
+   * Sends a message of a node.
+   *
+   * @returns its number if it goes to a node, otherwise null
+   */
+  send(from: ProgramNode, message: Message): number | null {
     const { src, dest, body, text } = message;
-    const { clock, nodes, onSent, latencyMs = 0 } = this.#options;
+    const { clock, nodes, onSent, files, latencyMs = 0 } = this.#options;
     const client = this.#clients.get(dest);
     const node = nodes.get(dest);
     if (client !== undefined) {
@@ -84,18 +92,30 @@ export class Router {
     } else if (node !== undefined) {
       const carries = body.in_reply_to === undefined ? 'requests' : 'replies';
       const connection = String(body.connection ?? '');
+      const id = ++this.#lastMessage;
+      const recorded = files?.addMessage(id, from.name, node.name, text);
       const onArrival = onSent({ from, to: node, body, text });
       const carry = () => {
         this.counts.offered(from.id, node.id, carries);
         const arrive = () => {
           this.counts.received(from.id, node.id, carries);
+          recorded?.delivered(node.machine.isUp);
           onArrival?.();
           node.deliver(this.#isKnown(src) ? src : from.name, text);
         };
-        this.network.sendInOrder(from.id, node.id, carries, connection, arrive, body.type);
+        this.network.sendInOrder(
+          from.id,
+          node.id,
+          carries,
+          connection,
+          arrive,
+          body.type,
+          recorded,
+        );
       };
       if (latencyMs === 0) carry();
       else clock.after(latencyMs * NS_PER_MS, carry);
+      return id;
     } else if (isService(dest)) {
       this.#hasServed = true;
       clock.after(CONNECTION_NS, () => {
@@ -107,6 +127,7 @@ export class Router {
       const problem = `sent a message to '${dest}', which does not exist. The nodes are ${known}`;
       this.#options.onMistake(from.id, problem);
     }
+    return null;
   }
 
   /** Sends a client's request. */
@@ -124,7 +145,9 @@ export class Router {
         clock.after(CONNECTION_NS, () => done({ error: 'no connection', isSent: false }));
         return;
       }
+      let isOpen = true;
       const end = (answer: Answer) => {
+        isOpen = false;
         timeout.cancel();
         this.#open.delete(node.id, onBroken);
         this.#clients.delete(client);
@@ -138,10 +161,11 @@ export class Router {
       };
       this.#open.add(node.id, onBroken);
       this.#clients.set(client, (answer, from) => {
+        const sentNs = clock.nowNs();
         this.network.send(from, host, 'replies', () => {
           const { body: reply, text } = answer;
           if (reply.in_reply_to !== id) return;
-          this.#options.onAnswer?.(from, answer);
+          if (isOpen) this.#options.onAnswer?.(from, answer, id, sentNs);
           end({ reply, text });
         });
       });

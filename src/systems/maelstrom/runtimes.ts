@@ -80,6 +80,7 @@ export async function prepareRuntime(definition: ProgramDefinition): Promise<Mak
     const clock = new Timeline(seed);
     return {
       clock,
+      hasVirtualTime: true,
       timeMs: () => clock.nowNs() / NS_PER_MS,
       makeMachine: (node, random, events) => {
         return new SimMachine({
@@ -107,6 +108,7 @@ function processes(
   const guard = new ProcessGuard(data, dataFolder === null);
   return {
     clock,
+    hasVirtualTime: false,
     timeMs: Date.now,
     makeMachine: (node, _, events) => {
       const own = join(data, `${node}-data`);

@@ -1,9 +1,11 @@
 import { spawn } from 'node:child_process';
 import { createWriteStream, existsSync } from 'node:fs';
-import { mkdir, rename, rm } from 'node:fs/promises';
+import { mkdir, readFile, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { HarnessError, messageOf } from '../../../base/errors.ts';
+import { linkLog } from '../../../base/link-log.ts';
+import { type NodeNames, nodeName } from '../../../base/network.ts';
 import { createMask, type Mask } from '../../../base/secrets.ts';
 import { docker, lastLine, tryDocker } from '../engine/docker-cli.ts';
 import { toxiproxyImage } from '../engine/images.ts';
@@ -38,13 +40,29 @@ export async function collectTraces(run: EngineRun, folder: string): Promise<voi
   try {
     await mkdir(folder, { recursive: true });
     const mask = await readMask(run);
+    const names = await readNodeNames(folder);
     await Promise.all(
-      nodes.map((container) => saveLog(container, join(folder, `${nodeIn(container)}.log`), mask)),
+      nodes.map(async (container) => {
+        const node = Number(nodeIn(container));
+        const log = join(folder, `${node}.log`);
+        await saveLog(container, log, mask);
+        if (names !== null) linkLog(log, nodeName(node, names), true);
+      }),
     );
     const traces = await findTraces(run);
     await Promise.all(traces.map((trace) => saveTrace(run, trace, folder)));
   } catch (error) {
     throw new HarnessError(`cannot save the nodes' traces in ${folder}: ${messageOf(error)}`);
+  }
+}
+
+/** What a killed run called its nodes; null if its `run.json` cannot be read. */
+async function readNodeNames(nodesFolder: string): Promise<NodeNames | null> {
+  try {
+    const run = JSON.parse(await readFile(join(dirname(nodesFolder), 'run.json'), 'utf8'));
+    return run.config.system.nodeNames;
+  } catch {
+    return null;
   }
 }
 

@@ -118,7 +118,7 @@ export class ProgramRun {
       for (const { stream, atNs, bytes } of turn.output) {
         if (this.isOver) return;
         if (stream === 1) this.#lines.add(bytes, atNs);
-        else this.#events.log(Buffer.from(bytes));
+        else this.#events.log(Buffer.from(bytes), atNs);
       }
       if (this.isOver) return;
       next = this.#handle(turn.request);

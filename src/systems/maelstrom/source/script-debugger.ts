@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { BroadcastChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import type { NodeId } from '../../../base/network.ts';
-import { NS_PER_MS } from '../../../base/time.ts';
-import type { Culprit, SourceLine } from '../../../contract/source-line.ts';
+import { NS_PER_MS, NS_PER_S } from '../../../base/time.ts';
+import type { Culprit, FoundLines, SourceLine } from '../../../contract/source-line.ts';
 import type { ClusterConfig, Replay, SourceDebugger } from '../../../contract/system.ts';
 import type { TraceLine } from '../../../invariants/events.ts';
 import {
@@ -14,12 +14,16 @@ import {
 import type {
   BreakpointOrder,
   Origin,
+  Tracing,
 } from '../../../runtimes/simulator/javascript/origins/tracing.ts';
 import type { ThreadPool } from '../../../runtimes/simulator/thread/thread-pool.ts';
 import { type Message, parseMessages } from '../messages.ts';
 import type { MessageListener, ProgramCluster } from '../program-cluster.ts';
 import type { RuntimeOptions } from '../runtimes.ts';
+import { SenderSearch } from './sender-search.ts';
 
+/** For how long before a violation the lines that sent messages are found. Stacks are slow. */
+const SENDERS_NS = 5 * NS_PER_S;
 /** Times that went through a file or a sum may differ by this much. */
 const ROUNDING_NS = 2;
 /** How long an exception in an async function may take to end its program. */
@@ -35,6 +39,12 @@ type MakeTracedCluster = (
   config: Omit<ClusterConfig, 'nodesFolder'>,
   hooks: ReplayHooks,
 ) => { readonly cluster: ProgramCluster; readonly lines: readonly TraceLine[] };
+
+/** What the nodes of a replay have reported, and their programs. */
+interface TracedReplay {
+  readonly origins: readonly Origin[];
+  readonly pools: ReadonlyMap<NodeId, ThreadPool>;
+}
 
 /** What one replay has found. */
 interface Finding extends OriginLine {
@@ -58,9 +68,22 @@ export class ScriptDebugger implements SourceDebugger {
     this.#operationTimeoutMs = operationTimeoutMs;
   }
 
-  async findLine(culprit: Culprit, replay: Replay): Promise<SourceLine | null> {
-    const found = await this.#trace(culprit, replay);
-    return found && toSourceLine(culprit, found);
+  async findLines(
+    culprit: Culprit | null,
+    endNs: number,
+    replay: Replay,
+  ): Promise<FoundLines | null> {
+    const hasTime = culprit !== null && culprit.kind !== 'exception';
+    const fromNs = hasTime ? this.#findWindow(culprit).fromNs : endNs - SENDERS_NS;
+    const search = new CulpritSearch(culprit);
+    const senders = new SenderSearch(() => search.cluster.clock.nowNs(), fromNs, endNs);
+    const traced = await this.#replay(replay, { fromNs, toNs: endNs }, search, senders);
+    if (traced === null) return null;
+    const found = search.describe(traced);
+    return {
+      line: found && culprit && toSourceLine(culprit, found),
+      senders: senders.finish(traced.origins, traced.pools, found?.origin),
+    };
   }
 
   async pause(
@@ -86,38 +109,56 @@ export class ScriptDebugger implements SourceDebugger {
     replay: Replay,
     breakpoint?: BreakpointOrder,
   ): Promise<Finding | null> {
+    const search = new CulpritSearch(culprit);
+    const traced = await this.#replay(replay, { breakpoint, ...this.#findWindow(culprit) }, search);
+    return traced && search.describe(traced);
+  }
+
+  /** Null if the replay went differently. */
+  async #replay(
+    replay: Replay,
+    order: Omit<Tracing, 'channel' | 'node'>,
+    search: CulpritSearch,
+    other?: MessageListener,
+  ): Promise<TracedReplay | null> {
     const channel = randomUUID();
-    const tracing = { channel, breakpoint, ...this.#findWindow(culprit) };
     const pools = new Map<NodeId, ThreadPool>();
     const adaptProgram = (program: ThreadPool, node: NodeId) => {
-      const pool = traceScript(program, { ...tracing, node });
+      const pool = traceScript(program, { ...order, channel, node });
       pools.set(node, pool);
       return pool;
     };
-    const search = new CulpritSearch(culprit);
+    const listener: MessageListener = {
+      sent: (node, message, id) => {
+        search.sent(node, message);
+        other?.sent(node, message, id);
+      },
+      answered: (node, message, id) => {
+        search.answered(node, message);
+        other?.answered(node, message, id);
+      },
+    };
     const origins = new OriginInbox(channel);
     try {
       const isSame = await replay((config) => {
-        search.watch(this.#makeCluster(config, { adaptProgram, listener: search }));
+        search.watch(this.#makeCluster(config, { adaptProgram, listener }));
         return search.cluster;
       });
-      const origin = isSame ? search.findOrigin(origins.read()) : undefined;
-      const pool = origin && pools.get(origin.node);
-      const line = origin && pool && findOriginLine(pool, origin);
-      return origin && line
-        ? { ...line, origin, nodeName: search.cluster.nameOf(origin.node) }
-        : null;
+      return isSame ? { origins: origins.read(), pools } : null;
     } finally {
       origins.close();
       await Promise.all([...pools.values()].map((pool) => pool.close()));
     }
   }
 
-  /** When the message was printed. */
+  /**
+   * The time in which the message was printed. Which functions count as helpers depends on its
+   * beginning, so that is the same in all replays.
+   */
   #findWindow(culprit: Culprit): { readonly fromNs: number; readonly toNs: number } {
     if (culprit.kind === 'exception') return { fromNs: 0, toNs: -1 };
     const travelNs = culprit.kind === 'answer' ? this.#operationTimeoutMs * NS_PER_MS : 0;
-    return { fromNs: culprit.atNs - travelNs - NS_PER_MS, toNs: culprit.atNs + ROUNDING_NS };
+    return { fromNs: culprit.atNs - travelNs - SENDERS_NS, toNs: culprit.atNs + ROUNDING_NS };
   }
 }
 
@@ -127,12 +168,12 @@ function toSourceLine({ kind }: Culprit, { nodeName, source }: Finding): SourceL
 
 /** Watches the messages of a replay for the one that is to blame. */
 class CulpritSearch implements MessageListener {
-  readonly #culprit: Culprit;
+  readonly #culprit: Culprit | null;
   #traced: ReturnType<MakeTracedCluster> | undefined;
   #seenLines = 0;
   #found: SentMessage | undefined;
 
-  constructor(culprit: Culprit) {
+  constructor(culprit: Culprit | null) {
     this.#culprit = culprit;
   }
 
@@ -147,7 +188,7 @@ class CulpritSearch implements MessageListener {
 
   sent(node: NodeId, message: Message): void {
     const culprit = this.#culprit;
-    if (culprit.kind !== 'message') return;
+    if (culprit?.kind !== 'message') return;
     const lines = this.#traced?.lines.slice(this.#seenLines) ?? [];
     this.#seenLines += lines.length;
     if (!this.#isNow(culprit.atNs)) return;
@@ -161,18 +202,30 @@ class CulpritSearch implements MessageListener {
 
   answered(node: NodeId, message: Message): void {
     const culprit = this.#culprit;
-    if (culprit.kind === 'answer' && this.#isNow(culprit.atNs)) this.#found ??= { node, message };
+    if (culprit?.kind === 'answer' && this.#isNow(culprit.atNs)) this.#found ??= { node, message };
   }
 
-  findOrigin(origins: readonly Origin[]): Origin | undefined {
+  /** Null if the culprit has no line in the user's files. */
+  describe({ origins, pools }: TracedReplay): Finding | null {
+    const origin = this.#findOrigin(origins);
+    const pool = origin && pools.get(origin.node);
+    const line = origin && pool && findOriginLine(pool, origin);
+    return origin && line ? { ...line, origin, nodeName: this.cluster.nameOf(origin.node) } : null;
+  }
+
+  #findOrigin(origins: readonly Origin[]): Origin | undefined {
     const culprit = this.#culprit;
+    if (culprit === null) return undefined;
     if (culprit.kind === 'exception') {
       return origins.findLast(({ node, line }) => node === culprit.node && line === null);
     }
     const { node, message } = this.#found ?? {};
     const isSame = ({ dest, text }: Message) => dest === message?.dest && text === message.text;
     return origins.findLast(
-      (one) => one.node === node && parseMessages(one.line ?? '')?.some(isSame),
+      (one) =>
+        one.node === node &&
+        one.atNs <= culprit.atNs + ROUNDING_NS &&
+        parseMessages(one.line ?? '')?.some(isSame),
     );
   }
 

@@ -1,9 +1,10 @@
 import type { Clock } from '../../../base/clock.ts';
-import type { ClientHost, NodeId } from '../../../base/network.ts';
+import { type ClientHost, type NodeId, nodeName } from '../../../base/network.ts';
 import type { OfferedRequests } from '../../../base/offered-requests.ts';
 import { NS_PER_MS } from '../../../base/time.ts';
 import type { SimNetwork } from '../../../runtimes/simulator/network.ts';
 import type { OpenRequests } from '../../../runtimes/simulator/open-requests.ts';
+import type { MessageFiles } from '../../../runtimes/simulator/records/message-files.ts';
 import type { Timeline } from '../../../runtimes/simulator/timeline.ts';
 import type { ClientReply } from '../../../store/server/protocol.ts';
 import type { StoreClient, StoreReply, StoreRequest } from '../client/store-client.ts';
@@ -22,6 +23,8 @@ export interface ClientSurroundings {
   readonly open: OpenRequests;
   readonly offered: OfferedRequests;
   readonly wire: Wire | null;
+  /** Null if no files are written. */
+  readonly files: MessageFiles | null;
 }
 
 /** A client process in the simulator. */
@@ -58,8 +61,10 @@ export class SimClient implements StoreClient {
     timeoutMs: number,
     done: (reply: StoreReply) => void,
   ): void {
-    const { timeline, network, open, offered, wire } = this.#surroundings;
+    const { timeline, network, open, offered, wire, files } = this.#surroundings;
+    let isOpen = true;
     const end = (reply: StoreReply) => {
+      isOpen = false;
       timeout.cancel();
       open.delete(node.id, onBroken);
       done(reply);
@@ -70,7 +75,11 @@ export class SimClient implements StoreClient {
     offered.add(this.#host, node.id);
     const sendReply = (reply: ClientReply) => {
       const received = wire?.reply(reply) ?? deepFreeze(reply);
-      network.send(node.id, this.#host, 'replies', () => end(received));
+      const sentNs = timeline.nowNs();
+      network.send(node.id, this.#host, 'replies', () => {
+        if (isOpen) files?.addAnswer(null, nodeName(node.id), sentNs);
+        end(received);
+      });
     };
     network.send(this.#host, node.id, 'requests', () => {
       const received = wire?.request(node.id, request) ?? request;

@@ -1,6 +1,6 @@
 import type { Skew } from '../../../base/clock.ts';
 import { HarnessError } from '../../../base/errors.ts';
-import { clientHostOf, type NodeId } from '../../../base/network.ts';
+import { clientHostOf, type NodeId, nodeName } from '../../../base/network.ts';
 import { OfferedRequests } from '../../../base/offered-requests.ts';
 import { Random } from '../../../base/random.ts';
 import type {
@@ -17,8 +17,10 @@ import { SimNetwork } from '../../../runtimes/simulator/network.ts';
 import { NetworkedCluster } from '../../../runtimes/simulator/networked-cluster.ts';
 import { OpenRequests } from '../../../runtimes/simulator/open-requests.ts';
 import { Probes } from '../../../runtimes/simulator/probes.ts';
+import { MessageFiles } from '../../../runtimes/simulator/records/message-files.ts';
 import { type DiskFailureRates, SimDisk } from '../../../runtimes/simulator/sim-disk.ts';
 import { Timeline } from '../../../runtimes/simulator/timeline.ts';
+import type { PeerMessage } from '../../../store/server/peer-messages.ts';
 import type { AdminOrder, AdminReply, Status } from '../../../store/server/protocol.ts';
 import type { ServerRules } from '../../../store/server/server.ts';
 import { noticeEvent } from '../../raft-moments.ts';
@@ -31,6 +33,9 @@ import { Promises } from './promises.ts';
 import { SimClient } from './sim-client.ts';
 import { SimNode } from './sim-node.ts';
 import { Wire } from './wire.ts';
+
+/** Only this much of a snapshot's data is recorded. */
+const MAX_RECORDED_LENGTH = 200;
 
 /** Bugs and disk failures to inject. Default: none. @internal */
 export interface SimFlaws {
@@ -68,10 +73,13 @@ export class SimCluster extends NetworkedCluster implements Cluster {
   readonly #open = new OpenRequests();
   readonly #offered = new OfferedRequests();
   readonly #traces: TraceFiles | TraceMemory;
+  /** Null if no files are written. */
+  readonly #messages: MessageFiles | null;
   readonly #promises: Promises;
   readonly #ambush: Ambush;
   /** Null if messages are passed as they are. */
   readonly #wire: Wire | null;
+  #lastMessage = 0;
 
   constructor(config: SimClusterConfig, flaws: SimFlaws = {}) {
     super();
@@ -85,6 +93,10 @@ export class SimCluster extends NetworkedCluster implements Cluster {
     this.network = new SimNetwork(this.clock, random.fork('network'), linkLatencyMs);
     const { nodesFolder } = config;
     this.#traces = typeof nodesFolder === 'string' ? new TraceFiles(nodesFolder) : nodesFolder;
+    this.#messages =
+      typeof nodesFolder === 'string'
+        ? new MessageFiles(nodesFolder, () => this.clock.nowNs())
+        : null;
     this.#wire = sendsBytes ? new Wire(random.fork('wire')) : null;
     this.#promises = new Promises({
       leaseTimeoutMs: settings.reads === 'lease' ? settings.electionTimeoutMs : null,
@@ -110,8 +122,15 @@ export class SimCluster extends NetworkedCluster implements Cluster {
         send: (from, to, isReply, message) => {
           const received = this.#wire?.message(from, message) ?? deepFreeze(message);
           this.#promises.sent(from, to, message);
+          const recorded = this.#messages?.addMessage(
+            ++this.#lastMessage,
+            nodeName(from),
+            nodeName(to),
+            formatMessage(message),
+          );
           let arrivals = 0;
           const arrive = () => {
+            recorded?.delivered(this.#node(to).isUp);
             if (message.type === 'voteReply' || message.type === 'appendReply') {
               this.probes.note('late-reply', message.term < (this.#terms.get(to) ?? 0));
               this.probes.note('repeated-reply', ++arrivals > 1);
@@ -121,7 +140,7 @@ export class SimCluster extends NetworkedCluster implements Cluster {
             this.#node(to).receive(from, received);
           };
           const carries = isReply ? 'replies' : 'requests';
-          this.network.sendMessage(from, to, carries, arrive, message.type);
+          this.network.sendMessage(from, to, carries, arrive, message.type, recorded);
         },
         trace: (from, record) => {
           this.#terms.set(from, record.term);
@@ -149,6 +168,7 @@ export class SimCluster extends NetworkedCluster implements Cluster {
   async stop(): Promise<void> {
     for (const node of this.#simNodes.values()) node.kill();
     this.flushTraces();
+    this.#messages?.close();
   }
 
   flushTraces(): void {
@@ -168,6 +188,7 @@ export class SimCluster extends NetworkedCluster implements Cluster {
       open: this.#open,
       offered: this.#offered,
       wire: this.#wire,
+      files: this.#messages,
     });
   }
 
@@ -280,4 +301,16 @@ export class SimCluster extends NetworkedCluster implements Cluster {
     if (node === undefined) throw new RangeError(`there is no node ${id}`);
     return node;
   }
+}
+
+/** A message as JSON that begins with its type. */
+function formatMessage(message: PeerMessage): string {
+  const cut = (text: string) =>
+    text.length > MAX_RECORDED_LENGTH ? `${text.slice(0, MAX_RECORDED_LENGTH)}…` : text;
+  const text = JSON.stringify(
+    message.type === 'snapshotRequest' ? { ...message, data: cut(message.data) } : message,
+  );
+  return text.startsWith('{"type"')
+    ? text
+    : JSON.stringify({ type: message.type, ...JSON.parse(text) });
 }

@@ -12,6 +12,9 @@ import type { BundlePosition, Origin, Tracing } from './tracing.ts';
 const MAX_FRAMES = 8;
 const MAX_TEXT_LENGTH = 200;
 
+/** Reading a source map takes long, and a replay asks for many lines. */
+const SOURCE_MAPS = new WeakMap<Script, SourceMap>();
+
 /** The most telling frame of an origin. */
 export interface OriginLine {
   readonly source: Omit<SourceLine, 'kind' | 'node'>;
@@ -33,7 +36,8 @@ export function traceScript({ code }: ThreadPool, tracing: Tracing): ThreadPool 
 /** Null if the stack has no frame in the user's files. */
 export function findOriginLine({ code }: ThreadPool, origin: Origin): OriginLine | null {
   const script = code.program as Script;
-  const map = new SourceMap(JSON.parse(script.map));
+  const map = SOURCE_MAPS.get(script) ?? new SourceMap(JSON.parse(script.map));
+  SOURCE_MAPS.set(script, map);
   const mapped = origin.frames.flatMap((frame) => {
     const source = findSource(map, frame);
     return source ? { ...frame, source, path: resolve(script.folder, source.file) } : [];
