@@ -88,7 +88,8 @@ export function operationText(op: ReportedOperation): string {
     input === undefined || ((isRead(f) || f === 'delete') && input === null)
       ? ''
       : valueText(input);
-  const answer = op.outcome === 'ok' && output !== undefined ? valueText(output) : '';
+  const isEmpty = output === undefined || (f === 'delete' && output === null);
+  const answer = op.outcome === 'ok' && !isEmpty ? valueText(output) : '';
   const call = question === '' ? f : `${f} ${question}`;
   return answer === '' || answer === question ? call : `${call} → ${answer}`;
 }
@@ -130,4 +131,9 @@ export function joinWords(words: readonly string[], last: 'and' | 'or'): string 
   return words.length < 2
     ? words.join('')
     : `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`;
+}
+
+/** The number of a step, which must not look like a value: `③`. */
+export function circle(number: number): string {
+  return number >= 1 && number <= 20 ? String.fromCodePoint(0x245f + number) : `(${number})`;
 }

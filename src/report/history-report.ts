@@ -7,15 +7,18 @@ import { visible } from '../../checker/history/visible.ts';
 import type { CheckResult, Model } from '../../checker/index.ts';
 import { collectModelWords } from '../../checker/models/model-words.ts';
 import { adviceFor } from '../run/findings/advice.ts';
-import {
-  type CheckSummary,
-  type CounterexampleSummary,
-  summarizeCheck,
-} from '../run/findings/check-summary.ts';
+import { type CheckSummary, summarizeCheck } from '../run/findings/check-summary.ts';
 import { describePromise, listLevelFacts } from '../run/findings/promise.ts';
 import type { VerdictFile } from '../run/records/results.ts';
 import { asset } from './assets.ts';
-import { type Brief, paragraph, RECORDS, renderBrief, renderGuess } from './brief/brief.ts';
+import {
+  type Brief,
+  linkFindings,
+  paragraph,
+  RECORDS,
+  renderBrief,
+  renderGuess,
+} from './brief/brief.ts';
 import { endSentence, splitHeadline } from './brief/sentence.ts';
 import {
   type AnswerWords,
@@ -24,7 +27,7 @@ import {
   wordCounterexample,
 } from './brief/wrong-answer.ts';
 import { collectPageData } from './data/collect.ts';
-import { focusOnAnswers, nameWrongAnswer } from './data/focus.ts';
+import { type Blame, focusOnAnswers, nameWrongAnswer, narrowBlame } from './data/focus.ts';
 import { findHistoryStates } from './data/model-states.ts';
 import {
   addModelWords,
@@ -88,7 +91,12 @@ export function renderExcerpt(
   const [first] = check.counterexamples;
   const blamed = first ?? findStuck(result);
   const drawn = chooseDrawn(operations, blamed, check, maxDrawn);
-  const { orders, possibilities } = findHistoryStates(all, result, first, model);
+  const { orders, possibilities } = findHistoryStates(
+    all,
+    result,
+    first && narrowBlame(drawn, first),
+    model,
+  );
   const label = first === undefined ? 'unexplained' : nameWrongAnswer(check);
   const found = blamed === undefined ? null : focusOnAnswers(drawn, blamed, label, possibilities);
   const focus =
@@ -161,15 +169,17 @@ function briefHistory(evidence: HistoryEvidence, options: HistoryReportOptions):
     kind,
     headline,
     columns: [
-      [result.verdict === 'valid' ? 'What was checked' : RECORDS, [paragraph(rest, ...levels)]],
+      [
+        result.verdict === 'valid' ? 'What was checked' : RECORDS,
+        [paragraph(rest, ...levels), linkFindings(others.length)],
+      ],
       ['Probable cause', renderGuess(advice)],
     ],
     command: command === undefined ? undefined : ['Check it again', command],
     remarks: [
       // The verdict rests on these, so they are beside it.
-      ...remarks.filter((remark) => remark !== why),
+      ...remarks.filter((remark) => remark !== why).map(endSentence),
       drawn.length < operations.length && excerpt,
-      others.length > 0 && h('a', { href: '#findings' }, promise.describeOthers(others.length)),
     ],
     figure: cycleFigure(first?.anomaly, operations),
   };
@@ -185,7 +195,7 @@ function wordResult({ result, check, scene, operations, drawn }: HistoryEvidence
     const what = promise.isOrder
       ? `The history is ${promise.name}`
       : `The promise holds: ${promise.name}`;
-    const rest = `${countNoun(result.operations, promise.unit)}, ${count(unknown)} of them with an unknown outcome. The verdict is about this history alone, and not about the store.`;
+    const rest = `${countNoun(result.operations, promise.unit)}${unknown === 0 ? '' : `, ${count(unknown)} of them with an unknown outcome`}. The verdict is about this history alone, and not about the store.`;
     return { kind, headline: what, rest };
   }
   const stuck = findWrongOperation(scene);
@@ -195,24 +205,21 @@ function wordResult({ result, check, scene, operations, drawn }: HistoryEvidence
   }
   return {
     kind,
-    headline: blame(scene, stuck, true, 'The search found no order that explains'),
-    rest: `It did not prove that there is none. ${endSentence(exhausted ?? '')}`,
+    headline: blame(scene, stuck, true, 'The search could not explain'),
+    rest: `It did not prove that no order does. ${endSentence(exhausted ?? '')}`,
   };
 }
 
-type Blamed = Pick<CounterexampleSummary, 'violatingOperation' | 'conflictingOperations'> &
-  Pick<CounterexampleSummary, 'namedOperations' | 'failedOperations'>;
-
 /** The answer at which an inconclusive search was stuck, with the last operations that it had ordered. */
-function findStuck({ verdict, unexplained }: CheckResult): Blamed | undefined {
+function findStuck({ verdict, unexplained }: CheckResult): Blame | undefined {
   if (verdict !== 'inconclusive' || unexplained === undefined) return undefined;
-  const namedOperations = unexplained.linearizedPrefix.slice(-STUCK_STEPS);
-  return { violatingOperation: unexplained.operation, namedOperations };
+  const conflictingOperations = unexplained.linearizedPrefix.slice(-STUCK_STEPS);
+  return { violatingOperation: unexplained.operation, conflictingOperations };
 }
 
 function chooseDrawn(
   operations: readonly ReportedOperation[],
-  blamed: Blamed | undefined,
+  blamed: Blame | undefined,
   { counterexamples }: CheckSummary,
   maxDrawn: number,
 ): readonly ReportedOperation[] {

@@ -1,6 +1,5 @@
 import type { HistoryEvent } from '../../checker/history/event.ts';
 import type { ModelWords } from '../../checker/models/model-words.ts';
-import type { ModelStates } from '../../checker/states.ts';
 import { countSituations } from '../contract/situations.ts';
 import type { SourceLine } from '../contract/source-line.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
@@ -9,7 +8,7 @@ import { renderBrief } from './brief/brief.ts';
 import { briefRun, type RunEvidence } from './brief/run-brief.ts';
 import { collectPageData } from './data/collect.ts';
 import { nameLeaders } from './data/fault-targets.ts';
-import { focusOnRun } from './data/focus.ts';
+import { focusOnRun, narrowBlame } from './data/focus.ts';
 import { findRunStates } from './data/model-states.ts';
 import { addModelWords, operationsOf } from './data/operations.ts';
 import { packData } from './data/packing.ts';
@@ -40,8 +39,8 @@ export interface ReportInput {
   readonly scenario: unknown;
   /** What the user's own model says about operations, by their index in the history. */
   readonly words?: ReadonlyMap<number, ModelWords>;
-  /** Default: those of a built-in model */
-  readonly states?: ModelStates;
+  /** Where the files of the run are, if it has saved the states of its own model. */
+  readonly path?: string;
   readonly records?: NodeRecords;
   /** The files in `nodes/` that a reader may want to open. */
   readonly nodeFiles?: readonly string[];
@@ -62,7 +61,16 @@ function prepareRun(input: ReportInput): ShownRun {
   const { nodeNames } = system;
   const verdict = { ...input.verdict, faults: nameLeaders(input.verdict, nodeNames) };
   const operations = addModelWords(operationsOf(events), words);
-  const { orders, possibilities } = input.states ?? findRunStates(null, run, input.verdict, events);
+  const violations = (verdict.check?.counterexamples ?? []).map((one, at) =>
+    at === 0 ? narrowBlame(operations, one) : one,
+  );
+  const { orders, possibilities } = findRunStates(
+    input.path ?? null,
+    run,
+    verdict,
+    events,
+    violations,
+  );
   const material = {
     nodes,
     nodeNames,

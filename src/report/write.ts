@@ -10,7 +10,6 @@ import { CULPRIT_PHRASES, SOURCE_FILE, type SourceLine } from '../contract/sourc
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import type { ShrunkFile } from '../run/shrink/shrink-run.ts';
 import { isAboutAnswers } from './data/focus.ts';
-import { findRunStates } from './data/model-states.ts';
 import { findLogName, readNodeRecords } from './records/read-records.ts';
 import { type ReportInput, renderRun } from './report.ts';
 import type { SimplestRun } from './sections/simplest.ts';
@@ -75,7 +74,7 @@ async function readRun(folder: string, verdict: VerdictFile): Promise<ReportInpu
     events,
     scenario,
     words: readWords(folder),
-    states: findRunStates(folder, run, verdict, events),
+    path: folder,
     records: await readNodeRecords(folder, run, findFailureNs(verdict)),
     nodeFiles: [
       ...logs.toSorted(),

@@ -2,6 +2,7 @@ import type { Advice } from '../../contract/trace-check.ts';
 import type { Verdict } from '../../run/records/results.ts';
 import { renderExplorer } from '../explorer/explorer.ts';
 import type { View } from '../explorer/view.ts';
+import { countNoun } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { badge, command, details } from '../sections/parts.ts';
 import { splitSentences } from './sentence.ts';
@@ -16,7 +17,7 @@ export interface Brief {
   /** A column without content is left out. */
   readonly columns: readonly Column[];
   readonly command: readonly [label: string, text: string] | undefined;
-  /** What the verdict rests on, and what else was found. */
+  /** What the verdict rests on. */
   readonly remarks: readonly Html[];
   /** A cycle of transactions, which comes before the explorer. */
   readonly figure?: Html;
@@ -26,8 +27,6 @@ export type Column = readonly [title: string, content: readonly Html[]];
 
 export const RECORDS = 'What the records show';
 
-/** A longer command gets a row of its own. */
-const SHORT_COMMAND = 72;
 /** How much of a guess the first screen has room for. */
 const MAX_GUESS_LENGTH = 300;
 /** The width of the picture in a window of 1,280 pixels. Without a script, it is scaled. */
@@ -37,6 +36,13 @@ const STATIC_WIDTH_PX = 1230;
 export function paragraph(...sentences: readonly (string | undefined)[]): Html {
   const text = sentences.filter(Boolean).join(' ');
   return text !== '' && h('p', null, text);
+}
+
+/** A link to the findings that the headline is not about; nothing if there are none. */
+export function linkFindings(others: number): Html {
+  return (
+    others > 0 && h('p', null, h('a', { href: '#findings' }, countNoun(others, 'more finding')))
+  );
 }
 
 /** The guess about a violation. What does not fit, the other guess and the rule are folded. */
@@ -67,19 +73,17 @@ export function renderGuess(advice: Advice | undefined, isFolded = false): reado
  */
 export function renderBrief(brief: Brief, view: View | null, run?: string): Html {
   const { verdict, kind, headline, remarks, figure } = brief;
-  const [label, text] = brief.command ?? [];
   const columns = brief.columns.filter(([, content]) => content.some(Boolean));
-  const hasRow = columns.length > 2 || (text?.length ?? 0) > SHORT_COMMAND;
-  const again = label !== undefined && text !== undefined && command(label, text);
   const shown = remarks.filter(Boolean);
   return [
     h('header', { class: 'brief' }, [
       h('div', { class: 'headline' }, [badge(verdict, kind), h(run ? 'h2' : 'h1', null, headline)]),
-      h('div', { class: 'columns' }, [
+      h(
+        'div',
+        { class: 'columns' },
         columns.map(([title, content]) => h('div', null, [h('h2', null, title), content])),
-        !hasRow && again,
-      ]),
-      hasRow && again,
+      ),
+      brief.command && command(...brief.command),
       shown.length > 0 &&
         h(
           'ul',

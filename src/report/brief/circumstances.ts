@@ -1,6 +1,6 @@
 import type { Band } from '../data/page-data.ts';
 import type { RoleSpan, Scene } from '../explorer/scene.ts';
-import { duration, joinWords } from '../format.ts';
+import { circle, duration, joinWords } from '../format.ts';
 
 /** An event that the records should explain: what a node did between two times. */
 interface Deed {
@@ -9,8 +9,6 @@ interface Deed {
   readonly toNs: number;
 }
 
-/** More faults than this are in the picture alone. */
-const MAX_FAULTS = 2;
 /** The effects of a fault, such as a restart, last longer than the fault. */
 const RECENT_NS = 2e9;
 
@@ -22,20 +20,26 @@ const STOPS: Readonly<Record<string, string>> = {
   pause: 'had woken from a pause',
 };
 
-/** What the records show of the node behind the wrong step, in sentences. Empty without such a node. */
+/** What the records show of the cluster at the wrong step, in sentences. */
 export function describeCircumstances(scene: Scene): readonly string[] {
-  const { focus, notes, operations } = scene.data;
+  const { focus } = scene.data;
   const step = focus?.steps.findLast(({ isWrong }) => isWrong);
   if (step === undefined || focus?.outageNs !== undefined) return [];
   const [fromNs, toNs] = scene.getStepTimes(step);
-  const node = 'note' in step ? notes[step.note]?.node : operations.node[step.operation];
-  if (node === undefined || node === null) return [];
-  const deed = { node, fromNs, toNs };
-  if ('note' in step) return describeFaults(scene, deed);
+  const node = scene.findStepNode(step);
+  const deed = node === null ? null : { node, fromNs, toNs };
+  const faults = deed === null ? [] : describeFaults(scene, deed);
+  const calm = faults.length === 0 ? describeCalm(scene, toNs) : [];
+  if ('note' in step) return faults;
+  const earlier = (focus?.steps ?? [])
+    .flatMap((one) => ('operation' in one ? one.operation : []))
+    .filter((at) => scene.getOutcome(at) === 'ok' && scene.getAnswerNs(at) < fromNs);
   return [
-    ...describeRole(scene, deed),
-    ...describeEntries(scene, step.operation),
-    ...describeFaults(scene, deed),
+    ...(deed === null ? describeNewLeader(scene, earlier, toNs) : describeRole(scene, deed)),
+    ...faults,
+    ...describeCutOff(scene, earlier, node),
+    ...describeEntries(scene, earlier, step.operation),
+    ...calm,
   ];
 }
 
@@ -62,44 +66,85 @@ function describeRole(scene: Scene, { node, fromNs, toNs }: Deed): readonly stri
   return [`${name} gave the answer as the leader${inTerm(own)}${other}.`];
 }
 
-/** Names the step that the answer does not include, if log indices are recorded. */
-function describeEntries(scene: Scene, wrong: number): readonly string[] {
-  const { focus, operations } = scene.data;
-  const reached = operations.logIndex[wrong] ?? Infinity;
-  const missed = (focus?.steps ?? [])
-    .flatMap((step) => ('operation' in step ? step.operation : []))
-    .filter((at) => scene.getAnswerNs(at) < scene.getCallNs(wrong))
-    .findLast((at) => (operations.logIndex[at] ?? 0) > reached);
-  if (missed === undefined) return [];
-  const [number, entry] = [scene.findStepNumber(missed), operations.logIndex[missed]];
+/** For clients that do not say which node answered. */
+function describeNewLeader(
+  scene: Scene,
+  earlier: readonly number[],
+  toNs: number,
+): readonly string[] {
+  const last = earlier.at(-1);
+  if (last === undefined) return [];
+  const [before, after] = [scene.getAnswerNs(last), toNs].map(
+    (untilNs) =>
+      scene.data.leaders.findLast(({ atNs, node }) => node !== null && atNs <= untilNs)?.node,
+  );
+  if (!before || !after || before === after) return [];
+  const [from, to] = [before, after].map((node) => scene.nameNode(node));
+  return [`After ${circle(scene.findStepNumber(last))}, the leader changed from ${from} to ${to}.`];
+}
+
+/** Another node that answered one of the earlier steps without a majority. */
+function describeCutOff(
+  scene: Scene,
+  earlier: readonly number[],
+  wrongNode: number | null,
+): readonly string[] {
+  const alone = earlier.flatMap((operation) => {
+    const node = scene.findStepNode({ operation });
+    if (node === null || node === wrongNode) return [];
+    const faults = scene.listFaults(node, ...scene.getStepTimes({ operation }));
+    return faults.some(({ withoutMajority }) => withoutMajority.includes(node))
+      ? { node, operation }
+      : [];
+  });
+  const node = alone[0]?.node;
+  if (node === undefined) return [];
+  const numbers = alone
+    .filter((one) => one.node === node)
+    .map((one) => circle(scene.findStepNumber(one.operation)));
   return [
-    `The answer is as of log entry ${reached}, but operation ${number} had reached entry ${entry}.`,
+    `${scene.nameNode(node)} answered ${joinWords(numbers, 'and')} while it was cut off from a majority.`,
   ];
 }
 
+/** Names the step that the answer does not include, if log indices are recorded. */
+function describeEntries(
+  scene: Scene,
+  earlier: readonly number[],
+  wrong: number,
+): readonly string[] {
+  const { logIndex } = scene.data.operations;
+  const reached = logIndex[wrong] ?? Infinity;
+  const missed = earlier.findLast((at) => (logIndex[at] ?? 0) > reached);
+  if (missed === undefined) return [];
+  const number = circle(scene.findStepNumber(missed));
+  return [
+    `The answer is as of log entry ${reached}, but ${number} had reached entry ${logIndex[missed]}.`,
+  ];
+}
+
+/** The faults that change what a node knows. The picture has the others. */
 function describeFaults(scene: Scene, { node, fromNs, toNs }: Deed): readonly string[] {
-  const begun = scene.data.bands.filter(({ startNs }) => startNs <= toNs);
-  if (begun.length === 0) return ['No fault had begun.'];
   const name = scene.nameNode(node);
-  const active = scene.listFaults(node, fromNs, toNs);
-  if (active.some(({ withoutMajority }) => withoutMajority.includes(node))) {
+  const isCutOff = ({ withoutMajority }: Band) => withoutMajority.includes(node);
+  if (scene.listFaults(node, fromNs, toNs).some(isCutOff)) {
     return [`${name} was cut off from a majority.`];
   }
-  const ended = begun.filter(({ endNs }) => endNs <= toNs).sort((a, b) => b.endNs - a.endNs);
   const ago = ({ endNs }: Band) => `${duration(toNs - endNs)} earlier`;
-  const own = ended.filter(({ nodes, endNs }) => nodes.includes(node) && toNs - endNs <= RECENT_NS);
-  const stop = own.find(({ kind }) => kind in STOPS);
+  const recent = scene.data.bands
+    .filter(
+      ({ nodes, endNs }) => nodes.includes(node) && endNs <= toNs && toNs - endNs <= RECENT_NS,
+    )
+    .sort((a, b) => b.endNs - a.endNs);
+  const stop = recent.find(({ kind }) => kind in STOPS);
   if (stop !== undefined) return [`${name} ${STOPS[stop.kind]} ${ago(stop)}.`];
-  const cut = own.find(({ withoutMajority }) => withoutMajority.includes(node));
-  if (cut !== undefined) return [`${name} had been cut off from a majority until ${ago(cut)}.`];
-  if (ended.length === begun.length && ended[0] !== undefined) {
-    return [`No fault was in force: the last one had ended ${ago(ended[0])}.`];
-  }
-  if (active.length === 0 || active.length > MAX_FAULTS) return [];
-  return [
-    `Faults had ${joinWords(
-      active.map(({ what }) => what),
-      'and',
-    )}.`,
-  ];
+  const cut = recent.find(isCutOff);
+  return cut === undefined ? [] : [`${name} had been cut off from a majority until ${ago(cut)}.`];
+}
+
+function describeCalm({ data }: Scene, atNs: number): readonly string[] {
+  const begun = data.bands.filter(({ startNs }) => startNs <= atNs);
+  if (begun.length === 0) return ['No fault had begun.'];
+  const endNs = Math.max(...begun.map((band) => band.endNs));
+  return endNs < atNs ? [`The last fault had ended ${duration(atNs - endNs)} earlier.`] : [];
 }

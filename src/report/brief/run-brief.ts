@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { getTraits } from '../../contract/runtime.ts';
 import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
 import { CULPRIT_PHRASES, describeFrame, type SourceLine } from '../../contract/source-line.ts';
-import { FAILED_RESTART, isInvariant, OUTAGE, UNCAUGHT } from '../../run/findings/finding.ts';
+import { isInvariant, OUTAGE, WRONG_ANSWER_KINDS } from '../../run/findings/finding.ts';
 import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { describeDoubt } from '../../run/findings/rule-wording.ts';
@@ -12,7 +12,7 @@ import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { isAboutAnswers } from '../data/focus.ts';
 import type { ReportedOperation } from '../data/operations.ts';
 import type { Scene } from '../explorer/scene.ts';
-import { count, countNoun, duration, durationOfMs, joinWords } from '../format.ts';
+import { countNoun, duration, durationOfMs, joinWords } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { cycleFigure } from '../sections/cycle.ts';
 import { expectedIn } from '../sections/expected-violation.ts';
@@ -21,7 +21,7 @@ import { findLeadingDoubt } from '../sections/headline.ts';
 import { suggestNextStep } from '../sections/next-steps.ts';
 import { listBlindRules } from '../sections/rules.ts';
 import { repeatCommand } from '../shown-commands.ts';
-import { type Brief, type Column, paragraph, RECORDS, renderGuess } from './brief.ts';
+import { type Brief, type Column, linkFindings, paragraph, RECORDS, renderGuess } from './brief.ts';
 import { describeCircumstances } from './circumstances.ts';
 import { endSentence, splitHeadline } from './sentence.ts';
 import { type AnswerWords, wordCounterexample } from './wrong-answer.ts';
@@ -65,7 +65,7 @@ export function briefRun(evidence: RunEvidence): Brief {
     headline,
     columns,
     command: isUncertain
-      ? ['Try it again: timing differs, so this makes 10 runs', `${repeatCommand(run)} --seeds 10`]
+      ? ['Repeat it (timing varies, so 10 times)', `${repeatCommand(run)} --seeds 10`]
       : [isViolation ? 'Repeat it' : 'Run it again', repeatCommand(run)],
     remarks: listRemarks(verdict),
     figure: cycleFigure(anomaly, operations),
@@ -104,42 +104,29 @@ function wordVerdict({ verdict, scene, operations }: RunEvidence, wording: strin
 function explainViolation(evidence: RunEvidence, rest: string, excerpt: Html): readonly Column[] {
   const { run, verdict, scene, source } = evidence;
   const { advice, check } = verdict;
-  const isCycle = isAboutAnswers(verdict) && check?.consistency !== undefined;
-  const facts = isCycle ? [] : describeCircumstances(scene);
   const expected = expectedIn(run, verdict);
-  const key = readFindings(verdict)[0]?.key;
-  const isUnavailable = key === OUTAGE || key === UNCAUGHT || key === FAILED_RESTART;
-  const harmless = isUnavailable && check?.verdict === 'valid' ? 'No answer was wrong.' : undefined;
-  const cause = [
-    expected &&
-      h('p', null, [
-        h('strong', null, ['Expected: the run used ', h('code', null, expected.option), '. ']),
-        expected.reason,
-      ]),
+  const isTransaction = isAboutAnswers(verdict) && check?.consistency !== undefined;
+  const guess = expected === undefined ? (advice?.look ?? '') : '';
+  const facts = (isTransaction ? [] : describeCircumstances(scene)).filter(
+    (fact) => !guess.includes(fact.slice(0, -1)),
+  );
+  const records = [
+    paragraph(advice?.loop, advice?.waits, rest, ...facts, describeAnswers(verdict)),
+    excerpt,
     source !== null && renderSourceLine(source),
-    ...renderGuess(advice, expected !== undefined),
+    linkFindings(countOtherFindings(verdict)),
   ];
-  // The line of source comes after the guess, and before what is folded.
-  if (advice !== undefined) cause.splice(1, 2, cause[2], cause[1]);
-  const isGuessed = advice !== undefined || expected !== undefined;
+  const setting =
+    expected &&
+    h('p', null, [
+      h('strong', null, ['Expected: the run used ', h('code', null, expected.option), '. ']),
+      expected.reason,
+    ]);
   return [
-    [
-      RECORDS,
-      [
-        paragraph(
-          advice?.loop,
-          advice?.waits,
-          rest,
-          ...facts,
-          describeEarlierRule(verdict),
-          harmless,
-        ),
-        excerpt,
-      ],
-    ],
-    isGuessed
-      ? ['Probable cause', cause]
-      : ['Where to look', [...cause, h('p', null, suggestNextStep(verdict))]],
+    [RECORDS, records],
+    advice === undefined && expected === undefined
+      ? ['Where to look', [h('p', null, suggestNextStep(verdict))]]
+      : ['Probable cause', [setting, ...renderGuess(advice, expected !== undefined)]],
   ];
 }
 
@@ -156,14 +143,26 @@ function renderSourceLine(source: SourceLine): Html {
   ]);
 }
 
-/** A rule that was broken before the answer in the headline. The guess is about that rule. */
-function describeEarlierRule(verdict: VerdictFile): string | undefined {
-  const broken = verdict.invariants?.findings.find(({ invariant }) => isInvariant(invariant));
-  const answeredNs = verdict.check?.counterexamples[0]?.atNs ?? 0;
-  if (!isAboutAnswers(verdict) || broken === undefined || (broken.atNs ?? Infinity) > answeredNs) {
-    return undefined;
+/** What clients saw, if the headline is about the nodes; and the other way round. */
+function describeAnswers(verdict: VerdictFile): string | undefined {
+  const { check, invariants } = verdict;
+  if (!isAboutAnswers(verdict)) {
+    if (check?.verdict === 'violation')
+      return `Clients also got answers that ${describePromise(check).broken}.`;
+    const isSaid = verdict.assumptions?.some((one) => one.startsWith('No client noticed'));
+    return check?.verdict === 'valid' && !isSaid && !isOrderProblem(verdict)
+      ? 'No client got a wrong answer.'
+      : undefined;
   }
+  const broken = invariants?.findings.find(({ invariant }) => isInvariant(invariant));
+  const answeredNs = check?.counterexamples[0]?.atNs ?? 0;
+  if (broken === undefined || (broken.atNs ?? Infinity) > answeredNs) return undefined;
   return `Before that, '${broken.invariant}' was broken: ${broken.message}.`;
+}
+
+/** Whether answers contradict the log, although their values may be linearizable. */
+function isOrderProblem(verdict: VerdictFile): boolean {
+  return readFindings(verdict).some(({ kind }) => WRONG_ANSWER_KINDS.some((one) => one === kind));
 }
 
 function explainDoubt({ verdict }: RunEvidence, rest: string, excerpt: Html): readonly Column[] {
@@ -171,7 +170,10 @@ function explainDoubt({ verdict }: RunEvidence, rest: string, excerpt: Html): re
     .slice(1, 1 + MAX_REASONS)
     .map((one) => paragraph(endSentence(one)));
   return [
-    [RECORDS, [paragraph(rest), excerpt, ...others]],
+    [
+      RECORDS,
+      [paragraph(rest), excerpt, ...others, linkFindings(verdict.reasons.length - 1 - MAX_REASONS)],
+    ],
     ['What to do', [h('p', null, suggestNextStep(verdict))]],
   ];
 }
@@ -182,13 +184,13 @@ function describeTried({ config }: RunFile, verdict: VerdictFile, rest: string):
   const length = ending.how === 'complete' ? planned : `${duration(ending.atNs)} of ${planned}`;
   const time = getTraits(config).hasVirtualTime ? ' of simulated time' : '';
   const kinds = Object.entries(effects).map(([kind, { effective }]) => `${effective} ${kind}`);
-  const effective = faults.filter(({ hadEffect }) => hadEffect).length;
+  const idle = faults.filter(({ hadEffect }) => !hadEffect).length;
   const reached = SITUATION_NAMES.filter((name) => situations[name] === true);
   const sentences = [
-    `${length}${time} on ${countNoun(config.nodes.length, 'node')}, with ${count(verdict.operations.ok)} successful operations.`,
-    faults.length === 0
+    `${length}${time} on ${countNoun(config.nodes.length, 'node')}.`,
+    kinds.length === 0
       ? undefined
-      : `${effective} of ${countNoun(faults.length, 'fault')} had an effect: ${kinds.join(', ')}.`,
+      : `Faults with an effect: ${kinds.join(', ')}${idle === 0 ? '' : `; ${idle} had none`}.`,
     leaderChanges === null
       ? undefined
       : `The leader was seen to change ${countNoun(leaderChanges.total, 'time')}.`,
@@ -211,7 +213,7 @@ function describeUntried(verdict: VerdictFile): Column {
   ];
   const summary = endSentence(joinWords(more, 'and'));
   return [
-    'What never was',
+    'What was never tried',
     [
       items.length > 0 &&
         h(
@@ -235,21 +237,18 @@ function describeUntried(verdict: VerdictFile): Column {
   ];
 }
 
-/** What the verdict rests on, and a link to what else was found. */
+/** What the verdict rests on. */
 function listRemarks(verdict: VerdictFile): readonly Html[] {
   const { assumptions = [], refusals, disturbance, victim } = verdict;
-  const others = countOtherFindings(verdict) - (verdict.verdict === 'violation' ? 0 : MAX_REASONS);
-  const hasWrongAnswers = verdict.check?.verdict === 'violation' && !isAboutAnswers(verdict);
-  const also = hasWrongAnswers
-    ? `Clients also got answers that ${describePromise(verdict.check).broken}. `
-    : '';
   return [
-    ...assumptions.map((one) => [h('strong', null, 'Assumed: '), one]),
+    assumptions.length > 0 && [
+      h('strong', null, 'Assumed: '),
+      assumptions.map(endSentence).join(' '),
+    ],
     refusals && `The simulator ${describeRefusals(refusals)}.`,
     disturbance !== undefined && `Restarts: ${disturbance}.`,
     ...describeOutside(listOutside(verdict)).map((phrase) => `Outside the run: ${phrase}.`),
     victim !== undefined && `${victim}.`,
     ...listBlindRules(verdict),
-    others > 0 && [also, h('a', { href: '#findings' }, countNoun(others, 'more finding'))],
   ];
 }

@@ -11,8 +11,17 @@ const MIN_WORDS = 3;
 const VALUE = String.raw`"(?:[^"\\…]|\\.)*(?:"|…)|\[[^\][]*\]|\{[^{}]*\}`;
 /** The picture shows these times. */
 const TIMES = String.raw` \((?:called at [^()]*|[\d.]+ s into the run|while the cluster started)\)`;
+const MOMENT = String.raw` at (?:[\d.]+ s\b|event \d+)`;
 const HARD_END = '[:;.] ';
 const SOFT_END = ', (?=(?:and|but|although|so|unless|which|while|before|after) )| (?=when |while )';
+
+/** What a headline may leave out if it is too long, because the picture has it too. */
+const DETAILS = [
+  '$^',
+  MOMENT,
+  String.raw`${MOMENT}| by process \d+| (?:of|in) term \d+(?=, (?:but|although))`,
+  String.raw`${MOMENT}| by process \d+| (?:of|in) term \d+| of key \d+`,
+];
 
 /** How a clause continues as a sentence of its own. */
 const STARTS: readonly (readonly [RegExp, string])[] = [
@@ -62,6 +71,17 @@ export function splitHeadline(wording: string): SplitText {
     .replaceAll(new RegExp(`(${VALUE})|${TIMES}`, 'g'), (_, value = '') => value)
     .replaceAll(new RegExp(VALUE, 'g'), (value) => shorten(value, MAX_VALUE_LENGTH))
     .replace(/\.$/, '');
+  const splits = DETAILS.map((detail) =>
+    splitClauses(text.replaceAll(new RegExp(`(${VALUE})|${detail}`, 'g'), '$1')),
+  );
+  // Without its "but", a headline says nothing that is wrong.
+  return (
+    splits.find(({ headline, rest }) => headline !== null && !rest.startsWith('But ')) ??
+    splitClauses(text)
+  );
+}
+
+function splitClauses(text: string): SplitText {
   const fits = ({ index }: { readonly index: number }) => {
     const words = text.slice(0, index).split(/\s+/).length;
     return (

@@ -1,16 +1,14 @@
-import { sameJson } from '../../../checker/history/json.ts';
 import type { CheckSummary, CounterexampleSummary } from '../../run/findings/check-summary.ts';
 import { describePromise } from '../../run/findings/promise.ts';
+import { hasReason, isSource } from '../data/focus.ts';
 import { isRead } from '../data/is-read.ts';
 import type { ReportedOperation } from '../data/operations.ts';
 import type { Scene } from '../explorer/scene.ts';
-import { countNoun, joinWords, shorten } from '../format.ts';
+import { countNoun, joinWords, shorten, valueText } from '../format.ts';
 import { splitHeadline } from './sentence.ts';
 
 /** The models whose reads return the last value that was written. */
 const REGISTERS: readonly string[] = ['register', 'cas-register', 'kv'];
-/** The checker's sentences that only list operations, or say how far its search got. */
-const WITHOUT_REASON = /^no order (explains|of the operations on)/;
 
 /** A counterexample in the words of the first screen. */
 export interface AnswerWords {
@@ -41,7 +39,8 @@ export function wordCounterexample(
       'and',
     );
     const who = cycle.length > 4 ? countNoun(cycle.length, promise.unit) : names;
-    const headline = `No order of ${who} explains what they saw, so the history is ${promise.violation}`;
+    const how = cycle.length === 2 ? 'must each come before the other' : 'form a cycle';
+    const headline = `${who} ${how}, so the history is ${promise.violation}`;
     // A stored verdict has the checker's remarks only at the end of its explanation.
     const remarks =
       explanation
@@ -52,10 +51,11 @@ export function wordCounterexample(
   }
   const wrong = findWrongOperation(scene);
   const name = anomaly?.name ?? kind ?? nameAnomaly(check, scene, operations);
-  const split = splitHeadline(explanation.replace(`${name}: `, ''));
+  const split = splitHeadline(
+    sharpen(explanation.replace(`${name}: `, ''), operations[wrong ?? -1]),
+  );
   const rest = [split.rest, anomaly?.meaning].filter(Boolean).join(' ');
-  const hasReason = !WITHOUT_REASON.test(explanation);
-  if (split.headline !== null && (hasReason || wrong === undefined)) {
+  if (split.headline !== null && (hasReason(explanation) || wrong === undefined)) {
     return { kind: name, headline: split.headline, rest };
   }
   const unless = /, (unless .*)/.exec(explanation)?.[1];
@@ -65,8 +65,17 @@ export function wordCounterexample(
       wrong === undefined
         ? `The history is ${promise.violation}`
         : blame(scene, wrong, promise.isOrder),
-    rest: hasReason ? rest : unless === undefined ? '' : `That holds ${unless}`,
+    rest: hasReason(explanation) ? rest : unless === undefined ? '' : `That holds ${unless}`,
   };
+}
+
+/** The proof that a cas should have succeeded is too long for a headline, but what it proves is not. */
+function sharpen(explanation: string, cas: ReportedOperation | undefined): string {
+  const [expected] = Array.isArray(cas?.input) ? cas.input : [];
+  return explanation.replace(
+    /was answered with a mismatch \([^()]*\), but (?=.*nothing replaced)/,
+    () => `failed, although the value was ${valueText(expected)}: `,
+  );
 }
 
 /** Names a wrong answer, if nothing shorter is known about it. */
@@ -74,7 +83,7 @@ export function blame(
   scene: Scene,
   operation: number,
   isOrder: boolean,
-  start = 'No order of the operations explains',
+  start = 'No order explains',
 ): string {
   const { operations, keys, isKeyless } = scene.data;
   const tighten = (text: string, words: number, length: number) => {
@@ -82,7 +91,7 @@ export function blame(
     return all.length > words ? `${all.slice(0, words).join(' ')}…` : all.join(' ');
   };
   const on = isKeyless ? '' : ` on ${tighten(keys[operations.key[operation] ?? 0] ?? '', 1, 24)}`;
-  const what = `‘${tighten(scene.describeOperation(operation), 6, 56)}’ by ${tighten(scene.nameProcess(operation), 2, 24)}${on}`;
+  const what = `‘${tighten(scene.describeOperation(operation), 10, 70)}’ by ${tighten(scene.nameProcess(operation), 2, 24)}${on}`;
   return isOrder ? `${start} ${what}` : `The answer to ${what} is wrong`;
 }
 
@@ -99,8 +108,6 @@ function nameAnomaly(
     ({ key, f, outcome, endNs }) =>
       key === read.key && !isRead(f) && outcome === 'ok' && (endNs ?? Infinity) < read.startNs,
   );
-  const wrote = ({ f, input = null }: ReportedOperation) =>
-    sameJson(f === 'cas' && Array.isArray(input) ? input[1] : input, read.output ?? null);
-  const isOld = (read.output ?? null) === null ? writes.length > 0 : writes.some(wrote);
+  const isOld = writes.some((write) => (read.output ?? null) === null || isSource(write, read));
   return isOld ? 'stale read' : violation;
 }

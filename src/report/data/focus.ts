@@ -1,3 +1,4 @@
+import { isList, sameJson } from '../../../checker/history/json.ts';
 import { visible } from '../../../checker/history/visible.ts';
 import type { Possibilities } from '../../../checker/states.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
@@ -15,13 +16,18 @@ import type { Focus, Note, Step } from './page-data.ts';
 const MAX_STEPS = 9;
 /** Of a contradiction among more operations, only the last ones are shown. */
 const EXCERPT_STEPS = 6;
+/** If a sentence proves the contradiction, more operations than this add nothing to it. */
+const TOLD_STEPS = 4;
 /** How much of an outage is shown before its last exchange, so that some repetitions are visible. */
 const REPETITIONS_NS = 0.3e9;
+/** The picture of an outage begins at the end of a fault only if at least this much follows. */
+const CALM_NS = 2e9;
 /** How much is shown of a run that a node has ended. */
 const LAST_MOMENTS_NS = 3e9;
 
 type Operations = readonly ReportedOperation[];
-type Blame = Pick<CounterexampleSummary, 'violatingOperation'> & Partial<CounterexampleSummary>;
+export type Blame = Pick<CounterexampleSummary, 'violatingOperation'> &
+  Partial<CounterexampleSummary>;
 
 /** Whether the first reason for a verdict is what clients saw. */
 export function isAboutAnswers(verdict: VerdictFile): boolean {
@@ -30,37 +36,79 @@ export function isAboutAnswers(verdict: VerdictFile): boolean {
   return hasCounterexample && (kind === 'counterexample' || kind === 'unknown');
 }
 
-/** The operations that contradict each other; null if the history lacks the violating one. */
+/** Whether the checker's sentence gives a reason, and does not only list operations. */
+export function hasReason(explanation = ''): boolean {
+  return !/^no order (explains|of the operations on)/.test(explanation);
+}
+
+/** Whether an operation wrote the value that another one read, or that a cas expected. */
+export function isSource(write: ReportedOperation, read: ReportedOperation): boolean {
+  const pick = ({ f, input = null }: ReportedOperation, at: number) =>
+    f === 'cas' && isList(input) ? (input[at] ?? null) : input;
+  const seen = read.f === 'cas' ? pick(read, 0) : (read.output ?? null);
+  return !isRead(write.f) && write.outcome !== 'fail' && sameJson(pick(write, 1), seen);
+}
+
+/**
+ * Reduces the culprits to those that tell the story. A minimal set can still be large: it has every
+ * write that might have explained the answer. The sentence needs only the last one of them.
+ */
+export function narrowBlame<T extends Blame>(operations: Operations, blame: T): T {
+  const { violatingOperation, namedOperations = [], failedOperations = [], anomaly } = blame;
+  const cycle = anomaly?.cycle.map(({ from }) => from) ?? [];
+  if (cycle.length > 0) return { ...blame, conflictingOperations: cycle };
+  const needed = new Set([violatingOperation, ...namedOperations, ...failedOperations]);
+  const wanted = new Set([...needed, ...(blame.conflictingOperations ?? [])]);
+  const found = operations.filter(({ index }) => wanted.has(index));
+  const wrong = found.find(({ index }) => index === violatingOperation);
+  const isTold = needed.size > 1 && hasReason(blame.explanation);
+  if (wrong === undefined || found.length <= (isTold ? TOLD_STEPS : MAX_STEPS)) {
+    return { ...blame, conflictingOperations: [...wanted] };
+  }
+  const earlier = found.slice(0, found.indexOf(wrong));
+  const source = earlier.findLast((one) => isSource(one, wrong));
+  const others = isTold ? [source] : earlier.slice(1 - EXCERPT_STEPS);
+  const shown = found.filter(
+    (one) => one !== wrong && (needed.has(one.index) || others.includes(one)),
+  );
+  const kept = [...shown.slice(1 - MAX_STEPS), wrong];
+  return { ...blame, conflictingOperations: kept.map(({ index }) => index) };
+}
+
+/**
+ * The operations that contradict each other; null if the history lacks the violating one.
+ *
+ * @param possibilities those of the culprits that `narrowBlame` leaves
+ */
 export function focusOnAnswers(
   operations: Operations,
   blame: Blame,
   verdict: string,
-  possibilities: Possibilities | null = null,
+  possibilities: Possibilities | null,
 ): Focus | null {
-  const { violatingOperation, namedOperations = [], failedOperations = [], anomaly } = blame;
-  const cycle = anomaly?.cycle.map(({ from }) => from) ?? [];
-  const culprits = cycle.length > 0 ? cycle : (blame.conflictingOperations ?? []);
-  const needed = new Set([violatingOperation, ...namedOperations, ...failedOperations, ...cycle]);
-  const wanted = new Set([...needed, ...culprits]);
-  const found = operations.flatMap((one, at) => (wanted.has(one.index) ? { ...one, at } : []));
-  const wrong = found.find(({ index }) => index === violatingOperation);
-  if (wrong === undefined) return null;
-  const isWhole = found.length <= MAX_STEPS || cycle.length > 0;
-  const last = found.filter(({ at }) => at <= wrong.at).slice(-EXCERPT_STEPS);
-  const shown = isWhole
-    ? found
-    : found.filter((one) => needed.has(one.index) || last.includes(one)).slice(-MAX_STEPS);
-  if (!shown.includes(wrong)) shown.unshift(wrong);
-  const isWrong = (index: number) =>
-    cycle.length > 0 ? cycle.includes(index) : index === violatingOperation;
-  const positions = new Map(found.map(({ index, at }) => [index, at]));
+  const { violatingOperation, conflictingOperations = [], anomaly } = blame;
+  const shown = new Set(narrowBlame(operations, blame).conflictingOperations);
+  const positions = new Map<number, number>();
+  for (const [at, { index }] of operations.entries())
+    if (shown.has(index)) positions.set(index, at);
+  if (!positions.has(violatingOperation)) return null;
+  const isCycle = (anomaly?.cycle.length ?? 0) > 0;
+  const hidden = isCycle ? 0 : conflictingOperations.filter((index) => !shown.has(index)).length;
+  // A run with a custom model has saved those of all its culprits.
+  const mentioned = [
+    ...(possibilities?.spans.flatMap(({ since }) => since?.operation ?? []) ?? []),
+    ...(possibilities?.candidates.flatMap(({ order, refused }) => [...order, refused]) ?? []),
+  ];
+  const isFitting = possibilities !== null && mentioned.every((index) => positions.has(index));
   return {
     title: 'The contradiction',
-    steps: shown.map(({ index, at }) => ({ operation: at, isWrong: isWrong(index) })),
-    ...(shown.length < found.length && { culprits: found.length }),
-    verdict: cycle.length > 0 ? 'in the cycle' : verdict,
+    steps: [...positions].map(([index, at]) => {
+      return { operation: at, isWrong: isCycle || index === violatingOperation };
+    }),
+    ...(hidden > 0 && { hiddenCulprits: hidden }),
+    verdict: isCycle ? 'in the cycle' : verdict,
     momentsNs: [],
-    ...(isWhole && possibilities && { possibilities: renumber(possibilities, positions) }),
+    ...(isFitting && { possibilities: renumber(possibilities, positions) }),
   };
 }
 
@@ -152,7 +200,7 @@ export function focusOnRun(
     return { focus: focusOnAnswers(operations, counterexample, name, possibilities), notes };
   }
   if (key === OUTAGE || verdict.advice?.loop !== undefined) {
-    return focusOnOutage(operations, notes, steps, verdict.ending.atNs);
+    return focusOnOutage(operations, notes, steps, verdict);
   }
   return { focus: focusOnEvents(verdict, steps, key), notes };
 }
@@ -172,12 +220,17 @@ function focusOnOutage(
   operations: Operations,
   told: readonly Note[],
   exchange: readonly Step[],
-  endNs: number,
+  { ending: { atNs: endNs }, faults }: VerdictFile,
 ): { readonly focus: Focus; readonly notes: readonly Note[] } {
   const repeating = exchange.flatMap((step) => ('note' in step ? step.note : []));
   const notes = told.map((note, at) => {
     const [body] = repeating.includes(at) ? note.details : [];
-    return body === undefined ? note : { ...note, text: `${note.text}: ${formatBody(body)}` };
+    return body === undefined
+      ? note
+      : {
+          ...note,
+          text: `${note.text.replace('the last of these requests ', '')}: ${formatBody(body)}`,
+        };
   });
   const repeatNs = notes[repeating[0] ?? -1]?.atNs;
   const writes = operations.flatMap((one, at) => (isRead(one.f) ? [] : { ...one, at }));
@@ -188,18 +241,27 @@ function focusOnOutage(
     .map((last, at) => ({ last, fromNs: last?.endNs ?? 0, toNs: done[at]?.endNs ?? endNs }))
     .sort((a, b) => b.toNs - b.fromNs - (a.toNs - a.fromNs));
   const { last, fromNs = 0, toNs = endNs } = pauses[0] ?? {};
-  const inVain = writes.findLast((one) => fromNs < one.startNs && (one.endNs ?? Infinity) < toNs);
+  // What matters is that it goes on after the last fault.
+  const ended = faults.filter(
+    (one) => (one.endNs ?? Infinity) < Math.min(toNs, repeatNs ?? toNs) - CALM_NS,
+  );
+  const calmNs = Math.max(fromNs, ...ended.map((one) => (one.endNs ?? 0) - REPETITIONS_NS));
+  const inVain = writes.find(
+    (one) => calmNs + REPETITIONS_NS < one.startNs && (one.endNs ?? Infinity) < toNs,
+  );
   const startOf = (step: Step) =>
     ('note' in step ? notes[step.note]?.atNs : operations[step.operation]?.startNs) ?? 0;
   const steps: Step[] = [
-    ...[last, inVain].flatMap((one) => (one === undefined ? [] : { operation: one.at })),
+    ...[calmNs === fromNs ? last : undefined, inVain].flatMap((one) =>
+      one === undefined ? [] : { operation: one.at },
+    ),
     ...repeating.map((note) => ({ note, isWrong: true })),
   ];
   const focus: Focus = {
     title: 'The outage',
     steps: steps.sort((a, b) => startOf(a) - startOf(b)),
     verdict: 'repeats',
-    momentsNs: [fromNs, toNs, ...(repeatNs === undefined ? [] : [repeatNs - REPETITIONS_NS])],
+    momentsNs: [calmNs, toNs, ...(repeatNs === undefined ? [] : [repeatNs - REPETITIONS_NS])],
     outageNs: [fromNs, toNs],
   };
   return { focus, notes };

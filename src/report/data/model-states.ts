@@ -51,16 +51,17 @@ export function findRunStates(
   run: RunFile,
   { check }: VerdictFile,
   events: readonly HistoryEvent[],
+  violations: readonly CounterexampleSummary[] = check?.counterexamples ?? [],
 ): ModelStates {
   if (!check || !isLinearizability(check)) return NO_STATES;
   try {
     // `check` can judge a run with another model or initial value than its own.
     const model = recallModel(check) ?? (run.operations ? undefined : modelOf(check.model));
-    if (model !== undefined) return findStoredStates(paired(events), model, check.counterexamples);
+    if (model !== undefined) return findStoredStates(paired(events), model, violations);
     if (folder === null) return NO_STATES;
     const file = join(folder, 'states.json');
     if (existsSync(file)) return readStates(file);
-    return deriveFromWords(join(folder, 'words.json'), paired(events), check.counterexamples);
+    return deriveFromWords(join(folder, 'words.json'), paired(events), violations);
   } catch {
     // The folder is damaged, or its model is unknown to this version.
     return NO_STATES;

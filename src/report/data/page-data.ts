@@ -71,8 +71,8 @@ export interface Focus {
   readonly title: string;
   /** In the order of time. */
   readonly steps: readonly Step[];
-  /** How many operations the contradiction has, if the steps are only some of them. */
-  readonly culprits?: number;
+  /** How many culprits have no step. */
+  readonly hiddenCulprits?: number;
   /** What the picture calls its wrong step, such as `impossible`. */
   readonly verdict: string;
   /** Moments besides those of the steps that the picture must show. */

@@ -158,11 +158,11 @@ export class EventList {
       case 'answer': {
         const on = isKeyless ? '' : ` on ${keys[operations.key[at] ?? 0]}`;
         const node = operations.node[at] ?? null;
-        const from = node === null ? '' : `, from ${scene.nameNode(node)}`;
+        const from = node === null ? '' : ` via ${scene.nameNode(node)}`;
         const text =
           kind === 'call'
             ? `calls ${functions[operations.f[at] ?? 0]}${on}`
-            : `${scene.describeOperation(at)}${on}${from}`;
+            : scene.describeOperation(at, on + from);
         return [scene.nameProcess(at), text];
       }
       case 'message': {

@@ -103,8 +103,8 @@ export class Scene {
   }
 
   /** The operation with its outcome: `write 5`, `cas 1→2 failed: mismatch`. */
-  describeOperation(operation: number): string {
-    const text = this.data.operations.text[operation] ?? '';
+  describeOperation(operation: number, where = ''): string {
+    const text = `${this.data.operations.text[operation]}${where}`;
     const outcome = this.getOutcome(operation);
     const error = this.getError(operation);
     if (outcome === 'ok') return text;
@@ -116,6 +116,11 @@ export class Scene {
   findStepNumber(operation: number): number {
     const steps = this.data.focus?.steps ?? [];
     return steps.findIndex((step) => 'operation' in step && step.operation === operation) + 1;
+  }
+
+  findStepNode(step: Step): number | null {
+    const { notes, operations } = this.data;
+    return ('note' in step ? notes[step.note]?.node : operations.node[step.operation]) ?? null;
   }
 
   /** When a step began and ended. An operation without an answer is only its call. */

@@ -14,7 +14,7 @@ export function renderEvents({ events, scene }: View, state: ViewState): Html {
   const renderLine = (line: EventLine) => {
     const isSelected = isSameEvent(line, state.selected);
     const isLater = later.includes(line);
-    const name = `${line.kind}${isSelected ? ' selected' : ''}${isLater ? ' later' : ''}`;
+    const name = `${['message', 'output'].includes(line.kind) ? '' : 'told'}${isSelected ? ' selected' : ''}${isLater ? ' later' : ''}`;
     return h('li', { class: name, 'data-event': formatEventId(line), title: line.text }, [
       h('span', null, scene.formatTime(line.atNs)),
       h('span', null, line.who),

@@ -20,7 +20,7 @@ export function renderNodes(scene: Scene, atNs: number): Html {
   });
   const note =
     lastIndex > 0
-      ? 'The last entries that each node has shown. Colour is the term. Dashed: not known to be committed there.'
+      ? 'Each log reaches at least this far. Colour is the term. Dashed: not known to be committed there.'
       : scene.data.records.roles.length === 0 &&
         scene.data.leaders.length > 0 &&
         'Nodes were asked every 0.25 s who leads.';

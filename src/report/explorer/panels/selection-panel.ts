@@ -1,6 +1,6 @@
 import { describeFrame } from '../../../contract/source-line.ts';
 import type { Band } from '../../data/page-data.ts';
-import { count, duration, joinWords, shorten } from '../../format.ts';
+import { circle, count, duration, joinWords, shorten } from '../../format.ts';
 import { type Html, h } from '../../html.ts';
 import type { NodeMessage } from '../../records/node-records.ts';
 import { countEarly, type Scene } from '../scene.ts';
@@ -80,7 +80,9 @@ function renderOperation(scene: Scene, operation: number): Html {
       code(scene.describeOperation(operation)),
       !isKeyless && [' on ', code(keys[operations.key[operation] ?? 0] ?? '')],
     ),
-    line(`Called at ${scene.formatTime(callNs)} (event ${operations.index[operation]}), ${end}.`),
+    line(
+      `Called at ${scene.formatTime(callNs)}${areEvents ? '' : ` (event ${operations.index[operation]})`}, ${end}.`,
+    ),
     origin.length > 0 && line(`Answer: ${origin.join(', ')}.`),
     renderPlace(scene, operation),
     renderCandidates(scene, operation),
@@ -113,13 +115,13 @@ function renderCandidates(scene: Scene, operation: number): Html {
     return null;
   const quote = (at: number) => code(shorten(scene.describeOperation(at), 60));
   const items = possibilities.candidates.map(({ order, state, refused }) => {
-    const numbers = order.map((at) => String(scene.findStepNumber(at)));
+    const numbers = order.map((at) => circle(scene.findStepNumber(at)));
     const start = order.length === 0 ? 'At first' : `After ${joinWords(numbers, 'and')}`;
     const why =
       refused === operation
         ? [', in which ', quote(operation), ' is impossible.']
         : [
-            `. That fits, but then ${scene.findStepNumber(refused)} (`,
+            `. That fits, but then ${circle(scene.findStepNumber(refused))} (`,
             quote(refused),
             ') is impossible.',
           ];

@@ -1,10 +1,10 @@
-import { shorten } from '../../format.ts';
+import { circle, shorten } from '../../format.ts';
 import { h } from '../../html.ts';
 import { type BarStyle, countEarly } from '../scene.ts';
 import { type Bar, type Drawing, round } from './drawing.ts';
 
 /** The rows share this height, as far as they stay readable. */
-const TOTAL_PX = 250;
+const TOTAL_PX = 230;
 const MIN_ROW_PX = 3;
 const MAX_ROW_PX = 21;
 const LABELLED_ROW_PX = 16;
@@ -106,7 +106,7 @@ function makeBar(drawing: Drawing, operation: number): Bar {
   return {
     ...drawing.clip(scene.getCallNs(operation), scene.getAnswerNs(operation)),
     class: scene.getStyle(operation),
-    texts: number === 0 ? [text] : [`${number} ${text}`, `${number}`],
+    texts: number === 0 ? [text] : [`${circle(number)} ${text}`, circle(number)],
   };
 }
 

@@ -38,6 +38,8 @@ export class Drawing {
   readonly plot: Extent;
   /** Where the next row begins. */
   y = 0;
+  /** What the picture leaves out, in phrases for its last line. */
+  readonly hints: string[] = [];
   readonly #layers: Record<Layer, Html[]> = {
     back: [],
     lines: [],

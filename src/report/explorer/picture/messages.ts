@@ -7,8 +7,8 @@ import { type Drawing, round } from './drawing.ts';
 /** Arrows are drawn in a column of this width only if it has few, because more would be a blur. */
 const COLUMN_PX = 60;
 const MAX_PER_COLUMN = 14;
-/** Among too many arrows, a dropped message still gets its cross if the last one is this far away. */
-const CROSS_DISTANCE_PX = 22;
+/** Among too many arrows, what the suspect lost or repeated is still drawn, at this distance. */
+const SAMPLE_DISTANCE_PX = 22;
 const HALF_LANE_PX = 8;
 
 /** Draws the messages between the lanes of the nodes. A cross ends a message that was dropped. */
@@ -22,6 +22,8 @@ export function drawMessages(drawing: Drawing, lanesY: ReadonlyMap<number, numbe
       drawing.view.findTime(state, Math.min(1, (x - plot.left) / (plot.right - plot.left))),
     );
   const isRepeating = findRepeating(drawing);
+  const wrong = scene.data.focus?.steps.findLast(({ isWrong }) => isWrong);
+  const suspect = wrong && state.rows === 'steps' ? scene.findStepNode(wrong) : null;
   const lastX = new Map<string, number>();
   let isThinned = false;
   for (let x = plot.left; x < plot.right; x += COLUMN_PX) {
@@ -32,9 +34,10 @@ export function drawMessages(drawing: Drawing, lanesY: ReadonlyMap<number, numbe
       const message = messages[at] as NodeMessage;
       const isMarked = isRepeating(message);
       if (isDense) {
-        const isTelling = isMarked || (state.rows === 'steps' && message.arrivalsNs?.length === 0);
+        const isTelling =
+          isMarked || (message.from === suspect && message.arrivalsNs?.length === 0);
         const sender = `${message.from} ${isMarked}`;
-        if (!isTelling || drawing.x(message.atNs) < (lastX.get(sender) ?? 0) + CROSS_DISTANCE_PX)
+        if (!isTelling || drawing.x(message.atNs) < (lastX.get(sender) ?? 0) + SAMPLE_DISTANCE_PX)
           continue;
         lastX.set(sender, drawing.x(message.atNs));
       }
@@ -44,9 +47,7 @@ export function drawMessages(drawing: Drawing, lanesY: ReadonlyMap<number, numbe
   const { kind, at = 0 } = state.selected ?? {};
   if (kind === 'message' && drawing.isVisible(state.atNs))
     drawMessage(drawing, at, lanesY, 'chosen');
-  if (!isThinned) return;
-  drawing.text('zoom in to see every message', plot.left, drawing.y + 6, 'muted');
-  drawing.y += 11;
+  if (isThinned) drawing.hints.push('zoom in to see every message');
 }
 
 /** In an outage: whether a message is like one of those that the steps show. */

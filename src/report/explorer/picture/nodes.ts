@@ -1,13 +1,21 @@
 import type { Band } from '../../data/page-data.ts';
-import { shorten } from '../../format.ts';
+import { countNoun, shorten } from '../../format.ts';
+import { h } from '../../html.ts';
 import { colourTerm, describeRole, labelFault } from '../scene.ts';
 import type { Bar, Drawing } from './drawing.ts';
 
 const ROLE_PX = 16;
 const FAULT_PX = 14;
-/** All lanes together take about this much for the arrows between them. */
-const GAPS_PX = 66;
+/** The space between the lanes fills the picture up to this height, which fits on the first screen. */
+const WANTED_HEIGHT_PX = 440;
+const MIN_GAP_PX = 6;
+const MAX_GAP_PX = 32;
+/** If the steps span more faults than this, only those near a step are drawn. */
+const MAX_FAULTS = 4;
 const MAX_MOMENTS = 400;
+
+/** These explain what a node has lost or missed, long after they have ended. */
+const LASTING: readonly string[] = ['crash', 'power-cut', 'restart', 'damage'];
 
 /**
  * Draws a lane for each node, with its roles and its faults.
@@ -16,31 +24,36 @@ const MAX_MOMENTS = 400;
  */
 export function drawNodes(drawing: Drawing): ReadonlyMap<number, number> {
   const { scene, plot, widthPx } = drawing;
-  const { nodes, data } = scene;
-  const lanesY = new Map<number, number>();
-  if (nodes.length > 0 && drawing.y > 30) {
-    drawing.path('back', 'rule', `M0 ${drawing.y + 3}H${widthPx}`);
-    drawing.y += 7;
-  }
+  const { nodes } = scene;
+  if (nodes.length > 0) drawing.y += 4;
   if (nodes.length === 0 || drawing.state.rows === 'clients') drawMoments(drawing);
-  const shown = data.bands.filter(({ startNs, endNs }) => drawing.isVisible(startNs, endNs));
+  const shown = chooseFaults(drawing);
   const isShared = (band: Band) =>
     band.withoutMajority.length === 0 && nodes.length > 1 && band.nodes.length === nodes.length;
-  drawFaults(drawing, shown.filter(isShared), null, 'all nodes');
+  drawFaults(drawing, arrange(drawing, shown.filter(isShared), null), 'all nodes');
   drawFaults(
     drawing,
-    shown.filter((band) => band.nodes.length === 0),
-    null,
+    arrange(
+      drawing,
+      shown.filter((band) => band.nodes.length === 0),
+      null,
+    ),
     'links',
   );
-  const gapPx = Math.max(6, Math.floor(GAPS_PX / nodes.length));
-  for (const node of nodes) {
+  const lanes = nodes.map((node) => {
+    const own = shown.filter((band) => band.nodes.includes(node) && !isShared(band));
+    const rows = arrange(drawing, own, node);
+    return { node, rows, heightPx: ROLE_PX + rows.length * (FAULT_PX + 1) };
+  });
+  const freePx = lanes.reduce((free, lane) => free - lane.heightPx, WANTED_HEIGHT_PX - drawing.y);
+  const wantedPx = scene.data.records.messages.length > 0 ? MAX_GAP_PX : MAX_GAP_PX / 2;
+  const gapPx = Math.max(MIN_GAP_PX, Math.min(wantedPx, Math.floor(freePx / nodes.length)));
+  const lanesY = new Map<number, number>();
+  for (const [at, { node, rows, heightPx }] of lanes.entries()) {
+    const box = { x: 0, y: drawing.y, width: widthPx, height: heightPx + gapPx };
+    if (at % 2 === 0) drawing.add('back', h('rect', { ...box, class: 'lane' }));
     drawing.y += Math.floor(gapPx / 2);
-    drawFaults(
-      drawing,
-      shown.filter((band) => band.nodes.includes(node) && !isShared(band)),
-      node,
-    );
+    drawFaults(drawing, rows);
     const middleY = drawing.y + ROLE_PX / 2;
     lanesY.set(node, middleY);
     drawing.nameRow([scene.nameNode(node)], middleY);
@@ -51,6 +64,34 @@ export function drawNodes(drawing: Drawing): ReadonlyMap<number, number> {
   return lanesY;
 }
 
+/** Among many faults: those that matter during a step, and the last restart of the node behind a wrong one. */
+function chooseFaults(drawing: Drawing): readonly Band[] {
+  const { scene, state } = drawing;
+  const { bands, focus } = scene.data;
+  const visible = bands.filter(({ startNs, endNs }) => drawing.isVisible(startNs, endNs));
+  const steps = state.rows === 'steps' ? (focus?.steps ?? []) : [];
+  if (steps.length === 0 || visible.length <= MAX_FAULTS) return visible;
+  const stepNodes = steps.map((step) => scene.findStepNode(step));
+  const isTelling = ({ kind, nodes }: Band) =>
+    [...LASTING, 'partition', 'pause'].includes(kind) ||
+    nodes.some((node) => stepNodes.includes(node));
+  const near = steps.flatMap((step) => {
+    const [fromNs, toNs] = scene.getStepTimes(step);
+    const node = step.isWrong ? scene.findStepNode(step) : null;
+    const begun = visible.filter(({ startNs }) => startNs <= toNs);
+    const own = begun.filter(({ nodes }) => nodes.some((one) => one === node));
+    return [
+      ...begun.filter((band) => band.endNs >= fromNs && isTelling(band)),
+      own.findLast(({ kind }) => LASTING.includes(kind)),
+      own.at(-1),
+    ];
+  });
+  const chosen = visible.filter((band) => near.includes(band));
+  const hidden = visible.length - chosen.length;
+  if (hidden > 0) drawing.hints.push(`‘All clients’ has ${countNoun(hidden, 'more fault')}`);
+  return chosen;
+}
+
 function listRoleBars(drawing: Drawing, node: number): readonly Bar[] {
   return drawing.scene
     .listRoles(node)
@@ -58,40 +99,40 @@ function listRoleBars(drawing: Drawing, node: number): readonly Bar[] {
     .map((span) => {
       const { role, term, fromNs, toNs } = span;
       const title = describeRole(span);
-      const short = role === 'leader' && term !== null ? [`leads ${term}`, `${term}`] : [];
+      const short = role === 'leader' && term !== null ? [`${term}`] : [];
       const name = role === 'leader' ? `leader ${colourTerm(term)}` : role;
       return { ...drawing.clip(fromNs, toNs), class: name, texts: [title, role, ...short], title };
     });
 }
 
-/** Draws faults in as few rows as their times allow. A fault is pale while it is not certain. */
-function drawFaults(
-  drawing: Drawing,
-  bands: readonly Band[],
-  node: number | null,
-  name?: string,
-): void {
-  const rows: Bar[][] = [];
+type FaultBar = Bar & Pick<Band, 'inForceNs'>;
+
+/** Puts faults into as few rows as their times allow. */
+function arrange(drawing: Drawing, bands: readonly Band[], node: number | null): FaultBar[][] {
+  const rows: FaultBar[][] = [];
   for (const band of bands) {
-    const { left, right } = drawing.clip(band.startNs, band.endNs, 3);
-    let row = rows.findIndex((bars) => (bars.at(-1)?.right ?? 0) <= left + 3);
-    if (row < 0) row = rows.push([]) - 1;
+    const { kind, what, inForceNs } = band;
+    const extent = drawing.clip(band.startNs, band.endNs, 3);
     const event = { kind: 'fault', at: drawing.scene.data.bands.indexOf(band) } as const;
-    const texts = [...(band.nodes.length === 0 ? [band.what] : []), ...labelFault(band, node)];
-    const bar = { left, right, class: `fault ${band.kind}`, event, texts, title: band.what };
-    rows[row]?.push(bar);
-    if (band.inForceNs !== null && drawing.isVisible(...band.inForceNs)) {
-      const certain = {
-        ...bar,
-        ...drawing.clip(...band.inForceNs, 3),
-        class: `${bar.class} certain`,
-      };
-      drawing.bar(certain, drawing.y + row * (FAULT_PX + 1), FAULT_PX, 'back');
-    }
+    const texts = [...(band.nodes.length === 0 ? [what] : []), ...labelFault(band, node)];
+    const bar = { ...extent, class: `fault ${kind}`, event, texts, title: what, inForceNs };
+    const row = rows.find((bars) => (bars.at(-1)?.right ?? 0) <= extent.left + 3);
+    if (row === undefined) rows.push([bar]);
+    else row.push(bar);
   }
+  return rows;
+}
+
+/** A fault is filled only while it was certainly in force. */
+function drawFaults(drawing: Drawing, rows: readonly (readonly FaultBar[])[], name?: string): void {
   if (name !== undefined && rows.length > 0)
     drawing.nameRow([name], drawing.y + FAULT_PX / 2, 'muted');
   for (const bars of rows) {
+    for (const { inForceNs, ...bar } of bars) {
+      if (inForceNs === null || !drawing.isVisible(...inForceNs)) continue;
+      const certain = { ...drawing.clip(...inForceNs, 3), class: `${bar.class} certain` };
+      drawing.bar(certain, drawing.y, FAULT_PX);
+    }
     drawing.barRow(bars, drawing.y, FAULT_PX);
     drawing.y += FAULT_PX + 1;
   }

@@ -3,7 +3,7 @@ import type { Html } from '../../html.ts';
 import type { View, ViewState } from '../view.ts';
 import { drawClients } from './clients.ts';
 import { Drawing, round } from './drawing.ts';
-import { measure } from './labels.ts';
+import { measure, wrap } from './labels.ts';
 import { drawMessages } from './messages.ts';
 import { drawNodes } from './nodes.ts';
 import { connectSteps, drawSteps } from './steps.ts';
@@ -22,10 +22,15 @@ export function drawPicture(view: View, state: ViewState, widthPx: number): Html
   const lanesY = drawNodes(drawing);
   drawMessages(drawing, lanesY);
   connectSteps(drawing, rowsY, lanesY);
-  drawing.y += 6;
+  drawing.y += 2;
   drawAxis(drawing);
   if (drawing.isVisible(state.atNs)) {
     drawing.path('cursor', 'now', `M${round(drawing.x(state.atNs))} ${AXIS_PX - 4}V${drawing.y}`);
+  }
+  const { left, right } = drawing.plot;
+  for (const line of wrap(drawing.hints.join(' · '), right - left)) {
+    drawing.text(line, left, drawing.y + 8, 'muted');
+    drawing.y += 16;
   }
   return drawing.finish('What happened over time. The list of events below has the same in words.');
 }

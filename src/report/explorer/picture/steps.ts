@@ -1,5 +1,6 @@
+import { isRead } from '../../data/is-read.ts';
 import type { Step } from '../../data/page-data.ts';
-import { count, shorten } from '../../format.ts';
+import { circle, countNoun, shorten } from '../../format.ts';
 import { h } from '../../html.ts';
 import { findStepEvent, formatEventId, isSameEvent } from '../events.ts';
 import { type Drawing, round } from './drawing.ts';
@@ -8,7 +9,7 @@ import { type Extent, measure, placeLabels, wrap } from './labels.ts';
 const ROW_PX = 23;
 const BAR_PX = 18;
 const LINE_PX = 15;
-const MAX_OPERATION_LENGTH = 90;
+const MAX_OPERATION_LENGTH = 110;
 const MAX_NOTE_LENGTH = 150;
 
 /**
@@ -17,12 +18,30 @@ const MAX_NOTE_LENGTH = 150;
  * @returns the middle of each row
  */
 export function drawSteps(drawing: Drawing): readonly number[] {
-  const { steps = [], culprits } = drawing.scene.data.focus ?? {};
-  if (culprits !== undefined) {
-    const text = `${steps.length} of the ${count(culprits)} operations that contradict each other`;
-    drawLines(drawing, text, { left: 0, right: 0 }, 'muted');
+  const { steps = [], hiddenCulprits, possibilities } = drawing.scene.data.focus ?? {};
+  const others = possibilities === undefined ? 0 : countOtherWrites(drawing, steps);
+  if (others > 0) {
+    drawing.hints.push(
+      `the band ignores ${countNoun(others, 'other write')}, with which there is no order either`,
+    );
+  } else if (hiddenCulprits !== undefined) {
+    drawing.hints.push(`the whole proof has ${countNoun(hiddenCulprits, 'more operation')}`);
   }
   return steps.map((step, at) => drawStep(drawing, step, at + 1));
+}
+
+/** How many operations besides the steps may have changed their key in the time of the picture. */
+function countOtherWrites({ scene, view }: Drawing, steps: readonly Step[]): number {
+  const { key, fromNs, atNs } = view.initial;
+  const { operations, functions } = scene.data;
+  const shown = steps.flatMap((step) => ('operation' in step ? step.operation : []));
+  let others = 0;
+  for (let at = 0; at < operations.key.length && scene.getCallNs(at) <= atNs; at++) {
+    if (operations.key[at] !== key || scene.getAnswerNs(at) < fromNs || shown.includes(at))
+      continue;
+    if (scene.getOutcome(at) !== 'fail' && !isRead(functions[operations.f[at] ?? 0])) others++;
+  }
+  return others;
 }
 
 function describeStep({ scene, state }: Drawing, step: Step): string {
@@ -33,8 +52,8 @@ function describeStep({ scene, state }: Drawing, step: Step): string {
   const key = operations.key[operation] ?? 0;
   const node = operations.node[operation] ?? null;
   const on = isKeyless || key === state.key ? '' : ` on ${shorten(keys[key] ?? '', 20)}`;
-  const via = node === null ? '' : ` · ${scene.nameNode(node)}`;
-  return shorten(scene.describeOperation(operation), MAX_OPERATION_LENGTH) + on + via + verdict;
+  const via = node === null ? '' : ` via ${scene.nameNode(node)}`;
+  return shorten(scene.describeOperation(operation, on + via), MAX_OPERATION_LENGTH) + verdict;
 }
 
 /** Writes a text on lines of its own, as near to its mark as it fits. */
@@ -57,7 +76,7 @@ function drawStep(drawing: Drawing, step: Step, number: number): number {
   const isOpen = operation !== null && scene.getOutcome(operation) === 'info';
   const extent = drawing.clip(fromNs, isOpen ? scene.getAnswerNs(operation) : toNs, 6);
   const mark = operation === null ? { left: extent.left - 5, right: extent.left + 5 } : extent;
-  const text = `${number} ${describeStep(drawing, step)}`;
+  const text = `${circle(number)} ${describeStep(drawing, step)}`;
   const style = operation === null ? 'event' : scene.getStyle(operation);
   const name = step.isWrong ? 'violation' : style === 'violation' ? 'ok-write' : style;
   const beside = step.isWrong ? 'beside wrong' : 'beside';
@@ -92,11 +111,10 @@ export function connectSteps(
   lanesY: ReadonlyMap<number, number>,
 ): void {
   const { scene } = drawing;
-  const { focus, notes, operations } = scene.data;
+  const { focus } = scene.data;
   for (const [at, rowY] of rowsY.entries()) {
     const step = focus?.steps[at] as Step;
-    const node = 'note' in step ? notes[step.note]?.node : operations.node[step.operation];
-    const laneY = lanesY.get(node ?? 0);
+    const laneY = lanesY.get(scene.findStepNode(step) ?? 0);
     const [, endNs] = scene.getStepTimes(step);
     const sentNs = 'note' in step ? endNs : scene.findSentAnswer(step.operation)?.atNs;
     if (laneY === undefined || !drawing.isVisible(endNs) || !drawing.isVisible(sentNs ?? endNs))

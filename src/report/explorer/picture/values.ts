@@ -1,5 +1,5 @@
 import type { Possibilities } from '../../../../checker/states.ts';
-import { joinWords, shorten } from '../../format.ts';
+import { circle, joinWords, shorten } from '../../format.ts';
 import { countEarly } from '../scene.ts';
 import type { Bar, Drawing } from './drawing.ts';
 import { measure, wrap } from './labels.ts';
@@ -13,7 +13,11 @@ export function drawValues(drawing: Drawing): void {
   const { scene, state } = drawing;
   const { possibilities, outageNs } = scene.data.focus ?? {};
   if (outageNs !== undefined) {
-    const bar = { ...drawing.clip(...outageNs), class: 'outage', texts: ['no write succeeds'] };
+    const bar = {
+      ...drawing.clip(...outageNs),
+      class: 'outage',
+      texts: [`no write succeeds since ${scene.formatTime(outageNs[0], 1e8)}`, 'none succeeds'],
+    };
     drawBand(drawing, ['writes'], drawing.isVisible(...outageNs) ? [bar] : []);
   } else if (state.rows === 'steps' && possibilities !== undefined) {
     drawPossibilities(drawing, possibilities);
@@ -36,10 +40,10 @@ function nameBand({ scene: { data }, state }: Drawing): readonly string[] {
 function listTexts(states: readonly string[]): readonly string[] {
   const join = (length: number) =>
     joinWords(
-      states.map((one) => shorten(one, length)),
+      states.map((one) => (one === 'unknown' && length < 60 ? '?' : shorten(one, length))),
       'or',
     );
-  return [join(60), join(16), ...(states.length > 1 ? [`${states.length} values`] : [])];
+  return [join(60), join(16), ...(states.length > 1 ? ['several'] : [])];
 }
 
 function drawPossibilities(drawing: Drawing, { spans, candidates }: Possibilities): void {
@@ -66,7 +70,7 @@ function drawPossibilities(drawing: Drawing, { spans, candidates }: Possibilitie
     ({ refused }) => scene.findStepNumber(refused) === number,
   );
   if (found.length === 0 || found.length > 4 || !isAlwaysRefused) return;
-  const text = `✗ these operations leave only ${listTexts(found)[found.length > 2 ? 1 : 0]} for ${number}`;
+  const text = `✗ these operations leave only ${listTexts(found)[found.length > 2 ? 1 : 0]} for ${circle(number)}`;
   for (const line of wrap(text, plot.right - plot.left)) {
     const x = Math.max(plot.left, Math.min(plot.right, drawing.x(endNs)) - measure(line));
     drawing.text(line, x, drawing.y + 6, 'beside wrong');
