@@ -19,13 +19,23 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
   'operations.mjs':
     'A copy of the module with [your own operations](../own-operations.md), if the run had them.',
   'words.json': 'How the model of that module words each operation, for the report.',
+  'states.json': "The states of the user's own model, for the page.",
   'nodes/<n>.jsonl':
     'The trace of a node of the bundled store: roles, votes, log entries, commits and state hashes, with the message that caused each (`cause`).',
+  'nodes/<name>.log':
+    'What a node printed, if anything, such as `nodes/n0.log` or `nodes/etcd1.log`. Each line begins with its time. In the simulator, that time counts from the start of the run, as in the report: `1970-01-01T00:00:14.454000000Z` is 14.454 s. Lines from before the start are dated 1969.',
   'nodes/<n>.log':
-    'What a node of your own store printed, if anything. In containers, the same file also has the name of its service.',
+    'The same file under the number of the node, from 1. A node has only this one if its name is a number, or is unfit for a file.',
   'nodes/kubernetes.json':
     'On Kubernetes: the context, the namespace, and the prefix of all keys of the run.',
-  'nodes/messages.jsonl': 'The messages between [programs that run as nodes](../test-a-node.md).',
+  'nodes/messages.jsonl':
+    'The messages between [programs that run as nodes](../test-a-node.md), or between simulated nodes of the bundled store: `time`, `from`, `to`, `id` and `body`. A line with `repeated` is a second delivery. A long run keeps the last 32 to 64 MB.',
+  'nodes/arrivals.jsonl':
+    'When each of these messages arrived: `time` and `id`. `lost` means that the network dropped it, or that its receiver was down. A message without a line was still on its way when the run ended.',
+  'nodes/answers.jsonl':
+    'In the simulator: when a node (`from`) sent an answer (`time`), and when its client got it (`received`). In this file and the two before it, subtract `traceNs` of the first observation to get the times of the history.',
+  'nodes/senders.json':
+    'For a simulated JavaScript node: the lines of source that sent the messages and answers around a violation, as {Senders}.',
   'nodes/raft.jsonl':
     'The [events of Raft](../../src/invariants/README.md#the-events) that were observed in your own store.',
   'nodes/<n>-….tar.gz': 'A volume of a node in a container, if the run found a problem.',

@@ -12,7 +12,10 @@ export interface NodeRecords {
   readonly answers: readonly SentAnswer[];
   readonly output: readonly OutputLine[];
   readonly sources: readonly SendingLine[];
-  /** For each of these lists that was too long: the time that it covers. */
+  /**
+   * For each of these lists that was too long, or whose file has lost its beginning: the time that it
+   * covers. `output` may have earlier lines of the nodes whose logs are whole.
+   */
   readonly excerpts: Readonly<
     Partial<Record<'logs' | 'messages' | 'output', readonly [fromNs: number, toNs: number]>>
   >;

@@ -29,5 +29,5 @@ test('a log that is followed again has each line once, whatever the time zone', 
     /^The end of its log:\nvoted for a\nvoted for b\nleads \$.TOKEN.$/,
   );
   expect(readFileSync(join(path, '1.log'), 'utf8')).not.toContain('made-up');
-  expect(readFileSync(join(path, '1.log'), 'utf8').trim().split('\n')).toHaveLength(3);
+  expect(readFileSync(join(path, 'db-0.log'), 'utf8').trim().split('\n')).toHaveLength(3);
 });

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { withFakeDocker } from '../engine/testing/fake-docker.ts';
@@ -15,8 +15,12 @@ esac`;
 
 test('clean saves the logs of a store that has no volumes, without its secrets', () =>
   withFakeDocker(DOCKER, async (folder) => {
+    const config = { system: { nodeNames: ['etcd1'] } };
+    writeFileSync(join(folder, 'run.json'), JSON.stringify({ config }));
     const { unsaved, removed } = await clean();
     expect(unsaved).toEqual([]);
     expect(removed.containers).toEqual(['splitbrain-r-toxiproxy', 'splitbrain-r-n1']);
-    expect(readFileSync(join(folder, 'nodes/1.log'), 'utf8')).toBe(`out of ideas with \${KEY}\n`);
+    for (const log of ['nodes/1.log', 'nodes/etcd1.log']) {
+      expect(readFileSync(join(folder, log), 'utf8')).toBe(`out of ideas with \${KEY}\n`);
+    }
   }));

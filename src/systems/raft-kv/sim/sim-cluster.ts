@@ -34,7 +34,7 @@ import { SimClient } from './sim-client.ts';
 import { SimNode } from './sim-node.ts';
 import { Wire } from './wire.ts';
 
-/** Only this much of a snapshot's data is recorded. */
+/** Only this much of a command or of a snapshot's data is recorded. */
 const MAX_RECORDED_LENGTH = 200;
 
 /** Bugs and disk failures to inject. Default: none. @internal */
@@ -303,14 +303,15 @@ export class SimCluster extends NetworkedCluster implements Cluster {
   }
 }
 
-/** A message as JSON that begins with its type. */
+/** A message as JSON that begins with its type. Long commands and snapshots are cut. */
 function formatMessage(message: PeerMessage): string {
-  const cut = (text: string) =>
-    text.length > MAX_RECORDED_LENGTH ? `${text.slice(0, MAX_RECORDED_LENGTH)}…` : text;
-  const text = JSON.stringify(
-    message.type === 'snapshotRequest' ? { ...message, data: cut(message.data) } : message,
-  );
-  return text.startsWith('{"type"')
-    ? text
-    : JSON.stringify({ type: message.type, ...JSON.parse(text) });
+  const isLong = (text: string) => text.length > MAX_RECORDED_LENGTH;
+  const cut = (text: string) => (isLong(text) ? `${text.slice(0, MAX_RECORDED_LENGTH)}…` : text);
+  const recorded: Record<string, unknown> = { type: message.type };
+  Object.assign(recorded, message);
+  if (message.type === 'snapshotRequest') recorded.data = cut(message.data);
+  if (message.type === 'appendRequest' && message.entries.some(({ command }) => isLong(command))) {
+    recorded.entries = message.entries.map((entry) => ({ ...entry, command: cut(entry.command) }));
+  }
+  return JSON.stringify(recorded);
 }
