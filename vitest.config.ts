@@ -27,11 +27,12 @@ const config: ViteUserConfig = defineConfig({
     globalSetup: '.ci/no-leftovers.js',
     projects: [
       defineProject('fast', filesEndingIn('test.ts'), MINUTE_MS, {
-        exclude: ['**/*.{random,slow,realtime,docker,kubernetes}.test.ts'],
+        exclude: ['**/*.{random,slow,realtime,browser,docker,kubernetes}.test.ts'],
       }),
       defineProject('random', filesEndingIn('random.test.ts'), 10 * MINUTE_MS, BACKGROUND),
       defineProject('slow', filesEndingIn('slow.test.ts'), 10 * MINUTE_MS, BACKGROUND),
       defineProject('realtime', filesEndingIn('realtime.test.ts'), 10 * MINUTE_MS),
+      defineProject('browser', filesEndingIn('browser.test.ts'), 10 * MINUTE_MS),
       defineProject('main-job', MAIN_JOB, 15 * MINUTE_MS),
       defineProject('docker', filesEndingIn('docker.test.ts'), 15 * MINUTE_MS, {
         exclude: [MAIN_JOB],

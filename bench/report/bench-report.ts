@@ -1,28 +1,21 @@
 import { spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { syntheticHistory } from '../../checker/testing/histories/synthetic.ts';
 import { writeHistory } from '../checker/source.ts';
 import { formatMs, Publisher } from '../page.ts';
-import { Browser } from './browser.ts';
+import { launchBrowser, openPage } from '../../src/report/testing/browser.ts';
 
-const SIZES = [100_000, 1_000_000];
+const SIZES = [200_000, 1_000_000];
 const FRAMES = 60;
 
-/** When the timeline has been drawn, in ms since the page was opened. */
-const READY = `new Promise((resolve) => {
-  const look = () =>
-    document.querySelector('#timeline-window')?.textContent
-      ? requestAnimationFrame(() => resolve(performance.now()))
-      : setTimeout(look, 5);
-  look();
-})`;
+/** When the explorer works, in ms since the page was opened. */
+const READY = 'new Promise((resolve) => requestAnimationFrame(() => resolve(performance.now())))';
 const PAINTED = `performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? -1`;
-/** How long the frames take in which the timeline moves. */
+/** How long the frames take in which the picture moves. */
 const PANNING = `new Promise((resolve) => {
-  const canvas = document.querySelector('#timeline-canvas');
-  const press = (key) => canvas.dispatchEvent(new KeyboardEvent('keydown', { key }));
+  const press = (key, shiftKey) =>
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key, shiftKey, bubbles: true }));
   for (let zoom = 0; zoom < 6; zoom++) press('+');
   const times = [];
   let last = performance.now();
@@ -31,7 +24,7 @@ const PANNING = `new Promise((resolve) => {
     times.push(now - last);
     last = now;
     if (times.length > ${FRAMES}) return resolve(times.slice(1));
-    press(times.length % 2 === 0 ? 'ArrowLeft' : 'ArrowRight');
+    press(times.length % 2 === 0 ? 'ArrowLeft' : 'ArrowRight', true);
     requestAnimationFrame(frame);
   };
   requestAnimationFrame(frame);
@@ -57,9 +50,9 @@ export async function benchReport(root: string, folder: string, isQuick: boolean
     command: 'npm run bench -- report',
     other: 'Chromium without a window',
     intro: `The page of \`splitbrain check HISTORY --report\`, opened from disk. The last column is for frames in which
-the timeline moves.`,
+the picture moves.`,
     body: [
-      '| operations | size | first text | timeline | median frame |',
+      '| operations | size | first text | picture | median frame |',
       '| --- | --- | --- | --- | --- |',
       ...rows,
     ].join('\n'),
@@ -84,13 +77,13 @@ async function measure(root: string, folder: string, operations: number): Promis
   const command = join(root, 'bin', 'splitbrain.js');
   const { status } = spawnSync(process.execPath, [command, 'check', history, '--report', page]);
   if (status !== 0) throw new Error(`the check of ${operations} operations ended with ${status}`);
-  const browser = await Browser.start(1440, 900);
+  const browser = await launchBrowser();
   try {
-    await browser.open(pathToFileURL(page).href);
-    const readyMs = await browser.evaluate<number>(READY);
-    const paintMs = await browser.evaluate<number>(PAINTED);
+    const { page: tab } = await openPage(browser, page);
+    const readyMs = await tab.evaluate<number>(READY);
+    const paintMs = await tab.evaluate<number>(PAINTED);
     if (paintMs < 0) throw new Error('the browser did not say when it had painted the first text');
-    const frames = await browser.evaluate<number[]>(PANNING);
+    const frames = await tab.evaluate<number[]>(PANNING);
     const frameMs = frames.sort((a, b) => a - b)[FRAMES / 2] ?? Number.NaN;
     return { mb: statSync(page).size / 1e6, paintMs, readyMs, frameMs };
   } finally {

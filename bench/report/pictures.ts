@@ -1,9 +1,7 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { join, resolve } from 'node:path';
 import { MISTAKE_NAMES } from '../../src/systems/raft-kv/mistakes.ts';
-import { Browser } from './browser.ts';
+import { launchBrowser, openPage } from '../../src/report/testing/browser.ts';
 
 const OPTIONS: Readonly<Record<(typeof MISTAKE_NAMES)[number], readonly string[]>> = {
   'forgotten-vote': ['--faults', 'crash'],
@@ -28,26 +26,17 @@ export async function makePictures(root: string, folder: string): Promise<void> 
   };
   const run = (...args: readonly string[]) =>
     writePage('run', '--nodes', '3', '--seed', SEED, ...args);
-  const browser = await Browser.start(980, 900);
-  const photograph = async (page: string, name: string, selector: string) => {
-    await browser.open(pathToFileURL(page).href);
-    await browser.evaluate(`new Promise((resolve) => setTimeout(resolve, 500))`);
-    await browser.evaluate(`document.querySelector('.unfold')?.click()`);
-    await browser.evaluate(`document.querySelector('#check')?.remove()`);
-    writeFileSync(join(root, 'docs', 'images', `${name}.png`), await browser.picture(selector));
+  const browser = await launchBrowser();
+  const photograph = async (file: string, name: string) => {
+    const { page } = await openPage(browser, file);
+    const { y = 0, height = 0 } = (await page.locator('.legend').first().boundingBox()) ?? {};
+    const clip = name === 'stale-read' ? undefined : { x: 0, y: 0, width: 1280, height: y + height };
+    await page.screenshot({ path: join(root, 'docs', 'images', `${name}.png`), ...(clip && { clip }) });
   };
   try {
-    copyFileSync(
-      join(dirname(run(...STALE_READS)), 'history.jsonl'),
-      join(folder, 'history.jsonl'),
-    );
-    await photograph(
-      writePage('check', 'history.jsonl', '--report', 'report.html'),
-      'stale-read',
-      'main',
-    );
+    await photograph(run(...STALE_READS), 'stale-read');
     for (const mistake of MISTAKE_NAMES) {
-      await photograph(run('--mistake', mistake, ...OPTIONS[mistake]), mistake, '.story');
+      await photograph(run('--mistake', mistake, ...OPTIONS[mistake]), mistake);
     }
   } finally {
     await browser.close();

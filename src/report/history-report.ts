@@ -13,7 +13,7 @@ import type { VerdictFile } from '../run/records/results.ts';
 import { asset } from './assets.ts';
 import {
   type Brief,
-  linkFindings,
+  linkFindings, nameGuess,
   paragraph,
   RECORDS,
   renderBrief,
@@ -44,6 +44,7 @@ import { renderPage } from './page.ts';
 import { cycleFigure, otherAnomaliesSection } from './sections/cycle.ts';
 import { answersTable } from './sections/findings.ts';
 import { masthead } from './sections/frame.ts';
+import { ISOLATION_HINT } from './sections/next-steps.ts';
 import { facts, section } from './sections/parts.ts';
 
 /** Additional information for the page of a history. */
@@ -173,7 +174,7 @@ function briefHistory(evidence: HistoryEvidence, options: HistoryReportOptions):
         result.verdict === 'valid' ? 'What was checked' : RECORDS,
         [paragraph(rest, ...levels), linkFindings(others.length)],
       ],
-      ['Probable cause', renderGuess(advice)],
+      [nameGuess(advice), first?.anomaly ? [paragraph(ISOLATION_HINT)] : renderGuess(advice)],
     ],
     command: command === undefined ? undefined : ['Check it again', command],
     remarks: [

@@ -79,7 +79,7 @@ function prepareRun(input: ReportInput): ShownRun {
     orders,
     ...(records && { records }),
   };
-  const focus = focusOnRun(verdict, operations, nodeNames, possibilities);
+  const focus = focusOnRun(verdict, operations, nodeNames, possibilities, records);
   const scene = new Scene(collectPageData({ ...material, ...focus }, verdict));
   const isEmpty = operations.length === 0 && scene.data.records.output.length === 0;
   return { run, verdict, scene, operations, source, view: isEmpty ? null : new View(scene) };

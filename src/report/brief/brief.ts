@@ -26,6 +26,7 @@ export interface Brief {
 export type Column = readonly [title: string, content: readonly Html[]];
 
 export const RECORDS = 'What the records show';
+export const CAUSE = 'Probable cause';
 
 /** How much of a guess the first screen has room for. */
 const MAX_GUESS_LENGTH = 300;
@@ -43,6 +44,12 @@ export function linkFindings(others: number): Html {
   return (
     others > 0 && h('p', null, h('a', { href: '#findings' }, countNoun(others, 'more finding')))
   );
+}
+
+/** The title of a guess. Questions alone name no cause. */
+export function nameGuess(advice: Advice | undefined): string {
+  const hasCause = splitSentences(advice?.look ?? '?').some((one) => !one.endsWith('?'));
+  return hasCause ? CAUSE : 'Where to look';
 }
 
 /** The guess about a violation. What does not fit, the other guess and the rule are folded. */

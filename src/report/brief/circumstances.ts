@@ -1,3 +1,4 @@
+import { NS_PER_MS } from '../../base/time.ts';
 import type { Band } from '../data/page-data.ts';
 import type { RoleSpan, Scene } from '../explorer/scene.ts';
 import { circle, duration, joinWords } from '../format.ts';
@@ -30,7 +31,7 @@ export function describeCircumstances(scene: Scene): readonly string[] {
   const deed = node === null ? null : { node, fromNs, toNs };
   const faults = deed === null ? [] : describeFaults(scene, deed);
   const calm = faults.length === 0 ? describeCalm(scene, toNs) : [];
-  if ('note' in step) return faults;
+  if ('note' in step) return scene.data.notes[step.note]?.text.startsWith('restarts') ? [] : faults;
   const earlier = (focus?.steps ?? [])
     .flatMap((one) => ('operation' in one ? one.operation : []))
     .filter((at) => scene.getOutcome(at) === 'ok' && scene.getAnswerNs(at) < fromNs);
@@ -130,7 +131,8 @@ function describeFaults(scene: Scene, { node, fromNs, toNs }: Deed): readonly st
   if (scene.listFaults(node, fromNs, toNs).some(isCutOff)) {
     return [`${name} was cut off from a majority.`];
   }
-  const ago = ({ endNs }: Band) => `${duration(toNs - endNs)} earlier`;
+  const ago = ({ endNs }: Band) =>
+    toNs - endNs < NS_PER_MS ? 'just before' : `${duration(toNs - endNs)} earlier`;
   const recent = scene.data.bands
     .filter(
       ({ nodes, endNs }) => nodes.includes(node) && endNs <= toNs && toNs - endNs <= RECENT_NS,

@@ -9,7 +9,7 @@ import { describeDoubt } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import { describeRefusals, omitVerdict } from '../../run/findings/wording.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
-import { isAboutAnswers } from '../data/focus.ts';
+import { hasNodeEnded, isAboutAnswers } from '../data/focus.ts';
 import type { ReportedOperation } from '../data/operations.ts';
 import type { Scene } from '../explorer/scene.ts';
 import { countNoun, duration, durationOfMs, joinWords } from '../format.ts';
@@ -21,7 +21,7 @@ import { findLeadingDoubt } from '../sections/headline.ts';
 import { suggestNextStep } from '../sections/next-steps.ts';
 import { listBlindRules } from '../sections/rules.ts';
 import { repeatCommand } from '../shown-commands.ts';
-import { type Brief, type Column, linkFindings, paragraph, RECORDS, renderGuess } from './brief.ts';
+import { type Brief, type Column, CAUSE, linkFindings, nameGuess, paragraph, RECORDS, renderGuess } from './brief.ts';
 import { describeCircumstances } from './circumstances.ts';
 import { endSentence, splitHeadline } from './sentence.ts';
 import { type AnswerWords, wordCounterexample } from './wrong-answer.ts';
@@ -91,7 +91,10 @@ function wordVerdict({ verdict, scene, operations }: RunEvidence, wording: strin
     };
   const key = verdict.verdict === 'violation' ? readFindings(verdict)[0]?.key : undefined;
   const isLabelled = key !== undefined && wording.startsWith(`${key}: `);
-  const { headline, rest } = splitHeadline(isLabelled ? wording.slice(key.length + 2) : wording);
+  const { headline, rest } = splitHeadline(
+    isLabelled ? wording.slice(key.length + 2) : wording,
+    hasNodeEnded(verdict) || verdict.verdict === 'error',
+  );
   const rule = /^broken invariant '(.*)'$/.exec(key ?? '')?.[1];
   const name = key === OUTAGE ? 'outage' : isLabelled ? key : symptom?.kind;
   return {
@@ -110,10 +113,11 @@ function explainViolation(evidence: RunEvidence, rest: string, excerpt: Html): r
   const facts = (isTransaction ? [] : describeCircumstances(scene)).filter(
     (fact) => !guess.includes(fact.slice(0, -1)),
   );
+  const isGuessed = advice !== undefined || expected !== undefined;
   const records = [
     paragraph(advice?.loop, advice?.waits, rest, ...facts, describeAnswers(verdict)),
     excerpt,
-    source !== null && renderSourceLine(source),
+    isGuessed && source !== null && renderSourceLine(source),
     linkFindings(countOtherFindings(verdict)),
   ];
   const setting =
@@ -122,11 +126,16 @@ function explainViolation(evidence: RunEvidence, rest: string, excerpt: Html): r
       h('strong', null, ['Expected: the run used ', h('code', null, expected.option), '. ']),
       expected.reason,
     ]);
+  const hint =
+    source === null
+      ? paragraph(suggestNextStep(verdict) ?? undefined)
+      : [renderSourceLine(source), h('p', null, h('code', null, source.text))];
   return [
     [RECORDS, records],
-    advice === undefined && expected === undefined
-      ? ['Where to look', [h('p', null, suggestNextStep(verdict))]]
-      : ['Probable cause', [setting, ...renderGuess(advice, expected !== undefined)]],
+    [
+      expected === undefined ? nameGuess(advice) : CAUSE,
+      isGuessed ? [setting, ...renderGuess(advice, expected !== undefined)] : [hint],
+    ],
   ];
 }
 

@@ -65,12 +65,15 @@ export function splitSentences(text: string): readonly string[] {
 /**
  * Splits the wording of a finding at the end of a clause. A verdict stores only that wording, also in
  * the runs of older versions, and this way the page cannot say something else than the terminal.
+ *
+ * @param isQuote whether it quotes an error, whose colons end no thought
  */
-export function splitHeadline(wording: string): SplitText {
+export function splitHeadline(wording: string, isQuote = false): SplitText {
   const text = wording
     .replaceAll(new RegExp(`(${VALUE})|${TIMES}`, 'g'), (_, value = '') => value)
     .replaceAll(new RegExp(VALUE, 'g'), (value) => shorten(value, MAX_VALUE_LENGTH))
     .replace(/\.$/, '');
+  if (isQuote) return splitClauses(text, 'findLast');
   const splits = DETAILS.map((detail) =>
     splitClauses(text.replaceAll(new RegExp(`(${VALUE})|${detail}`, 'g'), '$1')),
   );
@@ -81,7 +84,7 @@ export function splitHeadline(wording: string): SplitText {
   );
 }
 
-function splitClauses(text: string): SplitText {
+function splitClauses(text: string, choose: 'find' | 'findLast' = 'find'): SplitText {
   const fits = ({ index }: { readonly index: number }) => {
     const words = text.slice(0, index).split(/\s+/).length;
     return (
@@ -89,7 +92,7 @@ function splitClauses(text: string): SplitText {
     );
   };
   const whole = { index: text.length, 0: '' };
-  const hard = [...findAll(text, HARD_END), whole].find(fits);
+  const hard = [...findAll(text, HARD_END), whole][choose](fits);
   const end = hard ?? findAll(text, SOFT_END).findLast(fits);
   if (end === undefined) return { headline: null, rest: endSentence(text) };
   const rest = text.slice(end.index + end[0].length);

@@ -54,7 +54,9 @@ export function wordCounterexample(
   const split = splitHeadline(
     sharpen(explanation.replace(`${name}: `, ''), operations[wrong ?? -1]),
   );
-  const rest = [split.rest, anomaly?.meaning].filter(Boolean).join(' ');
+  const rest = [split.rest, anomaly && `So the history is ${promise.violation}. ${anomaly.meaning}`]
+    .filter(Boolean)
+    .join(' ');
   if (split.headline !== null && (hasReason(explanation) || wrong === undefined)) {
     return { kind: name, headline: split.headline, rest };
   }

@@ -2,12 +2,14 @@ import { isList, sameJson } from '../../../checker/history/json.ts';
 import { visible } from '../../../checker/history/visible.ts';
 import type { Possibilities } from '../../../checker/states.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import type { CounterexampleSummary } from '../../run/findings/check-summary.ts';
 import { FAILED_RESTART, OUTAGE, UNCAUGHT } from '../../run/findings/finding.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { formatBody } from '../format.ts';
+import type { NodeRecords } from '../records/node-records.ts';
 import { isRead } from './is-read.ts';
 import type { ReportedOperation } from './operations.ts';
 import type { Focus, Note, Step } from './page-data.ts';
@@ -22,8 +24,14 @@ const TOLD_STEPS = 4;
 const REPETITIONS_NS = 0.3e9;
 /** The picture of an outage begins at the end of a fault only if at least this much follows. */
 const CALM_NS = 2e9;
-/** How much is shown of a run that a node has ended. */
+/** How much is shown before a failure without steps, and before one whose steps are at one moment. */
 const LAST_MOMENTS_NS = 3e9;
+const LAST_EVENTS_NS = 0.3e9;
+/** A shorter line may appear in a verdict by chance. */
+const MIN_QUOTED_LENGTH = 12;
+/** Lines within this time belong to one end of a node. */
+const SAME_END_NS = 0.1e9;
+const MAX_LAST_MESSAGES = 2;
 
 type Operations = readonly ReportedOperation[];
 export type Blame = Pick<CounterexampleSummary, 'violatingOperation'> &
@@ -106,6 +114,7 @@ export function focusOnAnswers(
       return { operation: at, isWrong: isCycle || index === violatingOperation };
     }),
     ...(hidden > 0 && { hiddenCulprits: hidden }),
+    ...(isCycle && { isCycle }),
     verdict: isCycle ? 'in the cycle' : verdict,
     momentsNs: [],
     ...(isFitting && { possibilities: renumber(possibilities, positions) }),
@@ -172,14 +181,68 @@ function listToldEvents({ clues = [], story = [] }: VerdictFile, names: NodeName
     .sort((a, b) => a.atNs - b.atNs);
 }
 
+/** Whether the first reason for a verdict is that a node has ended, or cannot start. */
+export function hasNodeEnded(verdict: VerdictFile): boolean {
+  const key = readFindings(verdict)[0]?.key;
+  return key === FAILED_RESTART || key === UNCAUGHT;
+}
+
+/**
+ * How a node has ended. The verdict has no time for that, but it quotes the node's output, which has
+ * one. Empty if that line is not found.
+ */
+function listLastEvents(
+  verdict: VerdictFile,
+  records: NodeRecords | undefined,
+  names: NodeNames,
+): ToldEvent[] {
+  const [reason = ''] = verdict.reasons;
+  if (!hasNodeEnded(verdict) || records === undefined || verdict.clues !== undefined) return [];
+  const words = reason.split('\n')[0]?.split(/[\s:,]+/) ?? [];
+  const quoted = records.output.filter(
+    ({ node, text }) =>
+      text.trim().length >= MIN_QUOTED_LENGTH &&
+      words.includes(nodeName(node, names)) &&
+      reason.includes(text.trim()),
+  );
+  const endNs = quoted.at(-1)?.atNs ?? 0;
+  const line = quoted.find(({ atNs }) => atNs >= endNs - SAME_END_NS);
+  if (line === undefined) return [];
+  const { node, atNs } = line;
+  // The times of the output are rounded to milliseconds.
+  const arrivals = records.messages
+    .flatMap((message) =>
+      message.to === node ? (message.arrivalsNs ?? []).map((atNs) => ({ ...message, atNs })) : [],
+    )
+    .filter((one) => Math.abs(one.atNs - atNs) < NS_PER_MS)
+    .sort((a, b) => a.atNs - b.atNs)
+    .slice(-MAX_LAST_MESSAGES);
+  const common = { node, details: [], isDeciding: true };
+  const isRestart = readFindings(verdict)[0]?.key === FAILED_RESTART;
+  const text = isRestart ? 'fails to start' : 'ends with an uncaught exception';
+  return [
+    ...arrivals.map(({ atNs, from, body }) => {
+      return {
+        ...common,
+        atNs,
+        isWrong: false,
+        text: visible(`gets from ${nodeName(from, names)}: ${formatBody(body)}`),
+      };
+    }),
+    { ...common, atNs: Math.max(atNs, arrivals.at(-1)?.atNs ?? atNs), isWrong: true, text },
+  ];
+}
+
 /** Chooses what the picture of a run opens on, and lists what the verdict tells of the nodes. */
 export function focusOnRun(
   verdict: VerdictFile,
   operations: Operations,
   names: NodeNames,
   possibilities: Possibilities | null,
+  records: NodeRecords | undefined,
 ): { readonly focus: Focus | null; readonly notes: readonly Note[] } {
-  const told = listToldEvents(verdict, names);
+  const ending = listLastEvents(verdict, records, names);
+  const told = ending.length > 0 ? ending : listToldEvents(verdict, names);
   // The page has the calls and answers of clients already.
   const findOperation = ({ node, atNs }: Note, edge: 'startNs' | 'endNs') =>
     operations.findIndex((one) => one.node === node && one[edge] === atNs);
@@ -202,17 +265,26 @@ export function focusOnRun(
   if (key === OUTAGE || verdict.advice?.loop !== undefined) {
     return focusOnOutage(operations, notes, steps, verdict);
   }
-  return { focus: focusOnEvents(verdict, steps, key), notes };
+  return { focus: focusOnEvents(verdict, steps, notes), notes };
 }
 
-function focusOnEvents(verdict: VerdictFile, all: readonly Step[], key?: string): Focus | null {
-  const common = { title: 'The failure', verdict: 'must not happen' };
-  const steps = all.filter(({ isWrong }, at) => isWrong || at >= all.length - MAX_STEPS + 1);
-  if (steps.length > 0) return { ...common, steps, momentsNs: [] };
-  const hasEnded = key === UNCAUGHT || key === FAILED_RESTART;
-  const atNs = verdict.invariants?.findings[0]?.atNs ?? (hasEnded ? verdict.ending.atNs : null);
-  if (atNs === null) return null;
-  return { ...common, steps, momentsNs: [Math.max(0, atNs - LAST_MOMENTS_NS), atNs] };
+function focusOnEvents(
+  verdict: VerdictFile,
+  all: readonly Step[],
+  notes: readonly Note[],
+): Focus | null {
+  const hasEnded = hasNodeEnded(verdict);
+  const common = { title: 'The failure', verdict: hasEnded ? '' : 'must not happen' };
+  const steps = all.filter(({ isWrong }, at) => isWrong || at > all.length - MAX_STEPS);
+  const timesNs = steps.flatMap((step) => ('note' in step ? (notes[step.note]?.atNs ?? []) : []));
+  const atNs =
+    timesNs.at(-1) ??
+    verdict.invariants?.findings[0]?.atNs ??
+    (hasEnded ? verdict.ending.atNs : null);
+  if (atNs === null) return steps.length === 0 ? null : { ...common, steps, momentsNs: [] };
+  const beforeNs =
+    steps.length === 0 ? LAST_MOMENTS_NS : hasEnded || steps.length === 1 ? LAST_EVENTS_NS : 0;
+  return { ...common, steps, momentsNs: [atNs - beforeNs, atNs] };
 }
 
 /** The last write that succeeded, the exchange that repeats, and a write that waits in vain. */

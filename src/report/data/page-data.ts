@@ -73,6 +73,7 @@ export interface Focus {
   readonly steps: readonly Step[];
   /** How many culprits have no step. */
   readonly hiddenCulprits?: number;
+  readonly isCycle?: boolean;
   /** What the picture calls its wrong step, such as `impossible`. */
   readonly verdict: string;
   /** Moments besides those of the steps that the picture must show. */

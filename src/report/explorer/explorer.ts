@@ -78,7 +78,7 @@ function renderLegend({ scene }: View, state: ViewState): Html {
       wrong.length > 0 && swatch('violation', violationName),
       orders.length > 0 && state.key !== null && swatch('point', 'linearization point'),
     ],
-    records.messages.length > 0 && h('li', null, '↘ message, × dropped'),
+    records.messages.length > 0 && h('li', null, '―• message, × dropped, orange: repeated'),
     h(
       'li',
       { class: 'keys' },
@@ -101,7 +101,7 @@ export function renderExplorer(view: View, state: ViewState, widthPx: number): H
     ),
     renderLegend(view, state),
     h('div', { class: 'panels' }, [
-      view.scene.nodes.length > 0 && renderNodes(view.scene, state.atNs),
+      renderNodes(view.scene, state),
       renderEvents(view, state),
       renderSelection(view, state),
     ]),

@@ -1,8 +1,9 @@
 import { nodeName } from '../../base/network.ts';
-import { FAILED_RESTART, type FindingLabel, UNCAUGHT } from '../../run/findings/finding.ts';
+import type { FindingLabel } from '../../run/findings/finding.ts';
 import { adviseOnDoubt } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
+import { hasNodeEnded } from '../data/focus.ts';
 import { moment } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { doctorCommand, recheckCommand, repeatCommand } from '../shown-commands.ts';
@@ -50,10 +51,8 @@ export function nextSteps(
   return parts.some(Boolean) && section('next', 'Next steps', ...parts);
 }
 
-function hasNodeEnded(verdict: VerdictFile): boolean {
-  const key = readFindings(verdict)[0]?.key;
-  return key === FAILED_RESTART || key === UNCAUGHT;
-}
+export const ISOLATION_HINT =
+  'Compare the level of consistency that your client asks for with the one that was checked. If they agree, look at how the store orders these operations.';
 
 /** For the doubts that no longer run and no other seed removes. */
 const DOUBT_STEPS: Partial<Record<FindingLabel['kind'], string>> = {
@@ -72,7 +71,7 @@ export function suggestNextStep(verdict: VerdictFile): string | null {
       if (hasNodeEnded(verdict))
         return 'Read what the node printed before it ended. The events below have it.';
       return verdict.check?.consistency !== undefined && verdict.check.verdict === 'violation'
-        ? 'Compare the isolation level that your client sets with the one that was checked. If they agree, look at how the store isolates these transactions.'
+        ? ISOLATION_HINT
         : 'The records point at no cause. Step through the events before the failure, and read what the nodes printed.';
     case 'inconclusive':
       if (verdict.ending.how !== 'complete') return 'Let the run finish.';

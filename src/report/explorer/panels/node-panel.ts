@@ -1,11 +1,17 @@
 import { type Html, h } from '../../html.ts';
 import type { LogChange } from '../../records/node-records.ts';
+import type { Cursor } from '../events.ts';
 import { colourTerm, describeRole, labelFault, type Scene } from '../scene.ts';
 
 const SHOWN_ENTRIES = 7;
 
 /** The role, the faults and the log of entries of each node, at the cursor. */
-export function renderNodes(scene: Scene, atNs: number): Html {
+export function renderNodes(scene: Scene, cursor: Cursor): Html {
+  const { records, leaders } = scene.data;
+  if (records.roles.length + records.logs.length + leaders.length === 0) return null;
+  // A node may do many things in one instant, and later ones would hide why it did this one.
+  const isBefore = cursor.selected?.kind === 'note';
+  const atNs = cursor.atNs - (isBefore ? 2 : 0);
   const logs = new Map(scene.nodes.map((node) => [node, scene.findLog(node, atNs)]));
   const lastIndex = Math.max(0, ...[...logs.values()].map((log) => log?.lastIndex ?? 0));
   const rows = scene.nodes.map((node) => {
@@ -21,11 +27,9 @@ export function renderNodes(scene: Scene, atNs: number): Html {
   const note =
     lastIndex > 0
       ? 'Each log reaches at least this far. Colour is the term. Dashed: not known to be committed there.'
-      : scene.data.records.roles.length === 0 &&
-        scene.data.leaders.length > 0 &&
-        'Nodes were asked every 0.25 s who leads.';
+      : records.roles.length === 0 && 'Nodes were asked every 0.25 s who leads.';
   return h('div', { class: 'panel nodes' }, [
-    h('h2', null, `The nodes at ${scene.formatTime(atNs)}`),
+    h('h2', null, `The nodes ${isBefore ? 'just before' : 'at'} ${scene.formatTime(cursor.atNs)}`),
     h('ul', null, rows),
     note && h('p', { class: 'note' }, note),
   ]);

@@ -9,7 +9,8 @@ const COLUMN_PX = 60;
 const MAX_PER_COLUMN = 14;
 /** Among too many arrows, what the suspect lost or repeated is still drawn, at this distance. */
 const SAMPLE_DISTANCE_PX = 22;
-const HALF_LANE_PX = 8;
+const HALF_LANE_PX = 9;
+const DOT = 'm-1 0a1 1 0 1 0 2 0a1 1 0 1 0-2 0';
 
 /** Draws the messages between the lanes of the nodes. A cross ends a message that was dropped. */
 export function drawMessages(drawing: Drawing, lanesY: ReadonlyMap<number, number>): void {
@@ -83,8 +84,7 @@ function drawMessage(
     const arrivalX = drawing.x(arrivalNs);
     const share = arrivalX > drawing.plot.right ? (drawing.plot.right - x) / (arrivalX - x) : 1;
     const end = `${round(x + share * (arrivalX - x))} ${round(startY + share * (endY - startY))}`;
-    const head = `m-2 ${-edge / 2}l2 ${edge / 2}l2 ${-edge / 2}`;
-    return `M${x} ${startY}L${end}${share < 1 ? '' : head}`;
+    return `M${x} ${startY}L${end}${share < 1 ? '' : DOT}`;
   };
   const isDropped = arrivalsNs?.length === 0;
   const d = isDropped

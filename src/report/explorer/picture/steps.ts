@@ -22,7 +22,7 @@ export function drawSteps(drawing: Drawing): readonly number[] {
   const others = possibilities === undefined ? 0 : countOtherWrites(drawing, steps);
   if (others > 0) {
     drawing.hints.push(
-      `the band ignores ${countNoun(others, 'other write')}, with which there is no order either`,
+      `the band leaves out ${countNoun(others, 'other write')}, which cannot explain the answer either`,
     );
   } else if (hiddenCulprits !== undefined) {
     drawing.hints.push(`the whole proof has ${countNoun(hiddenCulprits, 'more operation')}`);
@@ -46,14 +46,17 @@ function countOtherWrites({ scene, view }: Drawing, steps: readonly Step[]): num
 
 function describeStep({ scene, state }: Drawing, step: Step): string {
   const { notes, operations, keys, isKeyless, focus } = scene.data;
-  const verdict = step.isWrong ? ` ✗ ${focus?.verdict}` : '';
+  const verdict = step.isWrong ? ` ✗ ${focus?.verdict}`.trimEnd() : '';
   if ('note' in step) return shorten(notes[step.note]?.text ?? '', MAX_NOTE_LENGTH) + verdict;
   const { operation } = step;
   const key = operations.key[operation] ?? 0;
   const node = operations.node[operation] ?? null;
   const on = isKeyless || key === state.key ? '' : ` on ${shorten(keys[key] ?? '', 20)}`;
   const via = node === null ? '' : ` via ${scene.nameNode(node)}`;
-  return shorten(scene.describeOperation(operation, on + via), MAX_OPERATION_LENGTH) + verdict;
+  const text = shorten(scene.describeOperation(operation, on + via), MAX_OPERATION_LENGTH);
+  // A cycle names single operations like transactions.
+  const name = `T${operations.index[operation]}: `;
+  return `${focus?.isCycle && !text.startsWith(name) ? name : ''}${text}${verdict}`;
 }
 
 /** Writes a text on lines of its own, as near to its mark as it fits. */
@@ -121,7 +124,7 @@ export function connectSteps(
       continue;
     const [rowX, laneX] = [endNs, sentNs ?? endNs].map((atNs) => round(drawing.x(atNs)));
     const name = step.isWrong ? 'wrong' : '';
-    drawing.path('lines', `link ${name}`, `M${rowX} ${rowY}L${laneX} ${laneY}`);
+    drawing.path('lines', `link ${name}`, `M${rowX} ${rowY}L${laneX} ${laneY - 8}`);
     // Without the node's own time, a dot would claim that it answered when the client heard it.
     if (sentNs === undefined) continue;
     drawing.add('cursor', h('circle', { class: `dot ${name}`, cx: laneX, cy: laneY - 8, r: 3.5 }));

@@ -1,0 +1,261 @@
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import axe from 'axe-core';
+import { execa } from 'execa';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { historyOf } from '../../checker/testing/histories/history-of.ts';
+import { findBadLabels, launchBrowser, openPage } from '../report/testing/browser.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'splitbrain-pages-'));
+const COMMAND = resolve('bin/splitbrain.js');
+
+function splitbrain(...args: string[]) {
+  const options = { cwd: folder, env: { INIT_CWD: folder }, reject: false };
+  return execa(process.execPath, [COMMAND, ...args], options);
+}
+
+async function run(name: string, flags: string): Promise<string> {
+  await splitbrain('run', '--seed', '1', '--results', name, ...flags.split(' '));
+  const [id = ''] = readdirSync(join(folder, name));
+  return join(folder, name, id, 'report.html');
+}
+
+/** Runs the example Raft with one line replaced. */
+function runMistake(name: string, line: RegExp, replacement: string, flags = ''): Promise<string> {
+  const program = join(folder, `${name}-raft`);
+  cpSync('examples/raft-ts', program, { recursive: true });
+  const source = readFileSync(join(program, 'server.ts'), 'utf8');
+  expect(source).toMatch(line);
+  writeFileSync(join(program, 'server.ts'), source.replace(line, replacement));
+  return run(name, `--node ${name}-raft/raft.ts --no-shrink ${flags}`.trim());
+}
+
+async function check(name: string, events: readonly object[], ...flags: string[]): Promise<string> {
+  writeFileSync(join(folder, `${name}.jsonl`), events.map((one) => JSON.stringify(one)).join('\n'));
+  await splitbrain('check', `${name}.jsonl`, '--report', `${name}.html`, ...flags);
+  return join(folder, `${name}.html`);
+}
+
+const BACK_OFF = /this\.nextIndex\[from\] = Math\.min\(.*\);/;
+const STALE = historyOf('0 1 2 write 1 \n 1 3 4 write 2 \n 2 5 6 read 1 \n 3 7 8 read 2');
+const LATE_NS = 5054e9;
+const SKEW = [
+  ['invoke', 0, [['r', 'x', null], ['append', 'y', 1]]],
+  ['invoke', 1, [['r', 'y', null], ['append', 'x', 2]]],
+  ['ok', 0, [['r', 'x', []], ['append', 'y', 1]]],
+  ['ok', 1, [['r', 'y', []], ['append', 'x', 2]]],
+].map(([type, process, value], at) => ({ type, process, f: 'txn', value, time: LATE_NS + at * 1e6 }));
+const LONG = '日本語 😀 <b>'.repeat(12);
+
+/** For each kind of page: what its badge says, and how it is made. */
+const PAGES = {
+  pass: ['valid', () => run('pass', '--default-faults partition,crash,skew')],
+  'stale read': ['stale read', () => run('stale', '--reads stale --workload register --duration 10s --faults none')],
+  'shrunk run': ['broken rule: one vote per term', () => run('vote', '--nodes 3 --mistake forgotten-vote --faults crash --duration 20s')],
+  outage: ['outage', () => runMistake('outage', BACK_OFF, ';')],
+  exception: ['uncaught exception', () => runMistake('throw', BACK_OFF, "throw new Error('refused');")],
+  'weak run': ['inconclusive', () => run('weak', '--duration 10s --rate 1 --faults none')],
+  error: ['error', () => runMistake('error', /$/, '', '--workload broadcast --duration 10s --faults none')],
+  history: ['stale read', () => check('history', STALE)],
+  'valid history': ['valid', () => check('valid', STALE.slice(0, 4))],
+  'long names': ['stale read', () => check('long', STALE.map((one) => ({ ...one, key: LONG, process: `${LONG}${one.process}`, value: one.value && `${one.value}${LONG}` })))],
+  cycle: ['write skew (G2-item)', () => check('cycle', SKEW, '--consistency', 'serializable')],
+} as const;
+type Kind = keyof typeof PAGES;
+
+const files = new Map<Kind, string>();
+let browser: Browser;
+
+beforeAll(async () => {
+  browser = await launchBrowser();
+  const waiting = Object.keys(PAGES) as Kind[];
+  const work = async () => {
+    for (let kind = waiting.shift(); kind; kind = waiting.shift()) files.set(kind, await PAGES[kind][1]());
+  };
+  await Promise.all([work(), work()]);
+});
+
+afterAll(async () => {
+  await browser?.close();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+type Options = Parameters<typeof openPage>[2];
+
+/** Uses a page, and then expects that it has logged and requested nothing. */
+async function visit(file: string, options: Options, use: (page: Page) => Promise<void>) {
+  const { page, problems } = await openPage(browser, file, options);
+  try {
+    expect(problems).toEqual([]);
+    await use(page);
+    expect(problems).toEqual([]);
+  } finally {
+    await page.close();
+  }
+}
+
+const show = (kind: Kind, use: (page: Page) => Promise<void>, options: Options = {}) =>
+  visit(files.get(kind) ?? '', options, use);
+const read = (page: Page, selector: string) => page.locator(selector).first().innerText();
+const press = (page: Page, name: string) => page.getByRole('button', { name }).first().click();
+
+/** The address, once it has this text. */
+async function waitForAddress(page: Page, text: string): Promise<string> {
+  await page.waitForURL((url) => url.hash.includes(text));
+  return new URL(page.url()).hash;
+}
+
+async function expectAccessible(page: Page) {
+  await page.evaluate(axe.source);
+  const { violations } = (await page.evaluate('axe.run({ resultTypes: ["violations"] })')) as axe.AxeResults;
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html} ${nodes[0]?.failureSummary}`)).toEqual([]);
+  expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth')).toBeLessThanOrEqual(0);
+}
+
+const WINDOWS = [
+  { viewport: { width: 1280, height: 800 }, colorScheme: 'light' },
+  { viewport: { width: 390, height: 800 }, colorScheme: 'dark' },
+] as const;
+
+describe.each(Object.keys(PAGES) as Kind[])('the page of: %s', (kind) => {
+  test.each(WINDOWS)('is accessible, and no label collides, at $viewport.width px', (options) =>
+    show(kind, async (page) => {
+      await expectAccessible(page);
+      expect(await findBadLabels(page)).toEqual([]);
+      const before = await read(page, '.events');
+      await page.keyboard.press('ArrowLeft');
+      await page.keyboard.press('ArrowRight');
+      await page.keyboard.press('ArrowRight');
+      await page.locator('.events li').last().click();
+      expect(await read(page, '.selection')).not.toContain('Click an operation');
+      await press(page, 'Whole run');
+      for (let zoom = 0; zoom < 5; zoom++) {
+        expect(await findBadLabels(page), before).toEqual([]);
+        await press(page, 'Zoom in');
+        await page.keyboard.press('+');
+      }
+    }, options));
+
+  test('has its kind, a short sentence, one command and the picture on the first screen, without a script', () =>
+    show(kind, async (page) => {
+      expect((await read(page, '.badge')).slice(2)).toBe(PAGES[kind][0]);
+      expect((await read(page, 'h1')).split(/\s+/).length).toBeLessThanOrEqual(20);
+      expect(await page.locator('main > .brief .command').count()).toBe(1);
+      const { y = 0, height = 0 } = (await page.locator('.picture').first().boundingBox()) ?? {};
+      expect(height).toBeGreaterThan(50);
+      expect(y + height).toBeLessThanOrEqual(800);
+    }, { javaScriptEnabled: false }));
+});
+
+test('the page of a default run has at most 3 MB, and says what was never tried', async () => {
+  expect(statSync(files.get('pass') ?? '').size).toBeLessThan(3e6);
+  await show('pass', async (page) => {
+    expect(await read(page, '.columns')).toMatch(/What was tried.*partition.*What was never tried/s);
+  });
+});
+
+test('the keyboard selects operations, and the panel tells why each candidate fails', () =>
+  show('history', async (page) => {
+    expect(await read(page, '.selection')).toContain('After ① and ②, the state is 2, in which read → 1 is impossible.');
+    await page.locator('.picture').focus();
+    await page.keyboard.press('ArrowUp');
+    expect(await read(page, '.selection')).toContain('State before: 1, after: 2');
+    await page.keyboard.press('ArrowLeft');
+    expect(await read(page, '.events .selected')).toMatch(/0\.003 s\s+process 1\s+calls write on x/);
+  }));
+
+test('a click on a client selects its operation, and shows the linearization points', () =>
+  show('valid history', async (page) => {
+    const { x = 0, y = 0, width = 0 } = (await page.locator('[data-lane="1"]').boundingBox()) ?? {};
+    await page.mouse.click(x + width * 0.9, y + 5);
+    expect(await read(page, '.selection')).toMatch(/write 2.*number 2 in the order/s);
+    expect((await page.locator('path.point').getAttribute('d'))?.match(/M/g)).toHaveLength(2);
+  }));
+
+test('every view follows the cursor, and a link shows the same moment', async () => {
+  let [hash, shown] = ['', ''];
+  await show('pass', async (page) => {
+    const before = await read(page, '.nodes');
+    await page.locator('.lane').first().click({ position: { x: 700, y: 2 } });
+    const time = await read(page, 'output');
+    expect(await read(page, '.nodes')).not.toBe(before);
+    for (const panel of ['.nodes h2', '.events h2']) expect(await read(page, panel)).toContain(time);
+    expect(await page.locator('.nodes .entry.committed').count()).toBeGreaterThan(0);
+    await page.getByLabel('Key', { exact: true }).selectOption({ index: 2 });
+    for (let zoom = 0; zoom < 4; zoom++) await press(page, 'Zoom in');
+    await page.mouse.move(600, 400);
+    await page.mouse.down();
+    await page.mouse.move(500, 400);
+    await page.mouse.up();
+    expect(await read(page, 'output')).toBe(time);
+    await page.keyboard.press('/');
+    await page.keyboard.type('VOTEREQUEST term');
+    await page.keyboard.press('Enter');
+    expect(await read(page, '.selection')).toContain('"type":"voteRequest"');
+    hash = await waitForAddress(page, 'event=message');
+    shown = await read(page, '.explorer');
+  });
+  expect(hash).toMatch(/from=.*to=.*key=.*search=VOTEREQUEST/);
+  await show('pass', async (page) => expect(await read(page, '.explorer')).toBe(shown), { hash });
+});
+
+test.each(['#at=x&from=9&to=1&event=message-999999999&key=none', '#event=%', '#from=0&to=1e308&at=-1e99'])(
+  'the address %s does no harm',
+  (hash) => show('stale read', async (page) => expect(await read(page, '.events')).toContain('Events around'), { hash }),
+);
+
+test('an outage shows the exchange that repeats, and the line that sent a message', () =>
+  show('outage', async (page) => {
+    expect(await read(page, '.columns')).toMatch(/refused it [\d,]+ times/);
+    expect(await page.locator('path.message.wrong').count()).toBeGreaterThan(20);
+    await page.getByRole('searchbox').fill('→ AppendEntriesReply');
+    await page.keyboard.press('Shift+Enter');
+    expect(await read(page, '.selection')).toMatch(/"success":false.*arrived after.*server\.ts:\d+/s);
+    await page.getByRole('searchbox').fill('dropped');
+    await page.keyboard.press('Shift+Enter');
+    expect(await read(page, '.selection')).toContain('It was dropped');
+  }));
+
+test('what a node printed is among its messages, under the name that its log has', () =>
+  show('exception', async (page) => {
+    const node = /^n\d/.exec(await read(page, 'h1'))?.[0];
+    expect(await read(page, '.events')).toMatch(new RegExp(`→.*${node}\\s+prints: [^\\n]*refused`, 's'));
+    expect(await read(page, '#next')).toContain(`${node}.log`);
+  }));
+
+test('a shrunk run leads with its simplest form, and a link can name the original one', async () => {
+  let hash = '';
+  await show('shrunk run', async (page) => {
+    expect(await read(page, '.remarks')).toContain('This is the simplest run');
+    await page.getByRole('link', { name: 'the original one' }).click();
+    await page.locator('#original .live .events li').first().click();
+    hash = await waitForAddress(page, 'run=original');
+    await expectAccessible(page);
+  });
+  await show('shrunk run', (page) => page.locator('#original .events .selected').waitFor(), { hash });
+});
+
+test('a history that begins late fills its picture, and its transactions have labels', () =>
+  show('cycle', async (page) => {
+    await press(page, 'Whole run');
+    const labels = await page.locator('.picture text').allTextContents();
+    expect(labels.join('\n')).toMatch(/① T0: read x.*② T1: read y.*5054\.00/s);
+  }));
+
+test('a click on a chart moves the cursor', () =>
+  show('pass', async (page) => {
+    await page.locator('#chart-throughput .u-over').click();
+    expect(Number.parseFloat(await read(page, 'output'))).toBeCloseTo(30, -1);
+  }));
+
+test('the page of a night is accessible', async () => {
+  await splitbrain('nightly', '--budget', '5s', '--seed', '1', '--results', 'nights');
+  const all = readdirSync(join(folder, 'nights'), { recursive: true, encoding: 'utf8' });
+  const pages = all.filter((name) => name.endsWith('index.html'));
+  expect(pages).not.toEqual([]);
+  for (const name of pages) {
+    for (const options of WINDOWS) await visit(join(folder, 'nights', name), options, expectAccessible);
+  }
+});

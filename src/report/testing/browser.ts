@@ -1,0 +1,72 @@
+import { existsSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
+
+const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
+
+/**
+ * Starts the Chromium of this machine, which cannot look up any name.
+ *
+ * @throws Error if there is none
+ */
+export async function launchBrowser(): Promise<Browser> {
+  const { SPLITBRAIN_BROWSER: chosen, PATH = '' } = process.env;
+  const paths = NAMES.flatMap((name) => PATH.split(delimiter).map((folder) => join(folder, name)));
+  const executablePath = chosen || paths.find((path) => existsSync(path));
+  if (executablePath === undefined) {
+    throw new Error('no browser was found: install Chromium, or set SPLITBRAIN_BROWSER to its path');
+  }
+  return await chromium.launch({ executablePath, args: ['--host-resolver-rules=MAP * ~NOTFOUND'] });
+}
+
+/** A page in a browser, and the errors and requests that it should not have caused. */
+export interface OpenPage {
+  readonly page: Page;
+  readonly problems: readonly string[];
+}
+
+/** Opens a file in a window of its own, and waits until its explorer works, if it has one. */
+export async function openPage(
+  browser: Browser,
+  file: string,
+  { hash = '', ...options }: BrowserContextOptions & { readonly hash?: string } = {},
+): Promise<OpenPage> {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, ...options });
+  // The test's own time limit is enough, and a busy machine is no failure.
+  page.setDefaultTimeout(0);
+  const problems: string[] = [];
+  const url = pathToFileURL(file).href;
+  const failure = new Promise((resolve) => page.once('pageerror', resolve));
+  page.on('console', (message) => problems.push(message.text()));
+  page.on('pageerror', (error) => problems.push(String(error.stack)));
+  page.on('request', (request) => {
+    if (!request.url().startsWith(url)) problems.push(`requested ${request.url()}`);
+  });
+  await page.goto(url + hash);
+  if (options.javaScriptEnabled !== false && (await page.locator('.explorer').count()) > 0) {
+    await Promise.race([page.locator('.explorer.live').first().waitFor(), failure]);
+  }
+  return { page, problems };
+}
+
+/** The labels of the pictures that overlap each other or leave their picture, as the browser sets them. */
+export function findBadLabels(page: Page): Promise<string[]> {
+  return page.evaluate(() =>
+    [...document.querySelectorAll('.live svg')].flatMap((picture) => {
+      const frame = picture.getBoundingClientRect();
+      const labels = [...picture.querySelectorAll('text')].map((label) => {
+        const { left, right, top, bottom } = label.getBoundingClientRect();
+        // The box of a line is higher than its letters.
+        return { text: label.textContent, left, right, top: top + 1, bottom: bottom - 1 };
+      });
+      return labels.flatMap((a, at) => [
+        ...(a.left < frame.left || a.right > frame.right ? [`cut off: ${a.text}`] : []),
+        ...labels
+          .slice(at + 1)
+          .filter((b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
+          .map((b) => `${a.text} overlaps ${b.text}`),
+      ]);
+    }),
+  );
+}
