@@ -21,7 +21,10 @@ export interface Counterexample {
   readonly explanation: string;
   /** An order of operation ids that explains the history until `violatingOperation` returns. */
   readonly linearizedPrefix: readonly number[];
-  /** The operation whose return ends the shortest non-linearizable prefix of the history. */
+  /**
+   * The operation whose return ends the shortest non-linearizable prefix of the history. It is one of
+   * the `culprits`, unless there are none, and the explanation is about it.
+   */
   readonly violatingOperation: number;
   /**
    * True if `violatingOperation` is known to have the earliest wrong answer. False if the checker
@@ -35,8 +38,9 @@ export interface Counterexample {
    */
   readonly culprits: readonly number[];
   /**
-   * True if every culprit is necessary: without any one read, or without all operations on any one
-   * value, this violation disappears. False if minimizing ran out of time.
+   * True if every culprit is necessary: without any one read, any write that nobody read, or all
+   * operations on any one value, this violation disappears. Changes that later states build on, such
+   * as the adds of a counter, are not tried one by one. False if minimizing ran out of time.
    */
   readonly minimal: boolean;
   /** The method that confirmed the violation: `search`, `brute force`, `numbers` or an engine. */

@@ -1,4 +1,3 @@
-import type { JsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 import { recordedId, toRecordedIds } from '../history/sub-operations.ts';
 import type { Rows } from '../history/table/rows.ts';
@@ -13,9 +12,10 @@ import { type Explanation, explainViolation } from './explain.ts';
 import { createBudget, findEarliestRefutation, findFirstViolation } from './first-violation.ts';
 import { acceptPendingAnswers, findLastReturn, takePrefix } from './history-until.ts';
 import { minimize } from './minimize.ts';
+import { blames, chooseBlamed, followExplanation, refuteUntil } from './one-blame.ts';
 import { type FirstViolation, isRefuted, type RefuteContext } from './refute.ts';
-import { listUnits, removeUnits, type Unit } from './units.ts';
-import { createValueLookup, type ValueLookup } from './values-used.ts';
+import { removeSpares } from './spares.ts';
+import { keepOnly } from './units.ts';
 
 /**
  * The memory limit of each search while minimizing. A counterexample that needs more memory to
@@ -42,12 +42,14 @@ export interface CounterexampleLimits {
  * answer, and removes as many operations as time allows. Then it confirms that the remaining
  * operations (the culprits) are still a violation.
  *
+ * @param known set if `found` is a proof about the history until this answer
  * @throws ContradictionError if the culprits turn out to be linearizable
  */
 export function buildCounterexample(
   task: Task,
   found: ProvenRefutation,
   limits: CounterexampleLimits,
+  known?: KnownViolation,
 ): Counterexample {
   const { subject, rows } = task;
   const { engines } = task.context;
@@ -65,50 +67,77 @@ export function buildCounterexample(
   const hasTime = limits.canContinue(1);
   const budget = createBudget(rows.length, limits.hasTime);
   const whole = createContext(acceptPendingAnswers(task.context.model));
-  const refutation = findEarliestRefutation(task, found, whole, budget);
-  const { operations, proof, violation, window } = refutation;
+  const refutation = known ? found : findEarliestRefutation(task, found, whole, budget);
+  const { operations, violation, window } = refutation;
   // A window need not start in the object's initial state, so it has its own model.
   const context = window ? createContext(acceptPendingAnswers(window.model)) : whole;
-
-  // In a simplified history, `append(3)` has become `cas([2], [3])`. That relies on later answers,
-  // so the first wrong one is looked for in the recorded operations.
-  const recorded = window?.isSimplified
-    ? takePrefix(subject.operations, findLastReturn(window.culprits), whole.model)
-    : null;
-  const first = recorded
-    ? findFirstViolation(recorded, findStuckOrder(task, recorded), whole, budget)
-    : locateViolation(proof, operations, context, budget);
-  const ordered = violation || (window && !recorded) ? operations : rows;
-  expectOrder(first, ordered, (recorded ? whole : context).model);
+  const place = known ?? locateFirstViolation(task, refutation, { whole, context, budget });
 
   const minimizing = createContext(context.model, MINIMIZING_SHARE);
   const fewest =
     window === undefined
-      ? minimize(reduceToWindow(operations, first.violatingOperation, minimizing), minimizing)
+      ? minimize(reduceToWindow(operations, place.violatingOperation, minimizing), minimizing)
       : { operations, minimal: window.minimal };
   const confirmed = confirm(operations, fewest, violation?.engine ?? 'search', context);
-  const culprits = window === undefined ? confirmed : { ...confirmed, operations: window.culprits };
+  const proven = window === undefined ? confirmed : { ...confirmed, operations: window.culprits };
 
-  const earliest = first.latestAt === undefined && refutation.mayBeLate !== true;
+  const isBlamed = blames(proven.operations, place.violatingOperation, refutation, context);
+  if (!isBlamed && known === undefined && place.latestAt === undefined) {
+    const earlier = refuteUntil(task, place.violatingOperation, whole, limits.hasTime);
+    if (earlier !== null) return buildCounterexample(task, earlier, limits, place);
+  }
+  const blamed = chooseBlamed(proven.operations, place.violatingOperation);
+  const earliest = place.earliest && blamed.returnAt === place.violatingOperation.returnAt;
+  const first =
+    blamed === place.violatingOperation
+      ? place
+      : { violatingOperation: blamed, prefix: place.prefix, earliest };
+  const named = followExplanation(task, proven, first.violatingOperation, refutation, whole);
+  const few = named ?? proven;
+  // A window has already dropped every answer that its proof does not need.
+  const culprits = window && !named ? few : removeSpares(few, first.violatingOperation, whole);
+
   const explain = () => {
     const history = { key: subject.key, clock: subject.clock, operations: rows.list };
     const decision = violation?.decision;
     return explainViolation(
-      {
-        history,
-        decision,
-        culprits,
-        first,
-        isWindow: !!window && !recorded,
-        isEarliest: earliest,
-        hasTime,
-      },
+      { history, decision, culprits, first, isEarliest: first.earliest, hasTime },
       whole,
     );
   };
   const prefix = toRecordedIds(first.prefix, rows);
-  const place = { violatingOperation: first.violatingOperation, prefix, earliest };
-  return new LazyCounterexample(subject.key, place, culprits, explain);
+  return new LazyCounterexample(subject.key, { ...first, prefix }, culprits, explain);
+}
+
+/** The first wrong answer that a proof shows. */
+interface KnownViolation extends FirstViolation {
+  /** True if it is proven that no earlier answer of the object is wrong. */
+  readonly earliest: boolean;
+}
+
+/** @param checks `whole` starts in the object's initial state, and `context` where the proof does */
+function locateFirstViolation(
+  task: Task,
+  refutation: ProvenRefutation & { readonly mayBeLate?: boolean },
+  checks: {
+    readonly whole: RefuteContext;
+    readonly context: RefuteContext;
+    readonly budget: Budget;
+  },
+): KnownViolation {
+  const { operations, proof, violation, window, mayBeLate } = refutation;
+  const { whole, context, budget } = checks;
+  // In a simplified history, `append(3)` has become `cas([2], [3])`. That relies on later answers,
+  // so the first wrong one is looked for in the recorded operations.
+  const recorded = window?.isSimplified
+    ? takePrefix(task.subject.operations, findLastReturn(window.culprits), whole.model)
+    : null;
+  const first = recorded
+    ? findFirstViolation(recorded, findStuckOrder(task, recorded), whole, budget)
+    : locateViolation(proof, operations, context, budget);
+  const ordered = violation || (window && !recorded) ? operations : task.rows;
+  expectOrder(first, ordered, (recorded ? whole : context).model);
+  return { ...first, earliest: first.latestAt === undefined && mayBeLate !== true };
 }
 
 /** The counterexample of a violation that is certain, but could not be explained. */
@@ -202,7 +231,7 @@ class LazyCounterexample implements Counterexample {
 
   constructor(
     key: string | null,
-    { violatingOperation, prefix, earliest }: FirstViolation & { readonly earliest: boolean },
+    { violatingOperation, prefix, earliest }: KnownViolation,
     { operations, minimal, refutedBy }: ConfirmedCulprits,
     explain: () => Explanation,
   ) {
@@ -253,58 +282,9 @@ function reduceToWindow(
     size *= WINDOW_GROWTH
   ) {
     const window = new Set([...before.slice(-size), violatingOperation]);
-    const some = keepOnly(operations, window, context);
+    const some = keepOnly(operations, window, context.model);
     if (some.length > operations.length / 2) break;
     if (isRefuted(some, context) === true) return some;
   }
   return operations;
-}
-
-/**
- * Returns the operations in `window`, plus all operations on the same values. Operations that are
- * unsafe to remove stay too. For example, without `add(1)` a correct read of a counter would look
- * wrong.
- */
-function keepOnly(
-  operations: readonly Operation[],
-  window: ReadonlySet<Operation>,
-  { model }: RefuteContext,
-): Operation[] {
-  const valuesUsed: ValueLookup = createValueLookup(model, operations) ?? (() => ({}));
-  const values = collectValues(operations, window, valuesUsed);
-  const isFar = (unit: Unit): boolean => {
-    if (unit.kind === 'value') return !values.has(unit.value);
-    const { requires, writes } = valuesUsed(unit.operation);
-    return !window.has(unit.operation) && !isAmong(values, requires) && !isAmong(values, writes);
-  };
-  return removeUnits(operations, listUnits(operations, model).filter(isFar), model);
-}
-
-/**
- * Returns the values that the operations in `window` read or write, plus the values from which a
- * cas produced them. For example, with `cas(1→2)` and `cas(2→3)`, a read of 3 gives 3, 2 and 1.
- */
-function collectValues(
-  operations: readonly Operation[],
-  window: ReadonlySet<Operation>,
-  valuesUsed: ValueLookup,
-): Set<JsonKey> {
-  const values = new Set<JsonKey>();
-  const sources = new Map<JsonKey, JsonKey[]>();
-  for (const operation of operations) {
-    const { requires, writes } = valuesUsed(operation);
-    if (window.has(operation))
-      for (const v of [requires, writes]) if (v !== undefined) values.add(v);
-    if (requires === undefined || writes === undefined) continue;
-    const known = sources.get(writes);
-    if (known === undefined) sources.set(writes, [requires]);
-    else known.push(requires);
-  }
-  // The loop also visits values that are added to the set meanwhile.
-  for (const value of values) for (const source of sources.get(value) ?? []) values.add(source);
-  return values;
-}
-
-function isAmong(values: ReadonlySet<JsonKey>, value: JsonKey | undefined): boolean {
-  return value !== undefined && values.has(value);
 }

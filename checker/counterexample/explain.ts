@@ -5,27 +5,27 @@ import { fromJsonKey, isList, type JsonKey, sameJson } from '../history/json.ts'
 import type { Operation } from '../history/operation.ts';
 import { recordedId } from '../history/sub-operations.ts';
 import { callText, isLongValue, valueText } from '../history/text.ts';
-import type { Violation } from '../models/model.ts';
+import { isBuiltIn } from '../models/index.ts';
+import type { Model, Violation } from '../models/model.ts';
 import {
   collectNamed,
   createWording,
   describeCall,
+  mentionOperations,
+  nameProcess,
   type ObjectHistory,
   summarizeList,
   type Wording,
   wordViolation,
 } from '../models/wording.ts';
 import { hasAnswer } from '../replay.ts';
-import { limitSteps } from '../search/budget.ts';
 import type { Culprits } from './minimize.ts';
-import { type FirstViolation, type RefuteContext, searchSubset } from './refute.ts';
+import type { FirstViolation, RefuteContext } from './refute.ts';
 import { suggestFailedOperations } from './unless-failed.ts';
 import { createValueLookup } from './values-used.ts';
 
 /** An explanation lists at most this many operations. */
 const MAX_LISTED_OPERATIONS = 8;
-/** The step limit of each search that an explanation needs. Reaching it takes under a second. */
-const MAX_STEPS = 200_000;
 
 /** All that is known about a violation before it is put into words. */
 export interface Findings {
@@ -34,7 +34,6 @@ export interface Findings {
   readonly decision: ViolationDecision | undefined;
   readonly culprits: Culprits;
   readonly first: FirstViolation;
-  readonly isWindow: boolean;
   /** True if `first` is proven to be the earliest wrong answer in the object's history. */
   readonly isEarliest: boolean;
   /** True if there is time left to look for operations that were wrongly recorded as `fail`. */
@@ -93,16 +92,17 @@ export function explainViolation(findings: Findings, context: RefuteContext): Ex
 function findReason(findings: Findings, context: RefuteContext): Reason {
   const { history, decision, culprits, first } = findings;
   const found = chooseEngineExplanation(findings, context);
-  if (typeof found === 'function') return { text: found(history) };
+  const told = typeof found === 'function' ? useIfFitting(() => found(history), findings) : null;
+  if (told !== null) return { text: told };
   // A custom engine supplies its own punctuation.
-  if (found !== null)
+  if (typeof found === 'string')
     return found.endsWith('.') ? { text: found.slice(0, -1) } : { text: found, end: '' };
   const { operations, clock } = history;
   // The search may have seen `append(3)` as `cas([2], [3])`, so look up the recorded operation.
   const recorded = (operation: Operation) =>
     operations.find(({ id }) => id === operation.id) ?? operation;
-  const violatingOperation = recorded(findViolatingAmong(findings, context));
-  const proof = context.model.explain?.({ operations, clock, violatingOperation }) ?? null;
+  const violation = { operations, clock, violatingOperation: recorded(first.violatingOperation) };
+  const proof = askModel(violation, findings, context.model);
   if (proof !== null) return { text: proof };
   if (culprits.operations.length <= MAX_LISTED_OPERATIONS) {
     return { text: listCulprits(history, culprits, decision?.values ?? []) };
@@ -110,23 +110,28 @@ function findReason(findings: Findings, context: RefuteContext): Reason {
   if (first.latestAt !== undefined) {
     return { text: explainRange(history, first.violatingOperation, first.latestAt), isRange: true };
   }
-  const stuck = { operations, clock, violatingOperation: recorded(first.violatingOperation) };
-  return { text: explainSearch(stuck, first.prefix) };
+  return { text: explainSearch(violation, first.prefix) };
 }
 
 /**
  * Returns an engine's explanation of the violation; null if there is none.
  *
  * The original explanation may mention operations that minimizing has removed. So the engines run
- * again, on only the remaining operations. Lists and similar objects keep the original explanation,
- * because a read of `[1, 2]` may remain without `append(1)`.
+ * again, on only the remaining operations. A list or set keeps the original explanation if that
+ * still fits, or if its reads were reduced to a few elements and would be misquoted.
  */
 function chooseEngineExplanation(
-  { decision, culprits }: Findings,
+  { history, decision, culprits }: Findings,
   { model, engines, subject }: RefuteContext,
 ): ViolationDecision['explanation'] {
   if (decision === undefined || decision.explanation === null) return null;
-  if (createValueLookup(model, culprits.operations) === null) return decision.explanation;
+  const { explanation, values } = decision;
+  if (createValueLookup(model, culprits.operations) === null) {
+    if (values !== undefined || typeof explanation === 'string') return explanation;
+    const [, named] = collectNamed(() => explanation(history));
+    const ids = new Set(culprits.operations.map(({ id }) => id));
+    if (named.every(({ id }) => ids.has(id))) return explanation;
+  }
   const again = askEngines(
     { ...subject, operations: culprits.operations },
     model,
@@ -135,20 +140,33 @@ function chooseEngineExplanation(
   return (again?.verdict === 'violation' ? again.explanation : null) ?? decision.explanation;
 }
 
-/** Returns the operation with the first wrong answer when the culprits are checked alone. */
-function findViolatingAmong(
-  { culprits, first, isWindow }: Findings,
-  context: RefuteContext,
-): Operation {
-  // The culprits of a window cannot be checked alone: they rely on the operations between them.
-  if (isWindow) return first.violatingOperation;
-  // Ignore the check's time limit, because the explanation may be requested long after the check.
-  const search = searchSubset(culprits.operations, context, limitSteps(MAX_STEPS));
-  const { status, violatingOperation, mayStopEarly } = search;
-  if (status !== 'refuted' || mayStopEarly) return first.violatingOperation;
-  return (
-    culprits.operations.find(({ id }) => id === violatingOperation) ?? first.violatingOperation
-  );
+/** Asks the model for a proof that rests on the culprits, or else for any proof. */
+function askModel(violation: Violation, findings: Findings, model: Model): string | null {
+  if (model.explain === undefined) return null;
+  if (!isBuiltIn(model)) return model.explain(violation);
+  const culprits = new Set(findings.culprits.operations.map(({ id }) => id));
+  // No proof needs a read to be absent, but it may need a write to be.
+  const isSpare = (one: Operation) => hasAnswer(one) && !culprits.has(one.id) && model.isPure(one);
+  const operations = violation.operations.filter((one) => !isSpare(one));
+  const ask = (about: Violation) => useIfFitting(() => model.explain?.(about) ?? null, findings);
+  return ask({ ...violation, operations, culprits }) ?? ask(violation);
+}
+
+/**
+ * Returns null if a text tells of other operations than the culprits, and these can be listed
+ * instead. It may name what was called after the wrong answer, such as a write that came too late.
+ */
+function useIfFitting(explain: () => string | null, { culprits, first }: Findings): string | null {
+  const [text, named] = collectNamed(explain);
+  const { violatingOperation: wrong } = first;
+  const ids = new Set(culprits.operations.map(recordedId));
+  const isFitting =
+    named.some((one) => recordedId(one) === recordedId(wrong)) &&
+    named.every((one) => ids.has(recordedId(one)) || one.callAt > wrong.returnAt);
+  const canList = culprits.minimal && culprits.operations.length <= MAX_LISTED_OPERATIONS;
+  if (text === null || (canList && !isFitting)) return null;
+  mentionOperations(named);
+  return text;
 }
 
 /**
@@ -173,12 +191,12 @@ function listCulprits(
 }
 
 function describeCulprit(operation: Operation, say: Wording, relevant: readonly JsonKey[]): string {
-  const { f, process, input, output, outcome, error } = operation;
+  const { f, input, output, outcome, error } = operation;
   if (error !== undefined) {
     // The model may have renamed the operation: a delete that failed with `not-found` becomes a get
     // of null. The user never recorded that get, so say "an operation" instead.
     const name = outcome === 'ok' && f !== 'dequeue' ? 'an operation' : callText(operation);
-    return `${name} by process ${process} ${say.when(operation, `fail ${valueText(error)}`)}`;
+    return `${name} by ${nameProcess(operation)} ${say.when(operation, `fail ${valueText(error)}`)}`;
   }
   // Omit an output that only repeats the input.
   const hasValue = output !== undefined && (input === undefined || !sameJson(output, input));
@@ -232,8 +250,8 @@ export function explainSearch(violation: Violation, prefix: readonly number[]): 
 
 /** Returns a text such as `no order explains process 1's read on x, answered 'ok 7' (…)`. */
 export function describeUnexplained(operation: Operation, say: Wording): string {
-  const { process, outcome, output, error } = operation;
+  const { outcome, output, error } = operation;
   const value = output === undefined ? '' : ` ${valueText(output)}`;
   const answer = error === undefined ? `${outcome}${value}` : `fail ${valueText(error)}`;
-  return `no order explains process ${process}'s ${callText(operation)} on ${say.where}, answered '${answer}' ${say.when(operation)}`;
+  return `no order explains ${nameProcess(operation)}'s ${callText(operation)} on ${say.where}, answered '${answer}' ${say.when(operation)}`;
 }

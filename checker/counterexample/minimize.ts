@@ -15,13 +15,18 @@ export interface Culprits {
  * finally one by one. If time runs out, it returns the smallest result so far.
  *
  * @param operations in the order of their calls, known to have no linearization
+ * @param kept operations that must stay. With these, `minimal` says nothing about them
  */
-export function minimize(operations: readonly Operation[], context: RefuteContext): Culprits {
+export function minimize(
+  operations: readonly Operation[],
+  context: RefuteContext,
+  kept: readonly Operation[] = [],
+): Culprits {
   if (!context.canContinue()) return { operations, minimal: false };
   let smallest = operations;
   let size = Math.ceil(listUnits(operations, context.model).length / 2);
   for (;;) {
-    const pass = runPass(smallest, Math.max(1, size), context);
+    const pass = runPass(smallest, Math.max(1, size), context, kept);
     const isSmaller = pass.operations.length < smallest.length;
     smallest = pass.operations;
     if (!context.canContinue()) return { operations: smallest, minimal: false };
@@ -43,13 +48,15 @@ function runPass(
   operations: readonly Operation[],
   size: number,
   context: RefuteContext,
+  kept: readonly Operation[],
 ): RemainingOperations {
   let smallest = operations;
   let isUnsure = false;
   let units: readonly Unit[] = listUnits(smallest, context.model);
   for (let start = 0; start < units.length && context.canContinue(); ) {
     const rest = removeUnits(smallest, units.slice(start, start + size), context.model);
-    const refuted = rest.length > 0 && isRefuted(rest, context);
+    const isAllowed = rest.length > 0 && kept.every((one) => rest.includes(one));
+    const refuted = isAllowed && isRefuted(rest, context);
     isUnsure ||= refuted === null;
     if (refuted === true) {
       smallest = rest;

@@ -20,7 +20,8 @@ test.each(namedModels.map(({ name }) => name))(
   (name) => {
     const tally = tryMany(name, statesTrial, CASES);
     expect(tally.valid).toBeGreaterThan(0.05 * CASES.runs);
-    expect(tally.violation).toBeGreaterThan(4 * tally.unknown);
+    // A read of a value that nobody wrote has no possibilities if other values were written.
+    expect(tally.violation).toBeGreaterThan(0.2 * (tally.violation + tally.unknown));
   },
 );
 

@@ -15,6 +15,8 @@ export interface Violation {
   readonly violatingOperation: Operation;
   /** The object's initial value. Omitted if it is null, or the model takes no initial value. */
   readonly initialValue?: Json;
+  /** The ids of the operations that may serve as the proof. Default: all. @internal */
+  readonly culprits?: ReadonlySet<number>;
 }
 
 /**

@@ -70,6 +70,11 @@ export function wordViolation(
   ]);
 }
 
+/** Whether an explanation may name this operation as its proof. */
+export function canProve({ culprits }: Violation, { id }: Operation): boolean {
+  return culprits?.has(id) ?? true;
+}
+
 /** Only while `collectNamed` runs. Explainers are public and return a plain text. */
 let named: Operation[] | null = null;
 
@@ -82,6 +87,11 @@ export function collectNamed<T>(explain: () => T): readonly [T, readonly Operati
   } finally {
     named = outer;
   }
+}
+
+/** Notes operations that an explanation only counts, so that a page can show them too. */
+export function mentionOperations(operations: readonly Operation[]): void {
+  for (const operation of operations) named?.push(operation);
 }
 
 /** Names an operation by its caller: `process 2`. */

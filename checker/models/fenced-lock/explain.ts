@@ -1,6 +1,6 @@
 import { explainHolding } from '../lock/explain.ts';
 import type { Violation } from '../model.ts';
-import { nameProcess, wordViolation } from '../wording.ts';
+import { canProve, nameProcess, wordViolation } from '../wording.ts';
 import { readToken } from './token.ts';
 
 /**
@@ -19,6 +19,7 @@ function explainToken(violation: Violation): string | null {
   const earlier = operations.find(
     (one) =>
       one.outcome === 'ok' &&
+      canProve(violation, one) &&
       one.returnAt < acquire.callAt &&
       (readToken(one) ?? token - 1) >= token,
   );

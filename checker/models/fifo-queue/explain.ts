@@ -6,6 +6,7 @@ import {
   createWording,
   describeCall,
   describeUnwritten,
+  mentionOperations,
   nameProcess,
   type ObjectHistory,
   type Wording,
@@ -149,7 +150,7 @@ function explainOvertaken(history: ObjectHistory, { first, second }: WrongOrder)
   const contradiction =
     first.dequeue === null
       ? `while ${one} was never dequeued`
-      : `before the dequeue of ${one} by process ${first.dequeue.process} was called at ${say.at(first.dequeue.callAt)}`;
+      : `before the dequeue of ${one} by ${nameProcess(first.dequeue)} was called at ${say.at(first.dequeue.callAt)}`;
   return `${describeOrder(first, second, say)}; but ${dequeued}, ${contradiction}`;
 }
 
@@ -230,6 +231,7 @@ function describeOrder(first: QueueItem, second: QueueItem, say: Wording): strin
 /** Describes one or two dequeues in full, or gives only their number if there are more. */
 function describeDequeues(all: readonly Operation[], what: string, say: Wording): string {
   if (all.length <= 2) return all.map((one) => describeDequeue(one, say)).join(' and ');
+  mentionOperations(all);
   const last = all.reduce((latest, { returnAt }) => Math.max(latest, returnAt), 0);
   return `${plural(all.length, 'dequeue')} returned ${what} by ${say.at(last)}`;
 }

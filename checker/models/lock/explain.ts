@@ -1,6 +1,6 @@
 import type { Operation } from '../../history/operation.ts';
 import type { Violation } from '../model.ts';
-import { nameProcess, wordViolation } from '../wording.ts';
+import { canProve, nameProcess, wordViolation } from '../wording.ts';
 
 /**
  * Explains a violation of a plain lock. If two processes held the lock at once, it shows both
@@ -23,7 +23,7 @@ export function explainHolding(
   isReentrant = false,
 ): string | null {
   const { violatingOperation } = violation;
-  const { process, f, outcome } = violatingOperation;
+  const { f, outcome } = violatingOperation;
   const isRefused = outcome === 'mismatch';
   const why =
     f === 'release'
@@ -35,7 +35,7 @@ export function explainHolding(
   const say = wordViolation(violation, permits === 1 ? 'the lock' : 'the semaphore');
   const what = permits === 1 ? say.where : `a permit of ${say.where}`;
   const did = isRefused ? `could not ${f}` : `${f}d`;
-  return `process ${process} ${did} ${what} ${say.when(violatingOperation)}, but ${why}`;
+  return `${nameProcess(violatingOperation)} ${did} ${what} ${say.when(violatingOperation)}, but ${why}`;
 }
 
 /** Explains an acquire that succeeded while an earlier acquire had certainly not been released. */
@@ -48,7 +48,7 @@ function explainOverlap(violation: Violation): string | null {
   const first = operations.findLast((one) => {
     const isHeld = (held.get(one.process) ?? 0) > (one.process === process ? 1 : 0);
     const isAcquired = one.f === 'acquire' && one.outcome === 'ok' && one.returnAt <= returnAt;
-    return isHeld && isAcquired && one.id !== second.id;
+    return isHeld && isAcquired && one.id !== second.id && canProve(violation, one);
   });
   if (first === undefined) return null;
   const releases = operations.filter(

@@ -1,6 +1,6 @@
 import type { Violation } from '../model.ts';
 import { describeAnswer } from '../register/explain.ts';
-import { describeCall, wordViolation } from '../wording.ts';
+import { canProve, describeCall, wordViolation } from '../wording.ts';
 
 /**
  * Explains a get whose result lacks a string that was appended before the get began.
@@ -14,7 +14,7 @@ export function explainLostText(violation: Violation): string | null {
   if (operations.some((one) => one.f === 'put' && one.outcome !== 'fail')) return null;
   const lost = operations.find((one) => {
     const isBefore = one.f === 'append' && one.outcome === 'ok' && one.returnAt < callAt;
-    return isBefore && !output.includes(String(one.input));
+    return isBefore && canProve(violation, one) && !output.includes(String(one.input));
   });
   if (lost === undefined) return null;
   const say = wordViolation(violation, 'the register', lost.returnAt);

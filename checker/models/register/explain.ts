@@ -4,6 +4,7 @@ import type { Operation } from '../../history/operation.ts';
 import { callText, readText, timesText, valueText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
 import {
+  canProve,
   createWording,
   describeCall,
   describeUnwritten,
@@ -50,11 +51,12 @@ export function explainRegister(violation: Violation): string | null {
 
 /** Describes an answer: `process 4 read 7 from x (called at 1.201 s, answered at 1.204 s)`. */
 export function describeAnswer(operation: Operation, say: Wording): string {
-  const { process, f, outcome } = operation;
+  const { f, outcome } = operation;
   const when = say.when(operation);
-  if (isRead(f)) return `process ${process} ${readText(operation)} from ${say.where} ${when}`;
+  if (isRead(f))
+    return `${nameProcess(operation)} ${readText(operation)} from ${say.where} ${when}`;
   const how = outcome === 'mismatch' ? 'was answered with a mismatch' : 'succeeded';
-  return `process ${process}'s ${callText(operation)} on ${say.where} ${how} ${when}`;
+  return `${nameProcess(operation)}'s ${callText(operation)} on ${say.where} ${how} ${when}`;
 }
 
 /** Explains an operation that observed a value before any write of that value was called. */
@@ -94,6 +96,7 @@ function explainReplaced(
   };
   const proofs = findOtherValues(operations, value).filter((operation) => {
     if (operation.returnAt >= violatingOperation.callAt) return false;
+    if (!canProve(violation, operation)) return false;
     return lastSourceAt < operation.callAt || hadFound(operation);
   });
   const proof =
@@ -157,6 +160,7 @@ function explainMismatch(violation: Violation): string | null {
   const proof = operations.findLast((operation) => {
     const held = getValueAfter(operation);
     if (held === undefined || !sameJson(held, value)) return false;
+    if (!canProve(violation, operation)) return false;
     return lastOtherAt < operation.callAt && operation.returnAt < cas.callAt;
   });
   if (proof === undefined) return null;

@@ -3,7 +3,7 @@ import { isList, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { valueText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
-import { wordViolation } from '../wording.ts';
+import { canProve, nameProcess, wordViolation } from '../wording.ts';
 
 /**
  * Explains an impossible revision. Either a newer revision had already been seen, or the same
@@ -21,7 +21,7 @@ export function explainRevision(violation: Violation): string | null {
   if (revision === 0 && operations.some((one) => one.f === 'delete')) return null;
   for (const one of operations) {
     const other = one === violatingOperation ? null : readRevision(one);
-    if (other === null) continue;
+    if (other === null || !canProve(violation, one)) continue;
     const isSame = other.revision === revision && !sameJson(other.value, value);
     const isNewer = other.revision > revision && one.returnAt < violatingOperation.callAt;
     if (!isSame && !isNewer) continue;
@@ -36,8 +36,8 @@ export function explainRevision(violation: Violation): string | null {
   return null;
 }
 
-function describe({ process, f }: Operation, value: Json): string {
-  return `process ${process} ${f === 'get' ? 'read' : 'put'} ${valueText(value)}`;
+function describe(operation: Operation, value: Json): string {
+  return `${nameProcess(operation)} ${operation.f === 'get' ? 'read' : 'put'} ${valueText(value)}`;
 }
 
 /** Returns the value and revision that the operation observed or wrote; null if unknown. */

@@ -126,20 +126,21 @@ function explainWrongOrder(history: ObjectHistory, conflict: WrongOrder): string
  * says which of the `relevant` values are among them.
  */
 function describe(operation: Operation, say: Wording, relevant: readonly Json[] = []): string {
-  const { process, f, input, output } = operation;
+  const { f, input, output } = operation;
+  const who = nameProcess(operation);
   const value = valueText(input);
   const where = `${say.where} ${say.when(operation)}`;
   switch (f) {
     case 'add':
-      return `process ${process} added ${value} to ${where}`;
+      return `${who} added ${value} to ${where}`;
     case 'remove':
-      return `process ${process} removed ${value} from ${where}`;
+      return `${who} removed ${value} from ${where}`;
     case 'contains':
-      return `process ${process} ${output === true ? 'found' : 'did not find'} ${value} in ${where}`;
+      return `${who} ${output === true ? 'found' : 'did not find'} ${value} in ${where}`;
     default: {
       const isLong = isList(output) && output.length > MAX_SHOWN_ELEMENTS;
       const text = isLong ? summarizeList(output, relevant) : valueText(output);
-      return `process ${process} read ${text} from ${where}`;
+      return `${who} read ${text} from ${where}`;
     }
   }
 }

@@ -2,7 +2,7 @@ import { isList, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { valueText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
-import { nameProcess, type Wording, wordViolation } from '../wording.ts';
+import { canProve, nameProcess, type Wording, wordViolation } from '../wording.ts';
 
 /**
  * Explains an answer with an impossible version, or with the wrong value for its version. It tries
@@ -12,7 +12,7 @@ import { nameProcess, type Wording, wordViolation } from '../wording.ts';
  */
 export function explainVersion(violation: Violation): string | null {
   const { operations, violatingOperation } = violation;
-  const { f, process, callAt, returnAt, input, output, outcome } = violatingOperation;
+  const { f, callAt, returnAt, input, output, outcome } = violatingOperation;
   const [value = null, version] = splitVersion(f === 'get' ? output : input);
   if (outcome !== 'ok' || version === null) return null;
   const describe = (say: Wording) => {
@@ -20,7 +20,7 @@ export function explainVersion(violation: Violation): string | null {
       f === 'get'
         ? `read ${valueText(value)} with version ${version} from ${say.where}`
         : `put ${valueText(value)} into ${say.where} as the successor of version ${version}`;
-    return `process ${process} ${did} ${say.when(violatingOperation)}`;
+    return `${nameProcess(violatingOperation)} ${did} ${say.when(violatingOperation)}`;
   };
   const happened = operations.filter((one) => one.outcome === 'ok' || one.outcome === 'info');
   const isSource = (one: Operation) => {
@@ -39,7 +39,11 @@ export function explainVersion(violation: Violation): string | null {
   // The check below assumes that versions only grow, but a delete resets the version to 0.
   if (happened.some((one) => one.f === 'delete')) return null;
   const newer = happened.find(
-    (one) => one.returnAt < callAt && one.outcome === 'ok' && getVersionAfter(one) > version,
+    (one) =>
+      one.returnAt < callAt &&
+      one.outcome === 'ok' &&
+      getVersionAfter(one) > version &&
+      canProve(violation, one),
   );
   if (newer === undefined) return null;
   const say = wordViolation(violation, 'the key', newer.returnAt);

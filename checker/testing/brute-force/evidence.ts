@@ -1,4 +1,6 @@
+import { getExplanation } from '../../counterexample/counterexample.ts';
 import type { Operation } from '../../history/operation.ts';
+import type { Counterexample } from '../../result.ts';
 import type { Spec } from '../histories/spec.ts';
 import { tryOrders } from './try-orders.ts';
 
@@ -26,15 +28,40 @@ export function expectEvidence(
 }
 
 /**
+ * Checks that the violating operation is a culprit, that the explanation names it, and that the
+ * explanation names only culprits, apart from operations that were called after the wrong answer.
+ *
+ * @throws Error if they tell of different operations
+ */
+export function expectOneBlame(
+  counterexample: Counterexample,
+  operations: readonly Operation[],
+): void {
+  const { culprits, violatingOperation: wrong, minimal } = counterexample;
+  const { text, namedOperations: named = [] } = getExplanation(counterexample);
+  if (!culprits.includes(wrong)) throw new Error(`${wrong} is none of the culprits ${culprits}`);
+  if (!named.includes(wrong)) throw new Error(`the explanation does not name ${wrong}: ${text}`);
+  // A sentence cannot list more, so it may tell of another proof, or of how far the search got.
+  if (!minimal || culprits.length > 8) return;
+  const wrongAt = operations.find(({ id }) => id === wrong)?.returnAt ?? 0;
+  const other = operations.find(
+    ({ id, callAt }) => named.includes(id) && callAt <= wrongAt && !culprits.includes(id),
+  );
+  if (other) throw new Error(`${other.id} is none of the culprits ${culprits}: ${text}`);
+}
+
+/**
  * Checks that the history first becomes non-linearizable when `violatingOperation` returns.
  *
  * @param operations the operations on one object, without failed ones
+ * @param culprits of several answers at the same time, only one of these can be blamed
  * @throws Error if brute force finds a different operation
  */
 export function expectViolatingOperation(
   violatingOperation: number | null,
   operations: readonly Operation[],
   spec: Spec,
+  culprits?: readonly number[],
 ): void {
   const returned = operations
     .filter(({ returnAt }) => Number.isFinite(returnAt))
@@ -45,5 +72,9 @@ export function expectViolatingOperation(
     return !tryOrders(called, spec, (operation) => needed.has(operation));
   });
   if (violatingOperation === first?.id) return;
+  const isTied = returned.some(
+    ({ id, returnAt }) => id === violatingOperation && returnAt === first?.returnAt,
+  );
+  if (isTied && first !== undefined && culprits?.includes(first.id) === false) return;
   throw new Error(`expected the violating operation ${first?.id}, got ${violatingOperation}`);
 }

@@ -1,7 +1,11 @@
 import { check } from '../../check.ts';
 import { defineModel } from '../../models/define-model.ts';
 import type { Model } from '../../models/model.ts';
-import { expectEvidence, expectViolatingOperation } from '../brute-force/evidence.ts';
+import {
+  expectEvidence,
+  expectOneBlame,
+  expectViolatingOperation,
+} from '../brute-force/evidence.ts';
 import { outcomeOf, type Trial } from './try-many.ts';
 
 /** Compares the verdict of `check` with brute force. */
@@ -23,10 +27,16 @@ export function checkTrial(model: Model): Trial {
     }
     if (counterexample === null) return outcomeOf(expected);
     expectEvidence(operations, counterexample.culprits, spec);
+    expectOneBlame(counterexample, operations);
     // Compare the violating operation only if the search found it. A fast engine looks at a subset
     // of the history, so it may blame a different operation.
     if (engine === 'search') {
-      expectViolatingOperation(counterexample.violatingOperation, subject.operations, spec);
+      expectViolatingOperation(
+        counterexample.violatingOperation,
+        subject.operations,
+        spec,
+        counterexample.culprits,
+      );
     }
     return 'violation';
   };

@@ -1,0 +1,125 @@
+/** Removes the culprits that no `Unit` can remove, although the violation does not need them. */
+import type { Json } from '../history/event.ts';
+import type { Operation } from '../history/operation.ts';
+import { type Model, REFUSED } from '../models/model.ts';
+import { possibleStarts } from '../models/unknown-start.ts';
+import type { ConfirmedCulprits } from './confirm.ts';
+import { isRefuted, type RefuteContext } from './refute.ts';
+import { listUnits, removeUnits } from './units.ts';
+import { createValueLookup } from './values-used.ts';
+
+/** Sets of operations must fit into a bit mask. */
+const MAX_OPERATIONS = 30;
+/** Removing writes from more culprits tries too many combinations. */
+const MAX_CULPRITS = 10;
+const MAX_STEPS = 20_000;
+
+/** @param wrong the violating operation, which always stays */
+export function removeSpares(
+  culprits: ConfirmedCulprits,
+  wrong: Operation,
+  context: RefuteContext,
+): ConfirmedCulprits {
+  if (!culprits.minimal || culprits.operations.length > MAX_CULPRITS) return culprits;
+  const hasMismatch = culprits.operations.some(({ outcome }) => outcome === 'mismatch');
+  return hasMismatch ? removeUnreadWrites(culprits, wrong, context) : culprits;
+}
+
+/**
+ * Any write may be the reason why a cas failed, so a unit removes both or neither. This removes a
+ * write alone if the other culprits have no order, whichever other operations took effect.
+ */
+function removeUnreadWrites(
+  culprits: ConfirmedCulprits,
+  wrong: Operation,
+  context: RefuteContext,
+): ConfirmedCulprits {
+  const { operations } = culprits;
+  const valuesUsed = createValueLookup(context.model, operations);
+  if (valuesUsed === null) return culprits;
+  let { minimal } = culprits;
+  for (const one of operations) {
+    const rest = operations.filter((other) => other !== one);
+    const { writes } = valuesUsed(one);
+    const isRead =
+      writes !== undefined && rest.some((other) => valuesUsed(other).requires === writes);
+    if (one.id === wrong.id || isRead) continue;
+    const isProof = isProofAlone(rest, wrong, context);
+    if (isProof === null) minimal = false;
+    if (!isProof) continue;
+    const fewer = removeUnreadWrites({ ...culprits, operations: rest }, wrong, context);
+    // Without the write, a read that the proof needs may look superfluous.
+    if (!hasSpareUnit(fewer.operations, context)) return fewer;
+  }
+  return { ...culprits, minimal };
+}
+
+function hasSpareUnit(operations: readonly Operation[], context: RefuteContext): boolean {
+  const { model } = context;
+  return listUnits(operations, model).some((unit) => {
+    const rest = removeUnits(operations, [unit], model);
+    return rest.length > 0 && isRefuted(rest, context) === true;
+  });
+}
+
+/**
+ * Whether no order explains the answers of `needed` until `wrong`, with any of the other writes.
+ * Null if these are too many to try.
+ */
+function isProofAlone(
+  needed: readonly Operation[],
+  wrong: Operation,
+  { subject, model }: RefuteContext,
+): boolean | null {
+  const answered = needed.filter((one) => one.returnAt <= wrong.returnAt);
+  const pending = needed.filter((one) => !answered.includes(one) && one.callAt <= wrong.returnAt);
+  const isAlone = canOrder(answered, pending, model);
+  if (isAlone !== false) return isAlone === null ? null : false;
+  // The write may be needed to explain another answer, which must not look wrong.
+  const earlier = answered.filter(({ id }) => id !== wrong.id);
+  if (canOrder(earlier, pending, model) === false) return false;
+  // A plain write before all answers that depend on the state hides the writes before it.
+  const isPlain = ({ f }: Operation) => f === 'write' || f === 'put' || f === 'delete';
+  const startAt = answered.find((one) => !isPlain(one))?.callAt ?? Number.POSITIVE_INFINITY;
+  const first = answered.findLast((one) => isPlain(one) && one.returnAt < startAt);
+  const ids = new Set(answered.map(({ id }) => id));
+  const optional = subject.operations.filter(
+    (one) =>
+      one.callAt <= wrong.returnAt &&
+      one.returnAt >= (first?.callAt ?? Number.NEGATIVE_INFINITY) &&
+      !ids.has(one.id) &&
+      !model.isPure(one),
+  );
+  const isExplained = canOrder(answered, optional, model);
+  return isExplained === null ? null : !isExplained;
+}
+
+/** Tries all orders in which each optional operation takes effect in time, or not at all. */
+function canOrder(
+  needed: readonly Operation[],
+  optional: readonly Operation[],
+  model: Model,
+): boolean | null {
+  const all = [...needed, ...optional];
+  const starts = all.length > MAX_OPERATIONS ? null : possibleStarts(model, all);
+  if (starts === null) return null;
+  const neededBits = 2 ** needed.length - 1;
+  const before = all.map(({ callAt }) =>
+    all.reduce((bits, { returnAt }, at) => (returnAt < callAt ? bits | (1 << at) : bits), 0),
+  );
+  const tried = new Set<string>();
+  const canFinish = (state: Json, left: number): boolean => {
+    if ((left & neededBits) === 0) return true;
+    const key = `${left} ${JSON.stringify(state)}`;
+    if (tried.has(key) || tried.size >= MAX_STEPS) return false;
+    tried.add(key);
+    return all.some((one, at) => {
+      const earlier = before[at] as number;
+      if (!(left & (1 << at)) || earlier & left & neededBits) return false;
+      const next = model.step(state, one);
+      return next !== REFUSED && canFinish(next, left & ~(1 << at) & ~earlier);
+    });
+  };
+  if (starts.some((state) => canFinish(state, 2 ** all.length - 1))) return true;
+  return tried.size >= MAX_STEPS ? null : false;
+}
