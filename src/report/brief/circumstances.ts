@@ -1,0 +1,150 @@
+import type { Band } from '../data/page-data.ts';
+import type { RoleSpan, Scene } from '../explorer/scene.ts';
+import { circle, duration, joinWords } from '../format.ts';
+
+/** An event that the records should explain: what a node did between two times. */
+interface Deed {
+  readonly node: number;
+  readonly fromNs: number;
+  readonly toNs: number;
+}
+
+/** The effects of a fault, such as a restart, last longer than the fault. */
+const RECENT_NS = 2e9;
+
+const STOPS: Readonly<Record<string, string>> = {
+  crash: 'had restarted after a crash',
+  'power-cut': 'had restarted after a power cut',
+  restart: 'had restarted',
+  damage: 'had restarted with damaged files',
+  pause: 'had woken from a pause',
+};
+
+/** What the records show of the cluster at the wrong step, in sentences. */
+export function describeCircumstances(scene: Scene): readonly string[] {
+  const { focus } = scene.data;
+  const step = focus?.steps.findLast(({ isWrong }) => isWrong);
+  if (step === undefined || focus?.outageNs !== undefined) return [];
+  const [fromNs, toNs] = scene.getStepTimes(step);
+  const node = scene.findStepNode(step);
+  const deed = node === null ? null : { node, fromNs, toNs };
+  const faults = deed === null ? [] : describeFaults(scene, deed);
+  const calm = faults.length === 0 ? describeCalm(scene, toNs) : [];
+  if ('note' in step) return faults;
+  const earlier = (focus?.steps ?? [])
+    .flatMap((one) => ('operation' in one ? one.operation : []))
+    .filter((at) => scene.getOutcome(at) === 'ok' && scene.getAnswerNs(at) < fromNs);
+  return [
+    ...(deed === null ? describeNewLeader(scene, earlier, toNs) : describeRole(scene, deed)),
+    ...faults,
+    ...describeCutOff(scene, earlier, node),
+    ...describeEntries(scene, earlier, step.operation),
+    ...calm,
+  ];
+}
+
+/** Only a role that lasted from the call until the answer is stated. */
+function describeRole(scene: Scene, { node, fromNs, toNs }: Deed): readonly string[] {
+  const findLasting = (one: number) =>
+    scene.listRoles(one).find((span) => span.fromNs <= fromNs && toNs <= span.toNs);
+  const name = scene.nameNode(node);
+  const own = findLasting(node);
+  const [rival] = scene.nodes
+    .flatMap((other) => {
+      const span = other === node ? undefined : findLasting(other);
+      return span?.role === 'leader' ? { ...span, name: scene.nameNode(other) } : [];
+    })
+    .sort((a, b) => (b.term ?? 0) - (a.term ?? 0));
+  const inTerm = ({ term }: RoleSpan) => (term === null ? '' : ` of term ${term}`);
+  if (own === undefined || scene.data.records.roles.length === 0) {
+    const leader = own ? 'it' : rival?.name;
+    return [`${name} gave the answer${leader ? `, and ${leader} was the last leader seen` : ''}.`];
+  }
+  if (own.role !== 'leader') return [`${name} gave the answer as a ${own.role}.`];
+  const isReplaced = rival !== undefined && (rival.term ?? 0) > (own.term ?? 0);
+  const other = isReplaced ? `, while ${rival.name} was already the leader${inTerm(rival)}` : '';
+  return [`${name} gave the answer as the leader${inTerm(own)}${other}.`];
+}
+
+/** For clients that do not say which node answered. */
+function describeNewLeader(
+  scene: Scene,
+  earlier: readonly number[],
+  toNs: number,
+): readonly string[] {
+  const last = earlier.at(-1);
+  if (last === undefined) return [];
+  const [before, after] = [scene.getAnswerNs(last), toNs].map(
+    (untilNs) =>
+      scene.data.leaders.findLast(({ atNs, node }) => node !== null && atNs <= untilNs)?.node,
+  );
+  if (!before || !after || before === after) return [];
+  const [from, to] = [before, after].map((node) => scene.nameNode(node));
+  return [`After ${circle(scene.findStepNumber(last))}, the leader changed from ${from} to ${to}.`];
+}
+
+/** Another node that answered one of the earlier steps without a majority. */
+function describeCutOff(
+  scene: Scene,
+  earlier: readonly number[],
+  wrongNode: number | null,
+): readonly string[] {
+  const alone = earlier.flatMap((operation) => {
+    const node = scene.findStepNode({ operation });
+    if (node === null || node === wrongNode) return [];
+    const faults = scene.listFaults(node, ...scene.getStepTimes({ operation }));
+    return faults.some(({ withoutMajority }) => withoutMajority.includes(node))
+      ? { node, operation }
+      : [];
+  });
+  const node = alone[0]?.node;
+  if (node === undefined) return [];
+  const numbers = alone
+    .filter((one) => one.node === node)
+    .map((one) => circle(scene.findStepNumber(one.operation)));
+  return [
+    `${scene.nameNode(node)} answered ${joinWords(numbers, 'and')} while it was cut off from a majority.`,
+  ];
+}
+
+/** Names the step that the answer does not include, if log indices are recorded. */
+function describeEntries(
+  scene: Scene,
+  earlier: readonly number[],
+  wrong: number,
+): readonly string[] {
+  const { logIndex } = scene.data.operations;
+  const reached = logIndex[wrong] ?? Infinity;
+  const missed = earlier.findLast((at) => (logIndex[at] ?? 0) > reached);
+  if (missed === undefined) return [];
+  const number = circle(scene.findStepNumber(missed));
+  return [
+    `The answer is as of log entry ${reached}, but ${number} had reached entry ${logIndex[missed]}.`,
+  ];
+}
+
+/** The faults that change what a node knows. The picture has the others. */
+function describeFaults(scene: Scene, { node, fromNs, toNs }: Deed): readonly string[] {
+  const name = scene.nameNode(node);
+  const isCutOff = ({ withoutMajority }: Band) => withoutMajority.includes(node);
+  if (scene.listFaults(node, fromNs, toNs).some(isCutOff)) {
+    return [`${name} was cut off from a majority.`];
+  }
+  const ago = ({ endNs }: Band) => `${duration(toNs - endNs)} earlier`;
+  const recent = scene.data.bands
+    .filter(
+      ({ nodes, endNs }) => nodes.includes(node) && endNs <= toNs && toNs - endNs <= RECENT_NS,
+    )
+    .sort((a, b) => b.endNs - a.endNs);
+  const stop = recent.find(({ kind }) => kind in STOPS);
+  if (stop !== undefined) return [`${name} ${STOPS[stop.kind]} ${ago(stop)}.`];
+  const cut = recent.find(isCutOff);
+  return cut === undefined ? [] : [`${name} had been cut off from a majority until ${ago(cut)}.`];
+}
+
+function describeCalm({ data }: Scene, atNs: number): readonly string[] {
+  const begun = data.bands.filter(({ startNs }) => startNs <= atNs);
+  if (begun.length === 0) return ['No fault had begun.'];
+  const endNs = Math.max(...begun.map((band) => band.endNs));
+  return endNs < atNs ? [`The last fault had ended ${duration(atNs - endNs)} earlier.`] : [];
+}

@@ -1,0 +1,268 @@
+import { isList, sameJson } from '../../../checker/history/json.ts';
+import { visible } from '../../../checker/history/visible.ts';
+import type { Possibilities } from '../../../checker/states.ts';
+import { type NodeNames, nodeName } from '../../base/network.ts';
+import type { CounterexampleSummary } from '../../run/findings/check-summary.ts';
+import { FAILED_RESTART, OUTAGE, UNCAUGHT } from '../../run/findings/finding.ts';
+import { describePromise } from '../../run/findings/promise.ts';
+import { readFindings } from '../../run/findings/stored-findings.ts';
+import type { VerdictFile } from '../../run/records/results.ts';
+import { formatBody } from '../format.ts';
+import { isRead } from './is-read.ts';
+import type { ReportedOperation } from './operations.ts';
+import type { Focus, Note, Step } from './page-data.ts';
+
+/** More rows would push the nodes out of the first screen. */
+const MAX_STEPS = 9;
+/** Of a contradiction among more operations, only the last ones are shown. */
+const EXCERPT_STEPS = 6;
+/** If a sentence proves the contradiction, more operations than this add nothing to it. */
+const TOLD_STEPS = 4;
+/** How much of an outage is shown before its last exchange, so that some repetitions are visible. */
+const REPETITIONS_NS = 0.3e9;
+/** The picture of an outage begins at the end of a fault only if at least this much follows. */
+const CALM_NS = 2e9;
+/** How much is shown of a run that a node has ended. */
+const LAST_MOMENTS_NS = 3e9;
+
+type Operations = readonly ReportedOperation[];
+export type Blame = Pick<CounterexampleSummary, 'violatingOperation'> &
+  Partial<CounterexampleSummary>;
+
+/** Whether the first reason for a verdict is what clients saw. */
+export function isAboutAnswers(verdict: VerdictFile): boolean {
+  const kind = readFindings(verdict)[0]?.kind ?? 'unknown';
+  const hasCounterexample = (verdict.check?.counterexamples.length ?? 0) > 0;
+  return hasCounterexample && (kind === 'counterexample' || kind === 'unknown');
+}
+
+/** Whether the checker's sentence gives a reason, and does not only list operations. */
+export function hasReason(explanation = ''): boolean {
+  return !/^no order (explains|of the operations on)/.test(explanation);
+}
+
+/** Whether an operation wrote the value that another one read, or that a cas expected. */
+export function isSource(write: ReportedOperation, read: ReportedOperation): boolean {
+  const pick = ({ f, input = null }: ReportedOperation, at: number) =>
+    f === 'cas' && isList(input) ? (input[at] ?? null) : input;
+  const seen = read.f === 'cas' ? pick(read, 0) : (read.output ?? null);
+  return !isRead(write.f) && write.outcome !== 'fail' && sameJson(pick(write, 1), seen);
+}
+
+/**
+ * Reduces the culprits to those that tell the story. A minimal set can still be large: it has every
+ * write that might have explained the answer. The sentence needs only the last one of them.
+ */
+export function narrowBlame<T extends Blame>(operations: Operations, blame: T): T {
+  const { violatingOperation, namedOperations = [], failedOperations = [], anomaly } = blame;
+  const cycle = anomaly?.cycle.map(({ from }) => from) ?? [];
+  if (cycle.length > 0) return { ...blame, conflictingOperations: cycle };
+  const needed = new Set([violatingOperation, ...namedOperations, ...failedOperations]);
+  const wanted = new Set([...needed, ...(blame.conflictingOperations ?? [])]);
+  const found = operations.filter(({ index }) => wanted.has(index));
+  const wrong = found.find(({ index }) => index === violatingOperation);
+  const isTold = needed.size > 1 && hasReason(blame.explanation);
+  if (wrong === undefined || found.length <= (isTold ? TOLD_STEPS : MAX_STEPS)) {
+    return { ...blame, conflictingOperations: [...wanted] };
+  }
+  const earlier = found.slice(0, found.indexOf(wrong));
+  const source = earlier.findLast((one) => isSource(one, wrong));
+  const others = isTold ? [source] : earlier.slice(1 - EXCERPT_STEPS);
+  const shown = found.filter(
+    (one) => one !== wrong && (needed.has(one.index) || others.includes(one)),
+  );
+  const kept = [...shown.slice(1 - MAX_STEPS), wrong];
+  return { ...blame, conflictingOperations: kept.map(({ index }) => index) };
+}
+
+/**
+ * The operations that contradict each other; null if the history lacks the violating one.
+ *
+ * @param possibilities those of the culprits that `narrowBlame` leaves
+ */
+export function focusOnAnswers(
+  operations: Operations,
+  blame: Blame,
+  verdict: string,
+  possibilities: Possibilities | null,
+): Focus | null {
+  const { violatingOperation, conflictingOperations = [], anomaly } = blame;
+  const shown = new Set(narrowBlame(operations, blame).conflictingOperations);
+  const positions = new Map<number, number>();
+  for (const [at, { index }] of operations.entries())
+    if (shown.has(index)) positions.set(index, at);
+  if (!positions.has(violatingOperation)) return null;
+  const isCycle = (anomaly?.cycle.length ?? 0) > 0;
+  const hidden = isCycle ? 0 : conflictingOperations.filter((index) => !shown.has(index)).length;
+  // A run with a custom model has saved those of all its culprits.
+  const mentioned = [
+    ...(possibilities?.spans.flatMap(({ since }) => since?.operation ?? []) ?? []),
+    ...(possibilities?.candidates.flatMap(({ order, refused }) => [...order, refused]) ?? []),
+  ];
+  const isFitting = possibilities !== null && mentioned.every((index) => positions.has(index));
+  return {
+    title: 'The contradiction',
+    steps: [...positions].map(([index, at]) => {
+      return { operation: at, isWrong: isCycle || index === violatingOperation };
+    }),
+    ...(hidden > 0 && { hiddenCulprits: hidden }),
+    verdict: isCycle ? 'in the cycle' : verdict,
+    momentsNs: [],
+    ...(isFitting && { possibilities: renumber(possibilities, positions) }),
+  };
+}
+
+function renumber(given: Possibilities, positions: ReadonlyMap<number, number>): Possibilities {
+  const find = (id: number) => positions.get(id) ?? -1;
+  return {
+    spans: given.spans.map(({ since, states }) => ({
+      ...(since && { since: { ...since, operation: find(since.operation) } }),
+      states: states.map(visible),
+    })),
+    candidates: given.candidates.map(({ order, state, refused }) => ({
+      order: order.map(find),
+      state: visible(state),
+      refused: find(refused),
+    })),
+  };
+}
+
+/** What the picture calls a wrong answer. */
+export function nameWrongAnswer(check: VerdictFile['check']): string {
+  return describePromise(check).isOrder ? 'impossible' : 'wrong answer';
+}
+
+/** An event of the verdict, with its part in the failure. */
+interface ToldEvent extends Note {
+  readonly isDeciding: boolean;
+  readonly isWrong: boolean;
+}
+
+/** The clues and the story of a verdict, each event once. */
+function listToldEvents({ clues = [], story = [] }: VerdictFile, names: NodeNames): ToldEvent[] {
+  const describeStates = ({ states = {} }: Partial<(typeof story)[number]> = {}) =>
+    Object.entries(states).map(([node, lines]) => `${nodeName(+node, names)}: ${lines.join('; ')}`);
+  const isSame = (a: Omit<Note, 'details'>, b: Omit<Note, 'details'>) =>
+    a.node === b.node &&
+    a.atNs === b.atNs &&
+    (a.text.startsWith(b.text) || b.text.startsWith(a.text));
+  const deciding = clues.map((clue) => ({
+    ...clue,
+    details: [...(clue.messages ?? []), ...describeStates(story.find((one) => isSame(one, clue)))],
+    isDeciding: true,
+  }));
+  const others = story
+    .filter((line) => !clues.some((clue) => isSame(clue, line)))
+    .map((line) => ({
+      ...line,
+      details: [...(line.message === undefined ? [] : [line.message]), ...describeStates(line)],
+      isDeciding: clues.length === 0 && (line.isWrong === true || line.isPremise === true),
+    }));
+  return [...deciding, ...others]
+    .map(({ atNs, node, text, details, isDeciding, isWrong = false }) => {
+      return {
+        atNs,
+        node,
+        text: visible(text),
+        details: details.map(visible),
+        isDeciding,
+        isWrong,
+      };
+    })
+    .sort((a, b) => a.atNs - b.atNs);
+}
+
+/** Chooses what the picture of a run opens on, and lists what the verdict tells of the nodes. */
+export function focusOnRun(
+  verdict: VerdictFile,
+  operations: Operations,
+  names: NodeNames,
+  possibilities: Possibilities | null,
+): { readonly focus: Focus | null; readonly notes: readonly Note[] } {
+  const told = listToldEvents(verdict, names);
+  // The page has the calls and answers of clients already.
+  const findOperation = ({ node, atNs }: Note, edge: 'startNs' | 'endNs') =>
+    operations.findIndex((one) => one.node === node && one[edge] === atNs);
+  const answered = new Map(told.map((event) => [event, findOperation(event, 'endNs')]));
+  const notes = told.filter((one) => answered.get(one) === -1 && findOperation(one, 'startNs') < 0);
+  const steps = told
+    .filter(({ isDeciding }) => isDeciding)
+    .flatMap((event): Step[] => {
+      const { isWrong } = event;
+      const operation = answered.get(event) ?? -1;
+      if (operation >= 0) return [{ operation, isWrong }];
+      return notes.includes(event) ? [{ note: notes.indexOf(event), isWrong }] : [];
+    });
+  const [counterexample] = verdict.check?.counterexamples ?? [];
+  const key = readFindings(verdict)[0]?.key;
+  if (counterexample !== undefined && isAboutAnswers(verdict)) {
+    const name = nameWrongAnswer(verdict.check);
+    return { focus: focusOnAnswers(operations, counterexample, name, possibilities), notes };
+  }
+  if (key === OUTAGE || verdict.advice?.loop !== undefined) {
+    return focusOnOutage(operations, notes, steps, verdict);
+  }
+  return { focus: focusOnEvents(verdict, steps, key), notes };
+}
+
+function focusOnEvents(verdict: VerdictFile, all: readonly Step[], key?: string): Focus | null {
+  const common = { title: 'The failure', verdict: 'must not happen' };
+  const steps = all.filter(({ isWrong }, at) => isWrong || at >= all.length - MAX_STEPS + 1);
+  if (steps.length > 0) return { ...common, steps, momentsNs: [] };
+  const hasEnded = key === UNCAUGHT || key === FAILED_RESTART;
+  const atNs = verdict.invariants?.findings[0]?.atNs ?? (hasEnded ? verdict.ending.atNs : null);
+  if (atNs === null) return null;
+  return { ...common, steps, momentsNs: [Math.max(0, atNs - LAST_MOMENTS_NS), atNs] };
+}
+
+/** The last write that succeeded, the exchange that repeats, and a write that waits in vain. */
+function focusOnOutage(
+  operations: Operations,
+  told: readonly Note[],
+  exchange: readonly Step[],
+  { ending: { atNs: endNs }, faults }: VerdictFile,
+): { readonly focus: Focus; readonly notes: readonly Note[] } {
+  const repeating = exchange.flatMap((step) => ('note' in step ? step.note : []));
+  const notes = told.map((note, at) => {
+    const [body] = repeating.includes(at) ? note.details : [];
+    return body === undefined
+      ? note
+      : {
+          ...note,
+          text: `${note.text.replace('the last of these requests ', '')}: ${formatBody(body)}`,
+        };
+  });
+  const repeatNs = notes[repeating[0] ?? -1]?.atNs;
+  const writes = operations.flatMap((one, at) => (isRead(one.f) ? [] : { ...one, at }));
+  const done = writes
+    .filter(({ outcome, error }) => outcome === 'ok' || error === 'mismatch')
+    .sort((a, b) => (a.endNs ?? 0) - (b.endNs ?? 0));
+  const pauses = [undefined, ...done]
+    .map((last, at) => ({ last, fromNs: last?.endNs ?? 0, toNs: done[at]?.endNs ?? endNs }))
+    .sort((a, b) => b.toNs - b.fromNs - (a.toNs - a.fromNs));
+  const { last, fromNs = 0, toNs = endNs } = pauses[0] ?? {};
+  // What matters is that it goes on after the last fault.
+  const ended = faults.filter(
+    (one) => (one.endNs ?? Infinity) < Math.min(toNs, repeatNs ?? toNs) - CALM_NS,
+  );
+  const calmNs = Math.max(fromNs, ...ended.map((one) => (one.endNs ?? 0) - REPETITIONS_NS));
+  const inVain = writes.find(
+    (one) => calmNs + REPETITIONS_NS < one.startNs && (one.endNs ?? Infinity) < toNs,
+  );
+  const startOf = (step: Step) =>
+    ('note' in step ? notes[step.note]?.atNs : operations[step.operation]?.startNs) ?? 0;
+  const steps: Step[] = [
+    ...[calmNs === fromNs ? last : undefined, inVain].flatMap((one) =>
+      one === undefined ? [] : { operation: one.at },
+    ),
+    ...repeating.map((note) => ({ note, isWrong: true })),
+  ];
+  const focus: Focus = {
+    title: 'The outage',
+    steps: steps.sort((a, b) => startOf(a) - startOf(b)),
+    verdict: 'repeats',
+    momentsNs: [calmNs, toNs, ...(repeatNs === undefined ? [] : [repeatNs - REPETITIONS_NS])],
+    outageNs: [fromNs, toNs],
+  };
+  return { focus, notes };
+}

@@ -1,0 +1,160 @@
+import type { Band } from '../../data/page-data.ts';
+import { countNoun, shorten } from '../../format.ts';
+import { h } from '../../html.ts';
+import { colourTerm, describeRole, labelFault } from '../scene.ts';
+import type { Bar, Drawing } from './drawing.ts';
+
+const ROLE_PX = 16;
+const FAULT_PX = 14;
+/** The space between the lanes fills the picture up to this height, which fits on the first screen. */
+const WANTED_HEIGHT_PX = 440;
+const MIN_GAP_PX = 6;
+const MAX_GAP_PX = 32;
+/** If the steps span more faults than this, only those near a step are drawn. */
+const MAX_FAULTS = 4;
+const MAX_MOMENTS = 400;
+
+/** These explain what a node has lost or missed, long after they have ended. */
+const LASTING: readonly string[] = ['crash', 'power-cut', 'restart', 'damage'];
+
+/**
+ * Draws a lane for each node, with its roles and its faults.
+ *
+ * @returns the middle of each lane
+ */
+export function drawNodes(drawing: Drawing): ReadonlyMap<number, number> {
+  const { scene, plot, widthPx } = drawing;
+  const { nodes } = scene;
+  if (nodes.length > 0) drawing.y += 4;
+  if (nodes.length === 0 || drawing.state.rows === 'clients') drawMoments(drawing);
+  const shown = chooseFaults(drawing);
+  const isShared = (band: Band) =>
+    band.withoutMajority.length === 0 && nodes.length > 1 && band.nodes.length === nodes.length;
+  drawFaults(drawing, arrange(drawing, shown.filter(isShared), null), 'all nodes');
+  drawFaults(
+    drawing,
+    arrange(
+      drawing,
+      shown.filter((band) => band.nodes.length === 0),
+      null,
+    ),
+    'links',
+  );
+  const lanes = nodes.map((node) => {
+    const own = shown.filter((band) => band.nodes.includes(node) && !isShared(band));
+    const rows = arrange(drawing, own, node);
+    return { node, rows, heightPx: ROLE_PX + rows.length * (FAULT_PX + 1) };
+  });
+  const freePx = lanes.reduce((free, lane) => free - lane.heightPx, WANTED_HEIGHT_PX - drawing.y);
+  const wantedPx = scene.data.records.messages.length > 0 ? MAX_GAP_PX : MAX_GAP_PX / 2;
+  const gapPx = Math.max(MIN_GAP_PX, Math.min(wantedPx, Math.floor(freePx / nodes.length)));
+  const lanesY = new Map<number, number>();
+  for (const [at, { node, rows, heightPx }] of lanes.entries()) {
+    const box = { x: 0, y: drawing.y, width: widthPx, height: heightPx + gapPx };
+    if (at % 2 === 0) drawing.add('back', h('rect', { ...box, class: 'lane' }));
+    drawing.y += Math.floor(gapPx / 2);
+    drawFaults(drawing, rows);
+    const middleY = drawing.y + ROLE_PX / 2;
+    lanesY.set(node, middleY);
+    drawing.nameRow([scene.nameNode(node)], middleY);
+    drawing.path('back', 'rule', `M${plot.left} ${middleY}H${plot.right}`);
+    drawing.barRow(listRoleBars(drawing, node), drawing.y, ROLE_PX, true);
+    drawing.y += ROLE_PX + Math.ceil(gapPx / 2);
+  }
+  return lanesY;
+}
+
+/** Among many faults: those that matter during a step, and the last restart of the node behind a wrong one. */
+function chooseFaults(drawing: Drawing): readonly Band[] {
+  const { scene, state } = drawing;
+  const { bands, focus } = scene.data;
+  const visible = bands.filter(({ startNs, endNs }) => drawing.isVisible(startNs, endNs));
+  const steps = state.rows === 'steps' ? (focus?.steps ?? []) : [];
+  if (steps.length === 0 || visible.length <= MAX_FAULTS) return visible;
+  const stepNodes = steps.map((step) => scene.findStepNode(step));
+  const isTelling = ({ kind, nodes }: Band) =>
+    [...LASTING, 'partition', 'pause'].includes(kind) ||
+    nodes.some((node) => stepNodes.includes(node));
+  const near = steps.flatMap((step) => {
+    const [fromNs, toNs] = scene.getStepTimes(step);
+    const node = step.isWrong ? scene.findStepNode(step) : null;
+    const begun = visible.filter(({ startNs }) => startNs <= toNs);
+    const own = begun.filter(({ nodes }) => nodes.some((one) => one === node));
+    return [
+      ...begun.filter((band) => band.endNs >= fromNs && isTelling(band)),
+      own.findLast(({ kind }) => LASTING.includes(kind)),
+      own.at(-1),
+    ];
+  });
+  const chosen = visible.filter((band) => near.includes(band));
+  const hidden = visible.length - chosen.length;
+  if (hidden > 0) drawing.hints.push(`‘All clients’ has ${countNoun(hidden, 'more fault')}`);
+  return chosen;
+}
+
+function listRoleBars(drawing: Drawing, node: number): readonly Bar[] {
+  return drawing.scene
+    .listRoles(node)
+    .filter(({ fromNs, toNs }) => drawing.isVisible(fromNs, toNs))
+    .map((span) => {
+      const { role, term, fromNs, toNs } = span;
+      const title = describeRole(span);
+      const short = role === 'leader' && term !== null ? [`${term}`] : [];
+      const name = role === 'leader' ? `leader ${colourTerm(term)}` : role;
+      return { ...drawing.clip(fromNs, toNs), class: name, texts: [title, role, ...short], title };
+    });
+}
+
+type FaultBar = Bar & Pick<Band, 'inForceNs'>;
+
+/** Puts faults into as few rows as their times allow. */
+function arrange(drawing: Drawing, bands: readonly Band[], node: number | null): FaultBar[][] {
+  const rows: FaultBar[][] = [];
+  for (const band of bands) {
+    const { kind, what, inForceNs } = band;
+    const extent = drawing.clip(band.startNs, band.endNs, 3);
+    const event = { kind: 'fault', at: drawing.scene.data.bands.indexOf(band) } as const;
+    const texts = [...(band.nodes.length === 0 ? [what] : []), ...labelFault(band, node)];
+    const bar = { ...extent, class: `fault ${kind}`, event, texts, title: what, inForceNs };
+    const row = rows.find((bars) => (bars.at(-1)?.right ?? 0) <= extent.left + 3);
+    if (row === undefined) rows.push([bar]);
+    else row.push(bar);
+  }
+  return rows;
+}
+
+/** A fault is filled only while it was certainly in force. */
+function drawFaults(drawing: Drawing, rows: readonly (readonly FaultBar[])[], name?: string): void {
+  if (name !== undefined && rows.length > 0)
+    drawing.nameRow([name], drawing.y + FAULT_PX / 2, 'muted');
+  for (const bars of rows) {
+    for (const { inForceNs, ...bar } of bars) {
+      if (inForceNs === null || !drawing.isVisible(...inForceNs)) continue;
+      const certain = { ...drawing.clip(...inForceNs, 3), class: `${bar.class} certain` };
+      drawing.bar(certain, drawing.y, FAULT_PX);
+    }
+    drawing.barRow(bars, drawing.y, FAULT_PX);
+    drawing.y += FAULT_PX + 1;
+  }
+}
+
+/** The phases of a run, or what the nemesis of a history did. */
+function drawMoments(drawing: Drawing): void {
+  const { moments, nodes } = drawing.scene.data;
+  const bars = moments.flatMap(({ name, atNs }, at): Bar[] => {
+    if (!drawing.isVisible(atNs)) return [];
+    const texts = [shorten(name, 50), name.split(' ')[0] ?? ''];
+    const event = { kind: 'moment', at } as const;
+    return [{ ...drawing.clip(atNs, atNs, 3), class: 'event', texts, event, title: name }];
+  });
+  if (bars.length === 0) return;
+  const every = Math.ceil(bars.length / MAX_MOMENTS);
+  drawing.y += 2;
+  drawing.nameRow([nodes.length > 0 ? 'phase' : 'nemesis'], drawing.y + FAULT_PX / 2, 'muted');
+  drawing.barRow(
+    bars.filter((_, at) => at % every === 0),
+    drawing.y,
+    FAULT_PX,
+  );
+  drawing.y += FAULT_PX + 3;
+}
