@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { syntheticHistory } from '../../checker/testing/histories/synthetic.ts';
+import { launchBrowser, openPage } from '../../src/report/testing/browser.ts';
 import { writeHistory } from '../checker/source.ts';
 import { formatMs, Publisher } from '../page.ts';
-import { launchBrowser, openPage } from '../../src/report/testing/browser.ts';
 
 const SIZES = [200_000, 1_000_000];
 const FRAMES = 60;

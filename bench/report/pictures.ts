@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
-import { MISTAKE_NAMES } from '../../src/systems/raft-kv/mistakes.ts';
 import { launchBrowser, openPage } from '../../src/report/testing/browser.ts';
+import { MISTAKE_NAMES } from '../../src/systems/raft-kv/mistakes.ts';
 
 const OPTIONS: Readonly<Record<(typeof MISTAKE_NAMES)[number], readonly string[]>> = {
   'forgotten-vote': ['--faults', 'crash'],
@@ -30,8 +30,12 @@ export async function makePictures(root: string, folder: string): Promise<void> 
   const photograph = async (file: string, name: string) => {
     const { page } = await openPage(browser, file);
     const { y = 0, height = 0 } = (await page.locator('.legend').first().boundingBox()) ?? {};
-    const clip = name === 'stale-read' ? undefined : { x: 0, y: 0, width: 1280, height: y + height };
-    await page.screenshot({ path: join(root, 'docs', 'images', `${name}.png`), ...(clip && { clip }) });
+    const clip =
+      name === 'stale-read' ? undefined : { x: 0, y: 0, width: 1280, height: y + height };
+    await page.screenshot({
+      path: join(root, 'docs', 'images', `${name}.png`),
+      ...(clip && { clip }),
+    });
   };
   try {
     await photograph(run(...STALE_READS), 'stale-read');

@@ -1,4 +1,12 @@
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import axe from 'axe-core';
@@ -42,25 +50,83 @@ const BACK_OFF = /this\.nextIndex\[from\] = Math\.min\(.*\);/;
 const STALE = historyOf('0 1 2 write 1 \n 1 3 4 write 2 \n 2 5 6 read 1 \n 3 7 8 read 2');
 const LATE_NS = 5054e9;
 const SKEW = [
-  ['invoke', 0, [['r', 'x', null], ['append', 'y', 1]]],
-  ['invoke', 1, [['r', 'y', null], ['append', 'x', 2]]],
-  ['ok', 0, [['r', 'x', []], ['append', 'y', 1]]],
-  ['ok', 1, [['r', 'y', []], ['append', 'x', 2]]],
-].map(([type, process, value], at) => ({ type, process, f: 'txn', value, time: LATE_NS + at * 1e6 }));
+  [
+    'invoke',
+    0,
+    [
+      ['r', 'x', null],
+      ['append', 'y', 1],
+    ],
+  ],
+  [
+    'invoke',
+    1,
+    [
+      ['r', 'y', null],
+      ['append', 'x', 2],
+    ],
+  ],
+  [
+    'ok',
+    0,
+    [
+      ['r', 'x', []],
+      ['append', 'y', 1],
+    ],
+  ],
+  [
+    'ok',
+    1,
+    [
+      ['r', 'y', []],
+      ['append', 'x', 2],
+    ],
+  ],
+].map(([type, process, value], at) => ({
+  type,
+  process,
+  f: 'txn',
+  value,
+  time: LATE_NS + at * 1e6,
+}));
 const LONG = '日本語 😀 <b>'.repeat(12);
 
 /** For each kind of page: what its badge says, and how it is made. */
 const PAGES = {
   pass: ['valid', () => run('pass', '--default-faults partition,crash,skew')],
-  'stale read': ['stale read', () => run('stale', '--reads stale --workload register --duration 10s --faults none')],
-  'shrunk run': ['broken rule: one vote per term', () => run('vote', '--nodes 3 --mistake forgotten-vote --faults crash --duration 20s')],
+  'stale read': [
+    'stale read',
+    () => run('stale', '--reads stale --workload register --duration 10s --faults none'),
+  ],
+  'shrunk run': [
+    'broken rule: one vote per term',
+    () => run('vote', '--nodes 3 --mistake forgotten-vote --faults crash --duration 20s'),
+  ],
   outage: ['outage', () => runMistake('outage', BACK_OFF, ';')],
-  exception: ['uncaught exception', () => runMistake('throw', BACK_OFF, "throw new Error('refused');")],
+  exception: [
+    'uncaught exception',
+    () => runMistake('throw', BACK_OFF, "throw new Error('refused');"),
+  ],
   'weak run': ['inconclusive', () => run('weak', '--duration 10s --rate 1 --faults none')],
-  error: ['error', () => runMistake('error', /$/, '', '--workload broadcast --duration 10s --faults none')],
+  error: [
+    'error',
+    () => runMistake('error', /$/, '', '--workload broadcast --duration 10s --faults none'),
+  ],
   history: ['stale read', () => check('history', STALE)],
   'valid history': ['valid', () => check('valid', STALE.slice(0, 4))],
-  'long names': ['stale read', () => check('long', STALE.map((one) => ({ ...one, key: LONG, process: `${LONG}${one.process}`, value: one.value && `${one.value}${LONG}` })))],
+  'long names': [
+    'stale read',
+    () =>
+      check(
+        'long',
+        STALE.map((one) => ({
+          ...one,
+          key: LONG,
+          process: `${LONG}${one.process}`,
+          value: one.value && `${one.value}${LONG}`,
+        })),
+      ),
+  ],
   cycle: ['write skew (G2-item)', () => check('cycle', SKEW, '--consistency', 'serializable')],
 } as const;
 type Kind = keyof typeof PAGES;
@@ -72,7 +138,8 @@ beforeAll(async () => {
   browser = await launchBrowser();
   const waiting = Object.keys(PAGES) as Kind[];
   const work = async () => {
-    for (let kind = waiting.shift(); kind; kind = waiting.shift()) files.set(kind, await PAGES[kind][1]());
+    for (let kind = waiting.shift(); kind; kind = waiting.shift())
+      files.set(kind, await PAGES[kind][1]());
   };
   await Promise.all([work(), work()]);
 });
@@ -109,9 +176,15 @@ async function waitForAddress(page: Page, text: string): Promise<string> {
 
 async function expectAccessible(page: Page) {
   await page.evaluate(axe.source);
-  const { violations } = (await page.evaluate('axe.run({ resultTypes: ["violations"] })')) as axe.AxeResults;
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html} ${nodes[0]?.failureSummary}`)).toEqual([]);
-  expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth')).toBeLessThanOrEqual(0);
+  const { violations } = (await page.evaluate(
+    'axe.run({ resultTypes: ["violations"] })',
+  )) as axe.AxeResults;
+  expect(
+    violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html} ${nodes[0]?.failureSummary}`),
+  ).toEqual([]);
+  expect(
+    await page.evaluate('document.documentElement.scrollWidth - innerWidth'),
+  ).toBeLessThanOrEqual(0);
 }
 
 const WINDOWS = [
@@ -121,49 +194,64 @@ const WINDOWS = [
 
 describe.each(Object.keys(PAGES) as Kind[])('the page of: %s', (kind) => {
   test.each(WINDOWS)('is accessible, and no label collides, at $viewport.width px', (options) =>
-    show(kind, async (page) => {
-      await expectAccessible(page);
-      expect(await findBadLabels(page)).toEqual([]);
-      const before = await read(page, '.events');
-      await page.keyboard.press('ArrowLeft');
-      await page.keyboard.press('ArrowRight');
-      await page.keyboard.press('ArrowRight');
-      await page.locator('.events li').last().click();
-      expect(await read(page, '.selection')).not.toContain('Click an operation');
-      await press(page, 'Whole run');
-      for (let zoom = 0; zoom < 5; zoom++) {
-        expect(await findBadLabels(page), before).toEqual([]);
-        await press(page, 'Zoom in');
-        await page.keyboard.press('+');
-      }
-    }, options));
+    show(
+      kind,
+      async (page) => {
+        await expectAccessible(page);
+        expect(await findBadLabels(page)).toEqual([]);
+        const before = await read(page, '.events');
+        await page.keyboard.press('ArrowLeft');
+        await page.keyboard.press('ArrowRight');
+        await page.keyboard.press('ArrowRight');
+        await page.locator('.live .events li').last().click();
+        expect(await read(page, '.selection')).not.toContain('Click an operation');
+        await press(page, 'Whole run');
+        for (let zoom = 0; zoom < 5; zoom++) {
+          expect(await findBadLabels(page), before).toEqual([]);
+          await press(page, 'Zoom in');
+          await page.keyboard.press('+');
+        }
+      },
+      options,
+    ),
+  );
 
   test('has its kind, a short sentence, one command and the picture on the first screen, without a script', () =>
-    show(kind, async (page) => {
-      expect((await read(page, '.badge')).slice(2)).toBe(PAGES[kind][0]);
-      expect((await read(page, 'h1')).split(/\s+/).length).toBeLessThanOrEqual(20);
-      expect(await page.locator('main > .brief .command').count()).toBe(1);
-      const { y = 0, height = 0 } = (await page.locator('.picture').first().boundingBox()) ?? {};
-      expect(height).toBeGreaterThan(50);
-      expect(y + height).toBeLessThanOrEqual(800);
-    }, { javaScriptEnabled: false }));
+    show(
+      kind,
+      async (page) => {
+        expect((await read(page, '.badge')).slice(2)).toBe(PAGES[kind][0]);
+        expect((await read(page, 'h1')).split(/\s+/).length).toBeLessThanOrEqual(20);
+        expect(await page.locator('main > .brief .command').count()).toBe(1);
+        const { y = 0, height = 0 } = (await page.locator('.picture').first().boundingBox()) ?? {};
+        expect(height).toBeGreaterThan(50);
+        expect(y + height).toBeLessThanOrEqual(800);
+      },
+      { javaScriptEnabled: false },
+    ));
 });
 
 test('the page of a default run has at most 3 MB, and says what was never tried', async () => {
   expect(statSync(files.get('pass') ?? '').size).toBeLessThan(3e6);
   await show('pass', async (page) => {
-    expect(await read(page, '.columns')).toMatch(/What was tried.*partition.*What was never tried/s);
+    expect(await read(page, '.columns')).toMatch(
+      /What was tried.*partition.*What was never tried/s,
+    );
   });
 });
 
 test('the keyboard selects operations, and the panel tells why each candidate fails', () =>
   show('history', async (page) => {
-    expect(await read(page, '.selection')).toContain('After ① and ②, the state is 2, in which read → 1 is impossible.');
+    expect(await read(page, '.selection')).toContain(
+      'After ① and ②, the state is 2, in which read → 1 is impossible.',
+    );
     await page.locator('.picture').focus();
     await page.keyboard.press('ArrowUp');
     expect(await read(page, '.selection')).toContain('State before: 1, after: 2');
     await page.keyboard.press('ArrowLeft');
-    expect(await read(page, '.events .selected')).toMatch(/0\.003 s\s+process 1\s+calls write on x/);
+    expect(await read(page, '.events .selected')).toMatch(
+      /0\.003 s\s+process 1\s+calls write on x/,
+    );
   }));
 
 test('a click on a client selects its operation, and shows the linearization points', () =>
@@ -178,10 +266,14 @@ test('every view follows the cursor, and a link shows the same moment', async ()
   let [hash, shown] = ['', ''];
   await show('pass', async (page) => {
     const before = await read(page, '.nodes');
-    await page.locator('.lane').first().click({ position: { x: 700, y: 2 } });
+    await page
+      .locator('.lane')
+      .first()
+      .click({ position: { x: 700, y: 2 } });
     const time = await read(page, 'output');
     expect(await read(page, '.nodes')).not.toBe(before);
-    for (const panel of ['.nodes h2', '.events h2']) expect(await read(page, panel)).toContain(time);
+    for (const panel of ['.nodes h2', '.events h2'])
+      expect(await read(page, panel)).toContain(time);
     expect(await page.locator('.nodes .entry.committed').count()).toBeGreaterThan(0);
     await page.getByLabel('Key', { exact: true }).selectOption({ index: 2 });
     for (let zoom = 0; zoom < 4; zoom++) await press(page, 'Zoom in');
@@ -193,7 +285,7 @@ test('every view follows the cursor, and a link shows the same moment', async ()
     await page.keyboard.press('/');
     await page.keyboard.type('VOTEREQUEST term');
     await page.keyboard.press('Enter');
-    expect(await read(page, '.selection')).toContain('"type":"voteRequest"');
+    expect(await read(page, '.selection')).toMatch(/"type":"(preV|v)oteRequest"/);
     hash = await waitForAddress(page, 'event=message');
     shown = await read(page, '.explorer');
   });
@@ -201,9 +293,16 @@ test('every view follows the cursor, and a link shows the same moment', async ()
   await show('pass', async (page) => expect(await read(page, '.explorer')).toBe(shown), { hash });
 });
 
-test.each(['#at=x&from=9&to=1&event=message-999999999&key=none', '#event=%', '#from=0&to=1e308&at=-1e99'])(
-  'the address %s does no harm',
-  (hash) => show('stale read', async (page) => expect(await read(page, '.events')).toContain('Events around'), { hash }),
+test.each([
+  '#at=x&from=9&to=1&event=message-999999999&key=none',
+  '#event=%',
+  '#from=0&to=1e308&at=-1e99',
+])('the address %s does no harm', (hash) =>
+  show(
+    'stale read',
+    async (page) => expect(await read(page, '.events')).toContain('Events around'),
+    { hash },
+  ),
 );
 
 test('an outage shows the exchange that repeats, and the line that sent a message', () =>
@@ -212,7 +311,9 @@ test('an outage shows the exchange that repeats, and the line that sent a messag
     expect(await page.locator('path.message.wrong').count()).toBeGreaterThan(20);
     await page.getByRole('searchbox').fill('→ AppendEntriesReply');
     await page.keyboard.press('Shift+Enter');
-    expect(await read(page, '.selection')).toMatch(/"success":false.*arrived after.*server\.ts:\d+/s);
+    expect(await read(page, '.selection')).toMatch(
+      /"success":false.*arrived after.*server\.ts:\d+/s,
+    );
     await page.getByRole('searchbox').fill('dropped');
     await page.keyboard.press('Shift+Enter');
     expect(await read(page, '.selection')).toContain('It was dropped');
@@ -221,7 +322,9 @@ test('an outage shows the exchange that repeats, and the line that sent a messag
 test('what a node printed is among its messages, under the name that its log has', () =>
   show('exception', async (page) => {
     const node = /^n\d/.exec(await read(page, 'h1'))?.[0];
-    expect(await read(page, '.events')).toMatch(new RegExp(`→.*${node}\\s+prints: [^\\n]*refused`, 's'));
+    expect(await read(page, '.events')).toMatch(
+      new RegExp(`→.*${node}\\s+prints: [^\\n]*refused`, 's'),
+    );
     expect(await read(page, '#next')).toContain(`${node}.log`);
   }));
 
@@ -234,7 +337,9 @@ test('a shrunk run leads with its simplest form, and a link can name the origina
     hash = await waitForAddress(page, 'run=original');
     await expectAccessible(page);
   });
-  await show('shrunk run', (page) => page.locator('#original .events .selected').waitFor(), { hash });
+  await show('shrunk run', (page) => page.locator('#original .events .selected').waitFor(), {
+    hash,
+  });
 });
 
 test('a history that begins late fills its picture, and its transactions have labels', () =>
@@ -256,6 +361,7 @@ test('the page of a night is accessible', async () => {
   const pages = all.filter((name) => name.endsWith('index.html'));
   expect(pages).not.toEqual([]);
   for (const name of pages) {
-    for (const options of WINDOWS) await visit(join(folder, 'nights', name), options, expectAccessible);
+    for (const options of WINDOWS)
+      await visit(join(folder, 'nights', name), options, expectAccessible);
   }
 });

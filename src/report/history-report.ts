@@ -13,7 +13,8 @@ import type { VerdictFile } from '../run/records/results.ts';
 import { asset } from './assets.ts';
 import {
   type Brief,
-  linkFindings, nameGuess,
+  linkFindings,
+  nameGuess,
   paragraph,
   RECORDS,
   renderBrief,

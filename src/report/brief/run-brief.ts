@@ -21,7 +21,16 @@ import { findLeadingDoubt } from '../sections/headline.ts';
 import { suggestNextStep } from '../sections/next-steps.ts';
 import { listBlindRules } from '../sections/rules.ts';
 import { repeatCommand } from '../shown-commands.ts';
-import { type Brief, type Column, CAUSE, linkFindings, nameGuess, paragraph, RECORDS, renderGuess } from './brief.ts';
+import {
+  type Brief,
+  CAUSE,
+  type Column,
+  linkFindings,
+  nameGuess,
+  paragraph,
+  RECORDS,
+  renderGuess,
+} from './brief.ts';
 import { describeCircumstances } from './circumstances.ts';
 import { endSentence, splitHeadline } from './sentence.ts';
 import { type AnswerWords, wordCounterexample } from './wrong-answer.ts';

@@ -15,7 +15,9 @@ export async function launchBrowser(): Promise<Browser> {
   const paths = NAMES.flatMap((name) => PATH.split(delimiter).map((folder) => join(folder, name)));
   const executablePath = chosen || paths.find((path) => existsSync(path));
   if (executablePath === undefined) {
-    throw new Error('no browser was found: install Chromium, or set SPLITBRAIN_BROWSER to its path');
+    throw new Error(
+      'no browser was found: install Chromium, or set SPLITBRAIN_BROWSER to its path',
+    );
   }
   return await chromium.launch({ executablePath, args: ['--host-resolver-rules=MAP * ~NOTFOUND'] });
 }
@@ -64,7 +66,9 @@ export function findBadLabels(page: Page): Promise<string[]> {
         ...(a.left < frame.left || a.right > frame.right ? [`cut off: ${a.text}`] : []),
         ...labels
           .slice(at + 1)
-          .filter((b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
+          .filter(
+            (b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom,
+          )
           .map((b) => `${a.text} overlaps ${b.text}`),
       ]);
     }),
