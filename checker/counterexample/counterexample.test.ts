@@ -104,3 +104,27 @@ test.each([
   expect(counterexample?.violatingOperation).toBe(2);
   expect(counterexample?.explanation).toMatch(/certain, but explaining it failed: too deep/);
 });
+
+test('of two answers at the same time, the one that the culprits and the sentence tell of is blamed', () => {
+  const history = historyOf('0 1 3 write 2 \n 1 4 5 write 1 \n 2 6 8 read 2 \n 3 6 8 cas 3 2');
+  const { counterexample } = check(history, 'cas-register');
+  const blamed = history[counterexample?.violatingOperation ?? -1];
+  expect(counterexample?.culprits).toContain(blamed?.index);
+  expect(counterexample?.explanation).toMatch(new RegExp(`^process ${blamed?.process}\\b`));
+});
+
+test('the writes before the one that a failed cas missed are no culprits', () => {
+  const writes = Array.from({ length: 40 }, (_, at) => `0 ${2 * at} ${2 * at + 1} write ${at}`);
+  const history = historyOf([...writes, '1 90 91 cas 39 0 mismatch'].join('\n'));
+  expect(check(history, 'cas-register').counterexample).toMatchObject({
+    culprits: [78, 80],
+    minimal: true,
+  });
+});
+
+test('an unanswered read does not keep the explanation of a counter from ending', () => {
+  const history = historyOf(
+    '0 0 7 add 1 \n 1 1 2 add 3 fail \n 2 3 4 read 3 \n 3 6 9 read null info \n 4 6 7 add 2',
+  );
+  expect(check(history, 'counter').counterexample?.explanation).toContain('unless add(3)');
+});

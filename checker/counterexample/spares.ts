@@ -6,52 +6,75 @@ import { possibleStarts } from '../models/unknown-start.ts';
 import type { ConfirmedCulprits } from './confirm.ts';
 import { isRefuted, type RefuteContext } from './refute.ts';
 import { listUnits, removeUnits } from './units.ts';
-import { createValueLookup } from './values-used.ts';
+import { createValueLookup, type ValueLookup } from './values-used.ts';
 
 /** Sets of operations must fit into a bit mask. */
 const MAX_OPERATIONS = 30;
-/** Removing writes from more culprits tries too many combinations. */
-const MAX_CULPRITS = 10;
+/** How many smaller sets of culprits are tried, and the steps for each. */
+const MAX_TRIES = 100;
 const MAX_STEPS = 20_000;
 
-/** @param wrong the violating operation, which always stays */
+/**
+ * Any write may be the reason why a cas failed, so a unit removes both or neither. This removes
+ * writes alone if the other culprits have no order, whichever other operations took effect.
+ *
+ * @param wrong the violating operation, which always stays
+ */
 export function removeSpares(
   culprits: ConfirmedCulprits,
   wrong: Operation,
   context: RefuteContext,
 ): ConfirmedCulprits {
-  if (!culprits.minimal || culprits.operations.length > MAX_CULPRITS) return culprits;
-  const hasMismatch = culprits.operations.some(({ outcome }) => outcome === 'mismatch');
-  return hasMismatch ? removeUnreadWrites(culprits, wrong, context) : culprits;
+  if (!culprits.minimal || !culprits.operations.some(({ outcome }) => outcome === 'mismatch'))
+    return culprits;
+  const valuesUsed = createValueLookup(context.model, culprits.operations);
+  if (valuesUsed === null) return culprits;
+  let tries = 0;
+  const reduce = (operations: readonly Operation[]): ConfirmedCulprits => {
+    let minimal = operations.length <= MAX_OPERATIONS;
+    for (const rest of listSubsets(operations, valuesUsed)) {
+      if (!rest.some(({ id }) => id === wrong.id)) continue;
+      if (tries++ >= MAX_TRIES || !context.canContinue())
+        return { ...culprits, operations, minimal: false };
+      const isProof = isProofAlone(rest, wrong, context);
+      if (isProof === null) minimal = false;
+      const fewer = isProof && reduce(rest);
+      // Without the write, a read that the proof needs may look superfluous.
+      if (fewer && !hasSpareUnit(fewer.operations, context)) return fewer;
+    }
+    return { ...culprits, operations, minimal };
+  };
+  return reduce(culprits.operations);
 }
 
-/**
- * Any write may be the reason why a cas failed, so a unit removes both or neither. This removes a
- * write alone if the other culprits have no order, whichever other operations took effect.
- */
-function removeUnreadWrites(
-  culprits: ConfirmedCulprits,
-  wrong: Operation,
-  context: RefuteContext,
-): ConfirmedCulprits {
-  const { operations } = culprits;
-  const valuesUsed = createValueLookup(context.model, operations);
-  if (valuesUsed === null) return culprits;
-  let { minimal } = culprits;
+/** The culprits from each write on, and then without each one. A value that is read keeps a write. */
+function* listSubsets(
+  operations: readonly Operation[],
+  valuesUsed: ValueLookup,
+): Generator<readonly Operation[]> {
+  const isWhole = (rest: readonly Operation[]) => {
+    const written = new Set(rest.map((one) => valuesUsed(one).writes));
+    const read = new Set(rest.map((one) => valuesUsed(one).requires));
+    return operations.every((one) => {
+      const { writes } = valuesUsed(one);
+      return written.has(writes) || writes === undefined || !read.has(writes);
+    });
+  };
+  for (const write of operations.slice(-MAX_OPERATIONS).filter(isPlainWrite).reverse()) {
+    const rest = operations.filter(({ returnAt }) => returnAt >= write.callAt);
+    if (rest.length < operations.length - 1 && isWhole(rest)) yield rest;
+  }
+  if (operations.length > MAX_OPERATIONS) return;
   for (const one of operations) {
     const rest = operations.filter((other) => other !== one);
     const { writes } = valuesUsed(one);
-    const isRead =
-      writes !== undefined && rest.some((other) => valuesUsed(other).requires === writes);
-    if (one.id === wrong.id || isRead) continue;
-    const isProof = isProofAlone(rest, wrong, context);
-    if (isProof === null) minimal = false;
-    if (!isProof) continue;
-    const fewer = removeUnreadWrites({ ...culprits, operations: rest }, wrong, context);
-    // Without the write, a read that the proof needs may look superfluous.
-    if (!hasSpareUnit(fewer.operations, context)) return fewer;
+    if (writes === undefined || !rest.some((other) => valuesUsed(other).requires === writes))
+      yield rest;
   }
-  return { ...culprits, minimal };
+}
+
+function isPlainWrite({ f, outcome }: Operation): boolean {
+  return outcome === 'ok' && (f === 'write' || f === 'put' || f === 'delete');
 }
 
 function hasSpareUnit(operations: readonly Operation[], context: RefuteContext): boolean {
@@ -79,9 +102,8 @@ function isProofAlone(
   const earlier = answered.filter(({ id }) => id !== wrong.id);
   if (canOrder(earlier, pending, model) === false) return false;
   // A plain write before all answers that depend on the state hides the writes before it.
-  const isPlain = ({ f }: Operation) => f === 'write' || f === 'put' || f === 'delete';
-  const startAt = answered.find((one) => !isPlain(one))?.callAt ?? Number.POSITIVE_INFINITY;
-  const first = answered.findLast((one) => isPlain(one) && one.returnAt < startAt);
+  const startAt = answered.find((one) => !isPlainWrite(one))?.callAt ?? Number.POSITIVE_INFINITY;
+  const first = answered.findLast((one) => isPlainWrite(one) && one.returnAt < startAt);
   const ids = new Set(answered.map(({ id }) => id));
   const optional = subject.operations.filter(
     (one) =>

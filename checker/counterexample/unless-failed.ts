@@ -4,6 +4,7 @@ import { compareRecorded, createSuccessor } from '../history/sub-operations.ts';
 import { valueText } from '../history/text.ts';
 import type { Model } from '../models/model.ts';
 import { describeCall } from '../models/wording.ts';
+import { isCandidate } from '../partition/objects.ts';
 import { type Budget, limitSteps } from '../search/budget.ts';
 import { findLastReturn, takePrefix, toPending } from './history-until.ts';
 import { isRefuted, type RefuteContext } from './refute.ts';
@@ -62,8 +63,9 @@ export function suggestFailedOperations(
     )
     .slice(0, isLong ? 0 : MAX_RETRY_CANDIDATES);
   if (lost.length === 0 && repeated.length === 0) return null;
-  const certain = takePrefix(isLong ? culprits : operations, until, model).filter(
-    ({ outcome }) => outcome !== 'fail',
+  // Engines expect neither failed operations nor unanswered reads.
+  const certain = takePrefix(isLong ? culprits : operations, until, model).filter((one) =>
+    isCandidate(one, model),
   );
   const retries = limitSteps(STEPS_FOR_RETRIES);
   const explains: Explains = (some, attempt) => {

@@ -75,8 +75,8 @@ export interface AnswerFacts {
   readonly isKeyLost: boolean;
   /** Whether the network repeated a request that explains it if it was executed again. */
   readonly isDeliveredAgain: boolean;
-  /** Whether its node later showed the write that it missed, and so was only behind. */
-  readonly isSeenLater: boolean;
+  /** Whether it names an entry before the write that it missed, or its node later showed that write. */
+  readonly isOnlyBehind: boolean;
   /** Of the call of the write that it missed, if there is one. */
   readonly missedAgeNs?: number;
   /** Of the call that wrote the value that it shows, if there is one. */
@@ -84,7 +84,7 @@ export interface AnswerFacts {
 }
 
 /** One of the few events that decide a violation. */
-export interface Clue extends Pick<StoryEvent, 'node' | 'time' | 'text' | 'isWrong'> {
+export interface Clue extends Pick<StoryEvent, 'node' | 'time' | 'text' | 'isWrong' | 'to'> {
   /** The messages or values that led to it, each in a line. */
   readonly messages?: readonly string[];
 }
@@ -201,6 +201,8 @@ export interface Advice {
   readonly look: string;
   /** For an outage: the exchange that two nodes repeat, and how often, as a sentence. */
   readonly loop?: string;
+  /** For an outage: who waits for whom, as a sentence. */
+  readonly waits?: string;
   /** Another mistake that fits the same values. */
   readonly alternative?: string;
   /**

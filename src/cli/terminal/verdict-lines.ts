@@ -25,6 +25,9 @@ export function verdictLines(verdict: VerdictFile): string[] {
     ...(verdict.advice?.loop === undefined
       ? []
       : quoteLines(`  stuck       ${verdict.advice.loop}`)),
+    ...(verdict.advice?.waits === undefined
+      ? []
+      : quoteLines(`  waiting     ${verdict.advice.waits}`)),
     ...(verdict.disturbance === undefined
       ? []
       : quoteLines(`  restarts    ${verdict.disturbance}`)),

@@ -8,6 +8,7 @@ import type { System } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { writeReport } from '../../report/write.ts';
+import { findFirstViolationNs } from '../../run/findings/check-summary.ts';
 import { readFindings, readSymptom } from '../../run/findings/stored-findings.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import type { PlannedRun } from '../../run/plan/plan.ts';
@@ -113,7 +114,7 @@ export function summarizeRun(
 /** The kinds of fault that had begun when a run first went wrong. */
 export function listFaultsBefore(file: VerdictFile, scenario?: Scenario): readonly FaultKind[] {
   const { check, invariants, faults, phases } = file;
-  const times = [check?.counterexamples[0]?.atNs, invariants?.findings[0]?.atNs];
+  const times = [findFirstViolationNs(check), invariants?.findings[0]?.atNs];
   const failedNs = Math.min(...times.map((atNs) => atNs ?? Infinity));
   const kinds = faults.flatMap(({ kind, startNs }) =>
     (startNs ?? Infinity) < failedNs ? kind : [],

@@ -71,9 +71,11 @@ test.each([
   );
 });
 
-test('a command that succeeds although another one took its place happened twice', () => {
+test('a command that succeeds although another one took its place is no sign of two leaders', () => {
   const text = '0 1 2 write 1 \n 1 3 4 cas 1 2 \n 2 5 6 cas 1 3';
-  expect(adviceOn(text, 0, 1, 2)).toMatch(/^Did two nodes lead/);
+  expect(adviceOn(text, 0, 1, 2)).toMatch(
+    /^Two clients replaced the same value 1. So the earlier change may be lost/,
+  );
 });
 
 test('without answers there is no advice', () => {
@@ -97,7 +99,7 @@ test.each([
   const answer = { index: 0, process: 0, type: 'ok' } as const;
   const write = { ...answer, f: 'write', node: 1, term: 4, logIndex: 7 };
   const read = { ...answer, f: 'read', logIndex: 6, ...from };
-  expect(adviceOnOrder([write, read], ['read']).look).toContain(hint);
+  expect(adviceOnOrder([write, read], ['read'])?.look).toContain(hint);
 });
 
 test('a cas that missed the value which it expected gets the advice for a stale read', () => {
@@ -107,5 +109,16 @@ test('a cas that missed the value which it expected gets the advice for a stale 
   for (const earlier of [answer, { ...answer, f: 'read' }]) {
     expect(adviceFor([], [earlier, mismatch], ['read'])?.look).toContain('with an old copy');
   }
-  expect(adviceFor([], [answer, cas], ['read'])?.look).toContain('Did two nodes lead');
+  expect(adviceFor([], [answer, cas], ['read'])?.look).toBeUndefined();
+  const stale = { ...cas, value: [1, 3], node: 2 };
+  expect(adviceFor([], [{ ...answer, node: 1 }, stale], ['read'])?.look).toMatch(
+    /^The cas found 1, but not the write by process 0. n1 and n2 answered them/,
+  );
+});
+
+test('a request is said to have run twice only if one append shows twice', () => {
+  const append = { index: 0, process: 0, type: 'ok', f: 'append', value: 1 } as const;
+  const read = { ...append, index: 2, f: 'read', value: [1, 1] };
+  expect(adviceFor([append], [append, read], ['read'])?.look).toContain('executed twice');
+  expect(adviceFor([append, { ...append, index: 1 }], [append, read], ['read'])).toBeNull();
 });

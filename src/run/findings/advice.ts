@@ -1,5 +1,5 @@
 import type { Json } from '../../../checker/history/event.ts';
-import { isList, sameJson } from '../../../checker/history/json.ts';
+import { isList, type JsonKey, jsonKey, sameJson } from '../../../checker/history/json.ts';
 import { valueText } from '../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { nodeName } from '../../base/network.ts';
@@ -13,11 +13,8 @@ const COMPARED =
   'A cas that fails is a read, and this one missed the value that it expected. So it was probably compared with an old copy.';
 const LOST_WRITE =
   'Did a majority have it on disk when it was acknowledged? Can a node without it become the leader?';
-/** For a write that contradicts other writes. */
-export const TWICE: Advice = {
-  rule: 'Every command takes effect at one moment, and only once.',
-  look: 'Did two nodes lead at the same time? Was a request that arrived twice also applied twice?',
-};
+/** For a command that contradicts other commands. */
+export const ONCE_RULE = 'Every command takes effect at one moment, and only once.';
 
 /** For a write that was acknowledged by a node that reached no majority. */
 export const ACKNOWLEDGED_ALONE: Advice = {
@@ -69,9 +66,27 @@ export function adviceOnOrder(
   [earlier, wrong]: readonly HistoryEvent[],
   reads: readonly string[],
   nodeNames?: readonly string[],
-): Advice {
-  if (earlier === undefined || wrong === undefined || !isReading(wrong, reads)) return TWICE;
+): Advice | null {
+  if (earlier === undefined || wrong === undefined) return null;
+  if (!isReading(wrong, reads))
+    return { rule: ONCE_RULE, look: guessWhyMisplaced(earlier, wrong, nodeNames) };
   return { rule: READ_RULE, look: guessWhyOutdated(earlier, wrong, nodeNames) };
+}
+
+/** Compares a write with an earlier answer whose entry of the log is not before its own. */
+function guessWhyMisplaced(
+  earlier: HistoryEvent,
+  write: HistoryEvent,
+  nodeNames: readonly string[] | undefined,
+): string {
+  const describe = ({ node, logIndex, term }: HistoryEvent) =>
+    `${node === undefined ? 'A node' : nodeName(node, nodeNames)} answered with entry ${logIndex}${term === undefined ? '' : ` in term ${term}`}.`;
+  const reason = `${describe(earlier)} Then ${describe(write).replace(/^A node/, 'a node')}`;
+  if (earlier.term === undefined || write.term === undefined || write.term === earlier.term)
+    return `${reason} So the two probably came from different logs, or an answer names the wrong entry.`;
+  return write.term > earlier.term
+    ? `${reason} So the new leader probably lacked an acknowledged entry. ${LOST_WRITE}`
+    : `${reason} So a leader that was replaced probably still acknowledges writes.`;
 }
 
 /** Compares the nodes and terms of an outdated read and of the answer that it missed. */
@@ -115,17 +130,75 @@ export function adviceFor(
 ): Advice | null {
   const wrong = answers.at(-1);
   if (wrong === undefined) return null;
+  const twice = adviseOnDuplicate(history, wrong, reads);
+  if (twice !== null) return twice;
   const missing = findMissedWrite(answers, reads);
   if (missing === undefined) {
     if (reads.includes(wrong.f)) return null;
     const wasSeen = isMismatch(wrong) && answers.some((one) => hasValue(one, expectedBy(wrong)));
-    return wasSeen ? { rule: READ_RULE, look: `${COMPARED} ${OLD_COPY}` } : TWICE;
+    return wasSeen
+      ? { rule: READ_RULE, look: `${COMPARED} ${OLD_COPY}` }
+      : adviseOnCommand(answers, wording);
   }
   return {
     rule: READ_RULE,
     look: isMismatch(wrong)
       ? `${COMPARED} ${OLD_COPY} If the write is missing on all nodes: ${LOST_WRITE}`
       : whereIs(missing, { history, wrong, reads, ...wording }),
+  };
+}
+
+/** For a read of a list that has an element twice, although one answer says that it was appended. */
+function adviseOnDuplicate(
+  history: readonly HistoryEvent[],
+  { f, key, type, value }: HistoryEvent,
+  reads: readonly string[],
+): Advice | null {
+  if (!reads.includes(f) || type !== 'ok' || !isList(value)) return null;
+  const known = new Set<JsonKey>();
+  const repeated = value.find((one) => known.size === known.add(jsonKey(one)).size);
+  if (repeated === undefined) return null;
+  const appends = history.filter(
+    (one) =>
+      one.key === key &&
+      one.f === 'append' &&
+      (one.type === 'ok' || one.type === 'info') &&
+      sameJson(one.value ?? null, repeated),
+  );
+  if (appends.length !== 1) return null;
+  const look = `The list has ${valueText(repeated)} twice, but one client appended it once. So that request was probably executed twice. Who repeats or forwards a request, and how is a duplicate recognised?`;
+  return { rule: ONCE_RULE, look };
+}
+
+/** For a cas or a dequeue that found a value which another command had already taken away. */
+function adviseOnCommand(answers: readonly HistoryEvent[], { nodeNames }: Wording): Advice | null {
+  const wrong = answers.at(-1);
+  if (wrong?.type !== 'ok' || (wrong.f !== 'cas' && wrong.f !== 'dequeue')) return null;
+  const findTaken = (one: HistoryEvent) =>
+    one.f === 'cas' ? expectedBy(one) : (one.value ?? null);
+  const taken = findTaken(wrong);
+  const others = answers.slice(0, -1).filter(({ type }) => type === 'ok');
+  const twin = others.findLast((one) => one.f === wrong.f && sameJson(findTaken(one), taken));
+  const replacing = others.findLast(
+    (one) => ['write', 'put', 'delete', 'cas'].includes(one.f) && !sameJson(writtenBy(one), taken),
+  );
+  const earlier = twin ?? replacing;
+  if (earlier === undefined || (wrong.f === 'dequeue' && taken === null)) return null;
+  const what = valueText(taken);
+  const fact =
+    twin === undefined
+      ? `The cas found ${what}, but not the ${earlier.f} by process ${earlier.process}.`
+      : `Two clients ${wrong.f === 'cas' ? 'replaced' : 'dequeued'} the same value ${what}.`;
+  const [first, second] = [earlier, wrong].map(({ node }) =>
+    node === undefined ? undefined : nodeName(node, nodeNames),
+  );
+  const guess =
+    first === undefined || second === undefined || first === second
+      ? `So the earlier change may be lost, or the ${wrong.f} may have run on an old copy.`
+      : `${first} and ${second} answered them. So each may have used its own copy, or the earlier change may be lost.`;
+  return {
+    rule: ONCE_RULE,
+    look: `${fact} ${guess} Is a command executed only after a majority has it?`,
   };
 }
 

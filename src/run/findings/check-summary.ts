@@ -55,7 +55,10 @@ export interface CheckSummary {
   readonly durationMs: number;
   /** The limit that the check reached; null if none. */
   readonly exhausted: string | null;
-  /** One for each key that has a violation, earliest first. */
+  /**
+   * One for each key that has a violation, earliest first. But a run leads with a later one if that
+   * is as simple and has plainer values.
+   */
   readonly counterexamples: readonly CounterexampleSummary[];
 }
 
@@ -92,6 +95,12 @@ export function summarizeCheck(
       .map((one) => ({ ...one, atNs: answeredAt(one.violatingOperation), ...named }))
       .sort((a, b) => a.atNs - b.atNs),
   };
+}
+
+/** When clients first got a wrong answer. That need not be the violation that a run leads with. */
+export function findFirstViolationNs(check: CheckSummary | null | undefined): number | undefined {
+  const times = check?.counterexamples.map(({ atNs }) => atNs) ?? [];
+  return times.length === 0 ? undefined : times.reduce((a, b) => Math.min(a, b));
 }
 
 function summarizeCounterexample(

@@ -6,6 +6,7 @@ import {
   type Scenario,
   type Step,
 } from '../../nemesis/scenario/scenario.ts';
+import { findFirstViolationNs } from '../findings/check-summary.ts';
 import { findWarmUpMs, MIN_DURATION_MS, planPhases, shortestDurationMs } from '../plan/phases.ts';
 import { type PlannedRun, planRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
@@ -59,7 +60,7 @@ export function planReduced(scenario: WholeScenario, { system, config }: Planned
  */
 export function findFailureMs(verdict: VerdictFile): number | null {
   const { invariants, check, faults, phases, ending } = verdict;
-  const answeredNs = check?.counterexamples[0]?.atNs;
+  const answeredNs = findFirstViolationNs(check);
   const brokenNs = invariants?.findings[0]?.atNs;
   // For an observed Raft the broken rule is the failure, even if it was seen later. But one that
   // broke before any fault counts only once a client has noticed it.

@@ -57,7 +57,9 @@ export function gatherAnswerFacts(
     isDeliveredAgain: listSuspectRepeats(records, answers, reads).some(
       ({ key, atNs }) => isKeyOf(wrong, key) && overwrittenNs <= atNs && atNs <= answeredNs,
     ),
-    isSeenLater: missed !== undefined && isReadLater(records.history, wrong, missed, writes, reads),
+    isOnlyBehind:
+      (reads.includes(wrong.f) && (wrong.logIndex ?? Infinity) < (answer?.logIndex ?? 0)) ||
+      (missed !== undefined && isReadLater(records.history, wrong, missed, writes, reads)),
     ...(lost && { missedAgeNs: answeredNs - (lost.call.time ?? 0) }),
     ...(old && { oldValueAgeNs: answeredNs - (old.call.time ?? 0) }),
   };

@@ -16,7 +16,9 @@ export function listAssumptions(
     invariants,
     faults,
     stuckMajorities = [],
-  }: Pick<RunFacts, 'check' | 'invariants' | 'faults' | 'stuckMajorities'>,
+    serviceProblems = [],
+  }: Pick<RunFacts, 'check' | 'invariants' | 'faults' | 'stuckMajorities'> &
+    Partial<Pick<RunFacts, 'serviceProblems'>>,
   { system }: RunConfig,
   repeated: readonly RepeatedRequest[],
 ): readonly string[] {
@@ -24,7 +26,9 @@ export function listAssumptions(
   const [broken] = invariants?.rules === undefined ? [] : invariants.findings;
   const atNs = broken?.atNs ?? counterexample?.atNs;
   if (atNs === undefined && broken === undefined) {
-    return stuckMajorities.length > 0 && system.evidence.includes('raft') ? [ANY_MAJORITY] : [];
+    // A store that does not serve with all its nodes has an outage, whatever its quorum is.
+    const restsOnMajority = stuckMajorities.length > 0 && serviceProblems.length === 0;
+    return restsOnMajority && system.evidence.includes('raft') ? [ANY_MAJORITY] : [];
   }
   const isBefore = (timeNs: number | null) => timeNs !== null && timeNs <= (atNs ?? timeNs);
   const assumptions: string[] = [];

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Model } from '../../../checker/index.ts';
+import type { Json, Model } from '../../../checker/index.ts';
 import { modelOf } from '../../../checker/models/index.ts';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
 import { describeWorkload } from '../../../workloads/own/own.ts';
+import { findFirstViolationNs } from '../findings/check-summary.ts';
 import type { RunRecords } from '../records/records.ts';
 import { checkHistory } from './check-history.ts';
 
@@ -38,4 +39,28 @@ test("a contradiction inside the checker is not blamed on the user's model", () 
     check: null,
     refusal: expect.stringMatching(/^internal error: (?!.*Fix the model)/),
   });
+});
+
+test('a run leads with the first equal violation whose values are plain', () => {
+  const listKeys = (...values: readonly Json[]) => {
+    const events = values.flatMap((value, at) =>
+      historyOf('0 1 2 write 1 \n 0 3 4 write 2 \n 0 5 6 read 1').map((one) => ({
+        ...one,
+        index: 6 * at + one.index,
+        time: 1e9 * at + (one.time ?? 0),
+        key: `k${at}`,
+        ...(one.value === 1 && { value }),
+      })),
+    );
+    const records = { run: { config: { system: {} }, model: 'register' }, history: events };
+    const { check } = checkHistory(
+      records as unknown as RunRecords,
+      describeWorkload('register'),
+      {},
+    );
+    expect(findFirstViolationNs(check)).toBeLessThan(1e9);
+    return check?.counterexamples.map(({ key }) => key);
+  };
+  expect(listKeys('"😀"', { id: 1 }, 7, 8)).toEqual(['k2', 'k0', 'k1', 'k3']);
+  expect(listKeys('"😀"', { id: 1 })).toEqual(['k0', 'k1']);
 });

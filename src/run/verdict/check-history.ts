@@ -1,4 +1,6 @@
 import { chooseCriterion, type Result } from '../../../checker/criteria.ts';
+import type { Json } from '../../../checker/history/event.ts';
+import { isList } from '../../../checker/history/json.ts';
 import { paired } from '../../../checker/history/operations.ts';
 import type { CheckOptions, HistoryEvent } from '../../../checker/index.ts';
 import { HistoryError } from '../../../checker/index.ts';
@@ -11,8 +13,14 @@ import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
 import { findAnswer, findAnsweringNodes } from '../../../workloads/pair-events.ts';
 import { messageOf } from '../../base/errors.ts';
 import { nodeName } from '../../base/network.ts';
-import { type CheckSummary, summarizeCheck } from '../findings/check-summary.ts';
+import {
+  type CheckSummary,
+  type CounterexampleSummary,
+  summarizeCheck,
+} from '../findings/check-summary.ts';
 import type { RunRecords } from '../records/records.ts';
+
+const MAX_PLAIN_ELEMENTS = 4;
 
 /** How the history of a run is checked. */
 export interface HistoryCheckOptions
@@ -23,7 +31,7 @@ export interface HistoryCheckOptions
 
 /** What the checker made of a run's history. */
 interface CheckedRun {
-  /** Every violation, earliest first. Null if the history is empty or was refused. */
+  /** Every violation. Null if the history is empty or was refused. */
   readonly check: CheckSummary | null;
   /** Why the checker refused the history. The harness is at fault, unless `isMistake`. */
   readonly refusal?: string;
@@ -53,7 +61,7 @@ export function checkHistory(
     const options = { ...limits, nodeOf, stopAtViolation: false };
     const { result } = criterion.check((guarantee ? pairLeniently : paired)(history), options);
     const summary = summarize(result);
-    if (guarantee === undefined) return { check: summary };
+    if (guarantee === undefined) return { check: leadWithPlainValues(summary, history) };
     // A workload has its own words for its guarantee, and counts only the answers. One pass over
     // the history takes no time worth storing.
     const operations = result.results.reduce((sum, { answered }) => sum + answered, 0);
@@ -66,6 +74,49 @@ export function checkHistory(
     const fix = "Fix the model. An operation with the outcome 'info' has no output.";
     return { check: null, refusal: `${own.file}: ${problem}. ${fix}`, isMistake: true };
   }
+}
+
+/**
+ * Workloads write awkward values on purpose, and these hide a violation that does not depend on
+ * them. So the earliest equal violation with plain values comes first, preferably one with
+ * the same operations.
+ */
+export function leadWithPlainValues(
+  check: CheckSummary,
+  history: readonly HistoryEvent[],
+): CheckSummary {
+  const { counterexamples } = check;
+  const [first] = counterexamples;
+  if (first === undefined || first.kind !== undefined) return check;
+  const countCulprits = (one: CounterexampleSummary) =>
+    one.conflictingOperations?.length || Infinity;
+  const describeKind = ({ violatingOperation: id, failedOperations }: CounterexampleSummary) =>
+    `${history[id]?.f} ${findAnswer(history, id)?.type} ${failedOperations === undefined}`;
+  const hasPlainValues = ({ key, conflictingOperations = [] }: CounterexampleSummary) =>
+    isPlain(key) &&
+    conflictingOperations.every(
+      (id) => isPlain(history[id]?.value) && isPlain(findAnswer(history, id)?.value),
+    );
+  const equals = counterexamples.filter(
+    (one) =>
+      (one === first ||
+        (one.minimal &&
+          countCulprits(one) <= countCulprits(first) &&
+          describeKind(one) === describeKind(first))) &&
+      hasPlainValues(one),
+  );
+  const listNames = ({ conflictingOperations = [] }: CounterexampleSummary) =>
+    conflictingOperations.map((id) => history[id]?.f).join();
+  const plain = equals.find((one) => listNames(one) === listNames(first)) ?? equals[0];
+  if (plain === undefined) return check;
+  return { ...check, counterexamples: [plain, ...counterexamples.filter((one) => one !== plain)] };
+}
+
+/** A number, a short word, or a short list of those, such as the two values of a cas. */
+function isPlain(value: Json | undefined): boolean {
+  if (typeof value === 'string') return /^[\w.-]{1,12}$/.test(value);
+  if (!isList(value)) return typeof value !== 'object' || value === null;
+  return value.length <= MAX_PLAIN_ELEMENTS && value.every((one) => !isList(one) && isPlain(one));
 }
 
 /** What the user's own model says about each operation, by its invoke index. */

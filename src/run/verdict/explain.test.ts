@@ -7,6 +7,7 @@ import { planRun } from '../plan/plan.ts';
 import type { RunObservation, RunRecords } from '../records/records.ts';
 import { runFileOf } from '../run.ts';
 import { conclude } from './conclude.ts';
+import type { NodeRoles } from './service.ts';
 
 const MS = 1e6;
 
@@ -81,7 +82,7 @@ test('an outage names the exchange that repeats, and a run that serves does not'
     line((25 + i) * 1e9, 'n1', 'n2', { type: 'AppendEntries', prevLogIndex: 9, msg_id: i }),
     line((25 + i) * 1e9, 'n2', 'n1', { success: false, in_reply_to: i }),
   ]).flat();
-  const serveUntil = (lastSecond: number) => {
+  const serveUntil = (lastSecond: number, roles: NodeRoles = [], lines = log) => {
     const phases: Record<number, string> = {
       0: 'warm-up',
       10: 'faults',
@@ -99,13 +100,28 @@ test('an outage names the exchange that repeats, and a run that serves does not'
     });
     const history = events.flat().map((event, index) => ({ ...event, index }) as HistoryEvent);
     const end = { atNs: 60e9, isComplete: true, failure: null, stream: null, wallDurationMs: 1 };
-    const readMessageLog = () => [...log, '{"time":59000000000,"fr'];
-    return concludeWith({ history, observations: [{ type: 'end', ...end }], readMessageLog });
+    const readMessageLog = () => [...lines, '{"time":59000000000,"fr'];
+    const observations = [
+      { type: 'end', ...end },
+      { type: 'roles', roles },
+    ] as const;
+    return concludeWith({ history, observations, readMessageLog });
   };
   const { advice, clues } = serveUntil(15);
   expect(advice?.loop).toBe(
     'n1 sent n2 the same AppendEntries, and n2 refused it 30 times, between 25.0 s and 54.0 s.',
   );
   expect(clues?.map(({ node }) => node)).toEqual([1, 2]);
+  expect(advice?.waits).toBe('n1 waits for n2 to accept its log after entry 9.');
+  const cast = (...roles: readonly string[]) =>
+    roles.map((role, at) => ({ node: at + 1, role, isUp: role !== 'down' }));
+  expect(serveUntil(15, cast('leader', 'follower', 'follower')).advice?.waits).toMatch(
+    /, and clients wait for n1.$/,
+  );
+  const findWaits = (...roles: readonly string[]) =>
+    serveUntil(15, cast(...roles), []).advice?.waits;
+  expect(findWaits('follower', 'follower', 'down')).toMatch(/^Clients wait for a leader/);
+  expect(findWaits('leader', 'down', 'down')).toMatch(/^Clients wait for n2 and n3/);
+  expect(findWaits('unknown', 'follower', 'follower')).toBeUndefined();
   expect(serveUntil(60).advice).toBeUndefined();
 });

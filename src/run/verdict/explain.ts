@@ -15,7 +15,7 @@ import {
   adviseOnError,
   findMissedWrite,
   isMismatch,
-  TWICE,
+  ONCE_RULE,
 } from '../findings/advice.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import type { RunRecords } from '../records/records.ts';
@@ -32,6 +32,7 @@ import {
   findDoubtedErrors,
   findStaleRead,
   leadersBefore,
+  markWrongClue,
   withAnswers,
   withRead,
   wrongAnswersOf,
@@ -113,9 +114,13 @@ export function explain(
 ): Explanation {
   const { check, answers, alone, staleRead, reads } = contradiction;
   const outage = explainOutage(records, findings, phases, reads);
-  if (outage !== null) return { story: traced.story, ...outage };
+  if (outage !== null && (outage.clues.length > 0 || traced.advice === null))
+    return { story: traced.story, ...outage };
   const last = answers.at(-1);
-  const background = traced.story.length > 0 ? traced.story : leadersBefore(leaders, last?.time);
+  const background =
+    traced.story.length > 0
+      ? markWrongClue(traced.story, traced.clues)
+      : leadersBefore(leaders, last?.time);
   const named = addNamedAnswers(records.history, check, answers);
   return {
     story: withAnswers(background, named, alone, makeAnswerWording(records, check)),
@@ -149,9 +154,10 @@ function adviseOnAnswers(
   if (guess === undefined) {
     // A cas depends on the state machine's comparison, whatever the faults were.
     const alternative = answers.at(-1)?.f === 'cas' ? possible.at(-1) : undefined;
-    return advice && { ...advice, ...(alternative && { alternative }) };
+    if (advice === null) return alternative ? { rule: ONCE_RULE, look: alternative } : null;
+    return { ...advice, ...(alternative && { alternative }) };
   }
-  if (advice === null || advice === TWICE) return { rule: TWICE.rule, look: guess };
+  if (advice === null || advice.rule === ONCE_RULE) return { rule: ONCE_RULE, look: guess };
   return mayLag(hidden)
     ? { ...advice, alternative: guess }
     : { rule: advice.rule, look: guess, alternative: advice.look };
@@ -164,7 +170,7 @@ function guessFromState(
   nodeNames: readonly string[] | undefined,
 ): StateGuesses {
   const { node, f, time = 0 } = answers.at(-1) ?? {};
-  if (facts === null || facts.isSeenLater) return { likely: [], possible: [] };
+  if (facts === null || facts.isOnlyBehind) return { likely: [], possible: [] };
   const startNs = faults.findLast(
     ({ kind, nodes, startNs }) =>
       RESTARTS.includes(kind) && nodes.some((one) => one === node) && (startNs ?? time) < time,

@@ -179,6 +179,7 @@ function findServiceProblems(
     return endlessOutage({ history, phases }, electionTimeoutMs);
   }
   const convergence = findLast(observations, 'convergence') ?? null;
+  const roles = findLast(observations, 'roles')?.roles ?? [];
   return serviceProblems({
     history,
     phases,
@@ -186,7 +187,8 @@ function findServiceProblems(
     unreadKeys: countUnreadKeys(observations),
     convergence: system.evidence.includes('state') ? convergence : null,
     stuck: convergence?.stuck,
-    roles: findLast(observations, 'roles')?.roles ?? [],
+    // Without traces, a term is counted by splitbrain, or is only the last one that a message showed.
+    roles: system.evidence.includes('traces') ? roles : roles.map(({ term, ...role }) => role),
     warmUpMs: planPhases(durationMs).warmUpMs,
     electionTimeoutMs,
     nodeNames: system.nodeNames,

@@ -162,7 +162,7 @@ export function judge(facts: RunFacts): Judgement {
 /**
  * Violations that clients saw come first, because they need no knowledge of the store's internals.
  * But for a Raft that was observed, a broken rule comes before them, as their likely cause.
- * Both these and broken invariants are listed earliest first.
+ * Broken invariants are listed earliest first, and counterexamples in the order of the check.
  */
 function findBrokenSafety(facts: RunFacts): Finding[] {
   const { check, invariants } = facts;
@@ -206,7 +206,11 @@ function findDivergence({ convergence, nodeNames }: RunFacts): Finding[] {
 function findOutages(facts: RunFacts): Finding[] {
   const { serviceProblems, stuckMajorities = [], ending } = facts;
   if (ending.how !== 'complete' || findBrokenDisks(facts).length > 0) return [];
-  return [...serviceProblems, ...stuckMajorities].map((detail) => ({ kind: OUTAGE, detail }));
+  // These times must not be taken for the length of the other outage.
+  const stuck = stuckMajorities.map((one) =>
+    serviceProblems.length > 0 ? `during a fault, ${one}` : one,
+  );
+  return [...serviceProblems, ...stuck].map((detail) => ({ kind: OUTAGE, detail }));
 }
 
 /** Nodes that stopped because of their disks, although no fault affected these. */

@@ -19,6 +19,8 @@ export interface Loop {
   readonly kind: (typeof KINDS)[number];
   readonly type: string;
   readonly isVote: boolean;
+  /** The entry that the request builds on, if it names one as Raft does. */
+  readonly previousIndex: number | undefined;
   readonly count: number;
   readonly firstNs: number;
   /** The last time that it happened. The reply is missing if none was seen. */
@@ -72,7 +74,8 @@ export function findLoop(messages: Iterable<LoggedMessage>, healedNs: number): L
       const key = `${link} ${progress.get(link)?.steps} ${kind} ${type} ${same}`;
       const { count = 0, firstNs = message.atNs } = loops.get(key) ?? {};
       const facts = { kind, type, isVote: /vote/i.test(type), count: count + 1, firstNs };
-      loops.set(key, { ...facts, request: message, reply: reply?.message });
+      const previousIndex = findPreviousIndex(request);
+      loops.set(key, { ...facts, previousIndex, request: message, reply: reply?.message });
     }
   }
   const long = [...loops.values()]
@@ -93,6 +96,11 @@ function listKinds(request: Reading, reply: Reading | undefined): readonly Loop[
   }
   if (reply?.isYes === false) return ['refused request', 'same refusal'];
   return hasEntries(request) ? ['entries'] : [];
+}
+
+function findPreviousIndex({ values }: Reading): number | undefined {
+  const index = values.get('prevlogindex') ?? values.get('previndex');
+  return typeof index === 'number' ? index : undefined;
 }
 
 function hasEntries({ values }: Reading): boolean {

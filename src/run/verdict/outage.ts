@@ -1,11 +1,16 @@
+import { valueText } from '../../../checker/history/text.ts';
+import { visible } from '../../../checker/history/visible.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { nodeName } from '../../base/network.ts';
+import { listReplicas } from '../../base/roles.ts';
 import { formatSeconds } from '../../base/time.ts';
 import type { Advice } from '../../contract/trace-check.ts';
+import { endpointNames } from '../../nemesis/targets/links.ts';
 import { type FindingLabel, OUTAGE } from '../findings/finding.ts';
 import { findLast, type RunRecords } from '../records/records.ts';
 import type { ClueLine, PhaseRecord } from '../records/results.ts';
 import { findLoop, type LoggedMessage, type Loop } from './loops.ts';
+import { findCommonestError, type NodeRoles } from './service.ts';
 
 /** The findings that a node without progress can cause. */
 const STALLS: readonly FindingLabel['kind'][] = [
@@ -18,6 +23,7 @@ const MAX_TEXT = 240;
 
 const RULE =
   'Nodes that can reach each other must make progress. A refusal or an acknowledgement changes what is sent next.';
+const SERVICE_RULE = 'A store must serve again after all faults have healed.';
 const QUESTIONS: Readonly<Record<Loop['kind'] | 'vote', string>> = {
   snapshot:
     'Does the receiver install the snapshot and say so? Does the sender then continue with the entry after it (nextIndex and matchIndex in Raft)?',
@@ -30,7 +36,7 @@ const QUESTIONS: Readonly<Record<Loop['kind'] | 'vote', string>> = {
   vote: 'Why is this vote refused? A voter compares the terms of the last entries first, and their indexes only if the terms are equal. It may vote again in each new term.',
 };
 
-/** Names the exchange that repeats during an outage. Null without an outage, or without one. */
+/** Names the exchange that repeats during an outage, and who waits for whom. Null if neither shows. */
 export function explainOutage(
   records: RunRecords,
   findings: readonly FindingLabel[],
@@ -42,21 +48,110 @@ export function explainOutage(
   const [fromNs, toNs] = findLongestPause(records.history, reads);
   const isWanted = (atNs: number) => atNs >= healedNs || (fromNs <= atNs && atNs <= toNs);
   const loop = findLoop(readMessages(records, isWanted), healedNs);
-  if (loop === null) return null;
+  if (loop === null) {
+    const advice = findings[0]?.kind === OUTAGE ? adviseOnRoles(records, reads, healedNs) : null;
+    return advice && { advice, clues: [] };
+  }
   const { kind, isVote, request, reply } = loop;
   const { nodes, system } = records.run.config;
+  const findNode = (name: string | undefined) =>
+    nodes.find((one) => nodeName(one, system.nodeNames) === name);
   const tell = (message: LoggedMessage | undefined, text: string): readonly ClueLine[] => {
-    const node = nodes.find((one) => nodeName(one, system.nodeNames) === message?.from);
+    const [node, to] = [message?.from, message?.to].map(findNode);
     if (message === undefined || node === undefined) return [];
-    return [{ node, atNs: message.atNs, text, messages: [quote(message.body)] }];
+    const receiver = to === undefined ? {} : { to };
+    return [{ node, ...receiver, atNs: message.atNs, text, messages: [quote(message.body)] }];
   };
+  const isRefused = kind === 'refused request' || kind === 'same refusal';
+  const leaders = listLastRoles(records).filter(({ role }) => role === 'leader');
+  // The roles were seen at the end, so they say nothing about an exchange that ended before.
+  const isStuck =
+    findings[0]?.kind === OUTAGE &&
+    request.atNs >= healedNs &&
+    !hasWritten(records, reads, healedNs);
+  const leads = leaders.some(({ node }) => node === findNode(request.from));
+  const awaited = leads ? request.from : isVote && leaders.length === 0 ? 'a leader' : null;
+  const clients = isStuck && awaited !== null ? `, and clients wait for ${awaited}` : '';
   return {
-    advice: { rule: RULE, loop: describeLoop(loop), look: QUESTIONS[isVote ? 'vote' : kind] },
+    advice: {
+      rule: RULE,
+      loop: describeLoop(loop),
+      waits: `${request.from} waits for ${request.to} to ${describeRequest(loop)}${clients}.`,
+      look: QUESTIONS[isVote ? 'vote' : kind],
+    },
     clues: [
-      ...tell(request, `sends the last of these requests to ${request.to}`),
-      ...tell(reply, 'answers'),
+      ...tell(request, `sends ${request.to} the last of these ${loop.type} messages`),
+      ...tell(reply, isRefused ? 'refuses it' : 'answers it'),
     ],
   };
+}
+
+/** What the sender of a repeated request wants its receiver to do. */
+function describeRequest({ kind, type, isVote, previousIndex }: Loop): string {
+  if (isVote) return 'grant its vote';
+  if (kind === 'snapshot') return 'install the snapshot';
+  if (previousIndex !== undefined) return `accept its log after entry ${previousIndex}`;
+  return kind === 'entries' ? 'accept its entries' : `accept its ${type}`;
+}
+
+/** What the last roles of the nodes and the errors of clients show of an outage that never ended. */
+function adviseOnRoles(
+  records: RunRecords,
+  reads: readonly string[],
+  healedNs: number,
+): Advice | null {
+  const roles = listLastRoles(records);
+  if (roles.length === 0 || healedNs === Infinity || hasWritten(records, reads, healedNs))
+    return null;
+  const name = ({ node }: NodeRoles[number]) => nodeName(node, records.run.config.system.nodeNames);
+  const list = (some: NodeRoles) =>
+    endpointNames(
+      some.map(({ node }) => node),
+      records.run.config.system.nodeNames,
+    );
+  const silent = roles.filter(({ isUp }) => !isUp);
+  const leaders = roles.filter(({ role }) => role === 'leader');
+  const advise = (waits: string, look: string) => ({ rule: SERVICE_RULE, waits, look });
+  if (2 * silent.length >= roles.length) {
+    return advise(
+      `Clients wait for ${list(silent)}, which did not answer at the end.`,
+      `Without ${list(silent)}, there is no majority. The end of the logs may say what keeps a node from serving.`,
+    );
+  }
+  const [leader] = leaders;
+  if (leader === undefined) {
+    if (roles.some(({ isUp, role = 'unknown' }) => isUp && role === 'unknown')) return null;
+    return advise(
+      'Clients wait for a leader, but no node said at the end that it leads.',
+      'A majority of the nodes answered, and still none led. Do they start elections, and why is a vote refused?',
+    );
+  }
+  if (leaders.length > 1) {
+    return advise(
+      `Clients wait for ${list(leaders)}, which each said at the end that it leads.`,
+      'Several nodes lead although no fault is in force. Do they reach each other again, and does a replaced leader step down?',
+    );
+  }
+  const answers = records.history.filter(({ node }) => node === leader.node);
+  const error = findCommonestError(answers, healedNs);
+  if (error === undefined) return null;
+  return advise(
+    `Clients wait for ${name(leader)}, which said at the end that it leads. Its most frequent error was ${visible(valueText(error))}.`,
+    `${name(leader)} leads, but no write succeeds. Does it reach its followers again after a fault, and do they accept its entries? Its log may say what it waits for.`,
+  );
+}
+
+function listLastRoles({ run, observations }: RunRecords): NodeRoles {
+  const replicas = listReplicas(run.config.system, run.config.nodes);
+  return (findLast(observations, 'roles')?.roles ?? []).filter(({ node }) =>
+    replicas.includes(node),
+  );
+}
+
+function hasWritten({ history }: RunRecords, reads: readonly string[], sinceNs: number): boolean {
+  return history.some(
+    ({ type, f, time = 0 }) => type === 'ok' && time >= sinceNs && !reads.includes(f),
+  );
 }
 
 function describeLoop({ kind, type, count, firstNs, request, reply }: Loop): string {

@@ -61,7 +61,7 @@ describe('a store after the last fault', () => {
 
   it('does not serve if no write is answered, or keys cannot be read', () => {
     expect(problems({ history: writes('not_leader') })).toEqual([
-      'no write succeeded for 10 s after the last fault had healed; at the end, n1 was candidate in term 7',
+      'no write succeeded after the last fault had healed, although clients tried for 10 s; at the end, n1 was candidate in term 7',
     ]);
     expect(problems({ unreadKeys: 2 })[0]).toMatch(/^2 keys could not be read for 40 s after/);
   });
@@ -115,7 +115,9 @@ describe('a run in the simulator', () => {
   it('is a violation if the store never elects a leader (seed 1)', async () => {
     const rules = { raft: { adoptsTerm: () => false } };
     const { sentence } = await flawedRun({ seed: 1, durationMs: 36_000 }, { rules });
-    expect(sentence).toMatch(/^violation: no service: no write succeeded for 11 s after .* n1 was/);
+    expect(sentence).toMatch(
+      /^violation: no service: no write succeeded after .* for 11 s; .* n1 was/,
+    );
   });
 
   it('says nothing about service if clients hardly wrote (seed 1)', async () => {

@@ -24,6 +24,8 @@ const MIN_FAILED_WRITES = 5;
  */
 const WITHOUT_WRITES_MS = 2000;
 
+const AFTER_FAULTS = 'after the last fault had healed';
+
 /** An outage that is certainly the store's own. */
 const MIN_OUTAGE_MS = 30_000;
 const MIN_OUTAGE_ELECTIONS = 4;
@@ -78,20 +80,31 @@ export function serviceProblems(records: ServiceRecords): readonly string[] {
   if (healed === undefined || final === undefined) return [];
   const endNs = Math.min(warmUp?.endNs ?? 0, warmUpMs * NS_PER_MS);
   const before = warmUp === undefined ? [] : outagesIn(records, { ...warmUp, endNs });
-  const after = outagesIn(records, healed);
+  const after = outagesIn(records, healed).map((lastedNs) =>
+    // Such an outage has not ended, so the length of the phase is not its length.
+    lastedNs === healed.endNs - healed.startNs
+      ? `no write succeeded ${AFTER_FAULTS}, although clients tried for ${formatSeconds(lastedNs, 0)}`
+      : `${describeOutage(lastedNs)} ${AFTER_FAULTS}`,
+  );
   const lasted = formatSeconds(final.endNs - healed.startNs, 0);
   if (unreadKeys > 0) {
-    after.push(`${plural(unreadKeys, 'key')} could not be read for ${lasted}`);
+    after.push(`${plural(unreadKeys, 'key')} could not be read for ${lasted} ${AFTER_FAULTS}`);
   }
   if (convergence !== null && !convergence.reached && !convergence.diverged) {
-    after.push(`the nodes did not reach the same state within ${lasted} (${convergence.detail})`);
+    after.push(
+      `the nodes did not reach the same state within ${lasted} (${convergence.detail}) ${AFTER_FAULTS}`,
+    );
   }
   const doing = roles.map((role) => describeRole(role, records.nodeNames)).join(', ');
   return [
-    ...before.map((problem) => `${problem} before the first fault`),
-    ...after.map((problem) => `${problem} after the last fault had healed; at the end, ${doing}`),
+    ...before.map((lastedNs) => `${describeOutage(lastedNs)} before the first fault`),
+    ...after.map((problem) => `${problem}; at the end, ${doing}`),
     ...(stuck === undefined ? [] : [`${describeStuck(stuck)}; at the end, ${doing}`]),
   ];
+}
+
+function describeOutage(lastedNs: number): string {
+  return `no write succeeded for ${formatSeconds(lastedNs, 0)}`;
 }
 
 function describeStuck({ lastedMs, errors }: NonNullable<Convergence['stuck']>): string {
@@ -123,7 +136,7 @@ export function endlessOutage(
   const error = findCommonestError(history, healed.startNs);
   const why = error === undefined ? '' : `; the most frequent error was '${error}'`;
   const lasted = formatSeconds(final.endNs - healed.startNs, 0);
-  return [`no operation succeeded for ${lasted} after the last fault had healed${why}`];
+  return [`no operation succeeded for ${lasted} ${AFTER_FAULTS}${why}`];
 }
 
 /** How a bare majority failed to serve. */
@@ -187,7 +200,7 @@ export function findCommonestError(
 }
 
 /** Finds the longest time in a phase in which clients tried to write, but no write was answered. */
-function outagesIn(records: ServiceRecords, { startNs, endNs }: PhaseRecord): string[] {
+function outagesIn(records: ServiceRecords, { startNs, endNs }: PhaseRecord): number[] {
   const { history, reads, electionTimeoutMs } = records;
   let sinceNs = startNs;
   let unanswered = 0;
@@ -211,9 +224,7 @@ function outagesIn(records: ServiceRecords, { startNs, endNs }: PhaseRecord): st
   }
   end(endNs);
   const limitMs = Math.max(SERVES_WITHIN_MS, SERVES_WITHIN_ELECTIONS * electionTimeoutMs);
-  return longestNs < limitMs * NS_PER_MS
-    ? []
-    : [`no write succeeded for ${formatSeconds(longestNs, 0)}`];
+  return longestNs < limitMs * NS_PER_MS ? [] : [longestNs];
 }
 
 function describeRole(

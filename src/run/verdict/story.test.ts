@@ -4,7 +4,13 @@ import { describeWorkload } from '../../../workloads/own/own.ts';
 import { adviseOnError } from '../findings/advice.ts';
 import type { RunRecords } from '../records/records.ts';
 import { checkHistory } from './check-history.ts';
-import { addNamedAnswers, findDoubtedErrors, withAnswers, wrongAnswersOf } from './story.ts';
+import {
+  addNamedAnswers,
+  findDoubtedErrors,
+  markWrongClue,
+  withAnswers,
+  wrongAnswersOf,
+} from './story.ts';
 
 type Answer = Pick<HistoryEvent, 'type' | 'f' | 'value' | 'error'>;
 
@@ -59,10 +65,10 @@ test('a refusal is not blamed if nobody saw its value', () => {
   expect(advice).toBeUndefined();
 });
 
-test('the story has a read that the headline names, although the contradiction does not need it', () => {
+test('the headline and the story leave out a read that the contradiction does not need', () => {
   const { headline, story } = tell(WRITE, read(1), read(1), MISMATCH);
-  expect(headline).toContain("process 2's read of 1");
-  expect(story).toContain('answers process 2: read 1 on x');
+  expect(headline).toContain('write(1) by process 0');
+  expect(story).not.toContain('answers process 2: read 1 on x');
 });
 
 test('an operation with an unknown outcome is in the story', () => {
@@ -70,4 +76,39 @@ test('an operation with an unknown outcome is in the story', () => {
   expect(tell(unclear, read(2), WRITE, read(2)).story[0]).toBe(
     'leaves process 0 in doubt about write 2 on x ("timeout")',
   );
+});
+
+test('the story marks the event that the clues blame, and not a harmless later one', () => {
+  const leads = { node: 1, atNs: 1, text: 'leads term 2' };
+  const votes = { node: 2, atNs: 2, text: 'votes for n3 in term 2' };
+  const marked = [
+    { ...leads, isWrong: true },
+    { ...votes, isPremise: true },
+  ];
+  const clues = [{ ...leads, isWrong: true }];
+  expect(
+    markWrongClue(
+      [
+        { ...leads, isPremise: true },
+        { ...votes, isWrong: true },
+      ],
+      clues,
+    ),
+  ).toEqual(marked);
+  expect(markWrongClue([{ ...votes, isWrong: true }], clues)).toEqual(marked);
+});
+
+test('a delete has no value in the story, but a read of null has', () => {
+  const answer = { index: 0, process: 0, type: 'ok', node: 1, value: null } as const;
+  const story = withAnswers(
+    [],
+    [
+      { ...answer, f: 'delete' },
+      { ...answer, f: 'get' },
+    ],
+  );
+  expect(story.map(({ text }) => text)).toEqual([
+    'answers process 0: delete',
+    'answers process 0: get null',
+  ]);
 });

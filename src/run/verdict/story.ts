@@ -1,4 +1,5 @@
-import { valueText } from '../../../checker/history/text.ts';
+import { keyText, valueText } from '../../../checker/history/text.ts';
+import { partOf, visible } from '../../../checker/history/visible.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { findAnswer, pairEvents } from '../../../workloads/pair-events.ts';
 import { wasInForce } from '../../base/fault-times.ts';
@@ -74,6 +75,8 @@ interface CutOffContext {
 /** Besides the wrong one. More would hide what matters, which is in the latest ones. */
 const MAX_ANSWERS = 7;
 const MAX_CLUE_ANSWERS = 3;
+/** Of a value in an answer, which must fit into a line. */
+const MAX_VALUE_LENGTH = 24;
 
 /**
  * The answers to clients that contradict each other, if there are some. The last one in the list is
@@ -176,9 +179,10 @@ export function withRead(
 ): readonly ClueLine[] {
   if (read === null || traced.length === 0 || traced.some(({ isWrong }) => isWrong)) return traced;
   const text = `is asked by process ${answers.at(-1)?.process}`;
-  // Answers from the part of the log that the read saw explain nothing.
+  // Answers from the part of the log that the read saw explain nothing, and neither do later ones.
   const telling = answers.filter(
-    ({ logIndex = Infinity }, at) => logIndex > (read.index ?? 0) || at === answers.length - 1,
+    ({ logIndex = Infinity, time = 0 }, at) =>
+      (logIndex > (read.index ?? 0) && time <= read.answeredNs) || at === answers.length - 1,
   );
   const told = withAnswers([], telling.slice(-MAX_CLUE_ANSWERS)).map(
     ({ isPremise, ...line }) => line,
@@ -189,12 +193,37 @@ export function withRead(
 
 function answerText(answer: HistoryEvent, words?: string): string {
   const { type, process, f, key, value, logIndex, error } = answer;
-  const on = key === undefined ? '' : ` on ${key}`;
+  const on = key === undefined ? '' : ` on ${keyText(String(key))}`;
   const entry = logIndex === undefined ? '' : ` (log entry ${logIndex})`;
-  const what = words ?? `${f}${value === undefined ? '' : ` ${valueText(value)}`}`;
+  // Null is what a read found, but for a delete or a failed read it stands for no value.
+  const hasValue = value !== undefined && (value !== null || (type === 'ok' && f !== 'delete'));
+  const what = words ?? (hasValue ? `${f} ${shorten(valueText(value))}` : f);
   const why = error === undefined ? '' : ` (${valueText(error)})`;
   if (type === 'info') return `leaves process ${process} in doubt about ${what}${on}${why}`;
   return `answers process ${process}: ${what}${on}${type === 'fail' ? ` failed${why}` : ''}${entry}`;
+}
+
+function shorten(text: string): string {
+  return visible(text.length > MAX_VALUE_LENGTH ? `${partOf(text, 0, MAX_VALUE_LENGTH)}…` : text);
+}
+
+/** Marks the event that the clues blame as the wrong one. The last of a rule's events may be harmless. */
+export function markWrongClue(
+  story: readonly StoryLine[],
+  clues: readonly ClueLine[],
+): readonly StoryLine[] {
+  const wrong = clues.find(({ isWrong }) => isWrong);
+  if (wrong === undefined) return story;
+  const { node, atNs, text } = wrong;
+  const known = story.find(
+    (line) => line.node === node && line.atNs === atNs && line.text === text,
+  );
+  const all = known ? story : [...story, { node, atNs, text }].sort((a, b) => a.atNs - b.atNs);
+  return all.map(({ isWrong, isPremise, ...line }: StoryLine) => {
+    if (line.node === node && line.atNs === atNs && line.text === text)
+      return { ...line, isWrong: true };
+    return isWrong || isPremise ? { ...line, isPremise: true } : line;
+  });
 }
 
 /** How many changes of the leader are told. */

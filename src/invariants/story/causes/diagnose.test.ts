@@ -278,7 +278,7 @@ test.each([
   expect(advice?.look).toContain(guess);
 });
 
-const FAULTY = { isCalm: false, isKeyLost: false, isDeliveredAgain: false, isSeenLater: false };
+const FAULTY = { isCalm: false, isKeyLost: false, isDeliveredAgain: false, isOnlyBehind: false };
 
 /** The advice on a read from node 2 that waited for an entry, after this event. */
 function adviseOnState(facts: Partial<AnswerFacts>, event: Partial<TraceLine> = {}) {
@@ -310,7 +310,7 @@ test.each([
     { ev: 'start', incarnation: 2 } as const,
   ],
   ['n2 was sent a snapshot', { missedAgeNs: 3 }, { ev: 'snapshotSent', node: 1, to: 2 } as const],
-  ['before it has applied everything', { isCalm: true, isSeenLater: true }, {}],
+  ['before it has applied everything', { isCalm: true, isOnlyBehind: true }, {}],
 ])('no request is blamed that nothing has repeated: %s', (guess, facts, event) => {
   const advice = adviseOnState(facts, event);
   expect(advice?.look).toContain(guess);

@@ -13,7 +13,7 @@ const NO_FACTS: AnswerFacts = {
   isCalm: false,
   isKeyLost: false,
   isDeliveredAgain: false,
-  isSeenLater: false,
+  isOnlyBehind: false,
 };
 
 /** For a read that missed a write although no rule was broken: what its node knew meanwhile. */
@@ -42,19 +42,21 @@ export function diagnoseRead(read: WrongRead, records: Records): Diagnosis | nul
   const { lines, events } = findStateEvents(read, led ?? latest, records);
   const { likely, possible } = guessWrongState(facts, events);
   // A state that is only behind is not wrong.
-  if (facts.isSeenLater && guesses.length > 0) return { clues, guesses };
+  if (facts.isOnlyBehind && guesses.length > 0) return { clues, guesses };
   const causes = likely.length > 0 && !facts.isDeliveredAgain ? records.tell(...lines) : [];
   if (replicated === undefined) {
     // A follower that heard from its leader meanwhile may have waited for a read index.
     const isExcused = !led && hasHeardLeader(read, records);
-    const all = isExcused ? [...likely, ...guesses] : [...guesses, ...likely];
+    // Without a fault, only the lack of another cause points at the state machine.
+    const others = facts.isCalm && !isExcused && guesses.length > 0 ? [] : likely;
+    const all = isExcused ? [...others, ...guesses] : [...guesses, ...others];
     return { clues: [...clues, ...causes], guesses: all };
   }
   const [first = '', ...others] = [...likely, ...possible];
   return {
     clues: [...clues, ...causes, ...records.tell(replicated)],
     guesses: [
-      `${first} ${THROUGH_LOG}`,
+      likely.length > 0 ? first : `${first} ${THROUGH_LOG}`,
       ...(led ? [...guesses, ...others] : [...others, ...guesses]),
     ],
   };
@@ -96,7 +98,7 @@ function hasHeardLeader({ node, calledNs, answeredNs }: WrongRead, records: Reco
 }
 
 function diagnoseFollower(
-  { node, calledNs, answeredNs, facts }: WrongRead,
+  { node, index = Number.POSITIVE_INFINITY, calledNs, answeredNs, facts }: WrongRead,
   leader: Line<'role'>,
   records: Records,
 ): Diagnosis {
@@ -106,12 +108,17 @@ function diagnoseFollower(
   const restart = records
     .list('start', node, answeredNs)
     .findLast(({ time }) => time > leader.time);
-  const wrongState = facts?.isCalm
-    ? ''
-    : ', or its state may differ from the leader’s, for example because it commits beyond the last entry of a request';
+  const wrongState =
+    facts?.isCalm || facts?.isOnlyBehind
+      ? ''
+      : ', or its state may differ from the leader’s, for example because it commits beyond the last entry of a request';
   const isUntouched = last !== undefined && last.time < calledNs;
+  // What the node learned while its answer was on the way explains nothing.
+  const commit = records
+    .list('commit', node, answeredNs)
+    .findLast((line) => line.index <= index || line.time < calledNs);
   return {
-    clues: records.tell(leader, restart, last ?? records.list('commit', node, answeredNs).at(-1)),
+    clues: records.tell(leader, restart, last ?? commit),
     guesses: listFitting(
       [
         isUntouched,

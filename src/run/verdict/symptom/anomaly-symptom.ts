@@ -32,7 +32,8 @@ interface AnomalyContext {
 /** The symptom of a history that breaks its promise. All keys with a violation count, not only the first. */
 export function nameAnomaly(records: RunRecords, gathered: GatheredFacts): Symptom {
   const { facts, workload } = gathered;
-  const { counterexamples = [], model = '' } = facts.check ?? {};
+  const { counterexamples: all = [], model = '' } = facts.check ?? {};
+  const counterexamples = all.toSorted((a, b) => a.atNs - b.atNs);
   const name = counterexamples[0]?.anomaly?.name ?? counterexamples[0]?.kind;
   // The code in `write skew (G2-item)` depends on which edges the cycle happens to have.
   if (name !== undefined) return { kind: name.replace(/ \(.*/, '') };
