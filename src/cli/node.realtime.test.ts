@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { packageFolder } from '../base/package-folder.ts';
+import { dataOf } from '../report/testing/html.ts';
 import {
   command,
   eventually,
@@ -44,9 +45,11 @@ describe('run --node', () => {
     const { exitCode, stdout } = await running.ended;
     expect([exitCode, stdout.split(':')[0]]).toEqual([1, 'violation']);
     const page = readFileSync(join(runFolder(results), 'report.html'), 'utf8');
-    expect(page).toMatch(/messages between nodes before it/);
-    // The violation may come before the first answer to a read.
-    expect(page).toContain('_ok');
+    expect(
+      dataOf(page)
+        .records.messages.map(({ body }) => body)
+        .join(),
+    ).toContain('_ok');
     expect(nodesLeft('stale-reads')).toEqual([]);
   });
 

@@ -15,6 +15,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { historyOf } from '../../checker/testing/histories/history-of.ts';
 import { findBadLabels, launchBrowser, openPage } from '../report/testing/browser.ts';
+import { frontPage } from './serve/front-page.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-pages-'));
 const COMMAND = resolve('bin/splitbrain.js');
@@ -349,18 +350,26 @@ test('a history that begins late fills its picture, and its transactions have la
     expect(labels.join('\n')).toMatch(/① T0: read x.*② T1: read y.*5054\.00/s);
   }));
 
+test('values stay text when the script draws them', () =>
+  show('long names', async (page) => {
+    await press(page, 'All clients');
+    expect(await read(page, '.selection')).toContain('<b>');
+    expect(await page.locator('b').count()).toBe(0);
+  }));
+
 test('a click on a chart moves the cursor', () =>
   show('pass', async (page) => {
     await page.locator('#chart-throughput .u-over').click();
     expect(Number.parseFloat(await read(page, 'output'))).toBeCloseTo(30, -1);
   }));
 
-test('the page of a night is accessible', async () => {
+test('the page of a night and the list of all results are accessible', async () => {
   await splitbrain('nightly', '--budget', '5s', '--seed', '1', '--results', 'nights');
   const all = readdirSync(join(folder, 'nights'), { recursive: true, encoding: 'utf8' });
   const pages = all.filter((name) => name.endsWith('index.html'));
   expect(pages).not.toEqual([]);
-  for (const name of pages) {
+  writeFileSync(join(folder, 'nights/all.html'), frontPage(join(folder, 'nights')));
+  for (const name of [...pages, 'all.html']) {
     for (const options of WINDOWS)
       await visit(join(folder, 'nights', name), options, expectAccessible);
   }

@@ -19,37 +19,41 @@ function pageOf(history = STALE): string {
 test('the page of a history says what went wrong, and what that points at', () => {
   const html = pageOf();
   expectSelfContained(html);
-  expect(textsOf(html, 'title')).toEqual(['violation: a &lt;b>.jsonl · splitbrain']);
-  expect(textsOf(html, 'h1')[0]).toMatch(/^Process 2 read 1 from x \(called at 0.005 s/);
+  expect(html).toContain('<title>violation: a &lt;b>.jsonl · splitbrain');
+  expect(textsOf(html, 'h1')).toEqual([
+    'Process 2 read 1 from x, but 1 had already been overwritten',
+  ]);
   expect(html).toContain('Process 3 read 2 later, at 0.008 s. So the wrong answer probably came');
-  expect(html).toContain('contradict each other');
+  expect(textsOf(html, 'text')).toEqual(
+    expect.arrayContaining(['① write 1', '② write 2', '③ read → 1 ✗ impossible', '1 or 2']),
+  );
   expect(html).toContain('1 other record skipped');
-  expect(dataOf(html).violation).toMatchObject({ operation: 2, conflicting: [0, 1] });
-  expect(dataOf(html).operations.place).toEqual([1, 2, null, null]);
+  expect(dataOf(html).orders).toEqual([{ operations: [0, 1], states: ['null', '1', '2'] }]);
 });
 
 test('a valid history has a page, too', () => {
   const history = historyOf('0 1 2 write 1 \n 1 3 4 read 1');
   const html = pageOf(history);
   expect(textsOf(html, 'h1')).toEqual(['The history is linearizable']);
-  expect(html).not.toContain('Where to look first');
+  expect(html).not.toContain('Probable cause');
   expect(dataOf(html).operations.text).toEqual(['write 1', 'read → 1']);
 });
 
-test('the timeline offers to choose a key only if there are keys', () => {
-  expect(pageOf()).toContain('<label>Key ');
-  expect(pageOf(STALE.map(({ key, ...event }) => event))).toContain('<label hidden>Key ');
+test('the page offers to choose a key only if there are several', () => {
+  expect(pageOf()).not.toContain('<select');
+  const history = STALE.map((event) => ({ ...event, key: event.process === 3 ? 'y' : 'x' }));
+  expect(pageOf(history)).toContain('<select');
 });
 
 test('without times, the page names events', () => {
   const history = STALE.map(({ time, ...event }) => event);
   const html = pageOf(history);
   expect(html).toContain('Process 3 read 2 later, at event 7');
-  expect(textsOf(html, 'td')).toContain('event 4');
+  expect(html).toContain('Called at event 4, ended at event 5.');
   expect(dataOf(html)).toMatchObject({ areEvents: true });
 });
 
-test('clients may have names, and faults and deploys are on the timeline', () => {
+test('clients may have names, and faults and deploys are in the picture', () => {
   const history = STALE.map((event) => ({ ...event, process: `client ${event.process}` }));
   const deploy = {
     process: 'nemesis',
@@ -68,12 +72,13 @@ test('clients may have names, and faults and deploys are on the timeline', () =>
 test('the page of a guarantee names the promise, and speaks of no order', () => {
   const history = historyOf('0 1 2 add 1 \n 0 3 4 add 2 fail \n 1 5 6 read [1,2] \n 1 7 8 read []');
   const html = renderReport(history, checkGuarantee(paired(history), setFull).result);
-  expect(textsOf(html, 'h1')[0]).toMatch(
-    /^made-up element: in x, process 1 returned 2 at 0.006 s/i,
-  );
-  expect(html).toContain('The store broke its promise that no element is lost');
+  expect(html).toContain('</span> made-up element</span><h1>In x, process 1 returned 2 at 0.006 s');
+  expect(html).toContain('no element is lost');
   expect(html).toContain('at the end, process 1 did not return 1');
-  expect(dataOf(html).violation).toMatchObject({ operation: 2, conflicting: [1] });
+  expect(dataOf(html).focus?.steps).toMatchObject([
+    { operation: 1 },
+    { operation: 2, isWrong: true },
+  ]);
   expect(html).not.toMatch(/no order (of the operations )?explains/);
 });
 
@@ -83,6 +88,6 @@ test('an excerpt draws the operations near the violation, and its culprits', () 
     ['0 1 2 write 1', '0 3 4 write 2', ...reads, '2 200 201 read 1'].join('\n'),
   );
   const result = check(history, 'register');
-  expect(renderExcerpt(history, result, {}, 4)).toContain('The timeline shows 13 of 53 operations');
-  expect(renderReport(history, result)).not.toContain('The timeline shows 5');
+  expect(renderExcerpt(history, result, {}, 4)).toContain('The picture has 4 of 53 operations');
+  expect(renderReport(history, result)).not.toContain('The picture has');
 });

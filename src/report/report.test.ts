@@ -20,7 +20,9 @@ describe.each(PAGES)('the report of a run with the verdict %s', (verdict, input)
 
   test('shows the verdict, its sentence, its reasons and the command that repeats the run', () => {
     expect(html).toContain(`class="badge ${verdict}"`);
-    expect(textsOf(html, 'h1')).toEqual([input.verdict.sentence]);
+    const [headline = ''] = textsOf(html, 'h1');
+    expect(input.verdict.sentence).toContain(headline.split(/ but | and /)[0]);
+    expect(headline.split(' ').length).toBeLessThanOrEqual(20);
     for (const reason of input.verdict.reasons.slice(1))
       expect(html).toContain(`<li>${reason}</li>`);
     expect(html).toContain(`<code>${input.run.command}</code>`);
@@ -29,7 +31,7 @@ describe.each(PAGES)('the report of a run with the verdict %s', (verdict, input)
   test('names the connections that left the run beside the verdict', () => {
     const outside = [{ from: 'n1', address: 'vault.test:8200' }];
     const page = renderRun({ ...input, verdict: { ...input.verdict, outside } });
-    const [card] = page.slice(page.indexOf('<header class="verdict')).split('</header>');
+    const [card] = page.slice(page.indexOf('<header class="brief')).split('</header>');
     expect(card).toContain('Outside the run: n1 connected to vault.test:8200');
   });
 
@@ -59,18 +61,18 @@ describe('a violation', () => {
   const html = renderRun(input);
   const counterexample = input.verdict.check?.counterexamples[0];
 
-  test('is explained, with the violating operation and those around it', () => {
+  test('is explained, with the violating operation and the fault on its node', () => {
     expect(html).toContain(counterexample?.explanation);
-    expect(html).toContain('<tr class="violating">');
-    expect(html).toContain('<tr class="writer">');
-    expect(html).toContain('f1 at 11.000 s isolated n3 (leader)');
+    expect(textsOf(html, 'text').join('\n')).toMatch(/read → \d+ via n3 ✗ impossible/);
+    expect(textsOf(html, 'text')).toContain('partitioned');
   });
 
   test('is shown with what the nodes printed', () => {
-    const nodeLogs = [{ node: 2, atNs: 13.2e9, text: 'lost <leadership>' }];
-    const rows = renderRun({ ...input, nodeLogs });
-    expect(rows).toMatch(/13\.200 s<[^>]*><[^>]*>n2<[^>]*><[^>]*><code>lost &lt;leadership></);
-    expect(html).not.toContain('What the nodes printed');
+    const output = [{ node: 2, atNs: counterexample?.atNs ?? 0, text: 'lost <leadership>' }];
+    const records = { ...dataOf(html).records, output };
+    expect(renderRun({ ...input, records })).toContain(
+      'n2</span><span>prints: lost &lt;leadership>',
+    );
   });
 
   test('is still explained if the history lacks the violating operation', () => {
@@ -95,7 +97,7 @@ describe('a run with settings that allow wrong answers', () => {
 
   test('says that the violation is expected, and how to test the store properly', () => {
     const html = renderRun({ ...input, run });
-    expect(html).toContain('This violation is expected');
+    expect(html).toContain('Expected: the run used');
     expect(html).toContain(`<code>${run.command.replace('stale', 'log')}</code>`);
     expect(html).toContain('<dt>Setting: reads</dt><dd>stale (any node answers)</dd>');
   });
@@ -103,8 +105,8 @@ describe('a run with settings that allow wrong answers', () => {
   test('does not call a violation expected if only the traces show it, or if the run had other settings', () => {
     const check = input.verdict.check && { ...input.verdict.check, verdict: 'valid' as const };
     const traced = { ...input, run, verdict: { ...input.verdict, check } };
-    expect(renderRun(traced)).not.toContain('is expected');
-    expect(renderRun(input)).not.toContain('is expected');
+    expect(renderRun(traced)).not.toContain('Expected:');
+    expect(renderRun(input)).not.toContain('Expected:');
   });
 });
 
@@ -163,7 +165,7 @@ test('the check section says how all operations ended', () => {
 });
 
 describe('missing parts', () => {
-  test('without a history there is no timeline, no chart library and no command to check it', () => {
+  test('without a history there is no picture, no chart library and no command to check it', () => {
     const html = renderRun(errorRun());
     expect(html).toContain('No operation was recorded.');
     expect(html).toContain('The history was not checked.');
@@ -172,7 +174,9 @@ describe('missing parts', () => {
   });
 
   // A kind without a colour of its own is grey.
-  const coloured = faultKinds.filter((kind) => asset('style/report.css').includes(`.kind.${kind}`));
+  const coloured = faultKinds.filter((kind) =>
+    asset('style/report.css').includes(`.${kind}{--fault`),
+  );
 
   test('most kinds of fault have a colour of their own', () => {
     expect(coloured.length).toBeGreaterThanOrEqual(10);
@@ -181,7 +185,7 @@ describe('missing parts', () => {
   test.each(coloured)('faults of kind %s have a colour in light and dark mode', (kind) => {
     const style = asset('style/report.css');
     expect(style.split(`--${kind}: #`)).toHaveLength(3);
-    expect(style).toContain(`.kind.${kind}:before`);
+    expect(style).toContain(`--fault: var(--${kind})`);
   });
 
   test('there are no clock charts without skew, and no leader chart without observations', () => {
@@ -199,7 +203,7 @@ describe('missing parts', () => {
       { index: 1, process: 1, type: 'invoke', f: 'read' },
       { index: 2, process: 1, type: 'ok', f: 'read', value: null },
     ] as const;
-    expect(renderRun({ ...validRun(), events })).toContain('id="timeline-canvas"');
+    expect(renderRun({ ...validRun(), events })).toContain('read → null');
   });
 });
 
@@ -244,7 +248,7 @@ test('the headline repeats neither the verdict nor a reason', () => {
     },
   });
   expect(textsOf(html, 'h1')).toEqual(['No partition had an effect']);
-  expect(html).toContain('<ul class="reasons"><li>n4 is behind</li></ul>');
+  expect(html).toContain('<p>n4 is behind.</p>');
 });
 
 test('the headline leaves the name of a node as it is', () => {
@@ -283,8 +287,8 @@ describe('a run that was killed', () => {
 
   test('shows what was recorded, and what was not measured', () => {
     const html = renderRun({ ...input, verdict });
-    expect(html).toContain('<dd>2 of 7</dd><dt>faults had an effect on the cluster</dt>');
-    expect(html).toContain('<dd>44.0 s</dd><dt>of 60 s recorded, 5 nodes</dt>');
+    expect(html).toContain('44.0 s of 60 s of simulated time on 5 nodes.');
+    expect(html).toContain('Faults with an effect: 1 partition; 5 had none that was seen.');
     expect(html).toContain('<dd>60 s, 44.0 s recorded</dd>');
     expect(html).toContain('not measured: the run ended before that was checked');
     expect(markupOf(html)).not.toContain('✗');
@@ -308,25 +312,24 @@ describe('a violation that only the nodes’ traces show', () => {
   const html = renderRun({ ...rest, verdict: broken });
 
   test('says that the store broke a rule, and that clients got correct answers', () => {
-    expect(html).toContain('The store broke one of its own rules. No client got a wrong answer');
+    expect(html).toContain('No client got a wrong answer');
     expect(html).toMatch(/>21\.400 s<[^>]*><[^>]*>election safety</);
   });
 
   test('says nothing about clients if their answers could not be checked to the end', () => {
     const check = verdict.check && { ...verdict.check, verdict: 'inconclusive' as const };
     const page = renderRun({ ...rest, verdict: { ...broken, check } });
-    expect(page).toContain('The store broke one of its own rules.<');
+    expect(page).not.toContain('No client');
   });
 
   test('points to the other findings and to the traces', () => {
-    expect(html).toContain('<a href="#invariants">The nodes’ traces show 1 more problem</a>');
-    expect(html).toContain('Read what n3 did in <a href="nodes/3.jsonl">');
+    const page = renderRun({ ...rest, verdict: broken, nodeFiles: ['3.jsonl'] });
+    expect(page).toContain('<a href="#findings">1 more finding</a>');
+    expect(page).toContain('<a href="nodes/3.jsonl">');
   });
 
-  test('is what the timeline shows first', () => {
-    const data = dataOf(html);
-    expect(data.window).toEqual({ fromNs: 20.4e9, toNs: 21.9e9 });
-    expect(data.moments).toContainEqual({ name: '✗ election safety', atNs: 21.4e9 });
+  test('is what the picture shows first', () => {
+    expect(html).toContain('<output>21.400 s</output>');
   });
 });
 
@@ -338,7 +341,7 @@ test('violations of other keys are listed below and only counted at the top', ()
   const check = { ...input.verdict.check, counterexamples: [first, second] };
   const reasons = [first, second].map(({ explanation }) => `not linearizable: ${explanation}`);
   const html = renderRun({ ...input, verdict: { ...input.verdict, reasons, check } });
-  expect(html).toContain('<a href="#other-violations">1 other key has a violation, too</a>');
+  expect(html).toContain('<a href="#findings">1 more finding</a>');
   expect(html.split('process 3 read 7')).toHaveLength(2);
 });
 
@@ -354,8 +357,8 @@ test('a workload that asks for something else than linearizability is judged by 
     ...input,
     verdict: { ...input.verdict, sentence: '', reasons: [], check },
   });
-  expect(html).toContain('Clients got answers that correct nodes never give.');
-  expect(html).toContain('<a href="#other-violations">1 more wrong answer</a>');
+  expect(html).toContain('</span> lost element</span>');
+  expect(html).toContain('<a href="#findings">1 more finding</a>');
   expect(html).toMatch(/What must hold.*all ids are unique/s);
   expect(html.replaceAll(/<script.*?<\/script>/gs, '')).not.toContain('linearizable');
 });
@@ -365,11 +368,11 @@ describe('what to do next', () => {
   const docker = { ...input.run, config: { ...input.run.config, cluster: 'docker' as const } };
 
   test('promises to reproduce a violation only in the simulator', () => {
-    expect(renderRun(input)).toContain('the same seed gives the same history');
+    expect(renderRun(input)).toContain('>Repeat it<');
     const html = renderRun({ ...input, run: docker });
-    expect(html).toContain('timing differs from run to run');
+    expect(html).toContain('timing varies');
     expect(html).toContain(`<code>${input.run.command} --seeds 10</code>`);
-    expect(html).not.toContain('the same seed gives the same history');
+    expect(html).not.toContain('>Repeat it<');
   });
 
   test('looks for mistakes in the client of a store of your own', () => {

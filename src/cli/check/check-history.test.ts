@@ -30,8 +30,8 @@ test('the page draws the cycle, and keys stay text', async () => {
   expect(html.match(/class="edge"/g)).toHaveLength(2);
   expect(html).toContain('<mark>append 2 to &lt;i></mark>');
   expect(html).not.toContain('<i>');
-  expect(html).toContain('part of the cycle');
-  expect(html).not.toContain('no order of the operations explains this');
+  expect(html).toContain('✗ in the cycle');
+  expect(html).not.toContain('✗ impossible');
 });
 
 test('EDN needs no processes if one transaction follows the other', async () => {

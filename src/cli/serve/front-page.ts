@@ -28,11 +28,12 @@ export function frontPage(results: string): string {
     scripts: [],
     body: [
       h(
-        'div',
+        'header',
         { class: 'masthead' },
         h('p', null, [h('strong', null, 'splitbrain'), ` ${results}`]),
       ),
       h('main', null, [
+        h('h1', null, 'Nights and runs'),
         nights.length + runs.length === 0 && nothingYet(results),
         ...latestOfEachStore(nights).map((night) =>
           section(`claims-${night.name}`, `Claims of ${night.subject}`, claimsOf(night)),

@@ -47,6 +47,9 @@ export interface RunEvidence {
 const MAX_NEVER = 3;
 const MAX_REASONS = 2;
 
+const NOT_RECORDED =
+  'The recorded history lacks the violating operation, so the picture cannot show it.';
+
 const FALLBACKS = {
   valid: 'The store kept its promise in this run',
   violation: 'The store broke a promise',
@@ -56,7 +59,7 @@ const FALLBACKS = {
 
 /** The first screen of a run. */
 export function briefRun(evidence: RunEvidence): Brief {
-  const { run, verdict, operations } = evidence;
+  const { run, verdict, scene, operations } = evidence;
   const [first = '', ...log] = stripVTControlCharacters(omitVerdict(verdict)).split('\n');
   const { kind, headline, rest } = wordVerdict(evidence, first);
   const excerpt = log.length > 0 && h('pre', { class: 'log-excerpt', tabIndex: 0 }, log.join('\n'));
@@ -76,7 +79,10 @@ export function briefRun(evidence: RunEvidence): Brief {
     command: isUncertain
       ? ['Repeat it (timing varies, so 10 times)', `${repeatCommand(run)} --seeds 10`]
       : [isViolation ? 'Repeat it' : 'Run it again', repeatCommand(run)],
-    remarks: listRemarks(verdict),
+    remarks: [
+      isAboutAnswers(verdict) && scene.data.focus === null && NOT_RECORDED,
+      ...listRemarks(verdict),
+    ],
     figure: cycleFigure(anomaly, operations),
   };
 }
@@ -208,7 +214,7 @@ function describeTried({ config }: RunFile, verdict: VerdictFile, rest: string):
     `${length}${time} on ${countNoun(config.nodes.length, 'node')}.`,
     kinds.length === 0
       ? undefined
-      : `Faults with an effect: ${kinds.join(', ')}${idle === 0 ? '' : `; ${idle} had none`}.`,
+      : `Faults with an effect: ${kinds.join(', ')}${idle === 0 ? '' : `; ${idle} had none that was seen`}.`,
     leaderChanges === null
       ? undefined
       : `The leader was seen to change ${countNoun(leaderChanges.total, 'time')}.`,

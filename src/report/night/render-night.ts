@@ -150,14 +150,17 @@ export function renderClaims(store: {
     scripts: [],
     body: [
       masthead(`${store.system}, ${version}`),
-      h('main', null, section('claims', 'Claims', claimsTable(store.claims))),
+      h('main', null, [
+        h('h1', null, `What ${store.system} promises`),
+        section('claims', 'Claims', claimsTable(store.claims)),
+      ]),
     ],
   });
 }
 
 function masthead(text: string): Html {
   return h(
-    'div',
+    'header',
     { class: 'masthead' },
     h('p', null, [h('strong', null, 'splitbrain'), ` ${text}`]),
   );

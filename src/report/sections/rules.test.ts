@@ -9,7 +9,7 @@ function render(invariants: object, changes: Partial<VerdictFile> = {}) {
   const base = { events: 9, unread: [], diskFailures: [], starts: {}, findings: [] };
   const verdict = { ...input.verdict, ...changes, invariants: { ...base, ...invariants } };
   const page = renderRun({ ...input, verdict });
-  const [card = ''] = page.slice(page.indexOf('<header class="verdict')).split('</header>');
+  const [card = ''] = page.slice(page.indexOf('<header class="brief')).split('</header>');
   return { page, card };
 }
 

@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import type { RoleChange } from '../records/node-records.ts';
+import { renderRun } from '../report.ts';
+import { violationRun } from '../testing/bad-runs.ts';
+import { dataOf } from '../testing/html.ts';
+
+const input = violationRun();
+const answeredNs = input.verdict.check?.counterexamples[0]?.atNs ?? 0;
+
+/** The words of the first screen, if the only fault isolates n3, which gives the wrong answer. */
+function brief(times: object, roles: readonly RoleChange[] = []): string {
+  const faults = input.verdict.faults
+    .slice(0, 1)
+    .map((first) => ({ ...first, nodes: [3], withoutMajority: [3], ...times }));
+  const records = { ...dataOf(renderRun(input)).records, roles };
+  const html = renderRun({ ...input, records, verdict: { ...input.verdict, faults } });
+  return html.slice(html.indexOf('class="brief"'), html.indexOf('class="explorer"'));
+}
+
+test('a node is called cut off only if the fault was certainly in force from the call until the answer', () => {
+  const times = { startNs: 1e9, inForceNs: 1.1e9, healingNs: 20e9, endNs: 21e9 };
+  expect(brief(times)).toContain('n3 was cut off from a majority.');
+  expect(brief({ ...times, inForceNs: answeredNs - 1 })).not.toContain('cut off');
+  expect(brief({ ...times, healingNs: answeredNs - 1 })).not.toContain('cut off');
+  expect(brief({ ...times, inForceNs: null })).not.toContain('cut off');
+});
+
+test('a fault that had ended, or not begun, is told as such', () => {
+  expect(brief({ startNs: 1e9, endNs: answeredNs - 0.5e9 })).toContain(
+    'cut off from a majority until 500 ms earlier',
+  );
+  expect(brief({ startNs: 1e9, endNs: answeredNs - 5e9 })).toContain(
+    'The last fault had ended 5.00 s earlier.',
+  );
+  expect(brief({ startNs: 30e9, endNs: 31e9 })).toContain('No fault had begun.');
+});
+
+test('a role is stated only if it lasted for the whole operation', () => {
+  const old = { atNs: 0, node: 3, role: 'leader', term: 2 } as const;
+  const next = { atNs: 12e9, node: 1, role: 'leader', term: 3 } as const;
+  expect(brief({}, [old, next])).toContain(
+    'n3 gave the answer as the leader of term 2, while n1 was already the leader of term 3.',
+  );
+  const deposed = { atNs: answeredNs - 1, node: 3, role: 'follower', term: 3 } as const;
+  expect(brief({}, [old, deposed])).toContain('n3 gave the answer.');
+});
