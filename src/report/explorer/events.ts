@@ -51,7 +51,7 @@ export function findStepEvent(scene: Scene, step: Step): EventId {
 }
 
 /** `dropped`, `delivered 2 times`; empty if it arrived once, or if that is unknown. */
-export function describeFate({ arrivalsNs }: NodeMessage): string {
+function describeFate({ arrivalsNs }: NodeMessage): string {
   if (arrivalsNs === null || arrivalsNs.length === 1) return '';
   return arrivalsNs.length === 0 ? 'dropped' : `delivered ${arrivalsNs.length} times`;
 }
