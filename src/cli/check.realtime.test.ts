@@ -117,9 +117,7 @@ describe('a folder', () => {
     const event = { time: 3e9, node: 2, incarnation: 1, term: 99, ev: 'assertion', message: 'no!' };
     appendFileSync(join(run, 'nodes/2.jsonl'), `${JSON.stringify(event)}\n`);
     const broken = await commandHere('check', run);
-    expect(broken.stdout).toMatch(
-      /^violation: failed assertion: node 2 stopped: no! \(2\.\d+ s into/,
-    );
+    expect(broken.stdout).toMatch(/^violation: failed assertion: n2 stopped: no! \(2\.\d+ s into/);
     expect(broken.exitCode).toBe(1);
     expect((await commandHere('check', join(run, 'history.jsonl'))).exitCode).toBe(0);
   });

@@ -159,7 +159,7 @@ describe("Raft's invariants across snapshots", () => {
     expect(check(LEADER_OF_THREE, back).findings).toMatchObject([
       {
         invariant: 'monotonic progress',
-        message: 'the snapshot of node 2 went from 3 to 2',
+        message: 'the snapshot of n2 went from 3 to 2',
         events: [
           { ev: 'snapshot', index: 3 },
           { ev: 'snapshot', index: 2 },
@@ -190,7 +190,7 @@ describe("Raft's invariants across snapshots", () => {
     expect(check([], [], ahead).findings).toMatchObject([
       {
         invariant: 'terms never decrease',
-        message: 'node 3 received a snapshot with an entry of term 9 but is in term 1',
+        message: 'n3 received a snapshot with an entry of term 9 but is in term 1',
       },
     ]);
     expect(
@@ -247,7 +247,7 @@ describe("Raft's invariants across snapshots", () => {
       [1, first(2, 1, 7)],
     ];
     expect(check(once, elsewhere).findings[0]?.message).toBe(
-      'command 7 of session 1 was applied twice: at index 3 (node 1) and at index 2 (node 2)',
+      'command 7 of session 1 was applied twice: at index 3 (n1) and at index 2 (n2)',
     );
   });
 });

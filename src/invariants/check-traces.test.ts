@@ -38,7 +38,7 @@ describe("Raft's invariants over traces", () => {
     const { findings } = check(LEADER, [[1, role('leader')]]);
     expect(findings[0]).toMatchObject({
       invariant: 'election safety',
-      message: 'nodes 1 and 2 were both elected in term 1',
+      message: 'n1 and n2 were both elected in term 1',
       events: [{ node: 1 }, { node: 2 }],
     });
   });
@@ -75,7 +75,7 @@ describe("Raft's invariants over traces", () => {
     expect(findings).toMatchObject([
       {
         invariant: 'new incarnation after a restart',
-        message: 'node 1 restarted as incarnation 1 after incarnation 1',
+        message: 'n1 restarted as incarnation 1 after incarnation 1',
       },
     ]);
   });
@@ -200,7 +200,7 @@ describe("Raft's invariants over traces", () => {
     expect(findings).toMatchObject([
       {
         invariant: 'disk not ahead of memory',
-        message: 'node 2 reported entry 99 as synced, but its log ends at entry 1',
+        message: 'n2 reported entry 99 as synced, but its log ends at entry 1',
         events: [{ ev: 'append' }, { ev: 'durable', index: 99 }],
       },
     ]);
@@ -216,7 +216,7 @@ describe("Raft's invariants over traces", () => {
     ];
     expect(check(ahead).findings[0]).toMatchObject({
       invariant: 'terms never decrease',
-      message: 'node 1 restarted with an entry of term 5 but is in term 3',
+      message: 'n1 restarted with an entry of term 5 but is in term 3',
     });
     expect(broken([...ahead.slice(0, 2), [5, restart(1, 5)]])).toEqual([]);
   });
@@ -226,7 +226,7 @@ describe("Raft's invariants over traces", () => {
     expect(check(again, FOLLOWER).findings).toMatchObject([
       {
         invariant: 'election safety',
-        message: 'node 1 became a candidate in term 1 after leading it',
+        message: 'n1 became a candidate in term 1 after leading it',
         events: [{ role: 'leader' }, { role: 'candidate' }],
       },
     ]);
@@ -326,7 +326,7 @@ describe("Raft's invariants over traces", () => {
     ['corrupted', 'corrupted log'],
   ] as const)('a node that stops by itself is a finding: %s', (ev, invariant) => {
     const { findings } = check([[1, { ev, message: 'two leaders in one term' }]]);
-    const message = 'node 1 stopped: two leaders in one term';
+    const message = 'n1 stopped: two leaders in one term';
     expect(findings).toMatchObject([{ invariant, message }]);
   });
 

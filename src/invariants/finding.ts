@@ -90,11 +90,9 @@ export class Findings {
     return isOwn || invariant === 'election restriction';
   }
 
-  /** What a message calls one node or two: `node 3`, `nodes 1 and 3`, or by their own names. */
+  /** What a message calls one node or two: `n3`, or `n1 and n3`. */
   name(...nodes: readonly NodeId[]): string {
-    const names = this.#nodeNames;
-    if (names !== undefined) return nodes.map((node) => nodeName(node, names)).join(' and ');
-    return `${nodes.length > 1 ? 'nodes' : 'node'} ${nodes.join(' and ')}`;
+    return nodes.map((node) => nodeName(node, this.#nodeNames)).join(' and ');
   }
 
   /** @param lines the events that contradict each other; nulls are ignored */

@@ -11,9 +11,7 @@ describe('a node that stops by itself', () => {
     const { sentence, faults, invariants } = await flawedRun(OPTIONS, {
       rules: { raft, node: NODE_RULES },
     });
-    expect(sentence).toMatch(
-      /^violation: failed assertion: node \d stopped: an entry leaves a gap/,
-    );
+    expect(sentence).toMatch(/^violation: failed assertion: n\d stopped: an entry leaves a gap/);
     expect(sentence).toMatch(/\(0\.\d+ s into the run\)$/);
     const times = invariants?.findings.map(({ atNs }) => atNs) ?? [];
     expect(times.length).toBeGreaterThan(1);

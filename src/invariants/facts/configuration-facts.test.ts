@@ -100,8 +100,7 @@ describe('election safety in the configuration in force', () => {
     expect(findings({ 1: [vote, lead] })).toMatchObject([
       {
         invariant: 'election safety',
-        message:
-          'node 1 was elected in term 1 with only 1 of 3 votes in the traces (voters: 1, 2, 3)',
+        message: 'n1 was elected in term 1 with only 1 of 3 votes in the traces (voters: 1, 2, 3)',
         events: [{ ev: 'vote', node: 1 }, { ev: 'role' }],
       },
     ]);
@@ -118,8 +117,7 @@ describe('election safety in the configuration in force', () => {
     expect(findings({ 1: candidate, 2: [vote], 4: [vote], 5: [vote] })).toEqual([]);
     expect(findings({ 1: candidate, 2: [vote], 3: [vote] })).toMatchObject([
       {
-        message:
-          'node 1 was elected in term 1 with only 1 of 3 votes in the traces (voters: 3, 4, 5)',
+        message: 'n1 was elected in term 1 with only 1 of 3 votes in the traces (voters: 3, 4, 5)',
       },
     ]);
     expect(findings({ 1: candidate, 4: [vote], 5: [vote] })).toHaveLength(1);
@@ -154,7 +152,7 @@ describe('a change of the members', () => {
       {
         invariant: 'overlapping majorities',
         message:
-          'node 1 changed the voters from 1, 2, 3 to 1, 2, 4 in one step, so both groups could decide alone',
+          'n1 changed the voters from 1, 2, 3 to 1, 2, 4 in one step, so both groups could decide alone',
       },
     ]);
   });
@@ -164,8 +162,7 @@ describe('a change of the members', () => {
     expect(changes(change(1, JOINT), end)).toMatchObject([
       {
         invariant: 'one change at a time',
-        message:
-          'node 1 changed the members in entry 2, before it had committed the change in entry 1',
+        message: 'n1 changed the members in entry 2, before it had committed the change in entry 1',
       },
     ]);
     const invariants = changes(change(1, JOINT), { ev: 'commit', index: 1 }, end).map(

@@ -37,7 +37,7 @@ function promised(): LeasePromise {
 describe('a node that answered a heartbeat', () => {
   it('votes for nobody else until an election timeout after the heartbeat', () => {
     expect(promised().sent(CANDIDATE, vote, 1199)).toBe(
-      'voted for node 2 in term 5, 1 ms before its promise to node 1, the leader of term 4, had ended',
+      'voted for n2 in term 5, 1 ms before its promise to n1, the leader of term 4, had ended',
     );
     expect(promised().sent(CANDIDATE, vote, 1200)).toBeNull();
   });
@@ -54,7 +54,7 @@ describe('a node that answered a heartbeat', () => {
     promise.arrived(3, { ...request, term: 5, isTransfer: true }, 1065);
     promise.arrived(3, { ...request, term: 6, isTransfer: true }, 1070);
     expect(promise.sent(CANDIDATE, vote, 1100)).toBeNull();
-    expect(promise.sent(CANDIDATE, { ...vote, term: 7 }, 1100)).toMatch(/^voted for node 2/);
+    expect(promise.sent(CANDIDATE, { ...vote, term: 7 }, 1100)).toMatch(/^voted for n2/);
   });
 
   it('is not bound by what an earlier leader sent, and still bound to the present one', () => {
@@ -65,7 +65,7 @@ describe('a node that answered a heartbeat', () => {
     promise.arrived(LEADER, { ...heartbeat, readRound: 8 }, 1200);
     promise.arrived(3, { ...heartbeat, term: 3 }, 1210);
     promise.sent(LEADER, { ...answer, readRound: 8 }, 1220);
-    expect(promise.sent(CANDIDATE, vote, 1300)).toMatch(/^voted for node 2/);
+    expect(promise.sent(CANDIDATE, vote, 1300)).toMatch(/^voted for n2/);
   });
 
   it('has promised nothing if its answer was never sent', () => {

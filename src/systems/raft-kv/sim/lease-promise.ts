@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../base/network.ts';
+import { nodeName } from '../../../base/network.ts';
 import type { PeerMessage } from '../../../store/server/peer-messages.ts';
 
 /**
@@ -69,6 +70,6 @@ export class LeasePromise {
     const isTransfer = this.#successors.has(`${term} ${candidate}`);
     if (term <= ledTerm || candidate === leader || isTransfer || nowMs >= untilMs) return null;
     const earlyMs = Math.ceil(untilMs - nowMs);
-    return `voted for node ${candidate} in term ${term}, ${earlyMs} ms before its promise to node ${leader}, the leader of term ${ledTerm}, had ended`;
+    return `voted for ${nodeName(candidate)} in term ${term}, ${earlyMs} ms before its promise to ${nodeName(leader)}, the leader of term ${ledTerm}, had ended`;
   }
 }
