@@ -1,6 +1,6 @@
 import { cutText } from './run-folder.ts';
 
-export const MAX_BODY_LENGTH = 300;
+const MAX_BODY_LENGTH = 300;
 
 /** How much of each value is shown. */
 interface Detail {
