@@ -63,7 +63,7 @@ const register = defineModel({
 });
 
 test.each([
-  ['register', 'register', 7, 2, 'write(8) by process last'],
+  ['register', 'register', 7, 3, 'write(8) by process last'],
   ['a register of somebody else', register, 7, 2, 'write(8) by process last'],
   ['register', 'register', 99, 1, 'never written'],
 ] as const)(

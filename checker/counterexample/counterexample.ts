@@ -87,11 +87,10 @@ export function buildCounterexample(
     if (earlier !== null) return buildCounterexample(task, earlier, limits, place);
   }
   const blamed = chooseBlamed(proven.operations, place.violatingOperation);
-  const earliest = place.earliest && blamed.returnAt === place.violatingOperation.returnAt;
   const first =
     blamed === place.violatingOperation
       ? place
-      : { violatingOperation: blamed, prefix: place.prefix, earliest };
+      : { violatingOperation: blamed, prefix: place.prefix, earliest: false };
   const named = followExplanation(task, proven, first.violatingOperation, refutation, whole);
   const few = named ?? proven;
   // A window has already dropped every answer that its proof does not need.

@@ -1,12 +1,11 @@
 import { countLeading } from '../engines/count-leading.ts';
 import type { Operation } from '../history/operation.ts';
-import { compareRecorded } from '../history/sub-operations.ts';
 import { Memory } from '../memory.ts';
 import { selectCandidates } from '../partition/partition.ts';
 import { type Budget, limitSteps } from '../search/budget.ts';
 import { decidePart } from '../strategies/searches.ts';
 import type { ProvenRefutation, Task } from '../strategies/strategy.ts';
-import { takePrefix } from './history-until.ts';
+import { compareReturns, takePrefix, takeUntilAnswer } from './history-until.ts';
 import type { FirstViolation, RefuteContext } from './refute.ts';
 
 /** Only so many operations of an object are searched for an earlier violation, to limit memory use. */
@@ -109,8 +108,7 @@ function bisect(
     if (!isFirst && count > MAX_ANSWERS_TO_BISECT) break;
     const share: Budget = isFirst ? (steps) => budget(steps) && half(steps) : budget;
     const last = answers[count - 1] as Operation;
-    const hasReturned = (one: Operation) => compareReturns(one, last) <= 0;
-    const before = share(count) && takePrefix(operations, last.returnAt, model, hasReturned);
+    const before = share(count) && takeUntilAnswer(operations, last, model);
     const context = { model, engines, memory: new Memory(memoryLimitBytes) };
     const outcome = before ? decidePart({ subject, context }, before, share) : null;
     if (outcome?.kind === 'order') Object.assign(bounds, { valid: count, prefix: outcome.order });
@@ -128,8 +126,4 @@ function bisect(
 
 function sortAnswers(operations: readonly Operation[], endAt: number): Operation[] {
   return operations.filter(({ returnAt }) => returnAt < endAt).sort(compareReturns);
-}
-
-function compareReturns(a: Operation, b: Operation): number {
-  return a.returnAt - b.returnAt || compareRecorded(a, b);
 }

@@ -1,4 +1,5 @@
 import type { Operation } from '../history/operation.ts';
+import { compareRecorded } from '../history/sub-operations.ts';
 import { isBuiltIn } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 
@@ -25,6 +26,20 @@ export function takePrefix(
     else if (one.outcome === 'ok' && !model.isPure(one)) history.push(toPending(one));
   }
   return history;
+}
+
+/** Returns the prefix of the history that ends with the answer to `last`. */
+export function takeUntilAnswer(
+  operations: readonly Operation[],
+  last: Operation,
+  model: Model,
+): Operation[] {
+  return takePrefix(operations, last.returnAt, model, (one) => compareReturns(one, last) <= 0);
+}
+
+/** Orders operations by their answers. At equal times, the earlier call comes first. */
+export function compareReturns(a: Operation, b: Operation): number {
+  return a.returnAt - b.returnAt || compareRecorded(a, b);
 }
 
 /** When the last answer to these operations arrived. */

@@ -8,7 +8,7 @@ import { findSmallProof } from '../shortcuts/shortcuts.ts';
 import { decidePart } from '../strategies/searches.ts';
 import type { ProvenRefutation, Task } from '../strategies/strategy.ts';
 import { type ConfirmedCulprits, confirm } from './confirm.ts';
-import { takePrefix } from './history-until.ts';
+import { compareReturns, takeUntilAnswer } from './history-until.ts';
 import { minimize } from './minimize.ts';
 import { isRefuted, type RefuteContext } from './refute.ts';
 import { MAX_FOR_ALL_ORDERS } from './try-all-orders.ts';
@@ -31,13 +31,13 @@ export function blames(
   { window, violation, operations }: ProvenRefutation,
   context: RefuteContext,
 ): boolean {
-  if (!culprits.some(({ returnAt }) => returnAt === wrong.returnAt)) return false;
-  const isLate = (one: Operation) => one.outcome !== 'info' && one.returnAt > wrong.returnAt;
+  if (!culprits.some(({ id }) => id === wrong.id)) return false;
+  const isLate = (one: Operation) => one.outcome !== 'info' && compareReturns(one, wrong) > 0;
   const isLateRead = (one: Operation) => isLate(one) && context.model.isPure(one);
   // An engine's explanation tells of its own operations, also of those that minimizing removed.
   if ((violation?.decision.explanation ? operations : culprits).some(isLateRead)) return false;
   if (window !== undefined || !culprits.some(isLate)) return true;
-  const until = takePrefix(culprits, wrong.returnAt, context.model);
+  const until = takeUntilAnswer(culprits, wrong, context.model);
   return isRefuted(until, context, limitSteps(MAX_STEPS)) !== false;
 }
 
@@ -49,7 +49,7 @@ export function refuteUntil(
   hasTime: () => boolean,
 ): ProvenRefutation | null {
   const { key, clock } = task.subject;
-  const operations = takePrefix(task.subject.operations, wrong.returnAt, model);
+  const operations = takeUntilAnswer(task.subject.operations, wrong, model);
   const context = { model, engines, memory: new Memory(memoryLimitBytes) };
   const part = {
     subject: { key, clock, operations },
@@ -62,20 +62,14 @@ export function refuteUntil(
   if (proof?.violation || operations.length <= MAX_FOR_ALL_ORDERS || !hasTime()) return proof;
   const small = findSmallProof(part, wrong.id, wrong.returnAt);
   const culprits = small?.window?.culprits ?? small?.operations;
-  return culprits?.some(({ returnAt }) => returnAt === wrong.returnAt) ? small : proof;
+  return culprits?.some(({ id }) => id === wrong.id) ? small : proof;
 }
 
-/**
- * Chooses the culprit to blame. It is `wrong`, or else another one that was answered at the same
- * time. If the culprits show only a later violation, it is the one that was answered last.
- */
+/** Returns `wrong` if it is a culprit. Otherwise these show a later violation, at their last answer. */
 export function chooseBlamed(culprits: readonly Operation[], wrong: Operation): Operation {
   if (culprits.some(({ id }) => id === wrong.id)) return wrong;
   const answered = culprits.filter(({ outcome }) => outcome !== 'info');
-  return (
-    answered.findLast(({ returnAt }) => returnAt === wrong.returnAt) ??
-    answered.reduce((last, one) => (one.returnAt >= last.returnAt ? one : last))
-  );
+  return answered.reduce((last, one) => (compareReturns(one, last) > 0 ? one : last));
 }
 
 /**
@@ -103,7 +97,7 @@ export function followExplanation(
     operations.filter(({ id }) => ids.has(id));
   if (!text || (window === undefined && pickNamed(proven.operations).length === ids.size))
     return null;
-  const until = takePrefix(subject.operations, wrong.returnAt, model);
+  const until = takeUntilAnswer(subject.operations, wrong, model);
   if (createValueLookup(model, until) === null) return null;
   const kept = pickNamed(until);
   const related = keepOnly(until, new Set(kept), model);

@@ -4,6 +4,7 @@ import type { Operation } from '../history/operation.ts';
 import { type Model, REFUSED } from '../models/model.ts';
 import { possibleStarts } from '../models/unknown-start.ts';
 import type { ConfirmedCulprits } from './confirm.ts';
+import { compareReturns } from './history-until.ts';
 import { isRefuted, type RefuteContext } from './refute.ts';
 import { listUnits, removeUnits } from './units.ts';
 import { createValueLookup, type ValueLookup } from './values-used.ts';
@@ -15,8 +16,9 @@ const MAX_TRIES = 100;
 const MAX_STEPS = 20_000;
 
 /**
- * Any write may be the reason why a cas failed, so a unit removes both or neither. This removes
- * writes alone if the other culprits have no order, whichever other operations took effect.
+ * Any write may be the reason why a cas failed, so a unit removes both or neither. A pending cas
+ * likewise goes only with the value that it writes. This removes writes alone if
+ * the other culprits have no order, whichever other operations took effect.
  *
  * @param wrong the violating operation, which always stays
  */
@@ -25,8 +27,8 @@ export function removeSpares(
   wrong: Operation,
   context: RefuteContext,
 ): ConfirmedCulprits {
-  if (!culprits.minimal || !culprits.operations.some(({ outcome }) => outcome === 'mismatch'))
-    return culprits;
+  const isSticky = ({ f, outcome }: Operation) => f === 'cas' && outcome !== 'ok';
+  if (!culprits.minimal || !culprits.operations.some(isSticky)) return culprits;
   const valuesUsed = createValueLookup(context.model, culprits.operations);
   if (valuesUsed === null) return culprits;
   let tries = 0;
@@ -68,7 +70,8 @@ function* listSubsets(
   for (const one of operations) {
     const rest = operations.filter((other) => other !== one);
     const { writes } = valuesUsed(one);
-    if (writes === undefined || !rest.some((other) => valuesUsed(other).requires === writes))
+    if (one.f === 'cas' && one.outcome === 'info' && isWhole(rest)) yield rest;
+    else if (writes === undefined || !rest.some((other) => valuesUsed(other).requires === writes))
       yield rest;
   }
 }
@@ -94,7 +97,7 @@ function isProofAlone(
   wrong: Operation,
   { subject, model }: RefuteContext,
 ): boolean | null {
-  const answered = needed.filter((one) => one.returnAt <= wrong.returnAt);
+  const answered = needed.filter((one) => compareReturns(one, wrong) <= 0);
   const pending = needed.filter((one) => !answered.includes(one) && one.callAt <= wrong.returnAt);
   const isAlone = canOrder(answered, pending, model);
   if (isAlone !== false) return isAlone === null ? null : false;

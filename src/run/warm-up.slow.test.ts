@@ -77,7 +77,7 @@ test('the healed phase gives up on a store that takes no write', async () => {
         : { type: 'fail', value: operation.value, error: 'broken' },
   }));
   const { verdict } = await run({ ...SHORT, system });
-  expect(verdict.sentence).toMatch(/^violation: no service: no write succeeded for 10 s after/);
+  expect(verdict.sentence).toMatch(/^violation: no service: no write succeeded after .* for 10 s;/);
 });
 
 test('clients connect before the clock of the run starts', async () => {

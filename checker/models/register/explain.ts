@@ -1,5 +1,5 @@
 import type { Json } from '../../history/event.ts';
-import { isList, sameJson } from '../../history/json.ts';
+import { isList, type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { callText, readText, timesText, valueText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
@@ -35,8 +35,18 @@ export function explainRegister(violation: Violation): string | null {
   if (violatingOperation.outcome === 'mismatch') return explainMismatch(violation);
   const value = getObservedValue(violatingOperation);
   if (value === undefined) return null;
-  const writers = listChanges(violation.operations).filter(
-    ({ operation, to }) => operation !== violatingOperation && sameJson(to, value),
+  const changes = listChanges(violation.operations);
+  let written: ReadonlySet<JsonKey> | undefined;
+  // A cas from a value that nobody wrote cannot have written anything, whatever its answer says.
+  const isImpossible = (operation: Operation) => {
+    const compared = comparedValue(operation);
+    if (compared === undefined || canProve(violation, operation)) return false;
+    written ??= new Set([initialValue, ...changes.map(({ to }) => to)].map(jsonKey));
+    return !written.has(jsonKey(compared));
+  };
+  const writers = changes.filter(
+    ({ operation, to }) =>
+      operation !== violatingOperation && sameJson(to, value) && !isImpossible(operation),
   );
   const isInTime = ({ operation }: Change) => operation.callAt <= violatingOperation.returnAt;
   const sources = writers.filter(isInTime).map(({ operation }) => operation);

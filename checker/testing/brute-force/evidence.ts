@@ -54,14 +54,12 @@ export function expectOneBlame(
  * Checks that the history first becomes non-linearizable when `violatingOperation` returns.
  *
  * @param operations the operations on one object, without failed ones
- * @param culprits of several answers at the same time, only one of these can be blamed
  * @throws Error if brute force finds a different operation
  */
 export function expectViolatingOperation(
   violatingOperation: number | null,
   operations: readonly Operation[],
   spec: Spec,
-  culprits?: readonly number[],
 ): void {
   const returned = operations
     .filter(({ returnAt }) => Number.isFinite(returnAt))
@@ -72,9 +70,5 @@ export function expectViolatingOperation(
     return !tryOrders(called, spec, (operation) => needed.has(operation));
   });
   if (violatingOperation === first?.id) return;
-  const isTied = returned.some(
-    ({ id, returnAt }) => id === violatingOperation && returnAt === first?.returnAt,
-  );
-  if (isTied && first !== undefined && culprits?.includes(first.id) === false) return;
   throw new Error(`expected the violating operation ${first?.id}, got ${violatingOperation}`);
 }

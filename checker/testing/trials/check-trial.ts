@@ -31,12 +31,7 @@ export function checkTrial(model: Model): Trial {
     // Compare the violating operation only if the search found it. A fast engine looks at a subset
     // of the history, so it may blame a different operation.
     if (engine === 'search') {
-      expectViolatingOperation(
-        counterexample.violatingOperation,
-        subject.operations,
-        spec,
-        counterexample.culprits,
-      );
+      expectViolatingOperation(counterexample.violatingOperation, subject.operations, spec);
     }
     return 'violation';
   };

@@ -32,55 +32,40 @@ export const minimalTrial: Trial = ({ paired, model, spec, subject, answer }) =>
   expectEvidence(operations, culprits, spec);
   if (!minimal) throw new Error('expected a minimal counterexample');
   const few = operations.filter(({ id }) => culprits.includes(id));
-  const violationAt = operations.find(({ id }) => id === violatingOperation)?.returnAt ?? 0;
-  const superfluous = findSpareUnit(few, violationAt, model, spec);
+  const wrong = operations.find(({ id }) => id === violatingOperation) as Operation;
+  // Of answers at the same time, that to the earlier call comes first, as in `expectViolatingOperation`.
+  const isNeeded = (one: Operation) => (one.returnAt - wrong.returnAt || one.id - wrong.id) <= 0;
+  const hasOrder = (some: readonly Operation[], answers = some) => {
+    const called = some.filter(({ callAt }) => callAt <= wrong.returnAt);
+    return tryOrders(called, spec, (one) => isNeeded(one) && answers.includes(one));
+  };
+  const findSpareUnit = (some: readonly Operation[]) =>
+    listUnits(some, model).find((unit) => !hasOrder(removeUnits(some, [unit], model)));
+  const superfluous = findSpareUnit(few);
   if (superfluous !== undefined) {
     throw new Error(`the counterexample does not need ${JSON.stringify(superfluous)}`);
   }
-  expectNoSpareWrite(operations, few, violatingOperation, model, spec);
+  const spare = listUnreadWrites(few, model).find((write) => {
+    const rest = few.filter((one) => one !== write);
+    // The rest must be a proof, in which no other answer looks wrong or superfluous.
+    const isProof = write !== wrong && !hasOrder(operations, rest);
+    return isProof && hasOrder(rest.filter((one) => one !== wrong)) && !findSpareUnit(rest);
+  });
+  if (spare !== undefined)
+    throw new Error(`the counterexample does not need the write ${spare.id}`);
   expectOneBlame(counterexample, operations);
-  if (tryOrdersUpTo(few, violationAt, spec))
-    throw new Error(`the culprits ${culprits} have an order until ${violatingOperation} returns`);
+  if (hasOrder(few))
+    throw new Error(`the culprits ${culprits} have an order until ${wrong.id} returns`);
   return 'violation';
 };
 
-function findSpareUnit(
-  culprits: readonly Operation[],
-  violationAt: number,
-  model: Model,
-  spec: Spec,
-) {
-  return listUnits(culprits, model).find(
-    (unit) => !tryOrdersUpTo(removeUnits(culprits, [unit], model), violationAt, spec),
-  );
-}
-
-/** A write that no culprit read is spare if the others prove the violation without it. */
-function expectNoSpareWrite(
-  operations: readonly Operation[],
-  culprits: readonly Operation[],
-  violatingOperation: number,
-  model: Model,
-  spec: Spec,
-): void {
-  const wrong = operations.find(({ id }) => id === violatingOperation) as Operation;
-  const violationAt = wrong.returnAt;
-  const valuesUsed = createValueLookup(model, culprits);
-  const called = operations.filter(({ callAt }) => callAt <= violationAt);
-  for (const write of culprits) {
+function listUnreadWrites(operations: readonly Operation[], model: Model): Operation[] {
+  const valuesUsed = createValueLookup(model, operations);
+  return operations.filter((write) => {
     const { writes } = valuesUsed?.(write) ?? {};
-    const rest = culprits.filter((one) => one !== write);
-    if (write === wrong) continue;
-    if (writes === undefined || rest.some((one) => valuesUsed?.(one).requires === writes)) continue;
-    const isNeeded = (one: Operation) => rest.includes(one) && one.returnAt <= violationAt;
-    // The write may matter only together with operations that are no culprits.
-    if (tryOrdersUpTo(rest, violationAt, spec) || tryOrders(called, spec, isNeeded)) continue;
-    // Without it, the answer of another culprit may look wrong, or superfluous.
-    const others = rest.filter((one) => one !== wrong);
-    if (!tryOrdersUpTo(others, violationAt, spec)) continue;
-    if (findSpareUnit(rest, violationAt, model, spec) !== undefined) continue;
-    throw new Error(`the counterexample does not need the write ${write.id}`);
-  }
+    const isRead = operations.some((one) => one !== write && valuesUsed?.(one).requires === writes);
+    return writes !== undefined && !isRead;
+  });
 }
 
 /**
