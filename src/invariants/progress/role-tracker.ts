@@ -33,7 +33,8 @@ export class RoleTracker {
     if (next === undefined || next === known) return;
     this.#nodes.set(line.node, next);
     const { role, term } = next;
-    if (role !== known?.role || term !== known.term) this.#onChange(line.node, { role, term });
+    const isNew = line.ev === 'start' || role !== known?.role || term !== known.term;
+    if (isNew) this.#onChange(line.node, { role, term });
   }
 }
 

@@ -301,7 +301,7 @@ function focusOnOutage(
       ? note
       : {
           ...note,
-          text: `${note.text.replace('the last of these requests ', '')}: ${formatBody(body)}`,
+          text: `${note.text.replace(/ the last of these .*?(requests|messages)/, '')}: ${formatBody(body)}`,
         };
   });
   const repeatNs = notes[repeating[0] ?? -1]?.atNs;

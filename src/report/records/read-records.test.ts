@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { RunFile } from '../../run/records/results.ts';
 import { Excerpt } from './excerpt.ts';
-import { findLogName, readNodeRecords } from './read-records.ts';
+import { addStepDowns, findLogName, readNodeRecords } from './read-records.ts';
 import { shortenBody } from './shorten-body.ts';
 
 let folder: string;
@@ -173,4 +173,20 @@ test.each([
     for (let atNs = first; atNs < 10_000; atNs += 2) excerpt.add({ atNs });
   const kept = excerpt.finish();
   expect([kept.span, kept.items.length]).toEqual([span, span ? 101 : 10_000]);
+});
+
+test('a leader has stepped down once it sends a later term, unless that is of a pre-vote or an entry', () => {
+  const leads = { atNs: 1, node: 1, role: 'leader', term: 3 } as const;
+  const bodies = [
+    '{"type":"preVoteReply","term":4}',
+    '{"entries":[{"term":9}]}',
+    '{"term":3}',
+    '{"term":5,"success":false}',
+    '{"term":5,"success":false}',
+  ];
+  const sent = bodies.map((body, at) => ({ atNs: 2 + at, from: 1, to: 2, body, arrivalsNs: null }));
+  expect(addStepDowns([leads], sent)).toEqual([
+    leads,
+    { atNs: 5, node: 1, role: 'follower', term: 5 },
+  ]);
 });

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { type NodeId, nameLogFile, nodeName } from '../../base/network.ts';
 import type { RunFile } from '../../run/records/results.ts';
-import type { NodeRecords } from './node-records.ts';
+import type { NodeMessage, NodeRecords, RoleChange } from './node-records.ts';
 import { readTraffic } from './read-messages.ts';
 import { readOutput } from './read-output.ts';
 import { readProgress } from './read-progress.ts';
@@ -38,7 +38,7 @@ export async function readNodeRecords(
   const { messages, answers, sources } = await readTraffic(nodes, atNs);
   const output = await readOutput(nodes, atNs);
   return {
-    roles,
+    roles: addStepDowns(roles, messages.items),
     logs: logs.items,
     messages: messages.items,
     answers,
@@ -50,6 +50,33 @@ export async function readNodeRecords(
       ...(output.span && { output: output.span }),
     },
   };
+}
+
+/**
+ * A refusal promises nothing, so it is no event of Raft. But a leader that sends one with a later term
+ * has stepped down, and may show nothing else for a long time.
+ */
+export function addStepDowns(
+  roles: readonly RoleChange[],
+  messages: readonly NodeMessage[],
+): readonly RoleChange[] {
+  const known = new Map<NodeId, RoleChange>();
+  const added: RoleChange[] = [];
+  let next = 0;
+  for (const { atNs, from: node, body } of messages) {
+    for (let change = roles[next]; change && change.atNs <= atNs; change = roles[++next]) {
+      known.set(change.node, change);
+    }
+    const own = known.get(node);
+    // The answer to a pre-vote may repeat a term that nobody has begun.
+    if (own?.role !== 'leader' || /pre.?vote/i.test(body)) continue;
+    const term = Number(/^[^[]*?"term":(\d+)/i.exec(body)?.[1]);
+    if (!(term > own.term)) continue;
+    const change = { atNs, node, role: 'follower', term } as const;
+    added.push(change);
+    known.set(node, change);
+  }
+  return [...roles, ...added].sort((a, b) => a.atNs - b.atNs);
 }
 
 /**

@@ -49,6 +49,6 @@ function renderLog(log: LogChange | undefined, newestIndex: number): Html {
     const title = `entry ${index}, ${term === undefined ? 'term unknown' : `term ${term}`}`;
     return h('span', { class: name, title }, index);
   });
-  const gap = isBehind && h('span', { class: 'behind' }, `${newestIndex - log.lastIndex} behind`);
+  const gap = isBehind && h('span', { class: 'behind' }, 'is the last one known');
   return h('span', { class: 'log' }, [cells, gap]);
 }

@@ -62,7 +62,9 @@ function findRepeating({ scene }: Drawing): (message: NodeMessage) => boolean {
       ({ from, atNs }) => from === note.node && Math.abs(atNs - note.atNs) < 2,
     );
     // A leader sends to all nodes at once, and the note names the receiver.
-    return sent.find(({ to }) => note.text.includes(` to ${scene.nameNode(to)}:`)) ?? sent[0] ?? [];
+    return (
+      sent.find(({ to }) => note.text.split(/[ :]/).includes(scene.nameNode(to))) ?? sent[0] ?? []
+    );
   });
   const names = new Set(shown.map(name));
   const [fromNs, toNs] = focus?.outageNs ?? [0, 0];
