@@ -13,6 +13,8 @@ interface Deed {
 /** The effects of a fault, such as a restart, last longer than the fault. */
 const RECENT_NS = 2e9;
 
+const MAX_FAULTS = 2;
+
 const STOPS: Readonly<Record<string, string>> = {
   crash: 'had restarted after a crash',
   'power-cut': 'had restarted after a power cut',
@@ -149,4 +151,16 @@ function describeCalm({ data }: Scene, atNs: number): readonly string[] {
   if (begun.length === 0) return ['No fault had begun.'];
   const endNs = Math.max(...begun.map((band) => band.endNs));
   return endNs < atNs ? [`The last fault had ended ${duration(atNs - endNs)} earlier.`] : [];
+}
+
+/** The faults during the wrong step, if they are few. Without a cause, they are the only lead. */
+export function describeActiveFaults(scene: Scene): string | undefined {
+  const step = scene.data.focus?.steps.findLast(({ isWrong }) => isWrong);
+  if (step === undefined) return undefined;
+  const [fromNs, toNs] = scene.getStepTimes(step);
+  const active = scene.data.bands
+    .filter(({ inForceNs }) => inForceNs !== null && inForceNs[0] <= toNs && fromNs <= inForceNs[1])
+    .map(({ what }) => what);
+  if (active.length === 0 || active.length > MAX_FAULTS) return undefined;
+  return `At that time, ${active.length === 1 ? 'a fault' : 'faults'} ${joinWords(active, 'and')}.`;
 }

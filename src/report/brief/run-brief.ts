@@ -10,6 +10,7 @@ import { readFindings } from '../../run/findings/stored-findings.ts';
 import { describeRefusals, omitVerdict } from '../../run/findings/wording.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { hasNodeEnded, isAboutAnswers } from '../data/focus.ts';
+import { isRead } from '../data/is-read.ts';
 import type { ReportedOperation } from '../data/operations.ts';
 import type { Scene } from '../explorer/scene.ts';
 import { countNoun, duration, durationOfMs, joinWords } from '../format.ts';
@@ -31,9 +32,9 @@ import {
   RECORDS,
   renderGuess,
 } from './brief.ts';
-import { describeCircumstances } from './circumstances.ts';
+import { describeActiveFaults, describeCircumstances } from './circumstances.ts';
 import { endSentence, splitHeadline } from './sentence.ts';
-import { type AnswerWords, wordCounterexample } from './wrong-answer.ts';
+import { type AnswerWords, findWrongOperation, wordCounterexample } from './wrong-answer.ts';
 
 /** What the brief of a run is made of. */
 export interface RunEvidence {
@@ -95,7 +96,11 @@ function wordVerdict({ verdict, scene, operations }: RunEvidence, wording: strin
     const words = wordCounterexample(check, counterexample, scene, operations);
     // If a rule was broken too, the symptom names that rule.
     const isNamed = (invariants?.findings.length ?? 0) === 0 && counterexample.kind === undefined;
-    return { ...words, kind: (isNamed && symptom?.kind) || words.kind };
+    // The symptom is that of all keys, and may be about another operation, or say less.
+    const isRefined = isRead(operations[findWrongOperation(scene) ?? -1]?.f)
+      ? symptom?.kind !== describePromise(check).violation
+      : symptom?.kind !== 'stale read';
+    return { ...words, kind: (isNamed && isRefined && symptom?.kind) || words.kind };
   }
   const doubt = findLeadingDoubt(verdict);
   if (doubt)
@@ -143,7 +148,10 @@ function explainViolation(evidence: RunEvidence, rest: string, excerpt: Html): r
     ]);
   const hint =
     source === null
-      ? paragraph(suggestNextStep(verdict) ?? undefined)
+      ? paragraph(
+          suggestNextStep(verdict) ?? undefined,
+          isTransaction ? undefined : describeActiveFaults(scene),
+        )
       : [renderSourceLine(source), h('p', null, h('code', null, source.text))];
   return [
     [RECORDS, records],

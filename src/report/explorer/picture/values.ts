@@ -21,7 +21,7 @@ export function drawValues(drawing: Drawing): void {
     drawBand(drawing, ['writes'], drawing.isVisible(...outageNs) ? [bar] : []);
   } else if (state.rows === 'steps' && possibilities !== undefined) {
     drawPossibilities(drawing, possibilities);
-  } else if (state.key !== null && state.rows === 'clients') drawOrder(drawing, state.key);
+  } else if (state.key !== null) drawOrder(drawing, state.key);
 }
 
 function drawBand(drawing: Drawing, names: readonly string[], bars: readonly Bar[]): void {
@@ -100,5 +100,6 @@ function drawOrder(drawing: Drawing, key: number): void {
     const texts = listTexts([states[from] ?? '']);
     bars.push({ ...drawing.clip(fromNs, toNs), class: 'value', texts, title: texts[0] ?? '' });
   }
+  if (state.rows === 'steps') drawing.hints.push('the band has one order of all earlier answers');
   drawBand(drawing, nameBand(drawing), bars);
 }
