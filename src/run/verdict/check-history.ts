@@ -81,10 +81,7 @@ export function checkHistory(
  * them. So the earliest equal violation with plain values comes first, preferably one with
  * the same operations.
  */
-export function leadWithPlainValues(
-  check: CheckSummary,
-  history: readonly HistoryEvent[],
-): CheckSummary {
+function leadWithPlainValues(check: CheckSummary, history: readonly HistoryEvent[]): CheckSummary {
   const { counterexamples } = check;
   const [first] = counterexamples;
   if (first === undefined || first.kind !== undefined) return check;
