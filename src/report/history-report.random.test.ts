@@ -24,7 +24,7 @@ const pageTrial: Trial = ({ history, checked }) => {
     const shown = list(() => true).map((at) => String(operations.process[at]));
     const named = [...headline.matchAll(/process (\d+)/gi)].map(([, process]) => process);
     expect(shown).toEqual(expect.arrayContaining(named));
-    if (named.length > 0) expect(named).toContain(String(operations.process[wrong]));
+    expect(named).toContain(String(operations.process[wrong]));
   }
   return outcomeOf(checked.verdict);
 };

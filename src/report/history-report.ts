@@ -279,8 +279,8 @@ function adviseOnViolation({ scene, operations, drawn }: HistoryEvidence): Verdi
     .flatMap((step) => ('operation' in step && drawn[step.operation]) || [])
     .filter((operation) => operation !== wrong);
   const answers = operations
-    .filter(({ key, endNs }) => key === wrong.key && endNs !== null)
-    .sort((a, b) => (a.endNs ?? 0) - (b.endNs ?? 0))
+    .filter(({ key }) => key === wrong.key)
+    .sort((a, b) => (a.endNs ?? a.startNs) - (b.endNs ?? b.startNs))
     .map(toAnswerEvent);
   const answerTo = (one: ReportedOperation) => answers.filter(({ index }) => index === one.index);
   const contradicting = [...others, wrong].flatMap(answerTo);
@@ -296,7 +296,7 @@ function toAnswerEvent(operation: ReportedOperation): HistoryEvent {
     process,
     type: outcome,
     f,
-    time: endNs ?? 0,
+    time: endNs ?? operation.startNs,
     ...(key !== null && { key }),
     ...(value !== undefined && { value }),
   };

@@ -96,7 +96,7 @@ export function renderRun(input: ReportInput, simpler?: ReportInput): string {
   const shown = prepareRun(input);
   const leading = simpler === undefined ? shown : prepareRun(simpler);
   const { verdict, operations, scene } = shown;
-  const brief = briefRun(leading);
+  const brief = briefRun({ ...leading, ...(leading !== shown && { original: verdict }) });
   const isLeading = simpler !== undefined || simplest?.isThisRun === true;
   const remarks = [simplest && describeSimplest(simplest, isLeading), ...brief.remarks];
   const sections: readonly (readonly [id: string, link: string, Html])[] = [

@@ -40,9 +40,10 @@ export function paragraph(...sentences: readonly (string | undefined)[]): Html {
 }
 
 /** A link to the findings that the headline is not about; nothing if there are none. */
-export function linkFindings(others: number): Html {
+export function linkFindings(others: number, where = ''): Html {
   return (
-    others > 0 && h('p', null, h('a', { href: '#findings' }, countNoun(others, 'more finding')))
+    others > 0 &&
+    h('p', null, h('a', { href: '#findings' }, countNoun(others, 'more finding') + where))
   );
 }
 

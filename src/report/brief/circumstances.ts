@@ -27,13 +27,14 @@ const STOPS: Readonly<Record<string, string>> = {
 export function describeCircumstances(scene: Scene): readonly string[] {
   const { focus } = scene.data;
   const step = focus?.steps.findLast(({ isWrong }) => isWrong);
-  if (step === undefined || focus?.outageNs !== undefined) return [];
+  if (step === undefined || focus?.hasLoop) return [];
   const [fromNs, toNs] = scene.getStepTimes(step);
   const node = scene.findStepNode(step);
   const deed = node === null ? null : { node, fromNs, toNs };
   const faults = deed === null ? [] : describeFaults(scene, deed);
   const calm = faults.length === 0 ? describeCalm(scene, toNs) : [];
-  if ('note' in step) return scene.data.notes[step.note]?.text.startsWith('restarts') ? [] : faults;
+  if ('note' in step)
+    return /^(restarts|fails to start)/.test(scene.data.notes[step.note]?.text ?? '') ? [] : faults;
   const earlier = (focus?.steps ?? [])
     .flatMap((one) => ('operation' in one ? one.operation : []))
     .filter((at) => scene.getOutcome(at) === 'ok' && scene.getAnswerNs(at) < fromNs);
@@ -60,7 +61,14 @@ function describeRole(scene: Scene, { node, fromNs, toNs }: Deed): readonly stri
     .sort((a, b) => (b.term ?? 0) - (a.term ?? 0));
   const inTerm = ({ term }: RoleSpan) => (term === null ? '' : ` of term ${term}`);
   if (own === undefined || scene.data.records.roles.length === 0) {
-    const leader = own ? 'it' : rival?.name;
+    const isElected = scene
+      .listRoles(node)
+      .some((span) => span.role === 'leader' && span.fromNs <= toNs && span.toNs >= fromNs);
+    const leader = own
+      ? 'it'
+      : isElected || scene.data.records.roles.length > 0
+        ? undefined
+        : rival?.name;
     return [`${name} gave the answer${leader ? `, and ${leader} was the last leader seen` : ''}.`];
   }
   if (own.role !== 'leader') return [`${name} gave the answer as a ${own.role}.`];

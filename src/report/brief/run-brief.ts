@@ -43,6 +43,8 @@ export interface RunEvidence {
   readonly scene: Scene;
   readonly operations: readonly ReportedOperation[];
   readonly source: SourceLine | null;
+  /** Set if the list of findings on the page is that of this run, and not of `run`. */
+  readonly original?: VerdictFile;
 }
 
 const MAX_NEVER = 3;
@@ -100,7 +102,10 @@ function wordVerdict({ verdict, scene, operations }: RunEvidence, wording: strin
     const isRefined = isRead(operations[findWrongOperation(scene) ?? -1]?.f)
       ? symptom?.kind !== describePromise(check).violation
       : symptom?.kind !== 'stale read';
-    return { ...words, kind: (isNamed && isRefined && symptom?.kind) || words.kind };
+    const kind = (isNamed && isRefined && symptom?.kind) || words.kind;
+    const isLoss =
+      kind === 'stale read' && /\bwas (probably )?lost\b/.test(verdict.advice?.look ?? '');
+    return { ...words, kind: isLoss ? 'missed write' : kind };
   }
   const doubt = findLeadingDoubt(verdict);
   if (doubt)
@@ -120,12 +125,12 @@ function wordVerdict({ verdict, scene, operations }: RunEvidence, wording: strin
   return {
     kind: rule === undefined ? (name ?? verdict.verdict) : `broken rule: ${rule}`,
     headline: headline ?? FALLBACKS[verdict.verdict],
-    rest: rest.replace(/:\.$/, ':'),
+    rest,
   };
 }
 
 function explainViolation(evidence: RunEvidence, rest: string, excerpt: Html): readonly Column[] {
-  const { run, verdict, scene, source } = evidence;
+  const { run, verdict, scene, source, original } = evidence;
   const { advice, check } = verdict;
   const expected = expectedIn(run, verdict);
   const isTransaction = isAboutAnswers(verdict) && check?.consistency !== undefined;
@@ -138,7 +143,7 @@ function explainViolation(evidence: RunEvidence, rest: string, excerpt: Html): r
     paragraph(advice?.loop, advice?.waits, rest, ...facts, describeAnswers(verdict)),
     excerpt,
     isGuessed && source !== null && renderSourceLine(source),
-    linkFindings(countOtherFindings(verdict)),
+    linkFindings(countOtherFindings(original ?? verdict), original && ' in the original run'),
   ];
   const setting =
     expected &&

@@ -13,14 +13,15 @@ const VALUE = String.raw`"(?:[^"\\…]|\\.)*(?:"|…)|\[[^\][]*\]|\{[^{}]*\}`;
 const TIMES = String.raw` \((?:called at [^()]*|[\d.]+ s into the run|while the cluster started)\)`;
 const MOMENT = String.raw` at (?:[\d.]+ s\b|event \d+)`;
 const HARD_END = '[:;.] ';
-const SOFT_END = ', (?=(?:and|but|although|so|unless|which|while|before|after) )| (?=when |while )';
+const SOFT_END =
+  ', (?=(?:and(?! (?:are|is|was|were) )|but|although|so|unless|which|while|before|after) )| (?=when |while )';
 
 /** What a headline may leave out if it is too long, because the picture has it too. */
 const DETAILS = [
   '$^',
   MOMENT,
   String.raw`${MOMENT}| by process \d+| (?:of|in) term \d+(?=, (?:but|although))`,
-  String.raw`${MOMENT}| by process \d+| (?:of|in) term \d+| of key \d+`,
+  String.raw`${MOMENT}| by process \d+| (?:of|in) term \d+| of key \d+| \([^()]*\)`,
 ];
 
 /** How a clause continues as a sentence of its own. */
@@ -48,7 +49,7 @@ export function endSentence(phrase: string): string {
       .trim()
       .replace(/^(that|then|but),? /, (word) => word.charAt(0).toUpperCase() + word.slice(1)),
   );
-  return text === '' || /[.?!]$/.test(text) ? text : `${text}.`;
+  return text === '' || /[.?!:]$/.test(text) ? text : `${text}.`;
 }
 
 /** The positions at which `separator` matches outside of values. */
@@ -62,6 +63,14 @@ export function splitSentences(text: string): readonly string[] {
   return [-1, ...ends].map((start, at) => text.slice(start + 1, ends[at]));
 }
 
+/** The wording of a finding with short values, and without the times of its operations. */
+export function condense(wording: string): string {
+  return wording
+    .replaceAll(new RegExp(`(${VALUE})|${TIMES}`, 'g'), (_, value = '') => value)
+    .replaceAll(new RegExp(VALUE, 'g'), (value) => shorten(value, MAX_VALUE_LENGTH))
+    .replace(/\.$/, '');
+}
+
 /**
  * Splits the wording of a finding at the end of a clause. A verdict stores only that wording, also in
  * the runs of older versions, and this way the page cannot say something else than the terminal.
@@ -69,11 +78,13 @@ export function splitSentences(text: string): readonly string[] {
  * @param isQuote whether it quotes an error, whose colons end no thought
  */
 export function splitHeadline(wording: string, isQuote = false): SplitText {
-  const text = wording
-    .replaceAll(new RegExp(`(${VALUE})|${TIMES}`, 'g'), (_, value = '') => value)
-    .replaceAll(new RegExp(VALUE, 'g'), (value) => shorten(value, MAX_VALUE_LENGTH))
-    .replace(/\.$/, '');
-  if (isQuote) return splitClauses(text, 'findLast');
+  const text = condense(wording);
+  if (isQuote) {
+    // The last sentence may only introduce the lines that follow.
+    const [, quote = text, introduction = ''] = /^(.*)\. ([^.]*:)$/.exec(text) ?? [];
+    const { headline, rest } = splitClauses(quote, 'findLast');
+    return { headline, rest: `${rest} ${introduction}`.trim() };
+  }
   const splits = DETAILS.map((detail) =>
     splitClauses(text.replaceAll(new RegExp(`(${VALUE})|${detail}`, 'g'), '$1')),
   );

@@ -5,7 +5,7 @@ import { isRead } from '../data/is-read.ts';
 import type { ReportedOperation } from '../data/operations.ts';
 import type { Scene } from '../explorer/scene.ts';
 import { countNoun, joinWords, shorten, valueText } from '../format.ts';
-import { splitHeadline } from './sentence.ts';
+import { condense, endSentence, splitHeadline } from './sentence.ts';
 
 /** The models whose reads return the last value that was written. */
 const REGISTERS: readonly string[] = ['register', 'cas-register', 'kv'];
@@ -51,23 +51,32 @@ export function wordCounterexample(
   }
   const wrong = findWrongOperation(scene);
   const name = anomaly?.name ?? kind ?? nameAnomaly(check, scene, operations);
-  const split = splitHeadline(
-    sharpen(explanation.replace(`${name}: `, ''), operations[wrong ?? -1]),
-  );
-  const rest = [split.rest, anomaly && `So the history is ${promise.violation}. ${anomaly.meaning}`]
-    .filter(Boolean)
-    .join(' ');
-  if (split.headline !== null && (hasReason(explanation) || wrong === undefined)) {
-    return { kind: name, headline: split.headline, rest };
+  const wording = sharpen(explanation.replace(`${name}: `, ''), operations[wrong ?? -1]);
+  const { headline, rest } = splitHeadline(wording);
+  const meaning =
+    anomaly === undefined ? '' : ` So the history is ${promise.violation}. ${anomaly.meaning}`;
+  if (wrong === undefined) {
+    return {
+      kind: name,
+      headline: headline ?? `The history is ${promise.violation}`,
+      rest: (rest + meaning).trim(),
+    };
+  }
+  // A clause that is about other operations, or ends within the key, does not say what is wrong.
+  const { process, key = null } = operations[wrong] ?? {};
+  const isBlaming =
+    !promise.isLinearizability ||
+    (headline?.toLowerCase().includes(`process ${process}`.toLowerCase()) &&
+      !rest.startsWith('But '));
+  if (headline !== null && hasReason(explanation) && isBlaming && !/[:;.,] /.test(key ?? '')) {
+    return { kind: name, headline, rest: (rest + meaning).trim() };
   }
   const unless = /, (unless .*)/.exec(explanation)?.[1];
+  const caveat = unless === undefined ? '' : `That holds ${unless}`;
   return {
     kind: name,
-    headline:
-      wrong === undefined
-        ? `The history is ${promise.violation}`
-        : blame(scene, wrong, promise.isOrder),
-    rest: hasReason(explanation) ? rest : unless === undefined ? '' : `That holds ${unless}`,
+    headline: blame(scene, wrong, promise.isOrder),
+    rest: ((hasReason(explanation) ? endSentence(condense(wording)) : caveat) + meaning).trim(),
   };
 }
 
@@ -76,7 +85,7 @@ function sharpen(explanation: string, cas: ReportedOperation | undefined): strin
   const [expected] = Array.isArray(cas?.input) ? cas.input : [];
   return explanation.replace(
     /was answered with a mismatch \([^()]*\), but (?=.*nothing replaced)/,
-    () => `failed, although the value was ${valueText(expected)}: `,
+    () => `failed, although the value should have been ${valueText(expected)}: `,
   );
 }
 

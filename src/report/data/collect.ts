@@ -94,7 +94,10 @@ function findExtent({ operations, moments = [], notes = [] }: Material, verdict:
   ];
   const startNs = times.length === 0 ? 0 : Math.min(...times);
   const lastNs = operations.reduce((end, op) => Math.max(end, op.endNs ?? op.startNs), startNs);
-  return { startNs, endNs: Math.max(startNs + 1, lastNs, ...times) };
+  return {
+    startNs,
+    endNs: Math.max(startNs + Math.max(1, Math.abs(startNs) * 1e-12), lastNs, ...times),
+  };
 }
 
 function showRecords(records: NodeRecords): NodeRecords {

@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import { check } from '../../../checker/index.ts';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
 import { renderReport } from '../history-report.ts';
+import { renderRun } from '../report.ts';
 import { dataOf, textsOf } from '../testing/html.ts';
+import { validRun } from '../testing/runs.ts';
 
 function listSteps(lines: readonly string[]) {
   const history = historyOf(lines.join('\n'));
@@ -30,4 +32,54 @@ test('of many writes of the value that was read, only the last one before the re
 test('the picture says so if its band leaves out a write', () => {
   const { html } = listSteps(['0 1 2 write 1', '0 3 4 write 2', '0 5 6 write 3', '1 7 8 read 1']);
   expect(textsOf(html, 'text').join()).toContain('the band leaves out 1 other write');
+});
+
+test.each([
+  [
+    'a queue',
+    'fifo-queue',
+    historyOf('0 1 2 enqueue 1 \n 0 3 4 enqueue 2 \n 1 5 6 dequeue 2'),
+    /process 1/,
+  ],
+  [
+    'a key with a colon',
+    'register',
+    historyOf('0 1 2 write 1 \n 1 3 4 read 2').map((one) => ({ ...one, key: 'a:b: c' })),
+    /read → 2/,
+  ],
+])('the headline about %s names the wrong answer', (_, model, history, headline) => {
+  expect(textsOf(renderReport(history, check(history, model)), 'h1')[0]).toMatch(headline);
+});
+
+test('an append without an answer may be the second one of its value', () => {
+  const events = historyOf('0 1 2 append 1 \n 0 5 6 append 2 \n 2 7 8 read [1,1]');
+  const open = {
+    index: 0,
+    process: 1,
+    type: 'invoke',
+    f: 'append',
+    key: 'x',
+    value: 1,
+    time: 0,
+  } as const;
+  const render = (history: typeof events) => renderReport(history, check(history, 'list-append'));
+  expect(render(events)).toContain('executed twice');
+  expect(render([open, ...events.map((one) => ({ ...one, index: one.index + 1 }))])).not.toContain(
+    'executed twice',
+  );
+});
+
+test('only an outage of writes gets the band that says so', () => {
+  const input = validRun();
+  const render = (detail: string) => {
+    const reasons = [`no service: ${detail}`];
+    const findings = [{ kind: 'no service', key: 'no service' }] as const;
+    const sentence = `violation: ${reasons[0]}`;
+    return renderRun({
+      ...input,
+      verdict: { ...input.verdict, verdict: 'violation', sentence, reasons, findings },
+    });
+  };
+  expect(dataOf(render('no write succeeded for 11 s')).focus?.outageNs).toBeDefined();
+  expect(dataOf(render('1 key could not be read for 58 s')).focus).toBeNull();
 });

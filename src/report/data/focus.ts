@@ -257,12 +257,11 @@ export function focusOnRun(
       return notes.includes(event) ? [{ note: notes.indexOf(event), isWrong }] : [];
     });
   const [counterexample] = verdict.check?.counterexamples ?? [];
-  const key = readFindings(verdict)[0]?.key;
   if (counterexample !== undefined && isAboutAnswers(verdict)) {
     const name = nameWrongAnswer(verdict.check);
     return { focus: focusOnAnswers(operations, counterexample, name, possibilities), notes };
   }
-  if (key === OUTAGE || verdict.advice?.loop !== undefined) {
+  if (hasStoppedWrites(verdict) || verdict.advice?.loop !== undefined) {
     return focusOnOutage(operations, notes, steps, verdict);
   }
   return { focus: focusOnEvents(verdict, steps, notes), notes };
@@ -287,13 +286,21 @@ function focusOnEvents(
   return { ...common, steps, momentsNs: [atNs - beforeNs, atNs] };
 }
 
+/** Other outages are about reads, or about nodes that do not reach the same state. */
+function hasStoppedWrites(verdict: VerdictFile): boolean {
+  const isOutage = readFindings(verdict)[0]?.key === OUTAGE;
+  return isOutage && /no (write|operation) succeeded/.test(verdict.reasons[0] ?? '');
+}
+
 /** The last write that succeeded, the exchange that repeats, and a write that waits in vain. */
 function focusOnOutage(
   operations: Operations,
   told: readonly Note[],
   exchange: readonly Step[],
-  { ending: { atNs: endNs }, faults }: VerdictFile,
+  verdict: VerdictFile,
 ): { readonly focus: Focus; readonly notes: readonly Note[] } {
+  const { faults } = verdict;
+  const endNs = verdict.ending.atNs;
   const repeating = exchange.flatMap((step) => ('note' in step ? step.note : []));
   const notes = told.map((note, at) => {
     const [body] = repeating.includes(at) ? note.details : [];
@@ -305,6 +312,11 @@ function focusOnOutage(
         };
   });
   const repeatNs = notes[repeating[0] ?? -1]?.atNs;
+  const common = { title: 'The outage', verdict: 'repeats', hasLoop: repeatNs !== undefined };
+  const loop = repeating.map((note) => ({ note, isWrong: true }));
+  const beforeNs = repeatNs === undefined ? [] : [repeatNs - REPETITIONS_NS];
+  if (!hasStoppedWrites(verdict))
+    return { focus: { ...common, steps: loop, momentsNs: beforeNs }, notes };
   const writes = operations.flatMap((one, at) => (isRead(one.f) ? [] : { ...one, at }));
   const done = writes
     .filter(({ outcome, error }) => outcome === 'ok' || error === 'mismatch')
@@ -327,13 +339,12 @@ function focusOnOutage(
     ...[calmNs === fromNs ? last : undefined, inVain].flatMap((one) =>
       one === undefined ? [] : { operation: one.at },
     ),
-    ...repeating.map((note) => ({ note, isWrong: true })),
+    ...loop,
   ];
   const focus: Focus = {
-    title: 'The outage',
+    ...common,
     steps: steps.sort((a, b) => startOf(a) - startOf(b)),
-    verdict: 'repeats',
-    momentsNs: [calmNs, toNs, ...(repeatNs === undefined ? [] : [repeatNs - REPETITIONS_NS])],
+    momentsNs: [calmNs, toNs, ...beforeNs],
     outageNs: [fromNs, toNs],
   };
   return { focus, notes };

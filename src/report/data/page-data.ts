@@ -78,6 +78,8 @@ export interface Focus {
   readonly verdict: string;
   /** Moments besides those of the steps that the picture must show. */
   readonly momentsNs: readonly number[];
+  /** Whether the wrong steps are messages that repeat. */
+  readonly hasLoop?: boolean;
   /** A time in which no write succeeded. */
   readonly outageNs?: readonly [from: number, to: number];
   /** Here too, operations are positions in the columns. */

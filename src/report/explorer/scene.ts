@@ -19,10 +19,12 @@ export interface RoleSpan {
 /** An order with a linearization point for each of its operations. */
 export interface TimedOrder extends Order {
   readonly pointsNs: readonly number[];
+  /** Until when it explains every answer. */
+  readonly endNs: number;
 }
 
 /** During these faults, a node has no process. */
-const DOWN: readonly string[] = ['crash', 'power-cut'];
+const DOWN: readonly string[] = ['crash', 'power-cut', 'damage'];
 
 /** How many of the first `length` positions come before the first one for which `isEarly` is false. */
 export function countEarly(length: number, isEarly: (at: number) => boolean): number {
@@ -166,8 +168,18 @@ export class Scene {
         if (this.getOutcome(at) !== 'info') latestNs = Math.min(latestNs, this.getAnswerNs(at));
         pointsNs[place] = ((pointsNs[place] as number) + latestNs) / 2;
       }
-      return { ...order, pointsNs };
+      return { ...order, pointsNs, endNs: this.#findFirstUnexplainedNs(order) };
     });
+  }
+
+  #findFirstUnexplainedNs(order: Order): number {
+    const { key } = this.data.operations;
+    const ordered = new Set(order.operations);
+    const keys = new Set(order.operations.map((at) => key[at]));
+    const isAnswer = (at: number) =>
+      this.getOutcome(at) === 'ok' || this.getError(at) === 'mismatch';
+    const first = this.answered.find((at) => keys.has(key[at]) && !ordered.has(at) && isAnswer(at));
+    return first === undefined ? this.data.endNs : this.getAnswerNs(first);
   }
 
   /** When and where the node sent the answer to an operation, if that was recorded. */
@@ -194,7 +206,11 @@ export class Scene {
           ? { atNs: inForceNs[0], role: null, term: null }
           : [],
       );
-      const changes = [...shown, ...stops].sort((a, b) => a.atNs - b.atNs);
+      const changes = [...shown, ...stops]
+        .sort((a, b) => a.atNs - b.atNs)
+        .filter(
+          ({ role, term }, at, all) => role !== all[at - 1]?.role || term !== all[at - 1]?.term,
+        );
       return changes.flatMap(({ atNs, role, term }, at) =>
         role === null ? [] : { fromNs: atNs, toNs: changes[at + 1]?.atNs ?? endNs, role, term },
       );

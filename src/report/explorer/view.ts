@@ -49,7 +49,7 @@ export class View {
     const stepKeys = new Set(
       steps.map((step) => ('operation' in step ? operations.key[step.operation] : undefined)),
     );
-    const [stepKey] = stepKeys.size === 1 && !focus?.outageNs ? stepKeys : [];
+    const [stepKey] = stepKeys.size === 1 && focus?.outageNs === undefined ? stepKeys : [];
     const common = { selected, query: '', key: keys.length === 1 ? 0 : (stepKey ?? null) };
     if (moments.length === 0) {
       this.initial = { ...common, rows: 'clients', fromNs: startNs, toNs: endNs, atNs: startNs };

@@ -48,10 +48,9 @@ export function renderSelection({ scene, events }: View, state: ViewState): Html
 
 /** The state of the chosen key at the cursor. */
 function renderState(scene: Scene, { key, atNs }: ViewState): Html {
-  const { pointsNs = [], states = [] } = (key !== null && scene.findOrder(key)) || {};
+  const { pointsNs = [], states = [], endNs = 0 } = (key !== null && scene.findOrder(key)) || {};
   const place = countEarly(pointsNs.length, (at) => (pointsNs[at] as number) <= atNs);
-  const isOver = place === pointsNs.length && scene.data.wrong.length > 0;
-  const state = isOver ? undefined : states[place];
+  const state = atNs > endNs ? undefined : states[place];
   return state !== undefined && line('State here, in the order that was found: ', code(state));
 }
 

@@ -55,7 +55,7 @@ export function drawMessages(drawing: Drawing, lanesY: ReadonlyMap<number, numbe
 function findRepeating({ scene }: Drawing): (message: NodeMessage) => boolean {
   const { focus, notes, records } = scene.data;
   const name = ({ from, to, body }: NodeMessage) => `${from} ${to} ${/"type":"[^"]*"/.exec(body)}`;
-  const shown = (focus?.outageNs === undefined ? [] : focus.steps).flatMap((step) => {
+  const shown = (focus?.hasLoop ? focus.steps : []).flatMap((step) => {
     const note = 'note' in step ? notes[step.note] : undefined;
     if (note === undefined) return [];
     const sent = records.messages.filter(
@@ -67,7 +67,7 @@ function findRepeating({ scene }: Drawing): (message: NodeMessage) => boolean {
     );
   });
   const names = new Set(shown.map(name));
-  const [fromNs, toNs] = focus?.outageNs ?? [0, 0];
+  const [fromNs, toNs] = focus?.outageNs ?? [-Infinity, Infinity];
   return (one) => names.size > 0 && fromNs < one.atNs && one.atNs <= toNs && names.has(name(one));
 }
 

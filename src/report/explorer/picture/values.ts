@@ -11,17 +11,22 @@ const MAX_STATES = 300;
 /** Draws the band below the clients: the values that the key could have, or the time of an outage. */
 export function drawValues(drawing: Drawing): void {
   const { scene, state } = drawing;
-  const { possibilities, outageNs } = scene.data.focus ?? {};
+  const { possibilities, outageNs, steps = [] } = scene.data.focus ?? {};
+  const isAboutKey = steps.some((step) => step.isWrong && 'operation' in step);
   if (outageNs !== undefined) {
     const bar = {
       ...drawing.clip(...outageNs),
       class: 'outage',
-      texts: [`no write succeeds since ${scene.formatTime(outageNs[0], 1e8)}`, 'none succeeds'],
+      texts: [
+        `no write succeeds from ${outageNs.map((ns) => scene.formatTime(ns, 1e8)).join(' to ')}`,
+        'none succeeds',
+      ],
     };
     drawBand(drawing, ['writes'], drawing.isVisible(...outageNs) ? [bar] : []);
   } else if (state.rows === 'steps' && possibilities !== undefined) {
     drawPossibilities(drawing, possibilities);
-  } else if (state.key !== null) drawOrder(drawing, state.key);
+  } else if (state.key !== null && (state.rows === 'clients' || isAboutKey))
+    drawOrder(drawing, state.key);
 }
 
 function drawBand(drawing: Drawing, names: readonly string[], bars: readonly Bar[]): void {
@@ -81,14 +86,11 @@ function drawPossibilities(drawing: Drawing, { spans, candidates }: Possibilitie
 /** The states between the linearization points. */
 function drawOrder(drawing: Drawing, key: number): void {
   const { scene, state } = drawing;
-  const { pointsNs = [], states = [] } = scene.findOrder(key) ?? {};
+  const { pointsNs = [], states = [], endNs = 0 } = scene.findOrder(key) ?? {};
   const countUntil = (atNs: number) =>
     countEarly(pointsNs.length, (at) => (pointsNs[at] as number) <= atNs);
   const [first, last] = [countUntil(state.fromNs), countUntil(state.toNs)];
   if (states.length === 0 || last - first > MAX_STATES) return;
-  // No order goes on after a wrong answer.
-  const wrong = scene.data.wrong.find((at) => scene.data.operations.key[at] === key);
-  const endNs = wrong === undefined ? scene.data.endNs : scene.getAnswerNs(wrong);
   const bars: Bar[] = [];
   for (let from = first, to = first; from <= last; from = ++to) {
     while (to < last && states[to + 1] === states[from]) to++;
