@@ -222,6 +222,7 @@ function explainRange(history: ObjectHistory, earliest: Operation, latestAt: num
   const possible = history.operations.filter((one) => {
     return hasAnswer(one) && one.returnAt >= earliest.returnAt && one.returnAt <= latestAt;
   });
+  mentionOperations([earliest]);
   const which = `one of the ${possible.length} answers since ${at(earliest.returnAt)}, beginning with that to event ${recordedId(earliest)}`;
   return `no order explains all answers on ${where} until ${at(latestAt)}. The first that none explains is ${which}`;
 }

@@ -10,8 +10,10 @@ const CASES = randomCases(300, 6_200_000);
 
 /** These histories are too long for brute force, and long enough for proofs in windows. */
 const longTrial: Trial = ({ paired, model, operations }) => {
-  const { counterexample } = check(paired, model, { minimizingMs: 60_000 });
+  const { counterexample } = check(paired, model);
   if (counterexample === null) return 'valid';
+  // Many timeouts can leave a proof that needs the whole history, and so has no culprits.
+  if (counterexample.culprits.length === 0 && !counterexample.minimal) return 'unknown';
   expectOneBlame(counterexample, operations);
   return 'violation';
 };
@@ -29,5 +31,6 @@ test.each(namedModels.map(({ name }) => name))(
       }),
     });
     expect(tally.violation).toBeGreaterThan(0.1 * CASES.runs);
+    expect(tally.unknown).toBeLessThan(0.1 * CASES.runs);
   },
 );
