@@ -12,7 +12,16 @@ const SEED = '1';
 /** The path of the simplest run's report, in the last line. */
 const REPORT = /(\S*report\.html)\s*$/;
 
-const STALE_READS = ['--reads', 'stale', '--workload', 'register', '--faults', 'partition'];
+const STALE_READS = [
+  '--seed',
+  '5',
+  '--reads',
+  'stale',
+  '--workload',
+  'register',
+  '--faults',
+  'partition',
+];
 
 /** Makes the pictures of README.md, and those of `docs/break-a-rule.md` with the commands on that page. */
 export async function makePictures(root: string, folder: string): Promise<void> {
@@ -24,8 +33,7 @@ export async function makePictures(root: string, folder: string): Promise<void> 
     process.stdout.write(`${stdout}\n`);
     return resolve(folder, REPORT.exec(stdout)?.[1] ?? '');
   };
-  const run = (...args: readonly string[]) =>
-    writePage('run', '--nodes', '3', '--seed', SEED, ...args);
+  const run = (...args: readonly string[]) => writePage('run', '--nodes', '3', ...args);
   const browser = await launchBrowser();
   const photograph = async (file: string, name: string) => {
     const { page } = await openPage(browser, file);
@@ -40,7 +48,7 @@ export async function makePictures(root: string, folder: string): Promise<void> 
   try {
     await photograph(run(...STALE_READS), 'stale-read');
     for (const mistake of MISTAKE_NAMES) {
-      await photograph(run('--mistake', mistake, ...OPTIONS[mistake]), mistake);
+      await photograph(run('--seed', SEED, '--mistake', mistake, ...OPTIONS[mistake]), mistake);
     }
   } finally {
     await browser.close();

@@ -39,7 +39,7 @@ import {
 import { packData } from './data/packing.ts';
 import { Scene } from './explorer/scene.ts';
 import { View } from './explorer/view.ts';
-import { count, countNoun, durationOfMs, moment } from './format.ts';
+import { circle, count, countNoun, durationOfMs, moment } from './format.ts';
 import { h } from './html.ts';
 import { renderPage } from './page.ts';
 import { cycleFigure, otherAnomaliesSection } from './sections/cycle.ts';
@@ -157,7 +157,7 @@ interface HistoryEvidence {
 }
 
 function briefHistory(evidence: HistoryEvidence, options: HistoryReportOptions): Brief {
-  const { result, check, operations, drawn } = evidence;
+  const { result, check, scene, operations, drawn } = evidence;
   const { command, remarks = [] } = options;
   const { kind, headline, rest } = wordResult(evidence);
   const [first, ...others] = check.counterexamples;
@@ -165,6 +165,7 @@ function briefHistory(evidence: HistoryEvidence, options: HistoryReportOptions):
   const advice = first && promise.isLinearizability ? adviseOnViolation(evidence) : undefined;
   const levels = listLevelFacts(result).map(([title, value]) => `${title}: ${value}.`);
   const excerpt = `The picture has ${count(drawn.length)} of ${count(operations.length)} operations. For all of them, check again with --report FILE.`;
+  const blamed = circle(scene.findStepNumber(findWrongOperation(scene) ?? -1));
   const why = result.unexplained?.explanation ?? result.exhausted;
   return {
     verdict: result.verdict,
@@ -180,7 +181,9 @@ function briefHistory(evidence: HistoryEvidence, options: HistoryReportOptions):
     command: command === undefined ? undefined : ['Check it again', command],
     remarks: [
       // The verdict rests on these, so they are beside it.
-      ...remarks.filter((remark) => remark !== why).map(endSentence),
+      ...remarks
+        .filter((remark) => remark !== why)
+        .map((remark) => endSentence(remark.replace(/^this operation/, blamed))),
       drawn.length < operations.length && excerpt,
     ],
     figure: cycleFigure(first?.anomaly, operations),

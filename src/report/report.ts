@@ -8,7 +8,7 @@ import { renderBrief } from './brief/brief.ts';
 import { briefRun, type RunEvidence } from './brief/run-brief.ts';
 import { collectPageData } from './data/collect.ts';
 import { nameLeaders } from './data/fault-targets.ts';
-import { focusOnRun, narrowBlame } from './data/focus.ts';
+import { dropIdleCaveat, focusOnRun, narrowBlame } from './data/focus.ts';
 import { findRunStates } from './data/model-states.ts';
 import { addModelWords, operationsOf } from './data/operations.ts';
 import { packData } from './data/packing.ts';
@@ -53,21 +53,24 @@ export interface ReportInput {
 /** A run, prepared for a page. `view` is null if there is nothing to draw. */
 interface ShownRun extends RunEvidence {
   readonly view: View | null;
+  /** With every caveat, unlike `verdict`. */
+  readonly wholeVerdict: VerdictFile;
 }
 
 function prepareRun(input: ReportInput): ShownRun {
   const { run, events, words = new Map(), records, source = null } = input;
   const { nodes, concurrency, system } = run.config;
   const { nodeNames } = system;
-  const verdict = { ...input.verdict, faults: nameLeaders(input.verdict, nodeNames) };
+  const wholeVerdict = { ...input.verdict, faults: nameLeaders(input.verdict, nodeNames) };
   const operations = addModelWords(operationsOf(events), words);
+  const verdict = dropIdleCaveat(wholeVerdict, operations);
   const violations = (verdict.check?.counterexamples ?? []).map((one, at) =>
     at === 0 ? narrowBlame(operations, one) : one,
   );
   const { orders, possibilities } = findRunStates(
     input.path ?? null,
     run,
-    verdict,
+    wholeVerdict,
     events,
     violations,
   );
@@ -82,7 +85,15 @@ function prepareRun(input: ReportInput): ShownRun {
   const focus = focusOnRun(verdict, operations, nodeNames, possibilities, records);
   const scene = new Scene(collectPageData({ ...material, ...focus }, verdict));
   const isEmpty = operations.length === 0 && scene.data.records.output.length === 0;
-  return { run, verdict, scene, operations, source, view: isEmpty ? null : new View(scene) };
+  return {
+    run,
+    verdict,
+    wholeVerdict,
+    scene,
+    operations,
+    source,
+    view: isEmpty ? null : new View(scene),
+  };
 }
 
 /**
@@ -95,7 +106,7 @@ export function renderRun(input: ReportInput, simpler?: ReportInput): string {
   const { run, scenario, folder = `results/${run.runId}`, simplest = null, nodeFiles = [] } = input;
   const shown = prepareRun(input);
   const leading = simpler === undefined ? shown : prepareRun(simpler);
-  const { verdict, operations, scene } = shown;
+  const { wholeVerdict: verdict, operations, scene } = shown;
   const brief = briefRun({ ...leading, ...(leading !== shown && { original: verdict }) });
   const isLeading = simpler !== undefined || simplest?.isThisRun === true;
   const remarks = [simplest && describeSimplest(simplest, isLeading), ...brief.remarks];

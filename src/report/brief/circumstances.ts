@@ -39,12 +39,28 @@ export function describeCircumstances(scene: Scene): readonly string[] {
     .flatMap((one) => ('operation' in one ? one.operation : []))
     .filter((at) => scene.getOutcome(at) === 'ok' && scene.getAnswerNs(at) < fromNs);
   return [
+    ...describeTwin(scene, step.operation),
     ...(deed === null ? describeNewLeader(scene, earlier, toNs) : describeRole(scene, deed)),
     ...faults,
     ...describeCutOff(scene, earlier, node),
     ...describeEntries(scene, earlier, step.operation),
     ...calm,
   ];
+}
+
+/** Another step that did the same as the wrong one, such as a second increment to the same number. */
+function describeTwin(scene: Scene, wrong: number): readonly string[] {
+  const twin = (scene.data.focus?.steps ?? [])
+    .flatMap((step) => ('operation' in step ? step.operation : []))
+    .find(
+      (at) =>
+        at !== wrong &&
+        scene.getStyle(at) === 'ok-write' &&
+        scene.describeOperation(at) === scene.describeOperation(wrong),
+    );
+  if (twin === undefined) return [];
+  const [first, second] = [twin, wrong].map((at) => circle(scene.findStepNumber(at)));
+  return [`${first} and ${second} did the same, and both succeeded.`];
 }
 
 /** Only a role that lasted from the call until the answer is stated. */

@@ -7,6 +7,7 @@ import { describeOutside, listOutside } from '../../run/findings/outside-wording
 import { describePromise } from '../../run/findings/promise.ts';
 import { describeDoubt } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
+import { formatSymptom, type Symptom } from '../../run/findings/symptom.ts';
 import { describeRefusals, omitVerdict } from '../../run/findings/wording.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { hasNodeEnded, isAboutAnswers } from '../data/focus.ts';
@@ -19,7 +20,7 @@ import { cycleFigure } from '../sections/cycle.ts';
 import { expectedIn } from '../sections/expected-violation.ts';
 import { countOtherFindings } from '../sections/findings.ts';
 import { findLeadingDoubt } from '../sections/headline.ts';
-import { suggestNextStep } from '../sections/next-steps.ts';
+import { ISOLATION_HINT, suggestNextStep } from '../sections/next-steps.ts';
 import { listBlindRules } from '../sections/rules.ts';
 import { repeatCommand } from '../shown-commands.ts';
 import {
@@ -47,6 +48,7 @@ export interface RunEvidence {
   readonly original?: VerdictFile;
 }
 
+const MAX_SETTINGS = 4;
 const MAX_NEVER = 3;
 const MAX_REASONS = 2;
 
@@ -102,7 +104,7 @@ function wordVerdict({ verdict, scene, operations }: RunEvidence, wording: strin
     const isRefined = isRead(operations[findWrongOperation(scene) ?? -1]?.f)
       ? symptom?.kind !== describePromise(check).violation
       : symptom?.kind !== 'stale read';
-    const kind = (isNamed && isRefined && symptom?.kind) || words.kind;
+    const kind = isNamed && isRefined && symptom ? nameSymptom(symptom) : words.kind;
     const isLoss =
       kind === 'stale read' && /\bwas (probably )?lost\b/.test(verdict.advice?.look ?? '');
     return { ...words, kind: isLoss ? 'missed write' : kind };
@@ -127,6 +129,11 @@ function wordVerdict({ verdict, scene, operations }: RunEvidence, wording: strin
     headline: headline ?? FALLBACKS[verdict.verdict],
     rest,
   };
+}
+
+/** A write that clients had seen may never have been acknowledged, so that detail matters. */
+function nameSymptom(symptom: Symptom): string {
+  return symptom.kind === 'lost write' ? formatSymptom(symptom) : symptom.kind;
 }
 
 function explainViolation(evidence: RunEvidence, rest: string, excerpt: Html): readonly Column[] {
@@ -154,8 +161,9 @@ function explainViolation(evidence: RunEvidence, rest: string, excerpt: Html): r
   const hint =
     source === null
       ? paragraph(
-          suggestNextStep(verdict) ?? undefined,
-          isTransaction ? undefined : describeActiveFaults(scene),
+          ...(isTransaction
+            ? [ISOLATION_HINT, describeSettings(run)]
+            : [describeActiveFaults(scene), suggestNextStep(verdict) ?? undefined]),
         )
       : [renderSourceLine(source), h('p', null, h('code', null, source.text))];
   return [
@@ -167,16 +175,23 @@ function explainViolation(evidence: RunEvidence, rest: string, excerpt: Html): r
   ];
 }
 
-/** Where in the user's source the node did what it must not do. The mistake may be earlier. */
+function describeSettings({ config }: RunFile): string | undefined {
+  const settings = Object.entries(config.settings).map(([name, value]) => `${name}=${value}`);
+  return settings.length === 0 || settings.length > MAX_SETTINGS
+    ? undefined
+    : `The run had ${joinWords(settings, 'and')}.`;
+}
+
+/** Where in the user's source the failure shows. */
 function renderSourceLine(source: SourceLine): Html {
   return h('p', null, [
     `${source.node} ${CULPRIT_PHRASES[source.kind]} at `,
     h(
-      'strong',
+      'code',
       { title: [source.text, ...source.frames.map(describeFrame)].join('\n') },
       describeFrame(source),
     ),
-    '.',
+    source.kind === 'exception' ? '.' : '. The mistake is often in code that ran earlier.',
   ]);
 }
 
@@ -186,8 +201,7 @@ function describeAnswers(verdict: VerdictFile): string | undefined {
   if (!isAboutAnswers(verdict)) {
     if (check?.verdict === 'violation')
       return `Clients also got answers that ${describePromise(check).broken}.`;
-    const isSaid = verdict.assumptions?.some((one) => one.startsWith('No client noticed'));
-    return check?.verdict === 'valid' && !isSaid && !isOrderProblem(verdict)
+    return check?.verdict === 'valid' && !isOrderProblem(verdict)
       ? 'No client got a wrong answer.'
       : undefined;
   }
@@ -280,7 +294,7 @@ function listRemarks(verdict: VerdictFile): readonly Html[] {
   return [
     assumptions.length > 0 && [
       h('strong', null, 'Assumed: '),
-      assumptions.map(endSentence).join(' '),
+      assumptions.map((one) => endSentence(one.replace('No client noticed it. ', ''))).join(' '),
     ],
     refusals && `The simulator ${describeRefusals(refusals)}.`,
     disturbance !== undefined && `Restarts: ${disturbance}.`,

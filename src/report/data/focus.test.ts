@@ -31,7 +31,7 @@ test('of many writes of the value that was read, only the last one before the re
 
 test('the picture says so if its band leaves out a write', () => {
   const { html } = listSteps(['0 1 2 write 1', '0 3 4 write 2', '0 5 6 write 3', '1 7 8 read 1']);
-  expect(textsOf(html, 'text').join()).toContain('the band leaves out 1 other write');
+  expect(textsOf(html, 'text').join()).toContain('band leaves out 1 other change');
 });
 
 test.each([

@@ -3,6 +3,7 @@ import { visible } from '../../../checker/history/visible.ts';
 import type { Possibilities } from '../../../checker/states.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { DEFINITE_ERROR_RULE } from '../../run/findings/advice.ts';
 import type { CounterexampleSummary } from '../../run/findings/check-summary.ts';
 import { FAILED_RESTART, OUTAGE, UNCAUGHT } from '../../run/findings/finding.ts';
 import { describePromise } from '../../run/findings/promise.ts';
@@ -55,6 +56,27 @@ export function isSource(write: ReportedOperation, read: ReportedOperation): boo
     f === 'cas' && isList(input) ? (input[at] ?? null) : input;
   const seen = read.f === 'cas' ? pick(read, 0) : (read.output ?? null);
   return !isRead(write.f) && write.outcome !== 'fail' && sameJson(pick(write, 1), seen);
+}
+
+/**
+ * Almost any refused write would explain a failed cas if it had taken effect. Unless a client saw its
+ * value, it only distracts, so the first screen of a run leaves it to the list of findings.
+ */
+export function dropIdleCaveat(verdict: VerdictFile, operations: Operations): VerdictFile {
+  const { check, advice } = verdict;
+  const [first, ...others] = check?.counterexamples ?? [];
+  const wrong = operations.find(({ index }) => index === first?.violatingOperation);
+  if (
+    !check ||
+    !first?.failedOperations ||
+    wrong?.error !== 'mismatch' ||
+    advice?.rule === DEFINITE_ERROR_RULE
+  ) {
+    return verdict;
+  }
+  const explanation = first.explanation.replace(/, unless .*/, '.');
+  const counterexamples = [{ ...first, explanation, failedOperations: [] }, ...others];
+  return { ...verdict, check: { ...check, counterexamples } };
 }
 
 /**
@@ -229,7 +251,13 @@ function listLastEvents(
         text: visible(`gets from ${nodeName(from, names)}: ${formatBody(body)}`),
       };
     }),
-    { ...common, atNs: Math.max(atNs, arrivals.at(-1)?.atNs ?? atNs), isWrong: true, text },
+    {
+      ...common,
+      atNs: Math.max(atNs, arrivals.at(-1)?.atNs ?? atNs),
+      isWrong: true,
+      isEnd: true,
+      text,
+    },
   ];
 }
 

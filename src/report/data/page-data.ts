@@ -56,6 +56,8 @@ export interface Note {
   readonly node: number;
   /** The rest of a sentence that begins with the name of the node. */
   readonly text: string;
+  /** Whether the node's process ends with it. */
+  readonly isEnd?: boolean;
   /** The messages behind it, and what the nodes had by then. */
   readonly details: readonly string[];
 }

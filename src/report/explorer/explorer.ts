@@ -78,7 +78,8 @@ function renderLegend({ scene }: View, state: ViewState): Html {
       wrong.length > 0 && swatch('violation', violationName),
       orders.length > 0 && state.key !== null && swatch('point', 'linearization point'),
     ],
-    records.messages.length > 0 && h('li', null, '―• message, × dropped, orange: repeated'),
+    records.messages.length > 0 &&
+      h('li', null, '―• message, × dropped, orange line: delivered twice'),
     h(
       'li',
       { class: 'keys' },

@@ -194,7 +194,7 @@ export class Scene {
   /** The roles of a node. Without events of Raft, only the times in which it was seen to lead. */
   listRoles(node: number): readonly RoleSpan[] {
     return this.#remember(`roles ${node}`, () => {
-      const { records, leaders, bands, endNs } = this.data;
+      const { records, leaders, bands, notes, endNs } = this.data;
       const shown =
         records.roles.length > 0
           ? records.roles.filter((one) => one.node === node)
@@ -206,7 +206,10 @@ export class Scene {
           ? { atNs: inForceNs[0], role: null, term: null }
           : [],
       );
-      const changes = [...shown, ...stops]
+      const ends = notes
+        .filter((note) => note.isEnd && note.node === node)
+        .map(({ atNs }) => ({ atNs, role: null, term: null }));
+      const changes = [...shown, ...stops, ...ends]
         .sort((a, b) => a.atNs - b.atNs)
         .filter(
           ({ role, term }, at, all) => role !== all[at - 1]?.role || term !== all[at - 1]?.term,

@@ -53,8 +53,8 @@ export async function readNodeRecords(
 }
 
 /**
- * A refusal promises nothing, so it is no event of Raft. But a leader that sends one with a later term
- * has stepped down, and may show nothing else for a long time.
+ * A refusal promises nothing, so it is no event of Raft. But a node that sends one with a later term
+ * follows in that term, and may show nothing else for a long time.
  */
 export function addStepDowns(
   roles: readonly RoleChange[],
@@ -69,7 +69,9 @@ export function addStepDowns(
     }
     const own = known.get(node);
     // The answer to a pre-vote may repeat a term that nobody has begun.
-    if (own?.role !== 'leader' || /pre.?vote/i.test(body)) continue;
+    const isTelling =
+      own?.role === 'leader' ? !/pre.?vote/i.test(body) : /"success":false/i.test(body);
+    if (own === undefined || !isTelling) continue;
     const term = Number(/^[^[]*?"term":(\d+)/i.exec(body)?.[1]);
     if (!(term > own.term)) continue;
     const change = { atNs, node, role: 'follower', term } as const;

@@ -70,9 +70,7 @@ export function suggestNextStep(verdict: VerdictFile): string | null {
     case 'violation':
       if (hasNodeEnded(verdict))
         return 'Read what the node printed before it ended. The events below have it.';
-      return verdict.check?.consistency !== undefined && verdict.check.verdict === 'violation'
-        ? ISOLATION_HINT
-        : 'The records point at no cause. Step through the events below.';
+      return 'The records prove no cause. Step through the events below.';
     case 'inconclusive':
       if (verdict.ending.how !== 'complete') return 'Let the run finish.';
       if (verdict.invariants?.doubt) return `${adviseOnDoubt(verdict.invariants.doubt)}.`;

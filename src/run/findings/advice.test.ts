@@ -67,7 +67,7 @@ test.each([
   ['the same value is written again', '3 7 8 write 2 \n 4 9 10 read 2'],
 ])('later reads show nothing of a write if %s', (_, later) => {
   expect(adviceOn(`${STALE} \n ${later}`, 0, 1, 2)).toMatch(
-    /^No later read shows what became of this write. So 2 may be lost, or/,
+    /^Later answers do not show whether this write survived. So 2 may be lost, or/,
   );
 });
 

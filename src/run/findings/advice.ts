@@ -11,6 +11,8 @@ const OLD_COPY =
   'How does a node make sure that it still leads, and has applied everything, before it answers?';
 const COMPARED =
   'A cas that fails is a read, and this one missed the value that it expected. So it was probably compared with an old copy.';
+export const DEFINITE_ERROR_RULE =
+  'A definite error promises that the operation has not taken effect, and never will.';
 const LOST_WRITE =
   'Did a majority have it on disk when it was acknowledged? Can a node without it become the leader?';
 /** For a command that contradicts other commands. */
@@ -53,7 +55,7 @@ export function adviseOnError(
       ? afterMismatch
       : 'So it probably took effect. Does a node or its client refuse requests that are already in a log or on their way, for example after a timeout or a change of leader? Their outcome is unknown: give no answer, or an error that says so (code 0 or 13 in Maelstrom’s protocol).';
   return {
-    rule: 'A definite error promises that the operation has not taken effect, and never will.',
+    rule: DEFINITE_ERROR_RULE,
     look: `${fact} ${guess}`,
   };
 }
@@ -264,7 +266,7 @@ function whereIs(write: HistoryEvent, search: Search): string {
       isRead(one) && one.type === 'ok' && (isList(one.value) || hasValue(one, wrong.value ?? null)),
   );
   if (again !== undefined || lacking.length === 0) {
-    return `No later read shows what became of this write. So ${what} may be lost, or the wrong answer may have come from an old copy. ${LOST_WRITE} ${OLD_COPY}`;
+    return `Later answers do not show whether this write survived. So ${what} may be lost, or the wrong answer may have come from an old copy. ${OLD_COPY} ${askAboutLoss(write)}`;
   }
   const next = lacking.length === 1 ? 'A later read' : `${lacking.length} later reads`;
   return `${next} lacked ${what}, too. ${guessFromNodes(write, [wrong, ...lacking], nodeNames)}`;
@@ -279,20 +281,27 @@ function guessFromNodes(
   nodeNames: readonly string[] | undefined,
 ): string {
   const what = valueText(writtenBy(write));
-  const either = `may be lost, or these answers may have come from old copies. ${LOST_WRITE} ${OLD_COPY}`;
+  const either = `may be lost, or these answers may have come from old copies. ${askAboutLoss(write)} ${OLD_COPY}`;
   const nodes = [...new Set(lacking.flatMap(({ node }) => node ?? []))];
   if (lacking.some(({ node }) => node === undefined)) {
     return `The history does not say which nodes answered. So ${what} ${either}`;
   }
   const names = nodes.map((node) => nodeName(node, nodeNames)).join(', ');
-  if (write.node !== undefined && nodes.includes(write.node)) {
+  if (write.type === 'ok' && write.node !== undefined && nodes.includes(write.node)) {
     const writer = nodeName(write.node, nodeNames);
     return `The answers without it came from ${names}, and ${writer} itself had acknowledged it. So ${what} was probably lost. ${LOST_WRITE}`;
   }
   if (nodes.length > 1) return `The answers without it came from ${names}. So ${what} ${either}`;
   const writer =
-    write.node === undefined ? '' : `, and ${nodeName(write.node, nodeNames)} had acknowledged it`;
-  return `All answers without it came from ${names}${writer}. So ${names} may only have had an old copy. ${OLD_COPY} If ${names} was the leader by then: ${LOST_WRITE}`;
+    write.type !== 'ok' || write.node === undefined
+      ? ''
+      : `, and ${nodeName(write.node, nodeNames)} had acknowledged it`;
+  return `All answers without it came from ${names}${writer}. So ${names} may only have had an old copy. ${OLD_COPY} If ${names} was the leader by then: ${askAboutLoss(write)}`;
+}
+
+/** A write with an unknown outcome was promised only by the read that showed it. */
+function askAboutLoss({ type }: HistoryEvent): string {
+  return type === 'ok' ? LOST_WRITE : 'Did a node apply this write before it was committed?';
 }
 
 /**

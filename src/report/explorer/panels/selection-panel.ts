@@ -96,7 +96,10 @@ function renderPlace(scene: Scene, operation: number): Html {
   const place = order.operations.indexOf(operation);
   if (place < 0) {
     const last = scene.data.wrong.includes(operation) ? order.states.at(-1) : undefined;
-    return last !== undefined && line('One order of all earlier answers ends in ', code(last), '.');
+    return (
+      last !== undefined &&
+      line('With all earlier operations, one possible state is ', code(last), '.')
+    );
   }
   const [before, after] = order.states.slice(place, place + 2);
   const point = scene.formatTime(order.pointsNs[place] ?? 0);

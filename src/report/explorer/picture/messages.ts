@@ -88,9 +88,10 @@ function drawMessage(
     const end = `${round(x + share * (arrivalX - x))} ${round(startY + share * (endY - startY))}`;
     return `M${x} ${startY}L${end}${share < 1 ? '' : DOT}`;
   };
+  // The cross is always below its sender, because the names of faults are above.
   const isDropped = arrivalsNs?.length === 0;
   const d = isDropped
-    ? `M${x} ${startY}v${edge * 0.7}m-3 -3l6 6m0 -6l-6 6`
+    ? `M${x} ${fromY + HALF_LANE_PX}v3m-3 -2l6 6m0 -6l-6 6`
     : (arrivalsNs ?? [atNs]).map(drawArrow).join('');
   const fate = isDropped ? 'dropped' : (arrivalsNs?.length ?? 1) > 1 ? 'repeated' : '';
   const event = formatEventId({ kind: 'message', at });

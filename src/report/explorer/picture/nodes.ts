@@ -8,7 +8,7 @@ const ROLE_PX = 16;
 const FAULT_PX = 14;
 /** The space between the lanes fills the picture up to this height, which fits on the first screen. */
 const WANTED_HEIGHT_PX = 440;
-const MIN_GAP_PX = 6;
+const MIN_GAP_PX = 8;
 const MAX_GAP_PX = 32;
 /** If the steps span more faults than this, only those near a step are drawn. */
 const MAX_FAULTS = 4;
@@ -26,7 +26,8 @@ export function drawNodes(drawing: Drawing): ReadonlyMap<number, number> {
   const { scene, plot, widthPx } = drawing;
   const { nodes } = scene;
   if (nodes.length > 0) drawing.y += 4;
-  if (nodes.length === 0 || drawing.state.rows === 'clients') drawMoments(drawing);
+  const isOutage = scene.data.focus?.outageNs !== undefined;
+  if (nodes.length === 0 || isOutage || drawing.state.rows === 'clients') drawMoments(drawing);
   const shown = chooseFaults(drawing);
   const isShared = (band: Band) =>
     band.withoutMajority.length === 0 && nodes.length > 1 && band.nodes.length === nodes.length;

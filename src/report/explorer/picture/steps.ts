@@ -22,7 +22,7 @@ export function drawSteps(drawing: Drawing): readonly number[] {
   const others = possibilities === undefined ? 0 : countOtherWrites(drawing, steps);
   if (others > 0) {
     drawing.hints.push(
-      `the band leaves out ${countNoun(others, 'other write')}, which cannot explain the answer either`,
+      `the green band leaves out ${countNoun(others, 'other change')}, which cannot explain the answer either`,
     );
   } else if (hiddenCulprits !== undefined) {
     drawing.hints.push(`the whole proof has ${countNoun(hiddenCulprits, 'more operation')}`);

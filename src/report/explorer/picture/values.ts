@@ -102,6 +102,7 @@ function drawOrder(drawing: Drawing, key: number): void {
     const texts = listTexts([states[from] ?? '']);
     bars.push({ ...drawing.clip(fromNs, toNs), class: 'value', texts, title: texts[0] ?? '' });
   }
-  if (state.rows === 'steps') drawing.hints.push('the band has one order of all earlier answers');
+  if (state.rows === 'steps')
+    drawing.hints.push('the green band shows one possible order of all earlier operations');
   drawBand(drawing, nameBand(drawing), bars);
 }
