@@ -37,13 +37,9 @@ export async function makePictures(root: string, folder: string): Promise<void> 
   const browser = await launchBrowser();
   const photograph = async (file: string, name: string) => {
     const { page } = await openPage(browser, file);
-    const { y = 0, height = 0 } = (await page.locator('.legend').first().boundingBox()) ?? {};
-    const clip =
-      name === 'stale-read' ? undefined : { x: 0, y: 0, width: 1280, height: y + height };
-    await page.screenshot({
-      path: join(root, 'docs', 'images', `${name}.png`),
-      ...(clip && { clip }),
-    });
+    const path = join(root, 'docs', 'images', `${name}.png`);
+    // The command of a simplest run has a path of this machine.
+    await (name === 'stale-read' ? page : page.locator('.picture').first()).screenshot({ path });
   };
   try {
     await photograph(run(...STALE_READS), 'stale-read');

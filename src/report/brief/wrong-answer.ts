@@ -1,6 +1,6 @@
 import type { CheckSummary, CounterexampleSummary } from '../../run/findings/check-summary.ts';
 import { describePromise } from '../../run/findings/promise.ts';
-import { hasReason, isSource } from '../data/focus.ts';
+import { hasReason, isSource } from '../data/focus/answers.ts';
 import { isRead } from '../data/is-read.ts';
 import type { ReportedOperation } from '../data/operations.ts';
 import type { Scene } from '../explorer/scene.ts';

@@ -3,7 +3,7 @@ import type { FindingLabel } from '../../run/findings/finding.ts';
 import { adviseOnDoubt } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
-import { hasNodeEnded } from '../data/focus.ts';
+import { hasNodeEnded } from '../data/focus/told-events.ts';
 import { moment } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { doctorCommand, recheckCommand, repeatCommand } from '../shown-commands.ts';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { check } from '../../../checker/index.ts';
-import { historyOf } from '../../../checker/testing/histories/history-of.ts';
-import { renderReport } from '../history-report.ts';
-import { renderRun } from '../report.ts';
-import { dataOf, textsOf } from '../testing/html.ts';
-import { validRun } from '../testing/runs.ts';
+import { check } from '../../../../checker/index.ts';
+import { historyOf } from '../../../../checker/testing/histories/history-of.ts';
+import { renderReport } from '../../history-report.ts';
+import { renderRun } from '../../report.ts';
+import { dataOf, textsOf } from '../../testing/html.ts';
+import { validRun } from '../../testing/runs.ts';
 
 function listSteps(lines: readonly string[]) {
   const history = historyOf(lines.join('\n'));

@@ -1,0 +1,75 @@
+import { OUTAGE } from '../../../run/findings/finding.ts';
+import { readFindings } from '../../../run/findings/stored-findings.ts';
+import type { VerdictFile } from '../../../run/records/results.ts';
+import { formatBody } from '../../format.ts';
+import { isRead } from '../is-read.ts';
+import type { Focus, Note, Step } from '../page-data.ts';
+import type { Operations } from './answers.ts';
+
+/** How much of an outage is shown before its last exchange, so that some repetitions are visible. */
+const REPETITIONS_NS = 0.3e9;
+/** The picture of an outage begins at the end of a fault only if at least this much follows. */
+const CALM_NS = 2e9;
+/** Other outages are about reads, or about nodes that do not reach the same state. */
+export function hasStoppedWrites(verdict: VerdictFile): boolean {
+  const isOutage = readFindings(verdict)[0]?.key === OUTAGE;
+  return isOutage && /no (write|operation) succeeded/.test(verdict.reasons[0] ?? '');
+}
+
+/** The last write that succeeded, the exchange that repeats, and a write that waits in vain. */
+export function focusOnOutage(
+  operations: Operations,
+  told: readonly Note[],
+  exchange: readonly Step[],
+  verdict: VerdictFile,
+): { readonly focus: Focus; readonly notes: readonly Note[] } {
+  const { faults } = verdict;
+  const endNs = verdict.ending.atNs;
+  const repeating = exchange.flatMap((step) => ('note' in step ? step.note : []));
+  const notes = told.map((note, at) => {
+    const [body] = repeating.includes(at) ? note.details : [];
+    return body === undefined
+      ? note
+      : {
+          ...note,
+          text: `${note.text.replace(/ the last of these .*?(requests|messages)/, '')}: ${formatBody(body)}`,
+        };
+  });
+  const repeatNs = notes[repeating[0] ?? -1]?.atNs;
+  const common = { title: 'The outage', verdict: 'repeats', hasLoop: repeatNs !== undefined };
+  const loop = repeating.map((note) => ({ note, isWrong: true }));
+  const beforeNs = repeatNs === undefined ? [] : [repeatNs - REPETITIONS_NS];
+  if (!hasStoppedWrites(verdict))
+    return { focus: { ...common, steps: loop, momentsNs: beforeNs }, notes };
+  const writes = operations.flatMap((one, at) => (isRead(one.f) ? [] : { ...one, at }));
+  const done = writes
+    .filter(({ outcome, error }) => outcome === 'ok' || error === 'mismatch')
+    .sort((a, b) => (a.endNs ?? 0) - (b.endNs ?? 0));
+  const pauses = [undefined, ...done]
+    .map((last, at) => ({ last, fromNs: last?.endNs ?? 0, toNs: done[at]?.endNs ?? endNs }))
+    .sort((a, b) => b.toNs - b.fromNs - (a.toNs - a.fromNs));
+  const { last, fromNs = 0, toNs = endNs } = pauses[0] ?? {};
+  // What matters is that it goes on after the last fault.
+  const ended = faults.filter(
+    (one) => (one.endNs ?? Infinity) < Math.min(toNs, repeatNs ?? toNs) - CALM_NS,
+  );
+  const calmNs = Math.max(fromNs, ...ended.map((one) => (one.endNs ?? 0) - REPETITIONS_NS));
+  const inVain = writes.find(
+    (one) => calmNs + REPETITIONS_NS < one.startNs && (one.endNs ?? Infinity) < toNs,
+  );
+  const startOf = (step: Step) =>
+    ('note' in step ? notes[step.note]?.atNs : operations[step.operation]?.startNs) ?? 0;
+  const steps: Step[] = [
+    ...[calmNs === fromNs ? last : undefined, inVain].flatMap((one) =>
+      one === undefined ? [] : { operation: one.at },
+    ),
+    ...loop,
+  ];
+  const focus: Focus = {
+    ...common,
+    steps: steps.sort((a, b) => startOf(a) - startOf(b)),
+    momentsNs: [calmNs, toNs, ...beforeNs],
+    outageNs: [fromNs, toNs],
+  };
+  return { focus, notes };
+}

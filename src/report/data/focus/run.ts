@@ -1,0 +1,70 @@
+import type { Possibilities } from '../../../../checker/states.ts';
+import type { NodeNames } from '../../../base/network.ts';
+import type { VerdictFile } from '../../../run/records/results.ts';
+import type { NodeRecords } from '../../records/node-records.ts';
+import type { Focus, Note, Step } from '../page-data.ts';
+import {
+  focusOnAnswers,
+  isAboutAnswers,
+  MAX_STEPS,
+  nameWrongAnswer,
+  type Operations,
+} from './answers.ts';
+import { focusOnOutage, hasStoppedWrites } from './outage.ts';
+import { hasNodeEnded, listLastEvents, listToldEvents } from './told-events.ts';
+
+/** How much is shown before a failure without steps, and before one whose steps are at one moment. */
+const LAST_MOMENTS_NS = 3e9;
+const LAST_EVENTS_NS = 0.3e9;
+/** Chooses what the picture of a run opens on, and lists what the verdict tells of the nodes. */
+export function focusOnRun(
+  verdict: VerdictFile,
+  operations: Operations,
+  names: NodeNames,
+  possibilities: Possibilities | null,
+  records: NodeRecords | undefined,
+): { readonly focus: Focus | null; readonly notes: readonly Note[] } {
+  const ending = listLastEvents(verdict, records, names);
+  const told = ending.length > 0 ? ending : listToldEvents(verdict, names);
+  // The page has the calls and answers of clients already.
+  const findOperation = ({ node, atNs }: Note, edge: 'startNs' | 'endNs') =>
+    operations.findIndex((one) => one.node === node && one[edge] === atNs);
+  const answered = new Map(told.map((event) => [event, findOperation(event, 'endNs')]));
+  const notes = told.filter((one) => answered.get(one) === -1 && findOperation(one, 'startNs') < 0);
+  const steps = told
+    .filter(({ isDeciding }) => isDeciding)
+    .flatMap((event): Step[] => {
+      const { isWrong } = event;
+      const operation = answered.get(event) ?? -1;
+      if (operation >= 0) return [{ operation, isWrong }];
+      return notes.includes(event) ? [{ note: notes.indexOf(event), isWrong }] : [];
+    });
+  const [counterexample] = verdict.check?.counterexamples ?? [];
+  if (counterexample !== undefined && isAboutAnswers(verdict)) {
+    const name = nameWrongAnswer(verdict.check);
+    return { focus: focusOnAnswers(operations, counterexample, name, possibilities), notes };
+  }
+  if (hasStoppedWrites(verdict) || verdict.advice?.loop !== undefined) {
+    return focusOnOutage(operations, notes, steps, verdict);
+  }
+  return { focus: focusOnEvents(verdict, steps, notes), notes };
+}
+
+function focusOnEvents(
+  verdict: VerdictFile,
+  all: readonly Step[],
+  notes: readonly Note[],
+): Focus | null {
+  const hasEnded = hasNodeEnded(verdict);
+  const common = { title: 'The failure', verdict: hasEnded ? '' : 'must not happen' };
+  const steps = all.filter(({ isWrong }, at) => isWrong || at > all.length - MAX_STEPS);
+  const timesNs = steps.flatMap((step) => ('note' in step ? (notes[step.note]?.atNs ?? []) : []));
+  const atNs =
+    timesNs.at(-1) ??
+    verdict.invariants?.findings[0]?.atNs ??
+    (hasEnded ? verdict.ending.atNs : null);
+  if (atNs === null) return steps.length === 0 ? null : { ...common, steps, momentsNs: [] };
+  const beforeNs =
+    steps.length === 0 ? LAST_MOMENTS_NS : hasEnded || steps.length === 1 ? LAST_EVENTS_NS : 0;
+  return { ...common, steps, momentsNs: [atNs - beforeNs, atNs] };
+}
