@@ -60,7 +60,7 @@ function describeTwin(scene: Scene, wrong: number): readonly string[] {
     );
   if (twin === undefined) return [];
   const [first, second] = [twin, wrong].map((at) => circle(scene.findStepNumber(at)));
-  return [`${first} and ${second} did the same, and both succeeded.`];
+  return [`Both ${first} and ${second} succeeded, with the same result.`];
 }
 
 /** Only a role that lasted from the call until the answer is stated. */

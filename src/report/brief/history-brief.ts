@@ -53,7 +53,9 @@ export function briefHistory(
       // The verdict rests on these, so they are beside it.
       ...remarks
         .filter((remark) => remark !== why)
-        .map((remark) => endSentence(remark.replace(/^this operation/, blamed))),
+        .map((remark) =>
+          endSentence(remark.replace(/^this operation/, blamed).replace(/^its /, 'the history’s ')),
+        ),
       drawn.length < operations.length && excerpt,
     ],
     figure: cycleFigure(first?.anomaly, operations),

@@ -16,6 +16,7 @@ export const MAX_STEPS = 9;
 const EXCERPT_STEPS = 6;
 /** If a sentence proves the contradiction, more operations than this add nothing to it. */
 const TOLD_STEPS = 4;
+
 export type Operations = readonly ReportedOperation[];
 
 export type Blame = Pick<CounterexampleSummary, 'violatingOperation'> &

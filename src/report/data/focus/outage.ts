@@ -10,6 +10,7 @@ import type { Operations } from './answers.ts';
 const REPETITIONS_NS = 0.3e9;
 /** The picture of an outage begins at the end of a fault only if at least this much follows. */
 const CALM_NS = 2e9;
+
 /** Other outages are about reads, or about nodes that do not reach the same state. */
 export function hasStoppedWrites(verdict: VerdictFile): boolean {
   const isOutage = readFindings(verdict)[0]?.key === OUTAGE;

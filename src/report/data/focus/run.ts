@@ -16,6 +16,7 @@ import { hasNodeEnded, listLastEvents, listToldEvents } from './told-events.ts';
 /** How much is shown before a failure without steps, and before one whose steps are at one moment. */
 const LAST_MOMENTS_NS = 3e9;
 const LAST_EVENTS_NS = 0.3e9;
+
 /** Chooses what the picture of a run opens on, and lists what the verdict tells of the nodes. */
 export function focusOnRun(
   verdict: VerdictFile,

@@ -100,7 +100,7 @@ function listRoleBars(drawing: Drawing, node: number): readonly Bar[] {
     .map((span) => {
       const { role, term, fromNs, toNs } = span;
       const title = describeRole(span);
-      const short = role === 'leader' && term !== null ? [`${term}`] : [];
+      const short = role === 'leader' ? ['L'] : [];
       const name = role === 'leader' ? `leader ${colourTerm(term)}` : role;
       return { ...drawing.clip(fromNs, toNs), class: name, texts: [title, role, ...short], title };
     });
