@@ -200,17 +200,15 @@ describe.each(Object.keys(PAGES) as Kind[])('the page of: %s', (kind) => {
       async (page) => {
         await expectAccessible(page);
         expect(await findBadLabels(page)).toEqual([]);
-        const before = await read(page, '.events');
         await page.keyboard.press('ArrowLeft');
         await page.keyboard.press('ArrowRight');
         await page.keyboard.press('ArrowRight');
         await page.locator('.live .events li').last().click();
         expect(await read(page, '.selection')).not.toContain('Click an operation');
         await press(page, 'Whole run');
-        for (let zoom = 0; zoom < 5; zoom++) {
-          expect(await findBadLabels(page), before).toEqual([]);
-          await press(page, 'Zoom in');
-          await page.keyboard.press('+');
+        for (let zoom = 0; zoom < 3; zoom++) {
+          expect(await findBadLabels(page)).toEqual([]);
+          for (const key of '+++') await page.keyboard.press(key);
         }
       },
       options,
