@@ -66,7 +66,7 @@ function shrunkRun(): string | undefined {
     .filter((run) => existsSync(join(run, SHRUNK)) && existsSync(join(run, 'report.html')))
     .find((run) =>
       readFileSync(join(run, 'report.html'), 'utf8').includes(
-        'The simplest run that fails like this',
+        '>simplest run</a> that fails like',
       ),
     );
 }
