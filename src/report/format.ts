@@ -121,7 +121,7 @@ export function formatBody(json: string): string {
     .replaceAll(/,?"(msg_id|in_reply_to)":\d+/g, '')
     .replaceAll(/^\{,?|,?\}$/g, '')
     .replaceAll(/"(\w+)":|("(?:[^"\\]|\\.)*")|,/g, (_, name, text) =>
-      name === undefined ? (text ?? ', ') : `${name} `,
+      name === undefined ? shorten(text ?? ', ', 30) : `${name} `,
     );
   return `${type} ${rest}`.trim();
 }

@@ -5,6 +5,7 @@ import { isUnclear, type Role, type TraceLine } from '../events.ts';
 export interface KnownRole {
   readonly role: Role;
   readonly term: number;
+  readonly isRestart?: true;
 }
 
 /** What the events so far show of one node. */
@@ -33,8 +34,9 @@ export class RoleTracker {
     if (next === undefined || next === known) return;
     this.#nodes.set(line.node, next);
     const { role, term } = next;
-    const isNew = line.ev === 'start' || role !== known?.role || term !== known.term;
-    if (isNew) this.#onChange(line.node, { role, term });
+    const isRestart = line.ev === 'start' && known !== undefined;
+    const isNew = isRestart || role !== known?.role || term !== known.term;
+    if (isNew) this.#onChange(line.node, { role, term, ...(isRestart && { isRestart }) });
   }
 }
 

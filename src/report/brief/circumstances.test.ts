@@ -42,5 +42,5 @@ test('a role is stated only if it lasted for the whole operation', () => {
     'n3 gave the answer as the leader of term 2, while n1 was already the leader of term 3.',
   );
   const deposed = { atNs: answeredNs - 1, node: 3, role: 'follower', term: 3 } as const;
-  expect(brief({}, [old, next, deposed])).toContain('n3 gave the answer.');
+  expect(brief({}, [old, next, deposed])).not.toContain('gave the answer');
 });

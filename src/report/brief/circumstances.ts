@@ -85,7 +85,7 @@ function describeRole(scene: Scene, { node, fromNs, toNs }: Deed): readonly stri
       : isElected || scene.data.records.roles.length > 0
         ? undefined
         : rival?.name;
-    return [`${name} gave the answer${leader ? `, and ${leader} was the last leader seen` : ''}.`];
+    return leader ? [`${name} gave the answer, and ${leader} was the last leader seen.`] : [];
   }
   if (own.role !== 'leader') return [`${name} gave the answer as a ${own.role}.`];
   const isReplaced = rival !== undefined && (rival.term ?? 0) > (own.term ?? 0);

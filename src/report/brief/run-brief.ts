@@ -15,7 +15,7 @@ import { hasNodeEnded } from '../data/focus/told-events.ts';
 import { isRead } from '../data/is-read.ts';
 import type { ReportedOperation } from '../data/operations.ts';
 import type { Scene } from '../explorer/scene.ts';
-import { countNoun, duration, durationOfMs, joinWords } from '../format.ts';
+import { countNoun, duration, durationOfMs, joinWords, shorten } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { cycleFigure } from '../sections/cycle.ts';
 import { expectedIn } from '../sections/expected-violation.ts';
@@ -102,9 +102,13 @@ function wordVerdict({ verdict, scene, operations }: RunEvidence, wording: strin
     // If a rule was broken too, the symptom names that rule.
     const isNamed = (invariants?.findings.length ?? 0) === 0 && counterexample.kind === undefined;
     // The symptom is that of all keys, and may be about another operation, or say less.
-    const isRefined = isRead(operations[findWrongOperation(scene) ?? -1]?.f)
-      ? symptom?.kind !== describePromise(check).violation
-      : symptom?.kind !== 'stale read';
+    const isWrongRead = isRead(operations[findWrongOperation(scene) ?? -1]?.f);
+    const unfit = [
+      describePromise(check).violation,
+      ...(isWrongRead ? [] : ['stale read']),
+      ...(counterexample.failedOperations?.length ? [] : ['failed write took effect']),
+    ];
+    const isRefined = !unfit.includes(symptom?.kind ?? '');
     const kind = isNamed && isRefined && symptom ? nameSymptom(symptom) : words.kind;
     const isLoss =
       kind === 'stale read' && /\bwas (probably )?lost\b/.test(verdict.advice?.look ?? '');
@@ -148,7 +152,10 @@ function explainViolation(evidence: RunEvidence, rest: string, excerpt: Html): r
   );
   const isGuessed = advice !== undefined || expected !== undefined;
   const records = [
-    paragraph(advice?.loop, advice?.waits, rest, ...facts, describeAnswers(verdict)),
+    // The rest of the sentence may introduce the excerpt.
+    excerpt
+      ? paragraph(...facts, describeAnswers(verdict), rest)
+      : paragraph(advice?.loop, advice?.waits, rest, ...facts, describeAnswers(verdict)),
     excerpt,
     isGuessed && source !== null && renderSourceLine(source),
     linkFindings(countOtherFindings(original ?? verdict), original && ' in the original run'),
@@ -166,7 +173,7 @@ function explainViolation(evidence: RunEvidence, rest: string, excerpt: Html): r
             ? [ISOLATION_HINT, describeSettings(run)]
             : [describeActiveFaults(scene), suggestNextStep(verdict) ?? undefined]),
         )
-      : [renderSourceLine(source), h('p', null, h('code', null, source.text))];
+      : [renderSourceLine(source), h('p', null, h('code', null, shorten(source.text, 140)))];
   return [
     [RECORDS, records],
     [

@@ -27,6 +27,8 @@ export interface RoleChange {
   readonly node: NodeId;
   readonly role: 'follower' | 'candidate' | 'leader';
   readonly term: number;
+  /** Set if the node has just started again. */
+  readonly isRestart?: true;
 }
 
 /** From `atNs` on, a node's log of entries is known to reach this far. */

@@ -107,7 +107,7 @@ export function listLastEvents(
     }),
     {
       ...common,
-      atNs: Math.max(atNs, arrivals.at(-1)?.atNs ?? atNs),
+      atNs: arrivals.at(-1)?.atNs ?? atNs,
       isWrong: true,
       isEnd: true,
       text,

@@ -12,6 +12,7 @@ const MIN_GAP_PX = 8;
 const MAX_GAP_PX = 32;
 /** If the steps span more faults than this, only those near a step are drawn. */
 const MAX_FAULTS = 4;
+const MAX_LANES = 7;
 const MAX_MOMENTS = 400;
 
 /** These explain what a node has lost or missed, long after they have ended. */
@@ -41,14 +42,14 @@ export function drawNodes(drawing: Drawing): ReadonlyMap<number, number> {
     ),
     'links',
   );
-  const lanes = nodes.map((node) => {
+  const lanes = chooseNodes(drawing).map((node) => {
     const own = shown.filter((band) => band.nodes.includes(node) && !isShared(band));
-    const rows = arrange(drawing, own, node);
+    const rows = [...listAmbushes(drawing, node), ...arrange(drawing, own, node)];
     return { node, rows, heightPx: ROLE_PX + rows.length * (FAULT_PX + 1) };
   });
   const freePx = lanes.reduce((free, lane) => free - lane.heightPx, WANTED_HEIGHT_PX - drawing.y);
   const wantedPx = scene.data.records.messages.length > 0 ? MAX_GAP_PX : MAX_GAP_PX / 2;
-  const gapPx = Math.max(MIN_GAP_PX, Math.min(wantedPx, Math.floor(freePx / nodes.length)));
+  const gapPx = Math.max(MIN_GAP_PX, Math.min(wantedPx, Math.floor(freePx / lanes.length)));
   const lanesY = new Map<number, number>();
   for (const [at, { node, rows, heightPx }] of lanes.entries()) {
     const box = { x: 0, y: drawing.y, width: widthPx, height: heightPx + gapPx };
@@ -63,6 +64,20 @@ export function drawNodes(drawing: Drawing): ReadonlyMap<number, number> {
     drawing.y += ROLE_PX + Math.ceil(gapPx / 2);
   }
   return lanesY;
+}
+
+/** In a large cluster, the steps get only the lanes of their own nodes, and of the leaders. */
+function chooseNodes({ scene, state, hints }: Drawing): readonly number[] {
+  const { nodes, data } = scene;
+  const steps = state.rows === 'steps' ? (data.focus?.steps ?? []) : [];
+  if (steps.length === 0 || nodes.length <= MAX_LANES) return nodes;
+  const own = steps.map((step) => scene.findStepNode(step));
+  const chosen = nodes.filter(
+    (node) => own.includes(node) || scene.findRole(node, state.toNs)?.role === 'leader',
+  );
+  if (chosen.length < nodes.length)
+    hints.push(`‘All clients’ has ${countNoun(nodes.length - chosen.length, 'more node')}`);
+  return chosen;
 }
 
 /** Among many faults: those that matter during a step, and the last restart of the node behind a wrong one. */
@@ -107,6 +122,25 @@ function listRoleBars(drawing: Drawing, node: number): readonly Bar[] {
 }
 
 type FaultBar = Bar & Pick<Band, 'inForceNs'>;
+
+/** A row with the restarts that an ambush has caused. The fault itself says only when it waited. */
+function listAmbushes(drawing: Drawing, node: number): FaultBar[][] {
+  const { bands, records } = drawing.scene.data;
+  const ambushes = bands.filter(({ kind, nodes }) => kind === 'ambush' && nodes.includes(node));
+  const bars = records.roles
+    .filter(
+      ({ isRestart, atNs, ...change }) =>
+        isRestart && change.node === node && drawing.isVisible(atNs),
+    )
+    .filter(({ atNs }) => ambushes.some(({ startNs, endNs }) => startNs < atNs && atNs <= endNs))
+    .map(({ atNs }) => ({
+      ...drawing.clip(atNs, atNs, 3),
+      class: 'event',
+      texts: ['restarts'],
+      inForceNs: null,
+    }));
+  return bars.length === 0 ? [] : [bars];
+}
 
 /** Puts faults into as few rows as their times allow. */
 function arrange(drawing: Drawing, bands: readonly Band[], node: number | null): FaultBar[][] {
