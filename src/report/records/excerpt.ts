@@ -28,7 +28,7 @@ export class Excerpt<T extends Timed> {
   readonly #onDrop: (item: T) => void;
   #items: T[] = [];
   #size = 0;
-  /** Items at this distance or further no longer fit. */
+  /** Items at this distance or further do not fit. */
   #limit = Number.POSITIVE_INFINITY;
   /** Set if a file has lost what came before this time. */
   #firstNs: number | undefined;
