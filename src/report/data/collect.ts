@@ -5,22 +5,12 @@ import { type NodeNames, nodeName } from '../../base/network.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { operationText, phaseName } from '../format.ts';
-import type { NodeRecords } from '../records/node-records.ts';
+import { NO_RECORDS, type NodeRecords } from '../records/node-records.ts';
 import { bucketsOf } from './buckets.ts';
 import { clockSeriesOf } from './clocks.ts';
 import { lanesOf } from './lanes.ts';
 import type { ReportedOperation } from './operations.ts';
 import { type Band, type OperationColumns, OUTCOMES, type PageData } from './page-data.ts';
-
-const NO_RECORDS: NodeRecords = {
-  roles: [],
-  logs: [],
-  messages: [],
-  answers: [],
-  output: [],
-  sources: [],
-  excerpts: {},
-};
 
 /** Numbers names in the order of their first use. */
 class Names {

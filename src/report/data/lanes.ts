@@ -28,7 +28,7 @@ function lifetimes(operations: readonly ReportedOperation[], runEndNs: number): 
 }
 
 /**
- * Assigns a row of the timeline to each process. A client continues as a new process after an
+ * Assigns a row of the picture to each process. A client continues as a new process after an
  * unknown outcome. The new process gets the row of the old one, so that there is one row per
  * client. Usually its number is the old one plus the concurrency; otherwise it gets the first free
  * row.

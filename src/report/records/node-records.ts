@@ -21,6 +21,16 @@ export interface NodeRecords {
   >;
 }
 
+export const NO_RECORDS: NodeRecords = {
+  roles: [],
+  logs: [],
+  messages: [],
+  answers: [],
+  output: [],
+  sources: [],
+  excerpts: {},
+};
+
 /** From `atNs` on, a node has this role, as far as its events show. */
 export interface RoleChange {
   readonly atNs: number;

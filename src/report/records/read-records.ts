@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { type NodeId, nameLogFile, nodeName } from '../../base/network.ts';
 import type { RunFile } from '../../run/records/results.ts';
-import type { NodeMessage, NodeRecords, RoleChange } from './node-records.ts';
+import { NO_RECORDS, type NodeMessage, type NodeRecords, type RoleChange } from './node-records.ts';
 import { readTraffic } from './read-messages.ts';
 import { readOutput } from './read-output.ts';
 import { readProgress } from './read-progress.ts';
@@ -22,17 +22,7 @@ export async function readNodeRecords(
   focusNs: number,
 ): Promise<NodeRecords> {
   const nodes = await openNodesFolder(folder, run);
-  if (nodes === null) {
-    return {
-      roles: [],
-      logs: [],
-      messages: [],
-      answers: [],
-      output: [],
-      sources: [],
-      excerpts: {},
-    };
-  }
+  if (nodes === null) return NO_RECORDS;
   const atNs = focusNs < FAR_NS ? Math.max(focusNs, -FAR_NS) : FAR_NS;
   const { roles, logs } = await readProgress(nodes, atNs);
   const { messages, answers, sources } = await readTraffic(nodes, atNs);

@@ -30,14 +30,10 @@ export interface PromiseWords {
   readonly isLinearizability: boolean;
   /** The label of a violating operation. */
   readonly violation: string;
-  /** What a run shows if it is valid. */
-  readonly kept: string;
   /** Completes "Clients got answers that". */
   readonly broken: string;
   /** Says that these operations kept the promise: `12 operations on 3 keys are linearizable`. */
   describeKept(count: number, operations: string): string;
-  /** Counts the violations after the first. */
-  describeOthers(count: number): string;
 }
 
 /** The words for what a store promised: linearizability, a consistency or a guarantee. */
@@ -52,10 +48,8 @@ export function describePromise(promised: Promised | null): PromiseWords {
       isOrder: false,
       isLinearizability: false,
       violation: 'wrong answer',
-      kept: 'the nodes did what this workload asks for',
       broken: 'correct nodes never give',
       describeKept: (count) => `${guarantee}, after ${plural(count, 'operation')}`,
-      describeOthers: (count) => plural(count, 'more wrong answer'),
     };
   }
   const name =
@@ -70,11 +64,8 @@ export function describePromise(promised: Promised | null): PromiseWords {
     isOrder: true,
     isLinearizability: true,
     violation: `not ${name}`,
-    kept: 'the store behaved like a single correct copy of the data',
     broken: `a ${name} store never gives`,
     describeKept: (count, operations) => `${operations} ${inflect(count, 'is', 'are')} ${name}`,
-    describeOthers: (count) =>
-      `${plural(count, 'other key has a violation', 'other keys have violations')}, too`,
   };
   if (consistency === undefined) return linearizability;
   return {
@@ -83,7 +74,6 @@ export function describePromise(promised: Promised | null): PromiseWords {
     fact: ['Consistency', consistency],
     isLinearizability: false,
     unit: model === SINGLE_OPERATIONS_MODEL ? 'operation' : 'transaction',
-    kept: 'the store kept the consistency that it promises',
   };
 }
 

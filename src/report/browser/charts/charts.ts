@@ -2,7 +2,7 @@ import type uPlot from 'uplot';
 import type { ExplorerControls } from '../explorer-controls.ts';
 import { onThemeChange } from '../theme.ts';
 import { startChart } from './chart.ts';
-import { plansOf } from './plans.ts';
+import { planCharts } from './plans.ts';
 
 /** How much of the run the picture shows after a click on a chart. */
 const CLICKED_NS = 1e9;
@@ -49,7 +49,7 @@ export function startCharts(explorer: ExplorerControls): void {
     }
   };
   const showAll = (): void => setAll(0, data.endNs / 1e9);
-  for (const plan of plansOf(scene)) charts.push(startChart(plan, data, showAll));
+  for (const plan of planCharts(scene)) charts.push(startChart(plan, data, showAll));
   for (const chart of charts) {
     chart.hooks.setScale = [
       (_, scale) => {

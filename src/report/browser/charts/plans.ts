@@ -105,7 +105,7 @@ function clockPlan(
 }
 
 /** The charts of a page, from top to bottom. */
-export function plansOf(scene: Scene): ChartPlan[] {
+export function planCharts(scene: Scene): ChartPlan[] {
   const { data } = scene;
   const { clocks } = data;
   return [

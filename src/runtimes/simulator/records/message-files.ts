@@ -10,7 +10,7 @@ interface Files {
   readonly nowNs: () => number;
 }
 
-/** Records what nodes send each other and their clients, and what becomes of it. */
+/** Writes the messages between nodes, their arrivals and losses, and the answers to clients. */
 export class MessageFiles {
   readonly #files: Files;
   readonly #answers: BoundedFile;
