@@ -16,6 +16,7 @@ import {
   locateErrors,
   locateSyntaxError,
 } from './file-format-error.ts';
+import type { AnswerStats } from './reading/answer-stats.ts';
 import type { Doubt } from './reading/doubts.ts';
 import { EventList } from './reading/event-list.ts';
 import { IndependentKeys } from './reading/independent.ts';
@@ -100,6 +101,7 @@ export interface FileFacts {
   readonly hasFloats: boolean;
   readonly notes: ReadingNotes;
   readonly doubts: readonly Doubt[];
+  readonly answers: AnswerStats;
 }
 
 /**
@@ -168,6 +170,7 @@ export class EventStream {
       skipped: interpreter.skipped,
       missing: [...interpreter.finder.missing],
       hasFloats: this.#cells.hasFloats,
+      answers: interpreter.answers,
       notes: interpreter.notes([...this.#cells.remarks, ...(this.#records.remarks ?? [])]),
       // Drop guesses like "the unused field `id` is the key" if `[key value]` tuples gave the keys.
       doubts: interpreter

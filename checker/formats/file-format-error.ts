@@ -9,6 +9,8 @@ type ErrorFacts =
   | { readonly kind: 'malformed' }
   /** An event contradicts earlier events, or does not fit the model. */
   | { readonly kind: 'invalid event' }
+  /** A completion has no call, as at the beginning of an excerpt. */
+  | { readonly kind: 'no call' }
   /** A value is nested too deeply, or a row is too long. */
   | { readonly kind: 'over limit' }
   /** A compressed file ends too early. Everything before the cut has been read. */
@@ -17,8 +19,11 @@ type ErrorFacts =
   | { readonly kind: 'corrupted' }
   /** The events are not in time order, which a streaming check requires. */
   | { readonly kind: 'unsorted' }
-  /** The verdict depends on a guess, such as whether the field `id` is the key. */
-  | { readonly kind: 'ambiguous' }
+  /**
+   * The verdict depends on a guess, such as whether the field `id` is the key. `likelier` is the
+   * `--fields` value of the likelier reading, and `assumed` says in words what that reading is.
+   */
+  | { readonly kind: 'ambiguous'; readonly likelier: string; readonly assumed: readonly string[] }
   /** Reading the file would exhaust the heap. */
   | { readonly kind: 'out of memory' }
   /** Another program must convert the file first. `converter` is its shell command. */

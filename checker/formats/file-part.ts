@@ -4,7 +4,11 @@ import { Pairing } from '../history/pairing.ts';
 import { isRegularFile } from './bytes/standard-input.ts';
 import { EventStream, type EventStreamOptions, type FileFacts } from './event-stream.ts';
 import { type FileLocation, locateErrors } from './file-format-error.ts';
+import { completeExcerpt, type RepairedEvents } from './reading/excerpt.ts';
 import type { EventTimes } from './values/event-times.ts';
+
+const EXCERPT =
+  'some calls are missing, and count as made as early as possible; an answer that rests on an operation before this excerpt looks wrong';
 
 /** The operations read from one file. A history may consist of several files, one per client. */
 export interface FilePart extends FileFacts {
@@ -49,8 +53,8 @@ export async function readPart(file: string, given: EventStreamOptions = {}): Pr
   const batches = stream.batches();
   let pairing = new Pairing();
   let count = 0;
-  let isReversed = false;
-  const toPosition = (event: number) => (isReversed ? count - 1 - event : event);
+  const remarks: string[] = [];
+  let toPosition = (event: number) => event;
   const lineOf = (event: number): number => stream.lineOf(toPosition(event));
   const locate = (event: number): FileLocation => stream.locate(toPosition(event));
   const add = (events: readonly HistoryEvent[]) =>
@@ -63,12 +67,17 @@ export async function readPart(file: string, given: EventStreamOptions = {}): Pr
       await add(events);
       count += events.length;
     } catch (error) {
-      if (count > 0 || !isNewestFirst(events)) throw error;
-      const all = await readReversed(events, batches);
+      const isReversed = count === 0 && isNewestFirst(events);
+      const all = isReversed || options.allowTruncated ? await readRest(events, batches) : [];
+      // The events that were paired are gone, so read them again.
+      const earlier = count > 0 && all.length > 0 ? await readFirst(file, options, count) : [];
+      const repaired = isReversed ? reverse(all) : completeExcerpt([...earlier, ...all]);
+      if (repaired === null || all.length === 0) throw error;
+      if (!isReversed) remarks.push(EXCERPT);
       pairing = new Pairing();
-      count = all.length;
-      isReversed = true;
-      await add(all);
+      count = repaired.events.length;
+      toPosition = (event) => repaired.positions[event] ?? event;
+      await add(repaired.events);
     }
   }
   const { facts, times, isUnnamed } = stream;
@@ -76,6 +85,7 @@ export async function readPart(file: string, given: EventStreamOptions = {}): Pr
   const history = await locateErrors(locate, () => pairing.paired);
   return {
     ...facts,
+    notes: { ...facts.notes, remarks: [...remarks, ...facts.notes.remarks] },
     history,
     lineOf,
     locate,
@@ -99,12 +109,20 @@ function isNewestFirst(events: readonly HistoryEvent[]): boolean {
   );
 }
 
-/** Reads the remaining events of a newest-first file, and returns all events oldest first. */
-async function readReversed(
+async function readRest(
   first: readonly HistoryEvent[],
   rest: AsyncIterable<HistoryEvent[]>,
 ): Promise<HistoryEvent[]> {
   const all = [...first];
   for await (const events of rest) for (const event of events) all.push(event);
-  return all.reverse().map((event, index) => ({ ...event, index }));
+  return all;
+}
+
+async function readFirst(file: string, options: EventStreamOptions, count: number) {
+  return (await readRest([], new EventStream(file, options).batches())).slice(0, count);
+}
+
+function reverse(all: readonly HistoryEvent[]): RepairedEvents {
+  const events = all.toReversed().map((event, index) => ({ ...event, index }));
+  return { events, positions: events.map((_, index) => all.length - 1 - index) };
 }

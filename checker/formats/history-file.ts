@@ -8,7 +8,8 @@ import { addPipeCopy, type FilePart, readPart } from './file-part.ts';
 import { keptFiles } from './files/kept-files.ts';
 import { checkSource } from './files/source.ts';
 import { settleDoubts } from './reading/doubts.ts';
-import type { ReadingNotes } from './reading/notes.ts';
+import { addEntries, type ReadingNotes } from './reading/notes.ts';
+import { type RevisedReading, reviseReading } from './reading/revise.ts';
 import type { FormatName } from './records/format.ts';
 
 /** What is known about a file after it has been read. */
@@ -46,13 +47,12 @@ export async function readHistoryFile(
   file: string,
   given: HistoryFileOptions = {},
 ): Promise<HistoryFile> {
-  const options = addPipeCopy(file, given);
-  const { events, stream } = await readEvents(file, options);
-  const lineOf = (event: number): number => stream.lineOf(event);
-  return {
-    events,
-    ...(await finishReading({ ...stream.facts, lineOf }, () => readPart(file, options), options)),
-  };
+  const { read, options, reading } = await readRevised(file, given, async (options) => {
+    const { events, stream } = await readEvents(file, options);
+    return { ...stream.facts, events, lineOf: (event: number) => stream.lineOf(event) };
+  });
+  const getPart = () => readPart(file, options);
+  return { events: read.events, ...(await finishReading(read, getPart, options, reading)) };
 }
 
 /**
@@ -65,9 +65,23 @@ export async function readOperations(
   file: string,
   given: HistoryFileOptions = {},
 ): Promise<OperationsFile> {
-  const options = addPipeCopy(file, given);
-  const part = await readPart(file, options);
-  return { history: part.history, ...(await finishReading(part, () => part, options)) };
+  const { read, options, reading } = await readRevised(file, given, (all) => readPart(file, all));
+  return { history: read.history, ...(await finishReading(read, () => read, options, reading)) };
+}
+
+/** Reads a file, and again if its contents show that its flags or answers mean something else. */
+async function readRevised<Read extends FileFacts>(
+  file: string,
+  given: HistoryFileOptions,
+  readFile: (options: EventStreamOptions) => Promise<Read>,
+): Promise<{ read: Read; options: EventStreamOptions; reading: RevisedReading }> {
+  const first = addPipeCopy(file, given);
+  const read = await readFile(first);
+  const { format } = read;
+  const reading = reviseReading([read], given.fields, given.model);
+  if (reading.entries.length === 0 || !reading.fields) return { read, options: first, reading };
+  const options = { ...first, format, fields: reading.fields };
+  return { read: { ...(await readFile(options)), format }, options, reading };
 }
 
 /** Reads the `history.jsonl` of a run. This package wrote the file, so nothing is guessed. */
@@ -101,22 +115,28 @@ async function finishReading(
   facts: FileFacts & ReadFile,
   getPart: () => FilePart | Promise<FilePart>,
   options: EventStreamOptions,
+  reading: RevisedReading,
 ): Promise<ReadFile> {
   refuseMissingFields([facts]);
-  const { file, format, truncated, independent, lineOf, notes, doubts } = facts;
+  const { file, format, truncated, independent, lineOf } = facts;
+  const notes = addEntries(facts.notes, reading.entries);
+  const doubts = [...reading.doubts, ...facts.doubts];
   const known = { lineOf, format, truncated, independent };
   const part = doubts.some(({ otherwise }) => otherwise) ? await getPart() : null;
   for (const { name: model } of namedModels) {
     if (part === null || model !== (options.model ?? model)) continue;
     const settings = { ...options, model, minimizingMs: 0 };
     try {
-      return { ...known, notes: (await checkSource(keptFiles([part], settings), settings)).notes };
+      const checked = await checkSource(keptFiles([part], settings), settings, reading);
+      return { ...known, notes: checked.notes };
     } catch (error) {
       const isOtherModel = error instanceof FileFormatError && !hasKind(error, 'ambiguous');
       if (!isOtherModel || options.model !== undefined) throw error;
     }
   }
-  const untested = { file, fields: options.fields, doubts, operations: 0, recheck: null };
+  // Without a check, only the fields that were not used are worth a remark.
+  const open = doubts.filter(({ fields }) => !fields.startsWith('ignore='));
+  const untested = { file, fields: options.fields, doubts: open, operations: 0, recheck: null };
   const remarks = await settleDoubts({ ...untested, verdict: 'inconclusive' });
   return { ...known, notes: { ...notes, remarks: [...notes.remarks, ...remarks] } };
 }

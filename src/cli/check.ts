@@ -21,7 +21,7 @@ import { ONE_HISTORY, refuseConflicts } from './check/flag-conflicts.ts';
 import { watchHeap } from './check/heap.ts';
 import type { PathResult } from './check/path-result.ts';
 import { formatResult, toJson } from './check/show.ts';
-import type { Invocation } from './check/suggest-fields.ts';
+import type { Invocation } from './check/suggest/suggest-fields.ts';
 import { formatTable } from './check/table.ts';
 import { chooseExitCode } from './process/exit-codes.ts';
 import { print, printJson, printLine, tell } from './terminal/print.ts';
@@ -100,7 +100,7 @@ const OPTIONS = {
   'allow-truncated': {
     type: 'boolean',
     default: false,
-    describe: 'Ignore an incomplete last line, or the missing end of a compressed file',
+    describe: 'Read a file that lacks its end, or an excerpt that lacks some calls',
   },
   stream: {
     type: 'boolean',
@@ -183,7 +183,7 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
     process.exitCode = chooseExitCode(histories.map(({ verdict }) => verdict));
     const refused = histories.find(({ verdict }) => verdict === 'refused');
     if (refused === undefined || !('problem' in refused)) return;
-    const { suggestFields } = await import('./check/suggest-fields.ts');
+    const { suggestFields } = await import('./check/suggest/suggest-fields.ts');
     const suggestion = await suggestFields(refused, invocation);
     if (suggestion !== null) tell(suggestion);
   },
@@ -201,7 +201,7 @@ async function explainFailure(
   invocation: Invocation,
   { json }: CheckArguments,
 ): Promise<unknown> {
-  const { addSuggestion } = await import('./check/suggest-fields.ts');
+  const { addSuggestion } = await import('./check/suggest/suggest-fields.ts');
   const error = await addSuggestion(failure, invocation);
   if (json) printJson(toJson({ ...failure, problem: messageOf(error) }));
   return toUsageError(error);

@@ -55,6 +55,8 @@ export async function* readChunks(file: string, copy?: PipeCopy): AsyncGenerator
       const problem = `the ${cause.compression} file is cut off; --allow-truncated reads what there is`;
       throw new FileFormatError(file, null, problem, { cause, facts: { kind: 'cut off' } });
     }
+    if ((cause as NodeJS.ErrnoException).code === 'ENOENT')
+      throw new FileFormatError(file, null, 'there is no such file or folder', { cause });
     const why = cause instanceof Error ? cause.message : String(cause);
     const kind = cause instanceof CorruptionError ? 'corrupted' : 'malformed';
     throw new FileFormatError(file, null, `cannot be read: ${why}`, { cause, facts: { kind } });

@@ -1,4 +1,4 @@
-import { appendArgument, STANDARD_INPUT } from '../bytes/standard-input.ts';
+import { appendArgument, isRegularFile, STANDARD_INPUT } from '../bytes/standard-input.ts';
 import { EventStream } from '../event-stream.ts';
 import { CHECK_COMMAND, extendError, FileFormatError, hasKind } from '../file-format-error.ts';
 import { readPart } from '../file-part.ts';
@@ -21,9 +21,11 @@ export async function checkFile(path: string, settings: CheckSettings): Promise<
     const [file] = findHistory(path);
     return await readAndCheck(file, settings).catch(async (error: unknown) => {
       if (!(error instanceof FileFormatError && hasKind(error, 'invalid event'))) throw error;
+      if (!isRegularFile(file) || !(await lacksCall(file, error.line ?? 0, settings))) throw error;
       const hint = suggestOlderLogs(file);
-      if (hint === null || !(await lacksCall(file, error.line ?? 0, settings))) throw error;
-      throw extendError(error, `; ${hint}`);
+      if (hint !== null) throw extendError(error, `; ${hint}`);
+      if (settings.allowTruncated) throw error;
+      throw new FileFormatError(file, error.line, error.problem, { facts: { kind: 'no call' } });
     });
   } catch (error) {
     return toFailure(path, error);

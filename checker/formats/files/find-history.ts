@@ -6,6 +6,7 @@ import { STANDARD_INPUT } from '../bytes/standard-input.ts';
 const JEPSEN_HISTORIES = ['history.edn', 'history.txt', 'jepsen.log'];
 /** The names of a test's history file, in order of preference. */
 const HISTORIES = ['history.jsonl', ...JEPSEN_HISTORIES];
+const COMPRESSIONS = ['', '.gz', '.zst', '.zip'];
 /** A folder with this file holds a complete splitbrain run. */
 const RUN_MARKER = 'run.json';
 /** Jepsen's symbolic link to the most recent run of a test. */
@@ -33,7 +34,7 @@ const MACOS_METADATA = '__MACOSX';
  */
 export function findHistory(path: string): readonly [string, ...string[]] {
   if (!isFolder(path)) return [path];
-  const history = HISTORIES.map((name) => join(path, name)).find(existsSync);
+  const history = findFirstFile(path, HISTORIES);
   if (history !== undefined) return [history, ...findOlderLogs(history)];
   const names = readdirSync(path).sort();
   const [only, ...others] = names.filter(isVisible);
@@ -87,7 +88,14 @@ function isVisible(name: string): boolean {
  * because a single client's file can have that name too.
  */
 function isRunFolder(folder: string): boolean {
-  return [RUN_MARKER, ...JEPSEN_HISTORIES].some((name) => existsSync(join(folder, name)));
+  return findFirstFile(folder, [RUN_MARKER, ...JEPSEN_HISTORIES]) !== undefined;
+}
+
+/** Returns the first of these files that a folder has, compressed or not. */
+export function findFirstFile(folder: string, names: readonly string[]): string | undefined {
+  return names
+    .flatMap((name) => COMPRESSIONS.map((end) => join(folder, name + end)))
+    .find(existsSync);
 }
 
 /** Finds the clients' files directly in the folder, or else in its subfolders. */

@@ -24,6 +24,7 @@ export function keptFiles(parts: readonly FilePart[], settings: CheckSettings): 
   const [first, ...others] = parts;
   if (first === undefined) throw new Error('internal error: a history without files');
   return {
+    isRead: true,
     listFiles: () => [first, ...others],
     check: () => checkParts([first, ...others], settings),
     reread: async (fields) => {

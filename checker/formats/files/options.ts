@@ -61,9 +61,9 @@ export interface CheckFilesOptions extends HistoryFileOptions {
 /** The public options, plus the callbacks that `splitbrain check` passes. */
 export interface CheckSettings extends CheckFilesOptions, Pick<EventStreamOptions, 'beforeParse'> {
   /** Looks up the model of a file if the `model` option is not set. Transactions need none. */
-  readonly findModel?: (file: string, hasTransactions: boolean) => string | undefined;
+  readonly findModel?: (file: string, hasTransactions: boolean) => Promise<string | undefined>;
   /** Looks up the consistency of a file if the `consistency` option is not set. */
-  readonly findConsistency?: (file: string) => Consistency | undefined;
+  readonly findConsistency?: (file: string) => Promise<Consistency | undefined>;
 }
 
 /** Whether the value of the option `model` names a module, such as `./my-model.mjs`. */
@@ -122,14 +122,14 @@ export async function findCriterion(
   const hasTransactions =
     sample.some(({ f }) => isTransaction(f)) ||
     (sample.length > 0 && sample.every(({ input }) => areSteps(input)));
-  const name = model ?? findModel?.(file, hasTransactions);
+  const name = model ?? (await findModel?.(file, hasTransactions));
   const isOfLevel =
     name === RW_REGISTER ||
     (hasTransactions && (name === undefined || name === 'list-append')) ||
-    (model === undefined && isForSingleOperations(findConsistency?.(file)));
+    (model === undefined && isForSingleOperations(await findConsistency?.(file)));
   return chooseCriterion({
     ...settings,
     model: name && ((await findOwnModel(name)) ?? name),
-    consistency: isOfLevel ? (findConsistency?.(file) ?? DEFAULT_CONSISTENCY) : undefined,
+    consistency: isOfLevel ? ((await findConsistency?.(file)) ?? DEFAULT_CONSISTENCY) : undefined,
   });
 }

@@ -127,7 +127,7 @@ test.each(others)('%s: needs the whole history, from wherever it comes', async (
 
 test('a stream does not hold a run to more than it promised', async () => {
   await checkEveryWay(historyOf('0 1 2 write 1 \n 1 3 4 read null'), 'register');
-  const findConsistency = () => 'sequential' as const;
+  const findConsistency = async () => 'sequential' as const;
   expect(await checkFile(file, { findConsistency })).toMatchObject({ verdict: 'valid' });
   const streamed = await checkFile(file, { findConsistency, stream: true });
   expect(streamed).toMatchObject({ verdict: 'refused' });

@@ -1,9 +1,11 @@
 import type { Checked, Criterion } from '../../criteria.ts';
 import type { Paired, StreamResult } from '../../index.ts';
+import { appendArgument } from '../bytes/standard-input.ts';
 import type { FileFacts } from '../event-stream.ts';
 import { FileFormatError, type FileLocation } from '../file-format-error.ts';
-import { mentionUnusedFields, settleDoubts } from '../reading/doubts.ts';
-import { mergeNotes } from '../reading/notes.ts';
+import { type Judgment, mentionUnusedFields, settleDoubts } from '../reading/doubts.ts';
+import { addEntries, mergeNotes } from '../reading/notes.ts';
+import { type RevisedReading, reviseReading } from '../reading/revise.ts';
 import type { EventTimes } from '../values/event-times.ts';
 import type { EvidenceCounter } from './evidence.ts';
 import type { CheckSettings } from './options.ts';
@@ -18,6 +20,8 @@ type ReadFile = FileFacts & { readonly times: EventTimes };
 export interface Source {
   /** What is known about the files. For a stream, this grows during `check`. */
   listFiles(): readonly [ReadFile, ...ReadFile[]];
+  /** Whether the files have been read before `check`. */
+  readonly isRead: boolean;
   /** Reads what is left, and checks it. Call this only once. */
   check(): Promise<SourceCheck>;
   /** The same files with another `fields` option. Null if they can be read only once. */
@@ -40,32 +44,35 @@ export interface SourceCheck extends Omit<Checked, 'result'> {
  * The way from every source to its verdict. `valid` becomes `inconclusive` if no operation was
  * answered or all events have the same time, because the history then proves nothing.
  *
+ * @param revised the revision that the files were read with, if the caller has made one
  * @throws FileFormatError if the files are malformed or do not fit together, an operation does not
  *   fit the model, or the verdict depends on a guess, such as whether `id` is the key
  */
 export async function checkSource(
-  source: Source,
-  { fields }: CheckSettings,
+  given: Source,
+  settings: CheckSettings,
+  revised?: RevisedReading,
 ): Promise<HistorySource & CheckedHistory> {
-  const checked = await source.check().catch((error) => Promise.reject(addHints(error, source)));
+  const { source, checked, reading } = await checkRevised(given, settings, revised);
   const { result, history, criterion, lastNs, readMs, remarks = [], anomalyLines = [] } = checked;
   const { verdict, operations } = result;
   const files = source.listFiles();
-  const [{ file, format }] = files;
+  const [{ file, format }] = given.listFiles();
+  const violation = findViolation(result);
   const { reread } = source;
   const doubted = await settleDoubts({
     file,
     verdict,
     operations,
-    fields,
-    doubts: files.flatMap(({ doubts }) => doubts),
-    recheck: reread && (async (other) => (await (await reread(other)).check()).result.verdict),
+    blamed: violation?.violatingOperation,
+    fields: reading.fields,
+    doubts: [...reading.doubts, ...files.flatMap(({ doubts }) => doubts)],
+    recheck: reread && ((other) => judge(reread(other), { ...settings, fields: other })),
   });
-  const notes = mergeNotes(files.map((one) => one.notes));
+  const notes = addEntries(mergeNotes(files.map((one) => one.notes)), reading.entries);
   const counter = checked.countEvidence();
   const evidence = counter.finish(criterion.needsRealTime(result));
   const provesNothing = evidence.answers === 0 || evidence.order === 'one time';
-  const violation = findViolation(result);
   return {
     file,
     verdict: verdict === 'valid' && provesNothing ? 'inconclusive' : verdict,
@@ -86,6 +93,39 @@ export async function checkSource(
       anomalyLines,
     },
   };
+}
+
+/**
+ * Checks a history as its contents say that it must be read. Those are known only when it has been
+ * read once, which for a stream is after a first check.
+ */
+async function checkRevised(
+  source: Source,
+  settings: CheckSettings,
+  earlier: RevisedReading = { entries: [], fields: settings.fields, doubts: [] },
+): Promise<{ source: Source; checked: SourceCheck; reading: RevisedReading }> {
+  const check = () => source.check().catch((error) => Promise.reject(addHints(error, source)));
+  const early = source.isRead ? null : check();
+  await early?.catch(() => {});
+  const files = source.listFiles();
+  const { entries, fields, doubts } = reviseReading(files, earlier.fields, settings.model);
+  const reading = {
+    entries: [...earlier.entries, ...entries],
+    fields,
+    doubts: [...earlier.doubts, ...doubts],
+  };
+  if (fields === undefined || entries.every((one) => earlier.entries.includes(one)))
+    return { source, checked: await (early ?? check()), reading };
+  if (source.reread !== null) return checkRevised(await source.reread(fields), settings, reading);
+  const problem = 'its flags or answers need another reading, but a pipe cannot be read again';
+  const fix = `pass ${appendArgument('--fields', fields)}, or leave out --stream`;
+  const facts = { kind: 'ambiguous', likelier: fields, assumed: [] } as const;
+  throw new FileFormatError(files[0].file, null, `${problem}; ${fix}`, { facts });
+}
+
+async function judge(source: Promise<Source>, settings: CheckSettings): Promise<Judgment> {
+  const { result } = (await checkRevised(await source, settings)).checked;
+  return { verdict: result.verdict, blamed: findViolation(result)?.violatingOperation };
 }
 
 function addHints(error: unknown, source: Source): unknown {

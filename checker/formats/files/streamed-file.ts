@@ -45,6 +45,7 @@ export function streamedFile(file: string, settings: CheckSettings): Source {
     return { ...again, check: () => again.check().catch(checkWhole) };
   };
   return {
+    isRead: false,
     listFiles: () => [{ ...stream.facts, times: stream.times }],
     check: () => checkStream(file, stream, settings),
     reread: isRegularFile(file) ? reread : null,

@@ -24,19 +24,45 @@ export interface Doubt {
   readonly otherwise?: string | undefined;
   /** If set, the alternative is ignored unless the first check gave this verdict. */
   readonly only?: CheckVerdict;
+  /** Whether `otherwise` is the likelier reading. */
+  readonly isUnlikely?: boolean;
+  /**
+   * Whether the alternative changes what operations answered. It then also matters if both verdicts
+   * are `violation`, but the alternative explains the answer that was blamed.
+   */
+  readonly isAnswer?: boolean;
+  /** The alternatives that this one combines. */
+  readonly parts?: readonly Doubt[];
+}
+
+/** What the whole file has shown about a field. */
+export interface Revision {
+  /** The `--fields` entries with which the file must be read again, if any. */
+  readonly fields?: string;
+  /** The path whose meaning these entries guess. */
+  readonly guess?: string;
+  readonly doubts: readonly Doubt[];
+}
+
+/** A verdict, and the id of the operation with the first wrong answer. */
+export interface Judgment {
+  readonly verdict: CheckVerdict;
+  readonly blamed?: number | undefined;
 }
 
 /** A verdict, and the ways in which the file may have been misread (`doubts`). */
-interface DoubtfulVerdict {
+interface DoubtfulVerdict extends Judgment {
   readonly file: string;
-  readonly verdict: CheckVerdict;
   readonly operations: number;
   /** The `--fields` value that the history was read with. */
   readonly fields: string | undefined;
   readonly doubts: readonly Doubt[];
   /** Reads and checks the history with another `--fields` value. Null if that is impossible. */
-  readonly recheck: ((fields: string) => Promise<CheckVerdict>) | null;
+  readonly recheck: ((fields: string) => Promise<Judgment>) | null;
 }
+
+/** A history with fewer operations than this may be valid by chance, even if it was misread. */
+export const MIN_CONVINCING_OPERATIONS = 20;
 
 /**
  * Limits on how many combinations, such as `key=id` together with `time=at`, are tried. Each checks
@@ -55,20 +81,23 @@ const MAX_COMBINATIONS = 200;
  * @throws FileFormatError if a plausible alternative changes the verdict
  */
 export async function settleDoubts(doubted: DoubtfulVerdict): Promise<string[]> {
-  const { file, verdict, fields, doubts, recheck } = doubted;
+  const { file, verdict, blamed = Number.POSITIVE_INFINITY, fields, doubts, recheck } = doubted;
   // Several files of one history often propose the same alternative, so remove duplicates.
   const distinct = [...new Map(doubts.map((doubt) => [doubt.fields, doubt])).values()];
   const open = distinct.filter(({ only = verdict }) => only === verdict);
   const flag = (more: string) => appendArgument('--fields', addFields(fields, more));
   const remarks: string[] = [];
   const differing: (readonly [Doubt, CheckVerdict])[] = [];
+  let shifting: Doubt | undefined;
   for (const doubt of [...open, ...combine(distinct, doubted.operations)]) {
     const isAlone = open.includes(doubt);
     if (!isAlone && (differing.length > 0 || verdict === 'inconclusive')) break;
-    const other = await recheck?.(addFields(fields, doubt.fields)).catch((error: unknown) => {
-      if (error instanceof FileFormatError) return verdict;
+    const again = await recheck?.(addFields(fields, doubt.fields)).catch((error): Judgment => {
+      if (error instanceof FileFormatError) return { verdict };
       throw error;
     });
+    const other = again?.verdict;
+    if (isAlone && doubt.isAnswer && (again?.blamed ?? -1) > blamed) shifting ??= doubt;
     if (other === verdict) continue;
     if (other === undefined || other === 'inconclusive') {
       if (isAlone)
@@ -77,13 +106,20 @@ export async function settleDoubts(doubted: DoubtfulVerdict): Promise<string[]> 
       remarks.push(`if ${doubt.claim}, the verdict is ${other}: pass ${flag(doubt.fields)}`);
     } else if ((doubt.only ?? verdict) === verdict) differing.push([doubt, other]);
   }
-  const [first] = differing;
-  if (first === undefined) return remarks;
-  const [{ claim, fields: ifSo }, other] = first;
-  const ifNot = joinDistinct(differing.map(([{ otherwise }]) => otherwise));
-  const problem = `the verdict depends on whether ${claim}: ${other} if so, ${verdict} if not`;
+  const [doubt = shifting, other] =
+    differing.find(([one]) => !one.isUnlikely) ?? differing[0] ?? [];
+  if (doubt === undefined) return remarks;
+  const { claim, fields: ifSo, parts = [doubt] } = doubt;
+  const ifNot = joinDistinct([doubt, ...differing.map(([one]) => one)].map((one) => one.otherwise));
+  const problem =
+    other === undefined
+      ? `this is a violation, but which answer is wrong depends on whether ${claim}`
+      : `the verdict depends on whether ${claim}: ${other} if so, ${verdict} if not`;
   const fix = `pass ${flag(ifSo)} if so, or ${flag(ifNot)} if not`;
-  throw new FileFormatError(file, null, `${problem}; ${fix}`, { facts: { kind: 'ambiguous' } });
+  const likelier = joinDistinct(parts.map((one) => (one.isUnlikely ? one.otherwise : one.fields)));
+  const assumed = parts.map((one) => `${one.isUnlikely ? 'it is not true that ' : ''}${one.claim}`);
+  const facts = { kind: 'ambiguous', likelier: addFields(fields, likelier), assumed } as const;
+  throw new FileFormatError(file, null, `${problem}; ${fix}`, { facts });
 }
 
 /** Builds combinations of two or more alternatives: "`id` is the key and `at` is the time". */
@@ -100,6 +136,8 @@ function combine(doubts: readonly Doubt[], operations: number): Doubt[] {
   const several = all.filter(({ length }) => length > 1).slice(0, limit);
   return several.map((some) => ({
     ...(some.find(({ only }) => only !== undefined) ?? { role: '' }),
+    parts: some,
+    isUnlikely: some.some(({ isUnlikely }) => isUnlikely),
     claim: some.map(({ claim }) => claim).join(' and '),
     fields: some.map(({ fields }) => fields).join(','),
     otherwise: joinDistinct(some.map(({ otherwise }) => otherwise)),

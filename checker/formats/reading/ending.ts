@@ -6,8 +6,15 @@ import { inferOutcome } from '../../history/timed-operation.ts';
 import { findingIn, headOfError } from '../../models/failures.ts';
 import { LimitError } from '../file-format-error.ts';
 import type { EndingField } from './fields.ts';
-import { getLastName, isObject, type Properties, type Reading } from './reading.ts';
-import { classifyWord, findErrorWord, isNoError, LOCKS, PLACEHOLDERS } from './vocabulary.ts';
+import { type FlagRole, getLastName, isObject, type Properties, type Reading } from './reading.ts';
+import {
+  classifyWord,
+  findErrorWord,
+  isNoError,
+  LOCKS,
+  PLACEHOLDERS,
+  WRITES,
+} from './vocabulary.ts';
 
 /** How an operation ended. If `outcome` is undefined, the caller infers it from `error`. */
 export interface Ending {
@@ -32,24 +39,25 @@ export function readEnding(
   let error: string | undefined;
   let status: string | undefined;
   let denied: Ending | undefined;
+  let isAcked = false;
   for (const field of endingFields) {
     const { name, kind, value } = field;
     if (findMeaning(field, reading) === 'ok' || PLACEHOLDERS.has(value)) continue;
-    const isAnswer =
-      kind === 'answer' || kind === 'outcome' || (kind === 'flag' && LOCKS.includes(f));
-    if (typeof value === 'boolean' && isAnswer) {
-      if (!value) denied ??= interpretFalse(name, f);
+    if (isFlag(field)) {
+      if (!value) denied = chooseDenial(denied, interpretFalse(field, f));
+      else if (kind === 'flag' && !LOCKS.includes(f)) isAcked = true;
     } else if (kind === 'error') error ??= readError(value === true ? name : value);
     else if (kind === 'status' && isObject(value)) error ??= readSpanError(value);
     else {
       const meaning = classify(field);
-      if (meaning === 'unclear') status ??= value === false ? `${name}=false` : toText(value);
+      if (meaning === 'unclear') status ??= toText(value);
       else if (outcome !== undefined && outcome !== meaning)
         throw createContradictionError(outcome, name, value);
       else outcome = meaning;
     }
   }
   error ??= status;
+  if (isAcked) outcome ??= 'ok';
   // A request can succeed while its operation is denied, as in `status=200 acquired=false`.
   if (denied !== undefined && error === undefined && (outcome ?? 'ok') === 'ok') return denied;
   if (outcome === 'ok' && error !== undefined)
@@ -90,7 +98,10 @@ function findMeaning(
   // A wildcard such as `ok=*` applies only to the outcome field, or to the error field if
   // `--fields` names no outcome field.
   const isNamed = name === (paths.get('outcome') ?? paths.get('error') ?? 'error');
-  if (exact !== undefined || !isNamed) return exact;
+  // `outcome=won,fail=false` says nothing about another flag, and neither does `invoke=false`.
+  const isTaken = paths.has('outcome') || outcomes.get('false') === 'invoke';
+  if (!isNamed) return typeof value === 'boolean' && isTaken ? undefined : exact;
+  if (exact !== undefined) return exact;
   return [...outcomes].find(([word]) => word.includes('*') && matches(text, word))?.[1];
 }
 
@@ -105,16 +116,42 @@ function matches(text: string, pattern: string): boolean {
   return at >= 0 && text.slice(at).endsWith(last);
 }
 
+/** Whether a field says with true or false if an operation worked, as `swapped` or `success` do. */
+export function isFlag({ kind, value }: EndingField): boolean {
+  return typeof value === 'boolean' && kind !== 'error' && kind !== 'status';
+}
+
+/** What the name of a flag suggests that it says about an operation. */
+export function guessFlagRole(
+  { name, kind }: Pick<EndingField, 'name' | 'kind'>,
+  f: string,
+): FlagRole {
+  // `applied=false` can also mean that the leader changed.
+  const isComparison = f === 'cas' && !/applied/i.test(name);
+  const isAnswer = kind !== 'flag' && (isAboutPresence(name) || isComparison);
+  return isAnswer || LOCKS.includes(f) ? 'answer' : 'acked';
+}
+
+/** Whether a flag says by its name that the key had a value. */
+export function isAboutPresence(name: string): boolean {
+  return /found/i.test(getLastName(name));
+}
+
 /** Returns how an operation ended if its record says `acquired=false`, `found=false` or similar. */
-function interpretFalse(name: string, f: string): Ending {
+function interpretFalse(field: EndingField, f: string): Ending {
+  const { name, role = guessFlagRole(field, f) } = field;
+  if (role === 'acked') return { outcome: undefined, error: `${name}=false` };
   if (LOCKS.includes(f)) return { outcome: 'fail', error: undefined };
-  if (/found/i.test(getLastName(name))) {
-    return { outcome: undefined, error: f === 'dequeue' || f === 'drain' ? 'empty' : 'not-found' };
-  }
-  // For a cas, `swapped=false` or the like means that the comparison failed. The exception is
-  // `applied=false`, which can also mean that the leader changed.
-  if (f === 'cas' && !/applied/i.test(name)) return { outcome: 'mismatch', error: undefined };
-  return { outcome: undefined, error: `${name}=false` };
+  if (f === 'dequeue' || f === 'drain') return { outcome: undefined, error: 'empty' };
+  if (isAboutPresence(name) || !WRITES.includes(f))
+    return { outcome: undefined, error: 'not-found' };
+  if (f === 'add') return { outcome: undefined, error: 'exists' };
+  return { outcome: f === 'cas' ? 'mismatch' : 'fail', error: undefined };
+}
+
+/** An operation that got no answer has no mismatch either: `acked=false swapped=false`. */
+function chooseDenial(first: Ending | undefined, next: Ending): Ending {
+  return first === undefined || next.error?.endsWith('=false') ? next : first;
 }
 
 /** Returns the error text, or undefined if the value means "no error". */
@@ -151,7 +188,6 @@ export function classifyStatus(value: unknown): Outcome | 'unclear' | null {
 }
 
 function classify({ name, kind, value }: EndingField): Outcome | 'unclear' {
-  if (kind === 'flag' && typeof value === 'boolean') return value ? 'ok' : 'unclear';
   const meaning = kind === 'outcome' && value === 'fail' ? value : classifyStatus(value);
   if (meaning !== null && kind !== 'flag') return meaning;
   const text = toText(value);

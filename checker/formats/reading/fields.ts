@@ -1,6 +1,6 @@
 import { findFirstObject } from '../records/log/json-in-text.ts';
 import { toTime } from '../values/time-units.ts';
-import type { Properties, Reading } from './reading.ts';
+import type { FlagRole, Properties, Reading } from './reading.ts';
 import { FIELD_NAMES, findByPath, getLastName, isObject, splitExpression } from './reading.ts';
 import {
   type AssumedUnit,
@@ -36,6 +36,8 @@ interface RecordLayout {
   readonly endings: readonly { name: string; kind: EndingKind; isFlag: boolean }[];
   /** The unused properties. Flags like `acked` are listed too, in case they hold no boolean. */
   readonly others: readonly string[];
+  /** The properties that `--fields` has a path into, such as `output` for `output=output.value`. */
+  readonly containers: readonly string[];
   /** Those of `DETAIL_FIELDS` that the record has. */
   readonly details: readonly string[];
   /** Whether all event fields in the record already have their standard names. */
@@ -57,6 +59,8 @@ export interface EndingField {
    * entry: `outcome=status`. Undefined if nothing was guessed.
    */
   readonly guess?: string;
+  /** What the flag means, if `--fields` says so. */
+  readonly role?: FlagRole;
 }
 
 /**
@@ -64,6 +68,7 @@ export interface EndingField {
  * `draft`, `status` into `endingFields`, and the unused `host` into `others`.
  */
 export interface ParsedRecord {
+  readonly record: Properties;
   readonly draft: Draft;
   readonly endingFields: EndingField[];
   readonly others: UnusedValues;
@@ -82,7 +87,9 @@ const ARGUMENTS = /(?:^|\.)(?:args|arguments|params|parameters)$/i;
 /** Nested objects are flattened into paths such as `a.b.c`, down to this depth. */
 const MAX_PATH_LENGTH = 5;
 /** How many `RecordLayout`s are cached. Few files have more distinct sets of property names. */
-const MAX_LAYOUTS = 8;
+const MAX_LAYOUTS = 32;
+/** What an `optional` field is if it is left out, unless that is null. Go leaves out each 0. */
+const ZEROS: Properties = { process: 0, type: 0, callAt: 0, time: 0 };
 
 /**
  * Finds the event fields (`process`, `f`, `value`, …) in a parsed object or row. It looks at the
@@ -102,6 +109,12 @@ export class FieldFinder {
   readonly #finders: (readonly [field: string, find: (record: Properties) => unknown])[];
   /** The paths that `--fields` mentions. For example, `f=op,ignore=host` has `op` and `host`. */
   readonly #named: readonly string[];
+  /** The paths of fields that only some operations have, such as `swapped` in `cas.answer=swapped`. */
+  readonly #own: readonly string[];
+  /** The paths of arguments, answers and flags. An object that contains one is opened. */
+  readonly #inner: readonly string[];
+  /** The name under which each standard field was last found, such as `Output` for `output`. */
+  readonly #names = new Map<string, string>();
   /** The prefix of the event fields in a nested record: `op.` if `--fields` has `f=op.kind`. */
   #parentPath = '';
   readonly #layouts: RecordLayout[] = [];
@@ -113,9 +126,14 @@ export class FieldFinder {
     // Skip the `--fields` entries that name no path, such as `time=` and `recorder=process`.
     const paths = [...reading.paths].filter((pair) => !/,$|^recorder,process$/.test(`${pair}`));
     this.#named = [...reading.ignored, ...paths.flatMap(([, path]) => splitExpression(path))];
+    this.#own = [...reading.byOperation.values()].flat().map(({ path }) => path);
+    const values = ['value', 'input', 'output', 'expected'].map((one) => reading.paths.get(one));
+    this.#inner = [...this.#own, ...reading.ignored, ...values.filter((one) => one !== undefined)];
     this.#finders = paths.map(([field, path]) => [field, this.#createFinder(field, path)]);
     // A file without any error field is fine: perhaps nothing failed.
     this.missing = new Set(paths.map(([field]) => field).filter((field) => field !== 'error'));
+    if (reading.optional.includes('f'))
+      this.#parentPath = /^.*\./.exec(reading.paths.get('f') ?? '')?.[0] ?? '';
     if (isJepsen || reading.paths.has('time')) this.guessedTime = null;
   }
 
@@ -134,7 +152,8 @@ export class FieldFinder {
     }
     let properties = record;
     let layout = this.findLayout(record);
-    if (layout.others.some((other) => this.#open(other, record[other]) !== null)) {
+    const isNested = (name: string) => this.#open(name, record[name]) !== null;
+    if (layout.others.some(isNested) || layout.containers.some(isNested)) {
       properties = this.#flatten(record, '', 0, Object.create(null));
       layout = this.findLayout(properties);
     }
@@ -149,13 +168,18 @@ export class FieldFinder {
         this.missing.delete(field);
     }
     for (const field of this.#reading.optional) {
-      draft[field] ??= field === 'key' ? 'null' : null;
+      // A completion takes the name and the key from its call.
+      if (field !== 'f' && field !== 'key') draft[field] ??= ZEROS[field] ?? null;
       this.missing.delete(field);
     }
     if (this.#reading.paths.get('recorder') === 'process') draft.recorder = draft.process;
     const others: UnusedValues = new Map();
     for (const other of layout.others) others.set(other, properties[other]);
-    if (draft.type && draft.f && (draft.time ?? draft.callAt ?? null) === null) {
+    if (
+      (draft.type ?? '') !== '' &&
+      (draft.f || this.guessedTime) &&
+      (draft.time ?? draft.callAt ?? null) === null
+    ) {
       if (this.guessedTime === undefined) this.guessedTime = this.#guessTime(others, text);
       if (this.guessedTime === LINE_DATE) draft.time = findDate(text ?? '');
       else if (this.guessedTime !== null) draft.time = properties[this.guessedTime];
@@ -189,7 +213,12 @@ export class FieldFinder {
       });
       others.delete(name);
     }
-    return { draft, endingFields, others };
+    return { record, draft, endingFields, others };
+  }
+
+  /** Returns the path of an event field in this file, or undefined if no record had the field. */
+  findPath(field: string): string | undefined {
+    return this.#reading.paths.get(field) ?? this.#names.get(field);
   }
 
   /** Layouts are cached, because classifying the property names is slow. */
@@ -207,7 +236,10 @@ export class FieldFinder {
       const name = spellings.map((one) => this.#parentPath + one).find((one) => free.includes(one));
       return name === undefined || this.#reading.paths.has(field) ? [] : [{ field, name }];
     });
-    const rest = free.filter((name) => !fields.some((one) => one.name === name));
+    for (const { field, name } of fields) this.#names.set(field, name);
+    const rest = free.filter(
+      (name) => !this.#own.includes(name) && !fields.some((one) => one.name === name),
+    );
     const endings = rest.flatMap((name) => {
       const own = classifyField(getLastName(name));
       const kind =
@@ -220,7 +252,12 @@ export class FieldFinder {
       own === fields.length && own === names.filter((one) => ALL_NAMES.includes(one)).length;
     const isEvent = isDraft && names.every((name) => EVENT_FIELDS.includes(name));
     const details = DETAIL_FIELDS.filter((detail) => fields.some(({ field }) => field === detail));
-    return { names, fields, endings, others, details, isDraft, isEvent };
+    const containers = names.filter((name) => this.#isContainer(name));
+    return { names, fields, endings, others, containers, details, isDraft, isEvent };
+  }
+
+  #isContainer(path: string): boolean {
+    return this.#inner.some((inner) => inner.startsWith(`${path}.`));
   }
 
   /**
@@ -237,9 +274,9 @@ export class FieldFinder {
     for (const [name, value] of Object.entries(object)) {
       const path = prefix + name;
       const isField = prefix === this.#parentPath && this.#usual.includes(name.toLowerCase());
-      const isAround = this.#parentPath.startsWith(`${path}.`);
-      const isWhole =
-        !isAround && (isField || this.#named.includes(path) || classifyField(name) !== undefined);
+      const isAround = this.#parentPath.startsWith(`${path}.`) || this.#isContainer(path);
+      const isNamed = this.#named.includes(path) || this.#own.includes(path);
+      const isWhole = !isAround && (isField || isNamed || classifyField(name) !== undefined);
       const inner = isWhole || depth === MAX_PATH_LENGTH ? null : this.#open(path, value);
       if (inner === null) flat[path] = value;
       else this.#flatten(inner, `${path}.`, depth + 1, flat);

@@ -8,9 +8,17 @@ import { type FormatName, isJepsenFormat } from '../records/format.ts';
 import { findListedObjects } from '../records/log/log-records.ts';
 import type { FileRecord } from '../records/records.ts';
 import { isTimeText } from '../values/time-units.ts';
+import { AnswerStats, type Flag } from './answer-stats.ts';
 import { ClientRenamer } from './clients.ts';
 import type { Doubt } from './doubts.ts';
-import { classifyStatus, type Ending, readDeclaredEnding, readEnding, toText } from './ending.ts';
+import {
+  classifyStatus,
+  type Ending,
+  isFlag,
+  readDeclaredEnding,
+  readEnding,
+  toText,
+} from './ending.ts';
 import type { EventList } from './event-list.ts';
 import {
   type Draft,
@@ -22,13 +30,16 @@ import {
 import { JepsenClock } from './jepsen-clock.ts';
 import { countError, type ReadingNotes } from './notes.ts';
 import { DEFAULT_READING, isObject, type Reading } from './reading.ts';
+import { doubtGuess } from './revise.ts';
 import { parseUnitSuffix } from './time-fields.ts';
 import { UnusedFields } from './unused-fields.ts';
 import { ValueReader } from './values.ts';
-import { classifyWord, PLACEHOLDERS } from './vocabulary.ts';
+import { classifyWord, PLACEHOLDERS, parseBoolean, WRITES } from './vocabulary.ts';
 
 /** How deep in nested lists to look for events in a log record. */
 const MAX_LIST_DEPTH = 5;
+/** At most this many unused fields are tested as flags. */
+const MAX_FLAGS = 200;
 const TYPES: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'];
 /** Values that mean "never returned": empty, -1, Go's zero time, and the largest 64-bit integer. */
 const NO_RETURN_TIME = /^(?:|-1|0001-01-01T00:00:00(?:\.0+)?Z?|92233720368547(?:75807|76000))$/;
@@ -52,6 +63,7 @@ export class Interpreter {
    */
   isUnnamed: boolean | null = null;
   readonly finder: FieldFinder;
+  readonly answers: AnswerStats = new AnswerStats();
   readonly #list: EventList;
   readonly #reading: Reading;
   readonly #format: FormatName;
@@ -60,6 +72,13 @@ export class Interpreter {
   readonly #unusedFields: UnusedFields = new UnusedFields();
   /** The guesses made so far, as `--fields` entries. */
   readonly #guesses = new Set<string>();
+  /** The paths of the guessed fields that made some operation anything but `ok`. */
+  readonly #decisive = new Set<string>();
+  /** The last call of each client. */
+  readonly #calls = new Map<unknown, Draft>();
+  /** The unused fields that have held something other than a truth value. */
+  readonly #notFlags = new Set<string>();
+  #hasKeys = false;
   readonly #timeouts = new Map<string, number>();
   readonly #jepsenClock: JepsenClock | null;
   #isOneRecorder = false;
@@ -101,16 +120,55 @@ export class Interpreter {
     if (this.#isPlain(record, text)) {
       // Fast path, taken by nearly every record.
       this.#unusedFields.count(record as unknown as HistoryEvent);
+      this.#follow(record, record.type === 'ok');
       this.#addEvent(record, line);
       return true;
     }
     const found = this.finder.find(record, text, this.#format === 'jsonl');
-    if (this.#format === 'log' && !this.#isEvent(found.draft)) {
+    const word = this.#classifyType(found.draft);
+    const isCompletion = word !== null && word !== 'invoke' && word !== 'operation';
+    const call = isCompletion ? this.#calls.get(found.draft.process) : undefined;
+    this.#fillIn(found.draft, call);
+    if (this.#format === 'log' && !this.#isEvent(found.draft, call)) {
       const listed = depth === MAX_LIST_DEPTH ? [] : findListedObjects(record);
       return listed.filter((one) => this.addObject(one, line, text, depth + 1)).length > 0;
     }
-    this.#interpret(found, line);
+    this.#interpret(found, word, call, line);
     return true;
+  }
+
+  /** What a record's type means: `invoke` for `start`, and `operation` if it holds a whole one. */
+  #classifyType({ callAt, type }: Draft): string | null {
+    if (callAt !== undefined && (callAt !== null || !type)) return 'operation';
+    return this.#reading.outcomes.get(toText(type ?? '')) ?? classifyWord(type);
+  }
+
+  /** Some recorders write the key only in the call, and Go leaves out a key or a code that is 0. */
+  #fillIn(draft: Draft, call: Draft | undefined): void {
+    const { optional } = this.#reading;
+    if (call !== undefined && this.#hasKeys) draft.key ??= call.key;
+    if (optional.includes('key')) draft.key ??= 'null';
+    if (optional.includes('f') && call === undefined && (draft.callAt ?? draft.type) !== undefined)
+      draft.f ??= 0;
+  }
+
+  /**
+   * Remembers a call, or counts the answer to one. Returns whether that answer is filled.
+   *
+   * @param isAnswered whether the event is a completion without an error, whatever its flags say
+   */
+  #follow(event: Draft, isAnswered: boolean): boolean {
+    const { process, type, f, value } = event as Draft & { f: string };
+    if (process === 'nemesis') return false;
+    if (isAnswered) return this.answers.addAnswer(f, this.#calls.get(process)?.value, value);
+    if (type !== 'invoke') this.answers.troubled += 1;
+    else {
+      this.#calls.set(process, event);
+      this.#hasKeys ||= event.key !== undefined;
+      if (value !== undefined && value !== null && WRITES.includes(f))
+        this.answers.addArgument(value);
+    }
+    return false;
   }
 
   /** Lists what was guessed or ignored. Call this after the last record. */
@@ -129,6 +187,9 @@ export class Interpreter {
     });
     const more = [
       assumedUnit && `${assumedUnit.time} and ${assumedUnit.duration} are taken to have one unit`,
+      this.#values.unchecked.size === 0
+        ? null
+        : `the answers of ${[...this.#values.unchecked].join(' and ')} are not checked`,
       renamed && `a client that goes on after a timeout gets another name, such as ${renamed}`,
     ];
     return {
@@ -153,6 +214,7 @@ export class Interpreter {
       ...this.#unusedFields.doubts(this.#reading, !!this.isUnnamed, isPart),
       ...(this.#jepsenClock?.hasFallen ? [BY_JEPSEN_TIME] : []),
       ...this.#values.doubts,
+      ...[...this.#decisive].filter((path) => !path.includes(',')).map(doubtGuess),
       ...this.#list.doubts(guessedTime, this.#isOneRecorder || this.#jepsenClock !== null),
       ...(doubted === undefined ? [] : [{ ...inSeconds, otherwise: `unit=${doubted}` }]),
     ];
@@ -165,6 +227,7 @@ export class Interpreter {
     if (record.error === null) record.error = undefined;
     const { type, error, value, node, time } = record;
     if (error !== undefined && type === 'ok') return false;
+    if (this.#hasKeys && record.key === undefined && type !== 'invoke') return false;
     if (
       (node !== undefined && !(this.#isOneRecorder && typeof node === 'number')) ||
       (isObject(value) && !Array.isArray(value))
@@ -190,8 +253,9 @@ export class Interpreter {
    * @throws SyntaxError if the entry looks like an event but lacks a field, as `process=1 type=ok`
    *   lacks `f`. Skipping that entry could change the verdict.
    */
-  #isEvent(draft: Draft): boolean {
-    const { f = null, type = null, callAt = null, returnAt = null, process = null } = draft;
+  #isEvent(draft: Draft, call: Draft | undefined): boolean {
+    const f = draft.f ?? call?.f ?? null;
+    const { type = null, callAt = null, returnAt = null, process = null } = draft;
     const getPath = (field: string) => this.#reading.paths.get(field) ?? field;
     if (f !== null && (type ?? callAt) !== null) return true;
     const isType = TYPES.includes(this.#reading.outcomes.get(toText(type)) ?? type);
@@ -206,17 +270,21 @@ export class Interpreter {
     throw new SyntaxError(`expected ${lacking} in this ${toText(f)}, got nothing`);
   }
 
-  #interpret({ draft, others, endingFields }: ParsedRecord, line: number): void {
-    const { callAt, type } = draft;
-    const isOperation = callAt !== undefined && (callAt !== null || !type);
-    const declared = isOperation ? null : this.#reading.outcomes.get(toText(type ?? ''));
-    const word = declared === undefined ? classifyWord(type) : declared;
+  /** @param call the last call of the client, if the record is a completion */
+  #interpret(
+    parsed: ParsedRecord,
+    word: string | null,
+    call: Draft | undefined,
+    line: number,
+  ): void {
+    const { draft, others, endingFields } = parsed;
+    const isOperation = word === 'operation';
     if (isOperation && draft.time !== undefined) others.set('time', draft.time);
     // In another program's file, `node` could mean anything, so list it among the unused fields.
     // splitbrain's own files are recognized by their `index` or `recorder` field.
     if (draft.node !== undefined && !this.#isOneRecorder) others.set('node', draft.node);
     const extras = takeExtras(others);
-    this.#values.read(draft, others, isOperation, word === 'invoke');
+    this.#values.read(parsed, isOperation ? word : word === 'invoke' ? 'call' : 'completion', call);
     if (word !== 'invoke')
       for (const { guess } of endingFields) if (guess) this.#guesses.add(guess);
     this.#addEndingField(endingFields, 'error', draft.error);
@@ -227,9 +295,54 @@ export class Interpreter {
     for (const event of events) {
       if (extras !== undefined) event.extras = extras;
       this.#checkShape(event);
+      if (event.type === 'invoke') this.#follow(event, false);
+      else if (event.process !== 'nemesis') this.#countAnswer(event, parsed, word);
       this.#unusedFields.add(event as unknown as HistoryEvent, others, isOperation);
       this.#addEvent(event, line);
     }
+  }
+
+  /** Adds a completion to `answers`, and notes the guesses that its outcome rests on. */
+  #countAnswer(event: Draft, { draft, others, endingFields }: ParsedRecord, word: string | null) {
+    const f = event.f as string;
+    const reading = this.#reading;
+    const flags: Flag[] = [];
+    let isAnswered = event.type === 'ok';
+    if (!isAnswered) {
+      const hasReturned =
+        word === 'operation' ? !hasNoReturn(draft) : word === 'ok' || word === 'return';
+      const rest = endingFields.filter((field) => !isFlag(field));
+      const isDenied = hasReturned && rest.length < endingFields.length;
+      const ending = isDenied ? readEnding(f, rest, reading) : null;
+      isAnswered =
+        ending !== null && (ending.outcome ?? 'ok') === 'ok' && ending.error === undefined;
+    }
+    for (const field of endingFields) {
+      const { name, kind, value, guess, role } = field;
+      const isDeclared =
+        reading.outcomes.get('false') !== 'invoke' &&
+        (reading.outcomes.has('false') || reading.outcomes.has('true'));
+      if (isFlag(field) && role === undefined && !isDeclared)
+        flags.push([name, value === true, kind]);
+      const isCause = isFlag(field) ? isAnswered && !value : !isAnswered && value !== false;
+      if (guess !== undefined && event.type !== 'ok' && isCause) this.#decisive.add(name);
+    }
+    others.forEach((value, name) => {
+      if (this.#notFlags.has(name) || (value ?? '') === '') return;
+      const truth = parseBoolean(value);
+      if (truth !== undefined && this.answers.flags.size < MAX_FLAGS)
+        flags.push([name, truth, undefined]);
+      else {
+        if (this.#notFlags.size < MAX_FLAGS) this.#notFlags.add(name);
+        if (this.answers.flags.get(name)?.kind === undefined) this.answers.flags.delete(name);
+      }
+    });
+    const isFilled = this.#follow(event, isAnswered);
+    for (const flag of flags) this.answers.addFlag(flag, isAnswered ? f : null, isFilled);
+    if (this.answers.kinds.get(f)?.count !== 1) return;
+    const find = (field: string) =>
+      this.finder.findPath(field) ?? this.finder.findPath('value') ?? field;
+    this.answers.paths = { input: find('input'), output: find('output') };
   }
 
   #addEndingField(fields: EndingField[], kind: 'error' | 'outcome', value: unknown = null): void {
@@ -292,10 +405,10 @@ export class Interpreter {
     else if (classifyStatus(type) !== null || this.#reading.outcomes.has(toText(type))) {
       endingFields.unshift({ name: 'type', kind: 'status', value: type });
     } else if (type !== null) others.set('type', type);
-    const ending = readEnding(f, endingFields, this.#reading);
-    // A return time of 0 means "never returned", unless the call was at time 0 too.
-    const isNever =
-      draft.returnAt === 0 ? callAt !== 0 : NO_RETURN_TIME.test(toText(draft.returnAt ?? ''));
+    const isNever = hasNoReturn(draft);
+    // Without an answer, a false is only the zero of its field.
+    const known = isNever ? endingFields.filter((one) => !isFlag(one) || one.value) : endingFields;
+    const ending = readEnding(f, known, this.#reading);
     if (isNever && (ending.outcome === 'ok' || ending.outcome === 'mismatch')) {
       throw new SyntaxError(`expected returnAt to be set, because it is ${ending.outcome}`);
     }
@@ -349,6 +462,11 @@ export class Interpreter {
     // `add` returns false if one of the first events lacks the guessed time field. Drop the guess.
     if (!this.#list.add(event, line, isGuessed) || !isGuessed) this.finder.guessedTime = null;
   }
+}
+
+/** A return time of 0 means "never returned", unless the call was at time 0 too. */
+function hasNoReturn({ callAt, returnAt }: Draft): boolean {
+  return returnAt === 0 ? callAt !== 0 : NO_RETURN_TIME.test(toText(returnAt ?? ''));
 }
 
 /** Removes the `EXTRA_FIELDS` from the unused fields, and returns them if there are any. */

@@ -24,6 +24,12 @@ export function countError(counts: Map<string, number>, text: string, count = 1)
   counts.set(word, (counts.get(word) ?? 0) + count);
 }
 
+/** Adds the `--fields` entries that the reader found by itself. */
+export function addEntries(notes: ReadingNotes, entries: readonly string[]): ReadingNotes {
+  const added = entries.flatMap((text) => text.split(','));
+  return { ...notes, fields: [...notes.fields, ...added.filter((one) => one !== 'outcome=')] };
+}
+
 export function mergeNotes(all: readonly ReadingNotes[]): ReadingNotes {
   const join = (name: 'fields' | 'unused' | 'remarks') => [
     ...new Set(all.flatMap((notes) => notes[name])),

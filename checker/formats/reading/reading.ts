@@ -1,3 +1,4 @@
+import type { Json } from '../../history/event.ts';
 import { findFirstObject } from '../records/log/json-in-text.ts';
 import { ALL_OPERATIONS, ERRORS } from './vocabulary.ts';
 
@@ -8,6 +9,8 @@ export interface Reading {
    * that the file has no such field.
    */
   readonly paths: ReadonlyMap<string, string>;
+  /** The fields that only one kind of operation has, by the standard name of that operation. */
+  readonly byOperation: ReadonlyMap<string, readonly OperationField[]>;
   /** Maps the file's operation names to standard ones, such as `SET` to `write`. */
   readonly operations: ReadonlyMap<string, string>;
   /**
@@ -19,10 +22,29 @@ export interface Reading {
   readonly ignored: readonly string[];
   /** The event fields that a record may omit. An omitted field is read as null. */
   readonly optional: readonly string[];
-  /** The strings that mean "no value", such as `NA`. Null if the reader should detect them. */
+  /** What an argument or an answer stands for if it is left out. Undefined if it is required. */
+  readonly omitted: Json | undefined;
+  /**
+   * The words that mean "no value", such as `NA`, `0` or `""`. Null if the reader should detect
+   * them.
+   */
   readonly nulls: readonly string[] | null;
   /** The default unit of times. A unit in a field's name, as in `start_ms`, overrides it. */
   readonly unit: Unit | undefined;
+}
+
+/**
+ * What a flag says about an operation. A flag that is left out is false.
+ *
+ * - `answer`: the store's yes or no. No means a mismatch, a missing key or a lock that is taken.
+ * - `acked`: whether the client got an answer. If not, the outcome is unknown.
+ */
+export type FlagRole = 'answer' | 'acked';
+
+/** An entry such as `cas.answer=swapped`. `put.output=` leaves the answers of `put` unchecked. */
+export interface OperationField {
+  readonly role: 'input' | 'output' | FlagRole;
+  readonly path: string;
 }
 
 export type Unit = 's' | 'ms' | 'us' | 'ns';
@@ -32,6 +54,7 @@ export const FIELD_NAMES: readonly string[] = [
   ...['process', 'type', 'f', 'key', 'value', 'error', 'time', 'recorder'],
   ...['input', 'output', 'callAt', 'returnAt', 'outcome'],
 ];
+const ROLES: readonly OperationField['role'][] = ['input', 'output', 'answer', 'acked'];
 const UNITS: readonly Unit[] = ['s', 'ms', 'us', 'ns'];
 const OUTCOMES = ['invoke', 'ok', 'fail', 'info', ...Object.values(ERRORS)];
 
@@ -44,11 +67,13 @@ export const DEFAULT_READING: Reading = parseFields(undefined);
  */
 export function parseFields(text: string | undefined): Reading {
   const paths = new Map<string, string>();
+  const byOperation = new Map<string, OperationField[]>();
   const operations = new Map();
   const outcomes = new Map();
   const ignored = [] as string[];
   const optional = [] as string[];
   let nulls: string[] | null = null;
+  let omitted: Json | undefined;
   let unit: Unit | undefined;
   for (const part of text?.split(',') ?? []) {
     const [, name = '', word = ''] = /^\s*([^=\s]*)\s*=\s*(.*?)\s*$/.exec(part) ?? [];
@@ -56,19 +81,26 @@ export function parseFields(text: string | undefined): Reading {
     // The user may write an EDN keyword with its colon.
     const given = word.replace(/^:(?=\w)/, '');
     if (paths.has(name)) throw new RangeError(`the field ${name} has two places`);
-    if (FIELD_NAMES.includes(name)) paths.set(name, given);
-    else if (ALL_OPERATIONS.includes(name)) operations.set(given, name);
+    const [, f, role = ''] = /^(.+)\.(.*)$/.exec(name) ?? [];
+    if (FIELD_NAMES.includes(name) || name === 'expected') paths.set(name, given);
+    else if (f !== undefined) {
+      if (!ROLES.some((one) => one === role))
+        throw new RangeError(`expected one of ${ROLES.join(', ')} after ${f}., got '${role}'`);
+      const field = { role, path: given } as OperationField;
+      byOperation.set(f, [...(byOperation.get(f) ?? []), field]);
+    } else if (ALL_OPERATIONS.includes(name)) operations.set(given, name);
     else if (OUTCOMES.includes(name)) outcomes.set(given, name);
     else if (name === 'ignore') ignored.push(given);
     else if (name === 'optional') optional.push(parseChoice(FIELD_NAMES, name, given));
     else if (name === 'null') nulls = [...(nulls ?? []), word];
+    else if (name === 'omitted') omitted = parseChoice(['0', '""'], name, word) === '0' ? 0 : '';
     else if (name === 'unit') unit = parseChoice(UNITS, name, given);
     else {
-      const known = `a field (${FIELD_NAMES.join(', ')}), a type or an error (${OUTCOMES.join(', ')}), an operation, ignore, optional, null or unit`;
+      const known = `a field (${FIELD_NAMES.join(', ')}, expected), a type or an error (${OUTCOMES.join(', ')}), an operation, ignore, optional, omitted, null or unit`;
       throw new RangeError(`expected ${known} before the =, got '${name}'`);
     }
   }
-  return { paths, operations, outcomes, ignored, optional, nulls, unit };
+  return { paths, byOperation, operations, outcomes, ignored, optional, omitted, nulls, unit };
 }
 
 function parseChoice<T extends string>(choices: readonly T[], name: string, word: string): T {
@@ -77,10 +109,19 @@ function parseChoice<T extends string>(choices: readonly T[], name: string, word
   throw new RangeError(`expected one of ${choices.join(', ')} after ${name}=, got '${word}'`);
 }
 
-/** Appends entries to a `--fields` value. A new path for a field replaces the old one. */
+/**
+ * Appends entries to a `--fields` value. A new path for a field replaces the old one, and so does
+ * a new meaning for a flag.
+ */
 export function addFields(text: string | undefined, more: string): string {
-  const { paths } = parseFields(more);
-  const kept = text?.split(',').filter((part) => !paths.has(part.split('=')[0]?.trim() ?? ''));
+  const { paths, byOperation, ignored } = parseFields(more);
+  const flags = [...ignored, ...[...byOperation.values()].flat().map(({ path }) => path)];
+  const added = more.split(',');
+  const kept = text?.split(',').filter((part) => {
+    const [name = '', path = ''] = part.split('=').map((word) => word.trim());
+    const isOfFlag = /^ignore$|\.(?:answer|acked)$/.test(name) && flags.includes(path);
+    return !paths.has(name) && !isOfFlag && !added.includes(part);
+  });
   return [...(kept ?? []), more].join(',');
 }
 

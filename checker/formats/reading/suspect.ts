@@ -2,7 +2,7 @@ import type { HistoryEvent } from '../../history/event.ts';
 import { areSteps } from '../../history/steps.ts';
 import { findingIn } from '../../models/failures.ts';
 import { detectUnitSince1970 } from '../values/time-units.ts';
-import type { Doubt } from './doubts.ts';
+import { type Doubt, MIN_CONVINCING_OPERATIONS } from './doubts.ts';
 import { toText } from './ending.ts';
 import { toSortableTime } from './time-fields.ts';
 import { ERRORS, isNoError, LOCKS, parseBoolean, READS, WRITES } from './vocabulary.ts';
@@ -49,8 +49,6 @@ export interface HistoryFacts {
 
 /** A field with more distinct values than this is not a status. */
 export const MAX_OUTCOME_WORDS = 8;
-/** A history with fewer operations than this may be valid by chance, even if it was misread. */
-const MIN_CONVINCING_OPERATIONS = 20;
 
 /**
  * Lists the roles that an unused field may have, such as the key or the time. The caller checks the
@@ -84,7 +82,9 @@ export function suspectField(
     ...(isLikelier ? [...outcomes, ...keys] : [...keys, ...outcomes]),
     ...(column.falls && isLikeTime(rows) ? [as('time', 'is the time')] : []),
     ...(!history.hasInputs && isArgument ? [as('input', 'is the argument')] : []),
-    ...(!history.hasOutputs && isLikeAnswer(rows, writes) ? [as('output', 'is the answer')] : []),
+    ...(!history.hasOutputs && isLikeAnswer(rows, writes)
+      ? [{ ...as('output', 'is the answer'), isAnswer: true }]
+      : []),
     ...(history.isUnnamed && isOwner ? [as('process', 'names the client')] : []),
   ];
 }
@@ -124,8 +124,9 @@ function suspectKey(
   // if the first check found a violation.
   const turns = rows.filter(({ atCall }, at) => atCall !== rows[at - 1]?.atCall).length - size;
   const isLong = rows.length >= MIN_CONVINCING_OPERATIONS && turns >= MIN_CONVINCING_OPERATIONS / 2;
-  const isUnlikely = !varies || isLong || crossings > 3 || (size === rows.length && size > 2);
-  return [isUnlikely ? { ...doubt, only: 'violation' } : doubt];
+  const isFarFetched = !varies || isLong || crossings > 3 || (size === rows.length && size > 2);
+  const likely = { ...doubt, isUnlikely: crossings > 0 || size === rows.length };
+  return [isFarFetched ? { ...likely, only: 'violation' } : likely];
 }
 
 /**
@@ -212,14 +213,11 @@ function suspectOutcome(
   if (!areFew || (isRowNumber && answers > 1)) return [];
   return listFailures(all, isSparse).flatMap((bad) => {
     const hit = ended.filter(({ atEnd }) => bad.includes(atEnd));
-    const isFlag = bad.length === 1 && (parseBoolean(bad[0]) === false || bad[0] === '409');
-    if (
-      isFlag &&
-      hit.length > 0 &&
-      hit.every(({ call }) => call.f === 'cas' || LOCKS.includes(call.f))
-    ) {
+    const isConflict = hit.every(({ call }) => call.f === 'cas' || LOCKS.includes(call.f));
+    if (bad.join() === '409' && hit.length > 0 && isConflict)
       return [declareFailures(doubt, bad, hit[0]?.call.f === 'cas' ? 'mismatch' : 'fail')];
-    }
+    // `flags.ts` tries the readings in which a false says that an operation did not work.
+    if (bad.length === 1 && parseBoolean(bad[0]) === false) return [];
     // Guess that the values in `bad` mean "timeout" only if they are rare. With many timeouts,
     // almost any history is valid. Also, a value that every write has is a label and not a status.
     const share = bad.reduce((sum, word) => sum + (words.get(word) ?? 0), 0) / history.answers;
@@ -229,7 +227,13 @@ function suspectOutcome(
     const others = rows.some(
       (row) => names.has(row.call.f) && row.end?.type === 'ok' && !hit.includes(row),
     );
-    return isRare && (others || hit.length < 2) ? [declareFailures(doubt, bad, 'info')] : [];
+    // Timeouts hit every kind of operation, leave a read without an answer, and have one marker.
+    const isUnlikely =
+      (names.size === 1 && hit.length > 3) ||
+      hit.some(({ call, end }) => READS.includes(call.f) && end?.value) ||
+      rows.some(({ end }) => end?.type === 'info');
+    const isPossible = isRare && (others || hit.length < 2);
+    return isPossible ? [{ ...declareFailures(doubt, bad, 'info'), isUnlikely }] : [];
   });
 }
 

@@ -1,19 +1,29 @@
 import type { Json } from '../../history/event.ts';
 import { sameJson } from '../../history/json.ts';
 import { areSteps, TXN } from '../../history/steps.ts';
+import { isZeroValue } from '../../models/objections.ts';
 import { memoize } from '../values/memoize.ts';
 import type { Doubt } from './doubts.ts';
 import { toText } from './ending.ts';
-import type { Draft, UnusedValues } from './fields.ts';
-import { getLastName, isObject, type Reading } from './reading.ts';
+import type { Draft, ParsedRecord, UnusedValues } from './fields.ts';
+import { findByPath, getLastName, isObject, type Reading } from './reading.ts';
 import {
   CAS_NAMES,
   LOCKS,
   PLACEHOLDERS,
+  parseBoolean,
   READS,
+  REMOVALS,
   toRegisterOperation,
+  WITH_ANSWER,
   WRITES,
 } from './vocabulary.ts';
+
+/** What a record holds: a call, a completion, or both. */
+export type RecordKind = 'call' | 'completion' | 'operation';
+
+/** The operations whose yes is the number of elements that they changed. */
+const COUNTED: readonly unknown[] = [...REMOVALS, 'add'];
 
 const isInCapitals = memoize((word) => /^[A-Z_-]+$/.test(word));
 
@@ -24,13 +34,13 @@ export class ValueReader {
    * client in another file may have written the string `NA`.
    */
   readonly doubts: Doubt[] = [];
+  /** The operations that had an answer which `--fields` leaves unchecked. */
+  readonly unchecked: Set<string> = new Set();
   readonly #reading: Reading;
   readonly #isLog: boolean;
   readonly #guesses: Set<string>;
   /** For each placeholder such as `NA`: true if it is a real value, false if it stands for null. */
   readonly #placeholders = new Map<unknown, boolean>();
-  /** The key of each client's last call. */
-  readonly #keys = new Map<unknown, unknown>();
 
   constructor(reading: Reading, isLog: boolean, guesses: Set<string>) {
     this.#reading = reading;
@@ -39,37 +49,105 @@ export class ValueReader {
   }
 
   /**
-   * Sets `f`, `key` and `value` in `draft`, the event being built. For a whole operation (a call
-   * and its completion in one object or row), it sets `input` and `output` instead of `value`.
+   * Sets `f` and `value` in `draft`, the event being built. For a whole operation (a call and its
+   * completion in one object or row), it sets `input` and `output` instead of `value`.
+   *
+   * @param call the call of a completion
    */
-  read(draft: Draft, others: UnusedValues, isOperation: boolean, isCall: boolean): void {
-    const { f: word = areSteps(draft.value) ? TXN : undefined, type = '', process } = draft;
-    // Convert a name such as `WRITE` to lower case if it seems to be an enum constant.
-    const isConstant = isInCapitals(toText(word)) && (isOperation || isInCapitals(toText(type)));
-    const f =
-      this.#reading.operations.get(toText(word)) ?? (isConstant ? `${word}`.toLowerCase() : word);
+  read(parsed: ParsedRecord, kind: RecordKind, call: Draft | undefined): void {
+    const { draft, others } = parsed;
+    const isOperation = kind === 'operation';
+    const isCall = kind === 'call';
+    const name = this.#readName(draft, isOperation) ?? (call?.f as string);
+    // With `add=incr,add-and-get=add`, both entries apply.
+    const answering = this.#reading.operations.get(name);
+    const f = WITH_ANSWER.get(answering)?.includes(name) ? answering : name;
+    const plain = WITH_ANSWER.get(name)?.[0] ?? name;
     draft.f = f;
-    // Some loggers write the key only in the call, so copy it to the completion.
-    if (this.#reading.paths.has('key') && !isOperation) {
-      if (isCall) this.#keys.set(process, draft.key);
-      else draft.key ??= this.#keys.get(process);
-    }
     if (mayBeWrapped(draft.value)) this.#unwrap(draft, 'value', isOperation, isCall);
     if (mayBeWrapped(draft.input)) this.#unwrap(draft, 'input', isOperation, isCall);
     if (mayBeWrapped(draft.output)) this.#unwrap(draft, 'output', isOperation, isCall);
     // PostgreSQL writes booleans as `t` and `f`.
     const isTruth = this.#isLog && (draft.output === 't' || draft.output === 'f');
-    if (isTruth && ['contains', 'cas', ...LOCKS].includes(f)) draft.output = draft.output === 't';
+    if (isTruth && ['contains', 'cas', ...LOCKS].includes(plain))
+      draft.output = draft.output === 't';
+    // Beside a field for answers, `value` is the argument of an operation that has both.
+    const isApart = WITH_ANSWER.has(f) && (isOperation || this.#reading.paths.has('output'));
     if (isOperation && draft.value !== undefined) {
       // In a read, `value` is the result and must not become the input.
       if (draft.input === undefined && !READS.includes(f)) draft.input = draft.value;
-      if (draft.output === undefined) draft.output = draft.value;
+      if (draft.output === undefined && !isApart) draft.output = draft.value;
     } else if (!isOperation) {
       const value = isCall ? draft.input : draft.output;
-      if (value !== undefined) draft.value = value ?? draft.value ?? null;
+      if (isApart && !isCall) draft.value = value;
+      else if (value !== undefined) draft.value = value ?? draft.value ?? null;
     }
-    const isCas = others.size > 0 && toRegisterOperation(toText(f)) === 'cas';
-    if (isCas) this.#pairCas(draft, others, isOperation ? 'input' : 'value');
+    const input = kind === 'completion' ? null : isCall ? 'value' : 'input';
+    const output = isCall ? null : isOperation ? 'output' : 'value';
+    this.#readOwnFields(parsed, plain, input, output, call);
+    if (toRegisterOperation(toText(f)) === 'cas') this.#pairCas(draft, others, input, output, call);
+    const { omitted } = this.#reading;
+    if (input !== null && draft[input] === undefined && WRITES.includes(plain))
+      draft[input] = omitted;
+    if (output !== null && draft[output] === undefined && (READS.includes(f) || WITH_ANSWER.has(f)))
+      draft[output] = omitted ?? (WITH_ANSWER.has(f) ? null : undefined);
+    for (const name of this.#reading.nulls === null ? [] : [input, output])
+      if (name !== null) draft[name] = this.#replaceZeros(draft[name], f === 'cas');
+  }
+
+  #readName(draft: Draft, isOperation: boolean): string | undefined {
+    const { f: word = areSteps(draft.value) ? TXN : undefined, type = '' } = draft;
+    if (word === undefined || word === null) return undefined;
+    // Convert a name such as `WRITE` to lower case if it seems to be an enum constant.
+    const isConstant = isInCapitals(toText(word)) && (isOperation || isInCapitals(toText(type)));
+    const named = this.#reading.operations.get(toText(word));
+    if (WITH_ANSWER.get(named)?.includes(word as string)) return word as string;
+    return named ?? (isConstant ? `${word}`.toLowerCase() : (word as string));
+  }
+
+  /**
+   * Applies entries such as `cas.input=to` and `cas.answer=swapped`.
+   *
+   * @param input the property of the draft that takes the argument; null in a completion
+   * @param output the one that takes the answer; null in a call
+   */
+  #readOwnFields(
+    { record, draft, endingFields }: ParsedRecord,
+    f: string,
+    input: string | null,
+    output: string | null,
+    call: Draft | undefined,
+  ): void {
+    for (const { role, path } of this.#reading.byOperation.get(f) ?? []) {
+      const value = findByPath(record, path)?.value;
+      if (role === 'input') {
+        if (input === null) continue;
+        if (output !== null && draft[output] === draft[input]) draft[output] = undefined;
+        draft[input] = value ?? (this.#reading.omitted === undefined ? null : undefined);
+      } else if (output === null) continue;
+      else if (role === 'output') {
+        const old = draft[output] as Json;
+        const sent = (input === null ? call?.value : draft[input]) as Json;
+        if (path === '' && !isZeroValue(old) && !sameJson(old, sent ?? null)) this.unchecked.add(f);
+        draft[output] = value ?? (READS.includes(f) ? undefined : null);
+      } else {
+        const isYes = parseBoolean(value ?? false) ?? (value !== '' && value !== 0);
+        const isOutput = role === 'answer' && (f === 'contains' || (isYes && COUNTED.includes(f)));
+        if (isOutput) draft[output] = f === 'contains' ? isYes : 1;
+        else {
+          if (draft[output] === value && typeof value === 'boolean' && !READS.includes(f))
+            draft[output] = undefined;
+          endingFields.push({ name: path, kind: 'answer', value: isYes, role });
+        }
+      }
+    }
+  }
+
+  /** Applies `null=0` and `null=""`. */
+  #replaceZeros(value: unknown, isPair: boolean): unknown {
+    if (isPair && Array.isArray(value)) return value.map((one) => this.#replaceZeros(one, false));
+    const isZero = value === 0 || value === '';
+    return isZero && this.#reading.nulls?.includes(JSON.stringify(value)) ? null : value;
   }
 
   /** Replaces a placeholder such as `NA` with null, and a Rust `Result` with its content. */
@@ -103,24 +181,40 @@ export class ValueReader {
   }
 
   /**
-   * Builds the `[from, to]` argument of a cas from two properties, such as `old` and `new`. Does
-   * nothing if it is unclear which properties to use.
+   * Builds the `[from, to]` argument of a cas from two properties: those that `--fields` names, or
+   * else ones like `old` and `new`. Does nothing if it is unclear which properties to use.
    */
-  #pairCas(draft: Draft, others: UnusedValues, field: string): void {
-    const value = draft[field] ?? null;
-    if (Array.isArray(value)) return;
+  #pairCas(
+    draft: Draft,
+    others: UnusedValues,
+    input: string | null,
+    output: string | null,
+    call: Draft | undefined,
+  ): void {
+    const field = input ?? 'value';
+    if (Array.isArray(draft[field])) return;
+    const { paths, omitted = null } = this.#reading;
+    const pair = paths.has('expected')
+      ? [draft.expected ?? omitted, draft[field] ?? omitted]
+      : this.#guessPair(draft[field] ?? null, others, field);
+    if (input !== null && pair !== null) draft[input] = pair;
+    const sent = input === null ? call?.value : pair;
+    // Drop an output that merely echoes the new value: it does not show whether the cas succeeded.
+    const isEcho = Array.isArray(sent) && sameJson((draft[output ?? ''] ?? null) as Json, sent[1]);
+    if (output !== null && isEcho) draft[output] = undefined;
+  }
+
+  #guessPair(value: unknown, others: UnusedValues, field: string): unknown[] | null {
     const [[from, ...moreFrom] = [], [to, ...moreTo] = []] = CAS_NAMES.map((names) => {
       return [...others.keys()].filter((name) => names.test(getLastName(name)));
     });
     const isClear =
       moreFrom.length + moreTo.length === 0 && (to === undefined) !== (value === null);
-    if (from === undefined || !isClear) return;
-    const next = (to === undefined ? value : (others.get(to) ?? null)) as Json;
-    draft[field] = [others.get(from) ?? null, next];
-    // Drop an output that merely echoes the new value: it does not show whether the cas succeeded.
-    if (sameJson((draft.output ?? null) as Json, next)) draft.output = undefined;
+    if (from === undefined || !isClear) return null;
+    const pair = [others.get(from) ?? null, to === undefined ? value : (others.get(to) ?? null)];
     this.#guesses.add(`cas from ${from} to ${to ?? field}`);
     for (const name of [from, to ?? from]) others.delete(name);
+    return pair;
   }
 }
 

@@ -53,11 +53,22 @@ export const ERRORS: Readonly<Record<FailureMeaning, string>> = {
 /** The operations that take no argument and return a value. */
 export const READS: readonly unknown[] = ['read', 'get', 'dequeue', 'drain'];
 /** The operations that store a value in the object. */
-export const WRITES: readonly unknown[] = ['write', 'put', 'cas', 'append', 'add', 'enqueue'];
+export const WRITES: readonly unknown[] = [
+  ...['write', 'put', 'cas', 'append', 'add', 'enqueue'],
+  ...['add-and-get', 'get-and-add', 'get-and-put'],
+];
+export const REMOVALS: readonly unknown[] = ['delete', 'remove'];
+/** The operations that change the object and answer with its value, and their plain forms. */
+export const WITH_ANSWER: ReadonlyMap<unknown, readonly string[]> = new Map([
+  ['add-and-get', ['add']],
+  ['get-and-add', ['add']],
+  ['get-and-put', ['put', 'write']],
+  ['get-and-delete', ['delete']],
+]);
 export const ACQUIRES: readonly unknown[] = ['acquire', 'lock'];
 export const LOCKS: readonly unknown[] = [...ACQUIRES, 'release', 'unlock'];
 export const ALL_OPERATIONS: readonly unknown[] = [
-  ...[...READS, ...WRITES, ...LOCKS, 'delete', 'remove', 'contains'],
+  ...[...READS, ...WRITES, ...LOCKS, ...REMOVALS, 'get-and-delete', 'contains'],
 ];
 
 /** Strings that usually mean "no value" in tables from R, pandas or spreadsheets. */

@@ -1,3 +1,5 @@
+import { isBeforeTable, parseHeader } from './log/table.ts';
+
 /**
  * An unsupported kind of file: its description, a pattern for its start, and advice for the user.
  */
@@ -83,5 +85,14 @@ const FORMS: readonly Form[] = [
 export function describeUnsupportedForm(all: string): string | null {
   const text = all.slice(0, MAX_SEARCHED_LENGTH);
   const [what, , fix] = FORMS.find(([, beginning]) => beginning.test(text)) ?? [];
-  return what === undefined ? null : `expected a history, got ${what}; ${fix}`;
+  return what === undefined ? describeTable(text) : `expected a history, got ${what}; ${fix}`;
+}
+
+/** Says which column a table lacks. Returns null if the text is no table. */
+function describeTable(text: string): string | null {
+  const [first = '', second = ''] = text.split('\n').filter((line) => !isBeforeTable(line));
+  const header = parseHeader(first);
+  if (header === null || second.split(header.delimiter).length < header.columns.length) return null;
+  const hasName = header.columns.some((name) => /^f$/i.test(name));
+  return `the table has no column ${hasName ? 'callAt or type' : 'f, for the name of the operation'}`;
 }

@@ -80,7 +80,7 @@ async function checkPath(path: string, settings: CheckSettings): Promise<PathRes
 }
 
 /** @throws ArgumentError if there is a `run.json` next to the file, but it names no known model */
-function findModel(file: string, hasTransactions: boolean): string | undefined {
+async function findModel(file: string, hasTransactions: boolean): Promise<string | undefined> {
   const run = readAdjacentRun(file);
   if (run === null) return findJepsenModel(file);
   const { path, model } = run;
@@ -96,7 +96,7 @@ function findModel(file: string, hasTransactions: boolean): string | undefined {
   throw new ArgumentError(notOneOf(`the model in ${path}`, model, MODEL_NAMES));
 }
 
-function findConsistency(file: string): Consistency | undefined {
+async function findConsistency(file: string): Promise<Consistency | undefined> {
   const recorded = readAdjacentRun(file)?.config?.consistency;
   return CONSISTENCIES.find((name) => name === recorded) ?? findJepsenConsistency(file);
 }

@@ -1,10 +1,11 @@
-import { closeSync, openSync, readSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { ArgumentError } from '../../../checker/criteria.ts';
-import { isRegularFile } from '../../../checker/formats/bytes/standard-input.ts';
+import { readLines } from '../../../checker/formats/bytes/lines.ts';
+import { FileFormatError } from '../../../checker/formats/file-format-error.ts';
+import { findFirstFile } from '../../../checker/formats/files/find-history.ts';
 import { CONSISTENCIES, type Consistency } from '../../../checker/transactions/consistency.ts';
 
-const HISTORIES = ['history.edn', 'history.txt', 'jepsen.log'];
+const HISTORY = /^(?:history\.(?:edn|txt)|jepsen\.log)(?:\.\w+)?$/;
 /** Maelstrom's workloads that have a model of the same name. */
 const WORKLOADS = 'broadcast g-set g-counter pn-counter kafka unique-ids echo'.split(' ');
 /** Elle's other names for levels. Without conditions in queries, these are the same. */
@@ -13,11 +14,11 @@ const LEVELS: Readonly<Record<string, Consistency>> = {
   'repeatable-read': 'serializable',
 };
 /** The log begins with the options of the test, and may then grow very large. */
-const MAX_OPTIONS_BYTES = 200_000;
+const MAX_OPTIONS_LENGTH = 200_000;
 
 /** The model of the Jepsen or Maelstrom test that a history belongs to, if it is certain. */
-export function findJepsenModel(file: string): string | undefined {
-  const { workload } = readTest(file);
+export async function findJepsenModel(file: string): Promise<string | undefined> {
+  const { workload } = await readTest(file);
   return WORKLOADS.find((name) => name === workload);
 }
 
@@ -26,8 +27,8 @@ export function findJepsenModel(file: string): string | undefined {
  *
  * @throws ArgumentError if a test of transactions asked for a level that splitbrain lacks
  */
-export function findJepsenConsistency(file: string): Consistency | undefined {
-  const { workload = '', levels } = readTest(file);
+export async function findJepsenConsistency(file: string): Promise<Consistency | undefined> {
+  const { workload = '', levels } = await readTest(file);
   // Other workloads have this option too, and ignore it.
   if (levels === undefined || !/txn|append|^wr$|rw-register/.test(workload)) return undefined;
   const level = CONSISTENCIES.find((name) => name === (LEVELS[levels] ?? levels));
@@ -37,11 +38,11 @@ export function findJepsenConsistency(file: string): Consistency | undefined {
 }
 
 /** Reads the options of a test from its log. Without one, the folder is `store/WORKLOAD/DATE`. */
-function readTest(file: string): { workload?: string | undefined; levels?: string | undefined } {
-  if (!HISTORIES.includes(basename(file))) return {};
+async function readTest(file: string): Promise<Record<string, string | undefined>> {
+  if (!HISTORY.test(basename(file))) return {};
   const folder = dirname(resolve(file));
-  const log = join(folder, 'jepsen.log');
-  const options = isRegularFile(log) ? readBeginning(log) : '';
+  const log = findFirstFile(folder, ['jepsen.log']);
+  const options = log === undefined ? '' : await readBeginning(log);
   const findOption = (name: string) =>
     new RegExp(`^[ {]:${name}\\s+(:[\\w-]+|[[(][\\w\\s:-]+)`, 'm')
       .exec(options)?.[1]
@@ -54,12 +55,16 @@ function readTest(file: string): { workload?: string | undefined; levels?: strin
   };
 }
 
-function readBeginning(file: string): string {
-  const descriptor = openSync(file, 'r');
-  const bytes = Buffer.alloc(MAX_OPTIONS_BYTES);
+async function readBeginning(file: string): Promise<string> {
+  let beginning = '';
   try {
-    return bytes.toString('utf8', 0, readSync(descriptor, bytes));
-  } finally {
-    closeSync(descriptor);
+    for await (const { text } of readLines(file)) {
+      beginning += `${text}\n`;
+      if (beginning.length > MAX_OPTIONS_LENGTH) break;
+    }
+  } catch (error) {
+    // A log that is cut off or has other bytes still begins with its options.
+    if (!(error instanceof FileFormatError)) throw error;
   }
+  return beginning;
 }

@@ -6,6 +6,7 @@ import {
   findViolation,
   type HistorySource,
 } from '../../../checker/formats/files/result.ts';
+import { WRITES } from '../../../checker/formats/reading/vocabulary.ts';
 import { isJepsenFormat } from '../../../checker/formats/records/format.ts';
 import { ETCD } from '../../../checker/formats/records/json/etcd-model.ts';
 import type { Counterexample } from '../../../checker/index.ts';
@@ -200,8 +201,32 @@ function suggestFlags(checked: CheckedHistory, violation: Violation): string[] {
       ? ['kv appends to lists; for strings use --model porcupine-kv']
       : []),
     ...suggestKnossosModel(checked, violation),
-    ...suggestInitialValue(checked, violation),
+    ...(describeOtherSpelling(checked, violation) ?? suggestInitialValue(checked, violation)),
   ];
+}
+
+/** Points out that the wrong answer was written in another form: the text "1.50" for 1.5. */
+function describeOtherSpelling(
+  { format, history }: CheckedHistory,
+  { key, violatingOperation }: Violation,
+): string[] | null {
+  if (history === null) return null;
+  const { output } = history.table.at(history.table.ids.indexOf(violatingOperation));
+  const toNumber = (value: unknown) =>
+    typeof value === 'string' && value.trim() !== '' ? Number(value) : value;
+  if (typeof toNumber(output) !== 'number' || Number.isNaN(toNumber(output))) return null;
+  let written: unknown;
+  for (const operation of history.table) {
+    if (operation.key !== key || !WRITES.includes(operation.f)) continue;
+    if (operation.input === output) return null;
+    if (toNumber(operation.input) === toNumber(output)) written ??= operation.input;
+  }
+  if (written === undefined) return null;
+  const why =
+    format === 'log'
+      ? 'in a table, a value is a number only in its shortest form, and else a text'
+      : 'a text differs from a number, and from every other text';
+  return [`${JSON.stringify(written)} was written, which is not ${JSON.stringify(output)}: ${why}`];
 }
 
 /** Explains why a Jepsen history that passes in Knossos is a violation here. */
@@ -296,7 +321,7 @@ function describeWeakness({ result, evidence, notes, format }: CheckedHistory): 
         : 'all operations have the same time';
     lines.push(format === 'steps' ? NO_TIMES : `${why}, so every store would pass`);
   } else if (writtenValues + acquisitions === 0 && knowsReads(result)) {
-    lines.push('no read showed a written value, so this proves little: every store would pass');
+    lines.push('no read showed a written value, so this proves little');
   }
   if (evidence.hasTies === true) lines.push(TIES);
   return lines;

@@ -182,7 +182,7 @@ test('bytes that are not UTF-8 are an error with the line', async () => {
 });
 
 test('a missing file, a folder and an empty file are errors', async () => {
-  await expect(readHistory(join(folder, 'none'))).rejects.toThrow('cannot be read: ENOENT');
+  await expect(readHistory(join(folder, 'none'))).rejects.toThrow('there is no such file');
   await expect(readHistory(folder)).rejects.toThrow('cannot be read: EISDIR');
   expect(await getError('')).toBe(
     'history.jsonl: holds no events; expected one JSON object per line',

@@ -59,6 +59,8 @@ export class CellParser {
   /** Assumptions made while parsing, to be shown to the user. */
   readonly remarks: Set<string> = new Set();
   readonly #paths: Reading['paths'];
+  /** The columns with the arguments or answers of only some operations. */
+  readonly #own: readonly string[];
   readonly #areNumbers: boolean;
   readonly #hasFloats: boolean;
   readonly #parsers: Map<string, Parse> = new Map();
@@ -69,8 +71,10 @@ export class CellParser {
    * @param hasFloats whether to read `5.0` as 5. Set it if an earlier pass over the file found
    *   `5.0` in one column and `5` in another.
    */
-  constructor({ paths }: Reading = DEFAULT_READING, model?: string, hasFloats = false) {
-    this.#paths = paths;
+  constructor(reading: Reading = DEFAULT_READING, model?: string, hasFloats = false) {
+    this.#paths = reading.paths;
+    const own = [...reading.byOperation.values()].flat();
+    this.#own = own.filter(({ role }) => VALUES.includes(role)).map(({ path }) => path);
     this.#areNumbers = model !== undefined && NUMERIC_MODELS.includes(model);
     this.#hasFloats = hasFloats;
     if (hasFloats) this.remarks.add('values like 5.0 are read as 5');
@@ -101,7 +105,9 @@ export class CellParser {
   createParser(column: string, hasDecimalCommas = false): Parse {
     if (this.#isAt('key', column)) return parseKey;
     if (this.#isAt('process', column)) return parseVerbatim;
-    const isValue = VALUES.some((field) => this.#isAt(field, column));
+    const isValue =
+      this.#own.includes(column) ||
+      [...VALUES, 'expected'].some((field) => this.#isAt(field, column));
     if (!isValue || this.#areNumbers) {
       return hasDecimalCommas
         ? (text) => parseCell(text.replace(DECIMAL_COMMA, '$1.$2'))

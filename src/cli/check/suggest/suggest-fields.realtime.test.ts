@@ -2,9 +2,9 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, expect, test, vi } from 'vitest';
-import { commandFed, temporaryFolder, workInTemporaryFolder } from '../testing/command.ts';
-import { commandHere } from '../testing/command-here.ts';
-import { normalize } from '../testing/transcript.ts';
+import { commandFed, temporaryFolder, workInTemporaryFolder } from '../../testing/command.ts';
+import { commandHere } from '../../testing/command-here.ts';
+import { normalize } from '../../testing/transcript.ts';
 
 workInTemporaryFolder();
 

@@ -1,30 +1,33 @@
-import { type Line, readLines } from '../../../checker/formats/bytes/lines.ts';
+import { ArgumentError } from '../../../../checker/criteria.ts';
+import { type Line, readLines } from '../../../../checker/formats/bytes/lines.ts';
 import {
+  appendArgument,
   formatConverter,
   isRegularFile,
   STANDARD_INPUT,
-} from '../../../checker/formats/bytes/standard-input.ts';
+} from '../../../../checker/formats/bytes/standard-input.ts';
 import {
   createConversionError,
-  extendError,
   FileFormatError,
   hasKind,
-} from '../../../checker/formats/file-format-error.ts';
-import { expandPath } from '../../../checker/formats/files/find-history.ts';
-import { previewFile } from '../../../checker/formats/files/join-logs.ts';
-import type { CheckSettings } from '../../../checker/formats/files/options.ts';
-import type { Failure } from '../../../checker/formats/files/result.ts';
-import { isJepsenFormat } from '../../../checker/formats/records/format.ts';
-import { isList } from '../../../checker/history/json.ts';
-import { messageOf } from '../../base/errors.ts';
-import { checkFiles } from './check-files.ts';
+} from '../../../../checker/formats/file-format-error.ts';
+import { expandPath } from '../../../../checker/formats/files/find-history.ts';
+import { previewFile } from '../../../../checker/formats/files/join-logs.ts';
+import type { CheckSettings } from '../../../../checker/formats/files/options.ts';
+import type { Failure } from '../../../../checker/formats/files/result.ts';
+import { isJepsenFormat } from '../../../../checker/formats/records/format.ts';
+import { isList } from '../../../../checker/history/json.ts';
+import { messageOf, UsageError } from '../../../base/errors.ts';
+import { checkFiles } from '../check-files.ts';
 import { type Guess, guessFields } from './guess-fields.ts';
+import { readSample } from './sample.ts';
 
 /** The arguments that a suggestion changes. */
 interface ChangedArguments {
   readonly fields?: string;
   readonly model?: string;
   readonly file?: readonly string[];
+  readonly 'allow-truncated'?: boolean;
 }
 
 /** The command that the user ran. */
@@ -41,6 +44,9 @@ const HAS_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:|\b(?:time|timestamp|ts|callAt)["']?\s
  * A suggestion is tried only to see whether the files can be read, so the search gets little time.
  */
 const TRIAL_TIME_LIMIT_MS = 1_000;
+/** How many doubts about one guess are settled by taking the likelier reading. */
+const MAX_ASSUMPTIONS = 6;
+const MAX_GUESSES = 6;
 /** Operations that give a test away, its usual model, and others. `sum` is a read of a number. */
 const JEPSEN_MODELS: readonly (readonly [operations: string[], model: string, others?: string])[] =
   [
@@ -57,8 +63,8 @@ const JEPSEN_MODELS: readonly (readonly [operations: string[], model: string, ot
   ];
 
 /**
- * Suggests a `--fields` flag for refused files whose events have unusual field names or paths. A
- * complete command is suggested only after it has been tried.
+ * Finds the best command for refused files: one that names their fields and their model. A command
+ * is suggested only after it has been tried.
  *
  * @param beginning the first lines of the input, for a pipe that cannot be read again
  * @returns null if there is nothing to suggest
@@ -68,33 +74,71 @@ export async function suggestFields(
   invocation: Invocation,
   beginning?: string,
 ): Promise<string | null> {
-  const { paths, settings } = invocation;
+  const { paths, settings, formatCommand } = invocation;
   const withModel = await suggestJepsenModel(failure, invocation);
   if (withModel !== null) return withModel;
-  if (settings.fields !== undefined || settings.format === 'edn') return null;
-  // The message about an ambiguous file already names the flags to pass.
-  if (hasKind(failure.error, 'ambiguous')) return null;
   const files = paths.flatMap(expandPath);
   const canReadAgain = files.every(isRegularFile);
-  const guess = await tryToGuess(canReadAgain ? files : beginning, settings.model);
-  if (guess === null) return null;
-  const { fields, model, unclear } = guess;
-  const hasUsualFields = fields === 'f=f';
-  // If only the model is wrong, the message already lists the models that fit.
-  if (hasUsualFields && model !== null) return null;
-  const flag = `--fields ${fields}`;
-  if (unclear.length > 0) {
-    return `to read its events, complete ${flag} with ${unclear.join(', and with ')}`;
+  const facts = failure.error instanceof FileFormatError ? failure.error.facts : null;
+  if (facts?.kind === 'no call' && !settings.stream)
+    return `if this is an excerpt of a history, pass --allow-truncated: ${formatCommand({ 'allow-truncated': true })}`;
+  if (facts?.kind === 'ambiguous') {
+    if (!canReadAgain) return null;
+    const guess = { fields: facts.likelier, model: undefined, assumed: [], unclear: [] };
+    const tried = await tryGuess(guess, invocation);
+    const command = formatCommand({ fields: tried.fields });
+    return `${describeAssumptions(tried, 'for the likelier reading')}, run: ${command}`;
+  }
+  if (settings.format === 'edn' || failure.error instanceof ArgumentError) return null;
+  const guesses = await listGuesses(canReadAgain ? files : beginning, settings);
+  const [best] = guesses;
+  if (best === undefined) return null;
+  const flag = appendArgument('--fields', best.fields);
+  const isNews = best.fields !== (settings.fields ?? 'f=f');
+  if (best.unclear.length > 0) {
+    const missing = best.unclear.join(', and with ');
+    return isNews ? `to read its events, complete ${flag} with ${missing}` : null;
   }
   if (!canReadAgain) {
-    const modelFlag = model === null ? '' : ` --model ${model}`;
+    const modelFlag = best.model === undefined ? '' : ` --model ${best.model}`;
+    if (!isNews && best.model !== undefined) return null;
     return `its fields seem to have other names or places; add to this command: ${flag}${modelFlag}`;
   }
-  const changes = model === null ? { fields } : { fields, model };
-  const problem = await findProblem(paths, { ...settings, ...changes });
-  if (problem === null) return `to read its events, run: ${invocation.formatCommand(changes)}`;
-  const isNews = !hasUsualFields && problem !== failure.problem;
-  return isNews ? `with ${flag} the problem is: ${problem}` : null;
+  let firstProblem: string | undefined;
+  for (const guess of guesses) {
+    const tried = await tryGuess(guess, invocation);
+    firstProblem ??= tried.problem;
+    if (tried.problem !== undefined) continue;
+    const { fields, model } = tried;
+    const isNeeded = fields !== 'f=f' || model === undefined || facts?.kind !== 'invalid event';
+    const command = formatCommand({ ...(isNeeded && { fields }), ...(model && { model }) });
+    return `${describeAssumptions(tried, 'to read its events')}, run: ${command}`;
+  }
+  return isNews && firstProblem !== failure.problem
+    ? `with ${flag} the problem is: ${firstProblem}`
+    : null;
+}
+
+function describeAssumptions({ assumed }: Guess, purpose: string): string {
+  return assumed.length === 0
+    ? purpose
+    : `${purpose}, assuming that ${assumed.join(', and that ')}`;
+}
+
+/** Checks the files with a guess. Where the verdict depends on a doubt, it takes the likelier side. */
+async function tryGuess(
+  first: Guess,
+  { paths, settings }: Invocation,
+): Promise<Guess & { readonly problem?: string }> {
+  for (let guess = first, round = 0; ; round++) {
+    const { fields, model, assumed } = guess;
+    const failure = await findFailure(paths, { ...settings, fields, ...(model && { model }) });
+    if (failure === null) return guess;
+    const facts = failure.error instanceof FileFormatError ? failure.error.facts : null;
+    if (facts?.kind !== 'ambiguous' || round === MAX_ASSUMPTIONS)
+      return { ...guess, problem: failure.problem };
+    guess = { ...guess, fields: facts.likelier, assumed: [...assumed, ...facts.assumed] };
+  }
 }
 
 /** Suggests the model that Jepsen uses for the operations of a file, if the user named none. */
@@ -126,12 +170,13 @@ export async function addSuggestion(failure: Failure, invocation: Invocation): P
     return createConversionError(error, conversion, invocation.formatCommand({ file: ['-'] }));
   }
   const suggestion = await suggestFields(failure, invocation, error.beginning);
-  return suggestion === null ? error : extendError(error, `; ${suggestion}`);
+  // As a UsageError, the message ends with the suggestion, and not with a pointer to the help.
+  return suggestion === null ? error : new UsageError(`${error.message}; ${suggestion}`);
 }
 
 /** Detects that the refused event repeats an earlier line, as in a log that was delivered twice. */
 async function suggestDeduplication({ file, line, problem, facts }: FileFormatError) {
-  if (facts.kind !== 'invalid event' || file === STANDARD_INPUT) return null;
+  if (!['invalid event', 'no call'].includes(facts.kind) || file === STANDARD_INPUT) return null;
   const refused = await findLine(file, ({ number }) => number === line);
   if (refused === null || !HAS_TIME.test(refused.text)) return null;
   const first = await findLine(file, ({ text }) => text === refused.text);
@@ -147,26 +192,29 @@ async function findLine(file: string, matches: (line: Line) => boolean): Promise
   return null;
 }
 
-async function tryToGuess(
+/** Lists guesses that keep the user's `--fields`, and then those without, in case it is wrong. */
+async function listGuesses(
   source: readonly string[] | string | undefined,
-  model: string | undefined,
-): Promise<Guess | null> {
+  { fields, model }: CheckSettings,
+): Promise<Guess[]> {
   try {
-    return source === undefined ? null : await guessFields(source, model);
+    const sample = await readSample(source ?? []);
+    const guess = (given?: string) => guessFields(sample, given, model).slice(0, MAX_GUESSES);
+    return [...guess(fields), ...(fields === undefined ? [] : guess())];
   } catch (error) {
     // The files are binary or malformed, which the original error already says.
-    if (error instanceof FileFormatError || error instanceof SyntaxError) return null;
+    if (error instanceof FileFormatError || error instanceof SyntaxError) return [];
     throw error;
   }
 }
 
 /** Checks the files with these settings. Returns why they are refused, or null if they are not. */
-async function findProblem(paths: readonly string[], settings: CheckSettings) {
+async function findFailure(paths: readonly string[], settings: CheckSettings) {
   try {
     const files = await checkFiles(paths, { ...settings, timeLimitMs: TRIAL_TIME_LIMIT_MS });
-    for (const { result } of files) if ('problem' in result) return result.problem;
+    for (const { result } of files) if ('problem' in result) return result;
     return null;
   } catch (error) {
-    return messageOf(error);
+    return { problem: messageOf(error), error };
   }
 }

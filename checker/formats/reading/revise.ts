@@ -1,0 +1,147 @@
+import { namedModels } from '../../models/index.ts';
+import { AnswerStats, type KindStats } from './answer-stats.ts';
+import type { Doubt, Revision } from './doubts.ts';
+import { reviseFlags } from './flags.ts';
+import { addFields, isObject, parseFields, type Reading } from './reading.ts';
+import { READS, REMOVALS, WITH_ANSWER, WRITES } from './vocabulary.ts';
+
+/** What a file must be read with, as far as its contents show. */
+export interface RevisedReading {
+  /** The `--fields` entries to add. Empty if the file was read as it should be. */
+  readonly entries: readonly string[];
+  /** The `--fields` value with these entries. */
+  readonly fields: string | undefined;
+  /** Other readings that the verdict must be compared with. */
+  readonly doubts: readonly Doubt[];
+}
+
+/**
+ * Decides what the flags and the answers of a history mean, once all of it has been read. If the
+ * result has `entries`, the files must be read again with them.
+ *
+ * @param model the name of the model. The answers for a model of the user's stay as they are.
+ */
+export function reviseReading(
+  files: readonly { readonly answers: AnswerStats }[],
+  fields: string | undefined,
+  model = 'cas-register',
+): RevisedReading {
+  const stats = AnswerStats.merge(files.map(({ answers }) => answers));
+  const reading = parseFields(fields);
+  const names = namedModels.find(({ name }) => name === model)?.operationNames;
+  const revisions = reviseFlags(stats, reading, names !== undefined);
+  for (const [f, kind] of names === undefined ? [] : stats.kinds) {
+    const isNamed = reading.byOperation
+      .get(f)
+      ?.some(({ role, path }) => role === 'output' && path === '');
+    if (READS.includes(f)) revisions.push({ doubts: suspectReads(kind, stats, reading) });
+    else if (
+      [...WRITES, ...REMOVALS].includes(f) &&
+      !WITH_ANSWER.has(f) &&
+      !isNamed &&
+      reading.operations.get(f) !== f
+    )
+      revisions.push(reviseAnswers(f, kind, stats, names ?? []));
+  }
+  const entries = revisions.flatMap((one) => one.fields ?? []);
+  // The comparison without the field, which every guess gets.
+  const without = revisions.flatMap(({ guess }) => (guess === undefined ? [] : doubtGuess(guess)));
+  return {
+    entries,
+    fields: entries.length === 0 ? fields : addFields(fields, entries.join(',')),
+    doubts: [...revisions.flatMap(({ doubts }) => doubts), ...without],
+  };
+}
+
+/** The reading without a field whose meaning was guessed. The user gets a note if it matters. */
+export function doubtGuess(path: string): Doubt {
+  return { role: path, claim: `${path} means something else`, fields: `ignore=${path}` };
+}
+
+/** Decides what the answers of an operation that changes the object say. */
+function reviseAnswers(
+  f: string,
+  kind: KindStats,
+  stats: AnswerStats,
+  names: readonly string[],
+): Revision {
+  const { count, zeros, trues, falses } = kind;
+  const isCounted = REMOVALS.includes(f) || (f === 'add' && names.includes('contains'));
+  if (isCounted && trues > 0 && falses > 0)
+    return { fields: `${f}.answer=${stats.paths.output}`, doubts: [] };
+  const others = [...kind.others].filter((answer) => !isCounted || answer !== 1);
+  if (others.length === 0) {
+    // Go writes 0 where there is no answer. If it does so for writes, it does so for deletes.
+    const hasZeros = (other: string) =>
+      !READS.includes(other) &&
+      !REMOVALS.includes(other) &&
+      (stats.kinds.get(other)?.zeros ?? 0) > 0;
+    const isNone =
+      zeros > 0 &&
+      kind.filled === 0 &&
+      (!isCounted || [...stats.kinds.keys()].some((other) => other !== f && hasZeros(other)));
+    if (isNone && (count > 1 || !names.includes('get-and-add')))
+      return { fields: `${f}.output=`, doubts: [] };
+    if (zeros === 0 || !names.includes('get-and-add')) return { doubts: [] };
+  }
+  const [first, second] = names.filter((name) => WITH_ANSWER.get(name)?.includes(f));
+  if (first === undefined) return { doubts: [] };
+  const unchecked: Doubt = {
+    role: f,
+    claim: `the answer of ${f} means something else`,
+    fields: `${f}=${f},${f}.output=`,
+    only: 'violation',
+  };
+  const areNumbers = others.every((answer) => typeof answer === 'number');
+  if (second !== undefined) return areNumbers ? reviseSums(kind, unchecked) : { doubts: [] };
+  const known = others.filter((answer) => stats.written.has(answer));
+  if (2 * known.length <= others.length) return { doubts: [] };
+  const fields = `${first}=${f}`;
+  // Revisions and counts are small numbers too.
+  const doubt = { ...unchecked, isUnlikely: true, ...(areNumbers && { otherwise: fields }) };
+  return { fields, doubts: [doubt] };
+}
+
+/** An add answers with the sum after it, or with the sum before it, which begins at 0. */
+function reviseSums({ zeros }: KindStats, unchecked: Doubt): Revision {
+  const after = { fields: 'add-and-get=add', claim: 'add answers with the sum after it' };
+  const before = { fields: 'get-and-add=add', claim: 'add answers with the sum before it' };
+  const [{ fields }, other] = zeros > 0 ? [before, after] : [after, before];
+  const doubt: Doubt = { ...unchecked, ...other, otherwise: fields, isAnswer: true };
+  return { fields, doubts: [doubt, unchecked] };
+}
+
+/** Lists how the answers of reads may have been misread. Each would show as a violation. */
+function suspectReads(kind: KindStats, stats: AnswerStats, reading: Reading): Doubt[] {
+  const alike = { role: 'null', only: 'violation', isAnswer: true } as const;
+  const zero = kind.zeros > 0 ? '0' : kind.emptyTexts > 0 ? '""' : null;
+  // A recorder that can write null has no need for another word.
+  const hasNulls = kind.count > kind.filled + kind.zeros + kind.emptyTexts + kind.falses;
+  if (zero !== null && !hasNulls && !stats.isZeroWritten && reading.nulls === null) {
+    const claim = `${zero} stands for no value`;
+    return [{ ...alike, claim, fields: `null=${zero}`, otherwise: 'null=' }];
+  }
+  const fields = findInnerValue(kind.objects, stats);
+  if (fields === null || reading.paths.has('output')) return [];
+  const claim = 'only a property of the answer is the value';
+  return [{ ...alike, role: 'output', claim, fields, otherwise: `output=${stats.paths.output}` }];
+}
+
+/**
+ * Recognizes structs around values: a write of `{"value":7}` or 7, and an answer like
+ * `{"value":7,"found":true}`. Returns the `--fields` entries that open them.
+ */
+function findInnerValue(answers: readonly object[], stats: AnswerStats): string | null {
+  const { written, writtenObjects, paths } = stats;
+  const shapes = new Set(writtenObjects.map((one) => Object.keys(one).sort().join()));
+  if (answers.every((one) => shapes.has(Object.keys(one).sort().join()))) return null;
+  for (const [name, value] of answers.flatMap(Object.entries)) {
+    if (!value || value === true || isObject(value) || name.includes(',')) continue;
+    const output = `output=${paths.output}.${name},optional=output`;
+    if (written.has(value)) return output;
+    const [inner] = writtenObjects.flatMap(Object.entries).find(([, one]) => one === value) ?? [];
+    if (inner !== undefined && !inner.includes(','))
+      return `input=${paths.input}.${inner},${output}`;
+  }
+  return null;
+}

@@ -1,0 +1,12 @@
+/** The paths of the event fields, and the `--fields` entries that are no paths. */
+export class Entries {
+  readonly paths: Map<string, string> = new Map();
+  readonly others: string[] = [];
+  readonly assumed: string[] = [];
+  readonly unclear: string[] = [];
+
+  /** Whether a path has a role, or lies inside one that has. */
+  isTaken(path: string): boolean {
+    return [...this.paths.values()].some((one) => path === one || path.startsWith(`${one}.`));
+  }
+}

@@ -1,0 +1,117 @@
+import { toText } from '../../../../checker/formats/reading/ending.ts';
+import type { Reading } from '../../../../checker/formats/reading/reading.ts';
+import { ALL_OPERATIONS, READS } from '../../../../checker/formats/reading/vocabulary.ts';
+import type { Kinds } from './guess-operations.ts';
+import { hasName, type SampledOperation } from './sample.ts';
+
+/** The fields of arguments and answers, and the words of the operations that read. */
+export interface ValueFields {
+  readonly input: string | undefined;
+  readonly output: string | undefined;
+  readonly reads: ReadonlySet<string>;
+}
+
+/** A field that may hold the arguments or the answers. */
+interface Candidate {
+  readonly path: string | undefined;
+  readonly isNamed: boolean;
+  /** How well it fits by itself. */
+  readonly score: number;
+  /** Whether the other side fills it too: the calls of reads, or the completions of writes. */
+  readonly isShared: boolean;
+  readonly values: readonly string[];
+}
+
+const INPUT = /^(?:value|val|v|data|arg|args|argument|input|param)$/i;
+export const OUTPUT: RegExp = /^(?:output|result|response|ret|returned|answer|out|reply)$/i;
+const MAX_COMPARED_ANSWERS = 200;
+
+/**
+ * Chooses the pair of fields in which reads return what writes sent. If the operations have codes
+ * instead of names, each is tried as the read.
+ *
+ * @param answered the operations without an error or a timeout
+ */
+export function findValueFields(
+  all: readonly SampledOperation[],
+  answered: readonly SampledOperation[],
+  columns: readonly string[],
+  kinds: Kinds,
+  { paths }: Reading,
+): ValueFields {
+  const words = [...kinds.keys()];
+  const named = words.filter((word) => READS.includes(kinds.get(word)));
+  const unknown =
+    named.length > 0 ? [] : words.filter((word) => !ALL_OPERATIONS.includes(kinds.get(word)));
+  const given = (field: string) => paths.get(field) ?? paths.get('value');
+  const list = (field: string) => (given(field) ? [given(field)] : [undefined, ...columns]);
+  let best = { score: 0, input: given('input'), output: given('output'), reads: new Set(named) };
+  for (const reads of [named, ...unknown.map((word) => [word])].map((some) => new Set(some))) {
+    const outputs = list('output').map((path) => rateOutput(path, answered, reads));
+    for (const input of list('input').map((path) => rateInput(path, all, reads))) {
+      const sent = new Set(input.values);
+      for (const output of outputs) {
+        const score = ratePair(input, output, sent) - (reads.size > named.length ? 0.1 : 0);
+        if (score > best.score) best = { score, input: input.path, output: output.path, reads };
+      }
+    }
+  }
+  return best;
+}
+
+function ratePair(input: Candidate, output: Candidate, sent: ReadonlySet<string>): number {
+  const isOne = input.path === output.path;
+  // A field that every operation has, such as the node, seems to be read back.
+  if (isOne && !input.isNamed) return 0;
+  const hits = output.values.filter((value) => sent.has(value)).length;
+  const isChance = !isOne && output.isShared && !output.isNamed;
+  const readBack = isChance ? 0 : (3 * hits) / Math.max(1, output.values.length);
+  return input.score + output.score + readBack + (isOne ? 0.3 : input.isShared ? -3 : 0);
+}
+
+function rateInput(
+  path: string | undefined,
+  all: readonly SampledOperation[],
+  reads: ReadonlySet<string>,
+): Candidate {
+  const writes = all.filter(({ word }) => !reads.has(word));
+  const filled = writes.map(({ call }) => call.get(path ?? '')).filter(Boolean);
+  const isShared = all.some(({ word, call }) => reads.has(word) && call.get(path ?? ''));
+  const name = rateName(path, INPUT, /^in/i);
+  const score =
+    filled.length === 0 ? name / 4 : name + Number(!isShared) + (2 * filled.length) / writes.length;
+  // A cas may send `[from, to]`.
+  const values = filled.flatMap((one) =>
+    Array.isArray(one) && one.length === 2 ? [one, one[1]] : [one],
+  );
+  return { path, isNamed: name >= 2, score, isShared, values: values.map(toText) };
+}
+
+function rateOutput(
+  path: string | undefined,
+  answered: readonly SampledOperation[],
+  reads: ReadonlySet<string>,
+): Candidate {
+  const find = ({ call, end }: SampledOperation) =>
+    (call === end || !call.get(path ?? '')) && end?.get(path ?? '');
+  const filled = answered
+    .filter(({ word }) => reads.size === 0 || reads.has(word))
+    .map(find)
+    .filter(Boolean);
+  const isShared = reads.size === 0 || answered.some((one) => !reads.has(one.word) && find(one));
+  const name = Math.max(rateName(path, OUTPUT, OUTPUT), rateName(path, INPUT, OUTPUT) - 0.5);
+  const values = filled.slice(0, MAX_COMPARED_ANSWERS).map(toText);
+  // Sums vary more than the numbers of nodes, and less than ids.
+  const distinct = new Set(answered.map(find)).size;
+  const variety = distinct === answered.length && distinct > 9 ? 0 : Math.min(distinct, 10) / 20;
+  const isMisplaced = reads.size === 0 && name === 0;
+  const score = filled.length === 0 || isMisplaced ? name / 4 : name + Number(!isShared) + variety;
+  return { path, isNamed: name >= 1.5, score, isShared, values: reads.size === 0 ? [] : values };
+}
+
+/** Rates a path by its last name and by the names around it. A property beats its object. */
+function rateName(path: string | undefined, last: RegExp, around: RegExp): number {
+  if (path === undefined) return 0;
+  const parents = path.split('.').slice(0, -1);
+  return (hasName(path, last) ? 2 : 0) + (parents.some((name) => around.test(name)) ? 0.75 : 0);
+}
