@@ -12,7 +12,7 @@ import { analyzeTransactions } from './transactions/check-transactions.ts';
 import { type Consistency, RULES } from './transactions/consistency.ts';
 import type { TransactionResult } from './transactions/result.ts';
 
-const DEFAULT_MODEL = 'cas-register';
+export const DEFAULT_MODEL = 'cas-register';
 /** The model of transactions on registers. The name comes from Elle. */
 export const RW_REGISTER = 'rw-register';
 const TRANSACTION_MODELS: readonly unknown[] = [

@@ -170,7 +170,7 @@ export class EventStream {
       skipped: interpreter.skipped,
       missing: [...interpreter.finder.missing],
       hasFloats: this.#cells.hasFloats,
-      answers: interpreter.answers,
+      answers: interpreter.answers.stats,
       notes: interpreter.notes([...this.#cells.remarks, ...(this.#records.remarks ?? [])]),
       // Drop guesses like "the unused field `id` is the key" if `[key value]` tuples gave the keys.
       doubts: interpreter

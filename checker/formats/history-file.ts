@@ -9,7 +9,7 @@ import { keptFiles } from './files/kept-files.ts';
 import { checkSource } from './files/source.ts';
 import { settleDoubts } from './reading/doubts.ts';
 import { addEntries, type ReadingNotes } from './reading/notes.ts';
-import { type RevisedReading, reviseReading } from './reading/revise.ts';
+import { type RevisedReading, reviseReading, startReading } from './reading/revise.ts';
 import type { FormatName } from './records/format.ts';
 
 /** What is known about a file after it has been read. */
@@ -78,7 +78,7 @@ async function readRevised<Read extends FileFacts>(
   const first = addPipeCopy(file, given);
   const read = await readFile(first);
   const { format } = read;
-  const reading = reviseReading([read], given.fields, given.model);
+  const reading = reviseReading([read], startReading(given.fields, given.model));
   if (reading.entries.length === 0 || !reading.fields) return { read, options: first, reading };
   const options = { ...first, format, fields: reading.fields };
   return { read: { ...(await readFile(options)), format }, options, reading };

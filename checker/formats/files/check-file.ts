@@ -24,7 +24,7 @@ export async function checkFile(path: string, settings: CheckSettings): Promise<
       if (!isRegularFile(file) || !(await lacksCall(file, error.line ?? 0, settings))) throw error;
       const hint = suggestOlderLogs(file);
       if (hint !== null) throw extendError(error, `; ${hint}`);
-      if (settings.allowTruncated) throw error;
+      if (settings.allowTruncated && !settings.stream) throw error;
       throw new FileFormatError(file, error.line, error.problem, { facts: { kind: 'no call' } });
     });
   } catch (error) {

@@ -1,11 +1,11 @@
-import type { Checked, Criterion } from '../../criteria.ts';
+import { type Checked, type Criterion, DEFAULT_MODEL } from '../../criteria.ts';
 import type { Paired, StreamResult } from '../../index.ts';
 import { appendArgument } from '../bytes/standard-input.ts';
 import type { FileFacts } from '../event-stream.ts';
 import { FileFormatError, type FileLocation } from '../file-format-error.ts';
 import { type Judgment, mentionUnusedFields, settleDoubts } from '../reading/doubts.ts';
 import { addEntries, mergeNotes } from '../reading/notes.ts';
-import { type RevisedReading, reviseReading } from '../reading/revise.ts';
+import { type RevisedReading, reviseReading, startReading } from '../reading/revise.ts';
 import type { EventTimes } from '../values/event-times.ts';
 import type { EvidenceCounter } from './evidence.ts';
 import type { CheckSettings } from './options.ts';
@@ -50,10 +50,10 @@ export interface SourceCheck extends Omit<Checked, 'result'> {
  */
 export async function checkSource(
   given: Source,
-  settings: CheckSettings,
-  revised?: RevisedReading,
+  { fields, model = DEFAULT_MODEL }: CheckSettings,
+  revised: RevisedReading = startReading(fields, model),
 ): Promise<HistorySource & CheckedHistory> {
-  const { source, checked, reading } = await checkRevised(given, settings, revised);
+  const { source, checked, reading } = await checkRevised(given, revised);
   const { result, history, criterion, lastNs, readMs, remarks = [], anomalyLines = [] } = checked;
   const { verdict, operations } = result;
   const files = source.listFiles();
@@ -67,7 +67,7 @@ export async function checkSource(
     blamed: violation?.violatingOperation,
     fields: reading.fields,
     doubts: [...reading.doubts, ...files.flatMap(({ doubts }) => doubts)],
-    recheck: reread && ((other) => judge(reread(other), { ...settings, fields: other })),
+    recheck: reread && ((other) => judge(reread(other), startReading(other, reading.model))),
   });
   const notes = addEntries(mergeNotes(files.map((one) => one.notes)), reading.entries);
   const counter = checked.countEvidence();
@@ -101,30 +101,25 @@ export async function checkSource(
  */
 async function checkRevised(
   source: Source,
-  settings: CheckSettings,
-  earlier: RevisedReading = { entries: [], fields: settings.fields, doubts: [] },
+  earlier: RevisedReading,
 ): Promise<{ source: Source; checked: SourceCheck; reading: RevisedReading }> {
   const check = () => source.check().catch((error) => Promise.reject(addHints(error, source)));
   const early = source.isRead ? null : check();
   await early?.catch(() => {});
   const files = source.listFiles();
-  const { entries, fields, doubts } = reviseReading(files, earlier.fields, settings.model);
-  const reading = {
-    entries: [...earlier.entries, ...entries],
-    fields,
-    doubts: [...earlier.doubts, ...doubts],
-  };
-  if (fields === undefined || entries.every((one) => earlier.entries.includes(one)))
+  const reading = reviseReading(files, earlier);
+  const { fields } = reading;
+  if (fields === undefined || fields === earlier.fields)
     return { source, checked: await (early ?? check()), reading };
-  if (source.reread !== null) return checkRevised(await source.reread(fields), settings, reading);
+  if (source.reread !== null) return checkRevised(await source.reread(fields), reading);
   const problem = 'its flags or answers need another reading, but a pipe cannot be read again';
   const fix = `pass ${appendArgument('--fields', fields)}, or leave out --stream`;
   const facts = { kind: 'ambiguous', likelier: fields, assumed: [] } as const;
   throw new FileFormatError(files[0].file, null, `${problem}; ${fix}`, { facts });
 }
 
-async function judge(source: Promise<Source>, settings: CheckSettings): Promise<Judgment> {
-  const { result } = (await checkRevised(await source, settings)).checked;
+async function judge(source: Promise<Source>, reading: RevisedReading): Promise<Judgment> {
+  const { result } = (await checkRevised(await source, reading)).checked;
   return { verdict: result.verdict, blamed: findViolation(result)?.violatingOperation };
 }
 

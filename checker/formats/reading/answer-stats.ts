@@ -51,6 +51,8 @@ export class AnswerStats {
   readonly written: Set<unknown> = new Set();
   readonly writtenObjects: object[] = [];
   isZeroWritten = false;
+  /** Whether each record holds both a call and its completion. */
+  hasWholeOperations = false;
   /** The operations that ended with an error or a timeout. */
   troubled = 0;
   /** The paths of arguments and answers in the file. */
@@ -118,6 +120,7 @@ export class AnswerStats {
   #add(other: AnswerStats): void {
     this.paths = other.paths;
     this.troubled += other.troubled;
+    this.hasWholeOperations ||= other.hasWholeOperations;
     this.isZeroWritten ||= other.isZeroWritten;
     for (const value of other.written) this.written.add(value);
     for (const value of other.writtenObjects) this.writtenObjects.push(value);

@@ -122,6 +122,11 @@ export async function settleDoubts(doubted: DoubtfulVerdict): Promise<string[]> 
   throw new FileFormatError(file, null, `${problem}; ${fix}`, { facts });
 }
 
+/** The reading without a field whose meaning was guessed. The user gets a note if it matters. */
+export function doubtGuess(path: string): Doubt {
+  return { role: path, claim: `${path} means something else`, fields: `ignore=${path}` };
+}
+
 /** Builds combinations of two or more alternatives: "`id` is the key and `at` is the time". */
 function combine(doubts: readonly Doubt[], operations: number): Doubt[] {
   const limit = Math.max(

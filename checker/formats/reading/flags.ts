@@ -1,29 +1,31 @@
-import type { AnswerStats, FlagCounts, FlagStats } from './answer-stats.ts';
+import type { AnswerStats, FlagCounts } from './answer-stats.ts';
 import { type Doubt, MIN_CONVINCING_OPERATIONS, type Revision } from './doubts.ts';
 import { guessFlagRole, isAboutPresence } from './ending.ts';
 import type { FlagRole, Reading } from './reading.ts';
-import { LOCKS, READS, REMOVALS } from './vocabulary.ts';
+import { type EndingKind, LOCKS, READS, REMOVALS } from './vocabulary.ts';
 
-/** A flag in the operations of one name. */
+/** A flag in the answered operations of one name. */
 interface Use extends FlagCounts {
   readonly f: string;
   readonly count: number;
   /** The operations with an answer that is not null, 0 or "". */
   readonly filled: number;
+  /** The operations in which the flag is false, or left out for being false. */
+  readonly denied: number;
+  /** Whether the store may refuse this operation or find nothing, and the flag fits that. */
+  readonly mayBeAnswer: boolean;
+  /** Whether the model checks a yes: that a delete found a value. */
+  readonly isYesChecked: boolean;
 }
 
 /** A flag in the whole history. */
-interface FlagFacts {
+interface Flag {
   readonly path: string;
   readonly uses: readonly Use[];
-  /** Whether the recorder leaves the flag out where it is false. */
-  readonly isOmitted: boolean;
   /** Whether the recorder writes the flag for every kind of operation, as Go does with `false`. */
   readonly isEverywhere: boolean;
   /** Whether the history has errors or timeouts that the flag is not needed for. */
   readonly hasOtherErrors: boolean;
-  /** Whether a read may find a value although its answer is 0 or empty. */
-  readonly isZeroWritten: boolean;
 }
 
 /** What a flag means for one kind of operation; null is nothing. `other` is tested too. */
@@ -33,54 +35,55 @@ interface Meaning {
   readonly isOtherLikelier?: boolean;
 }
 
-/** An unused flag is taken for `acked` only if at most this share of the operations lacks it. */
+/** Timeouts are rarer than this. Mismatches and missing keys often are not. */
 const MAX_TIMEOUT_SHARE = 0.2;
 
 /**
  * Finds out for which kinds of operation each flag speaks: for those in which it is ever true.
  * There, a flag that is never written as false is false where it is missing.
  *
- * @param checksRemovals whether the model checks that a delete found a value
+ * @param names the operations of the model, if it is a built-in one
  */
 export function reviseFlags(
   stats: AnswerStats,
   reading: Reading,
-  checksRemovals: boolean,
+  names: readonly string[] | undefined,
 ): Revision[] {
-  return [...stats.flags].flatMap(([path, flag]) => {
-    const uses = [...stats.kinds].map(([f, { count, filled }]) => {
-      return { f, count, filled, yes: 0, no: 0, yesFilled: 0, ...flag.byKind.get(f) };
+  const counted = [...REMOVALS, ...(names?.includes('contains') ? ['add'] : [])];
+  const refusable = [...LOCKS, ...counted, 'cas'];
+  return [...stats.flags].flatMap(([path, { kind, isEverFalse, byKind }]) => {
+    const uses = [...stats.kinds].map(([f, { count, filled, falses }]): Use => {
+      const { yes = 0, no = 0, yesFilled = 0 } = byKind.get(f) ?? {};
+      // A read that found a value has an answer, unless that value is 0 or empty.
+      const fitsAnswers = filled === yesFilled && (yes === yesFilled || stats.isZeroWritten);
+      const isOnlyAnswer = f === 'contains' && filled + falses === 0;
+      const mayBeAnswer = READS.includes(f) ? fitsAnswers : refusable.includes(f) || isOnlyAnswer;
+      const isYesChecked = (names !== undefined && counted.includes(f)) || isOnlyAnswer;
+      const denied = isEverFalse ? no : count - yes;
+      return { f, count, filled, yes, no, yesFilled, denied, mayBeAnswer, isYesChecked };
     });
     // `--fields` could not name these.
     if (path.includes(',') || uses.some(({ f }) => /[\s,=]/.test(f))) return [];
-    const facts: FlagFacts = {
-      path,
-      uses,
-      isOmitted: !flag.isEverFalse,
-      isEverywhere: uses.length > 1 && uses.every(({ yes, no }) => yes + no > 0),
-      hasOtherErrors: stats.troubled > 0,
-      isZeroWritten: stats.isZeroWritten,
-    };
-    if (flag.kind === undefined) return suspectFlag(facts, checksRemovals);
-    const revision = reviseFlag(facts, flag, checksRemovals);
+    const isEverywhere = uses.length > 1 && uses.every(({ yes, no }) => yes + no > 0);
+    const flag = { path, uses, isEverywhere, hasOtherErrors: stats.troubled > 0 };
+    if (kind === undefined) return { doubts: suspectFlag(flag) };
+    const revision = reviseFlag(flag, kind);
     const isNamed = reading.paths.get('outcome') === path && revision.fields !== undefined;
     return isNamed ? { ...revision, fields: `outcome=,${revision.fields}` } : revision;
   });
 }
 
-/** Revises a flag that the reader has used for every operation, because it knows its name. */
-function reviseFlag(facts: FlagFacts, { kind = 'flag' }: FlagStats, checksRemovals: boolean) {
-  const { path, uses, isOmitted } = facts;
+/** Revises a flag that the reader has applied to every operation, because it knows its name. */
+function reviseFlag(flag: Flag, kind: EndingKind): Revision {
+  const { path, uses } = flag;
   const meanings = uses.map((use) => {
     const usual = guessFlagRole({ name: path, kind }, use.f);
-    const meaning = findMeaning(facts, use, usual, kind === 'flag');
-    const isUnchecked = REMOVALS.includes(use.f) && !checksRemovals;
-    return { use, usual, ...(isUnchecked && meaning.role === 'answer' ? keep(usual) : meaning) };
+    const find = use.yes > 0 ? findMeaning : findMeaningOfFalse;
+    return { use, usual, ...find(flag, use, usual, kind) };
   });
-  const isChanged = meanings.some(({ use: { f, count, yes, no }, usual, role }) => {
-    if (role === null) return no > 0;
-    const countsRemovals = role === 'answer' && REMOVALS.includes(f) && checksRemovals;
-    return role !== usual || countsRemovals || (isOmitted && yes < count);
+  const isChanged = meanings.some(({ use, usual, role }) => {
+    if (role === null) return use.no > 0;
+    return role !== usual || use.denied > use.no || (role === 'answer' && use.isYesChecked);
   });
   const toFields = (changed?: Use) => {
     const entries = meanings.flatMap(({ use, role, other }) => {
@@ -89,104 +92,91 @@ function reviseFlag(facts: FlagFacts, { kind = 'flag' }: FlagStats, checksRemova
     });
     return entries.join(',') || `ignore=${path}`;
   };
-  const doubts = meanings.flatMap(({ use, other, isOtherLikelier = false }): Doubt[] => {
+  const alike = { role: path, otherwise: toFields(), only: 'violation', isAnswer: true } as const;
+  const doubts = meanings.flatMap(({ use, other, isOtherLikelier }): Doubt[] => {
     if (other === undefined) return [];
     const claim = describe(path, use.f, other);
-    const fields = toFields(use);
-    const alike = { role: path, otherwise: toFields(), only: 'violation', isAnswer: true } as const;
-    return [{ ...alike, claim, fields, isUnlikely: !isOtherLikelier }];
+    return [{ ...alike, claim, fields: toFields(use), isUnlikely: !isOtherLikelier }];
   });
-  return { ...(isChanged && { fields: toFields(), guess: path }), doubts } satisfies Revision;
-}
-
-function keep(role: FlagRole): Meaning {
-  return { role };
+  return { ...(isChanged && { fields: toFields(), guess: path }), doubts };
 }
 
 /**
- * @param usual what the name of the flag suggests
- * @param isGeneral whether that name fits every operation, as `ok` does and `swapped` does not
+ * Decides what a flag means in operations of which some have it as true.
+ *
+ * @param usual what its name suggests
  */
-function findMeaning(facts: FlagFacts, use: Use, usual: FlagRole, isGeneral: boolean): Meaning {
-  const { path, uses, isOmitted, isEverywhere, hasOtherErrors } = facts;
-  const { f, count, filled, yes, no } = use;
-  const isDenied = (one: Use) => one.no > 0 || (isOmitted && one.yes < one.count);
-  const fits = (one: Use) => canSayNo(one.f) && fitsAnswers(one, facts);
-  // `ok=false` may be the store's no, unless it also happens where it cannot be that.
-  const marksTimeouts = uses.some((one) => !fits(one) && one.yes > 0 && isDenied(one));
-  const mayBeAnswer = fits(use) && !marksTimeouts;
-  if (yes > 0) {
-    if (usual === 'acked' && mayBeAnswer && isDenied(use)) {
-      const isOnlyHere = uses.every((one) => one === use || one.yes === 0);
-      const isRare = count - yes <= MAX_TIMEOUT_SHARE * count;
-      const isOtherLikelier = !hasOtherErrors && !isOnlyHere && isRare;
-      return { role: 'answer', other: 'acked', isOtherLikelier };
-    }
-    if (!canSayNo(f) && !isGeneral && isAboutPresence(path)) return { role: null };
-    // A flag that is always true in deletes may only confirm them.
-    const isConstant = usual === 'answer' && REMOVALS.includes(f) && !isDenied(use);
-    return isConstant ? { role: usual, other: null } : keep(usual);
+function findMeaning(flag: Flag, use: Use, usual: FlagRole): Meaning {
+  const { path, uses, hasOtherErrors } = flag;
+  if (usual === 'answer') {
+    if (isAboutPresence(path) && !use.mayBeAnswer && !READS.includes(use.f)) return { role: null };
+    // A flag that is true in every delete may only confirm it.
+    return use.isYesChecked && use.denied === 0 ? { role: usual, other: null } : { role: usual };
   }
-  if (READS.includes(f) && filled > 0) return { role: null };
-  if (no > 0 && !isEverywhere) return keep(usual);
-  const isEverTrue = uses.some((one) => one.yes > 0);
-  if (no > 0 && !isEverTrue && usual === 'answer' && canSayNo(f))
-    return { role: usual, other: null };
-  // Perhaps all of these operations were refused, or all timed out.
-  if (no === 0 && !(isOmitted && (f === 'cas' || LOCKS.includes(f)))) return { role: null };
-  if (f === 'cas' && isAboutPresence(path)) return { role: null };
-  if (usual === 'answer' ? canSayNo(f) : mayBeAnswer)
-    return { role: null, other: 'answer', isOtherLikelier: true };
-  const mayBeTimeouts = (isGeneral || !isEverTrue) && count < MIN_CONVINCING_OPERATIONS;
-  return mayBeTimeouts && usual === 'acked' && !isSpecific(path, isGeneral, uses)
-    ? { role: null, other: 'acked', isOtherLikelier: true }
-    : { role: null };
+  if (use.denied === 0 || !use.mayBeAnswer || marksTimeouts(flag)) return { role: usual };
+  // In Go, `ok` often says whether a key was found or a cas has swapped.
+  const isOnlyHere = uses.every((one) => one === use || one.yes === 0);
+  const isOtherLikelier = !hasOtherErrors && !isOnlyHere && isRare(use);
+  return { role: 'answer', other: 'acked', isOtherLikelier };
 }
 
-/** Whether a flag like `swapped` has operations of its own in the history. */
-function isSpecific(path: string, isGeneral: boolean, uses: readonly Use[]): boolean {
-  return (
-    !isGeneral &&
-    uses.some(({ f }) => guessFlagRole({ name: path, kind: 'answer' }, f) === 'answer')
-  );
+/** Decides what a flag means in operations of which none has it as true. Mostly, that is nothing. */
+function findMeaningOfFalse(flag: Flag, use: Use, usual: FlagRole, kind: EndingKind): Meaning {
+  const { path, uses, isEverywhere } = flag;
+  const { f, count, filled, no, denied } = use;
+  if (READS.includes(f) && filled > 0) return { role: null };
+  // A recorder that writes the flag only for some kinds of operation means it.
+  if (no > 0 && !isEverywhere) return { role: usual };
+  if (no === 0 && !(denied > 0 && (f === 'cas' || LOCKS.includes(f)))) return { role: null };
+  if (f === 'cas' && isAboutPresence(path)) return { role: null };
+  // Perhaps the store said no to all of them.
+  const mayBeNo = use.mayBeAnswer && (usual === 'answer' || !marksTimeouts(flag));
+  if (mayBeNo && usual === 'answer' && uses.every(({ yes }) => yes === 0))
+    return { role: 'answer', other: null };
+  if (mayBeNo) return { role: null, other: 'answer', isOtherLikelier: true };
+  // Or there are only a few, and all have timed out.
+  const isForOthers = uses.some((one) => guessFlagRole({ name: path, kind }, one.f) === 'answer');
+  const mayBeTimeouts = count < MIN_CONVINCING_OPERATIONS && (kind === 'flag' || !isForOthers);
+  return mayBeTimeouts ? { role: null, other: 'acked', isOtherLikelier: true } : { role: null };
 }
 
 /** Guesses what a flag with an unknown name may say, from the operations in which it is true. */
-function suspectFlag(facts: FlagFacts, checksRemovals: boolean) {
-  const { path, uses, isOmitted, isEverywhere } = facts;
-  const speaking = uses.filter(({ yes, no }) => yes > 0 || (no > 0 && !isEverywhere));
-  const denials = (use: Use) => (isOmitted ? use.count - use.yes : use.no);
-  const as = (role: FlagRole, more: Partial<Doubt>): Revision => {
-    const fields = speaking.map(({ f }) => `${f}.${role}=${path}`).join(',');
-    const claim = describe(path, speaking.map(({ f }) => f).join(' or '), role);
-    return { doubts: [{ role: path, claim, fields, otherwise: `ignore=${path}`, ...more }] };
-  };
-  const fits = speaking.every((use) => fitsAnswers(use, facts));
-  const removes = checksRemovals && speaking.some(({ f }) => REMOVALS.includes(f));
-  const isDenied = speaking.some((use) => denials(use) > 0);
-  if (speaking.length > 0 && fits && speaking.every(({ f }) => canSayNo(f)))
-    return isDenied || removes ? [as('answer', { isAnswer: true })] : [];
-  const areRare = speaking.every(
-    (use) => denials(use) <= Math.max(1, MAX_TIMEOUT_SHARE * use.count),
-  );
-  const hasLostAnswers = speaking.some(({ f, filled, yesFilled }) => {
-    return READS.includes(f) && filled > yesFilled;
+function suspectFlag({ path, uses, isEverywhere }: Flag): Doubt[] {
+  const denying = uses.filter(({ denied }) => denied > 0);
+  const isDeliberate = !isEverywhere || denying.every(({ f }) => f === 'cas' || LOCKS.includes(f));
+  const all = uses.filter(({ yes, no }) => yes > 0 || (no > 0 && isDeliberate));
+  // A flag that is true in every write may still say no to a cas.
+  const isGeneral = all.some(({ mayBeAnswer }) => !mayBeAnswer);
+  const refused = all.filter(({ denied }) => denied > 0);
+  const speaking = isGeneral && refused.every(({ mayBeAnswer }) => mayBeAnswer) ? refused : all;
+  const as = (role: FlagRole): Doubt => ({
+    role: path,
+    claim: describe(path, speaking.map(({ f }) => f).join(' or '), role),
+    fields: speaking.map(({ f }) => `${f}.${role}=${path}`).join(','),
+    otherwise: `ignore=${path}`,
   });
-  return isDenied && areRare && !hasLostAnswers ? [as('acked', { only: 'violation' })] : [];
+  const isDenied = speaking.some(({ denied }) => denied > 0);
+  if (speaking.every(({ mayBeAnswer }) => mayBeAnswer)) {
+    const matters = isDenied || speaking.some(({ isYesChecked }) => isYesChecked);
+    return matters ? [{ ...as('answer'), isAnswer: true }] : [];
+  }
+  const dropsAnswers = speaking.some((use) => READS.includes(use.f) && use.filled > use.yesFilled);
+  const mayBeTimeouts = isDenied && speaking.every(isRare) && !dropsAnswers;
+  return mayBeTimeouts ? [{ ...as('acked'), only: 'violation' }] : [];
 }
 
-/** Whether the store may refuse an operation, or find nothing for it. */
-function canSayNo(f: string): boolean {
-  return [...READS, ...LOCKS, ...REMOVALS, 'cas', 'contains', 'add'].includes(f);
+/** Whether the flag is also false where that cannot be the store's answer, as in a plain write. */
+function marksTimeouts({ uses }: Flag): boolean {
+  return uses.some(({ mayBeAnswer, yes, denied }) => !mayBeAnswer && yes > 0 && denied > 0);
 }
 
-/** Whether the flag is true in exactly those reads that found a value. True for other operations. */
-function fitsAnswers({ f, filled, yes, yesFilled }: Use, { isZeroWritten }: FlagFacts): boolean {
-  return !READS.includes(f) || (filled === yesFilled && (yes === yesFilled || isZeroWritten));
+function isRare({ count, denied }: Use): boolean {
+  const share = count < MIN_CONVINCING_OPERATIONS ? 0.5 : MAX_TIMEOUT_SHARE;
+  return denied <= Math.max(1, share * count);
 }
 
 function describe(path: string, f: string, role: FlagRole | null): string {
-  if (role === null) return `${path} says nothing about a ${f}`;
-  if (role === 'acked') return `a ${f} without a true ${path} has timed out`;
-  return `${path} is the store's yes or no to a ${f}`;
+  if (role === null) return `${path} says nothing about ${f}`;
+  if (role === 'acked') return `${f} has timed out unless ${path} is true`;
+  return `${path} is the store's yes or no to ${f}`;
 }

@@ -8,7 +8,7 @@ import { type FormatName, isJepsenFormat } from '../records/format.ts';
 import { findListedObjects } from '../records/log/log-records.ts';
 import type { FileRecord } from '../records/records.ts';
 import { isTimeText } from '../values/time-units.ts';
-import { AnswerStats, type Flag } from './answer-stats.ts';
+import { AnswerCounter } from './answer-counter.ts';
 import { ClientRenamer } from './clients.ts';
 import type { Doubt } from './doubts.ts';
 import {
@@ -30,16 +30,13 @@ import {
 import { JepsenClock } from './jepsen-clock.ts';
 import { countError, type ReadingNotes } from './notes.ts';
 import { DEFAULT_READING, isObject, type Reading } from './reading.ts';
-import { doubtGuess } from './revise.ts';
 import { parseUnitSuffix } from './time-fields.ts';
 import { UnusedFields } from './unused-fields.ts';
 import { ValueReader } from './values.ts';
-import { classifyWord, PLACEHOLDERS, parseBoolean, WRITES } from './vocabulary.ts';
+import { classifyWord, PLACEHOLDERS } from './vocabulary.ts';
 
 /** How deep in nested lists to look for events in a log record. */
 const MAX_LIST_DEPTH = 5;
-/** At most this many unused fields are tested as flags. */
-const MAX_FLAGS = 200;
 const TYPES: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'];
 /** Values that mean "never returned": empty, -1, Go's zero time, and the largest 64-bit integer. */
 const NO_RETURN_TIME = /^(?:|-1|0001-01-01T00:00:00(?:\.0+)?Z?|92233720368547(?:75807|76000))$/;
@@ -63,7 +60,7 @@ export class Interpreter {
    */
   isUnnamed: boolean | null = null;
   readonly finder: FieldFinder;
-  readonly answers: AnswerStats = new AnswerStats();
+  readonly answers: AnswerCounter;
   readonly #list: EventList;
   readonly #reading: Reading;
   readonly #format: FormatName;
@@ -72,13 +69,6 @@ export class Interpreter {
   readonly #unusedFields: UnusedFields = new UnusedFields();
   /** The guesses made so far, as `--fields` entries. */
   readonly #guesses = new Set<string>();
-  /** The paths of the guessed fields that made some operation anything but `ok`. */
-  readonly #decisive = new Set<string>();
-  /** The last call of each client. */
-  readonly #calls = new Map<unknown, Draft>();
-  /** The unused fields that have held something other than a truth value. */
-  readonly #notFlags = new Set<string>();
-  #hasKeys = false;
   readonly #timeouts = new Map<string, number>();
   readonly #jepsenClock: JepsenClock | null;
   #isOneRecorder = false;
@@ -90,6 +80,7 @@ export class Interpreter {
     this.#reading = reading;
     this.#format = format;
     this.finder = new FieldFinder(reading, isJepsenFormat(format));
+    this.answers = new AnswerCounter(reading, this.finder);
     this.#jepsenClock = format === 'edn' && !reading.paths.has('time') ? new JepsenClock() : null;
     this.#values = new ValueReader(reading, format === 'log', this.#guesses);
     this.#clients = new ClientRenamer(model !== 'knossos-mutex');
@@ -120,14 +111,14 @@ export class Interpreter {
     if (this.#isPlain(record, text)) {
       // Fast path, taken by nearly every record.
       this.#unusedFields.count(record as unknown as HistoryEvent);
-      this.#follow(record, record.type === 'ok');
+      this.answers.addEvent(record);
       this.#addEvent(record, line);
       return true;
     }
     const found = this.finder.find(record, text, this.#format === 'jsonl');
     const word = this.#classifyType(found.draft);
     const isCompletion = word !== null && word !== 'invoke' && word !== 'operation';
-    const call = isCompletion ? this.#calls.get(found.draft.process) : undefined;
+    const call = isCompletion ? this.answers.findCall(found.draft.process) : undefined;
     this.#fillIn(found.draft, call);
     if (this.#format === 'log' && !this.#isEvent(found.draft, call)) {
       const listed = depth === MAX_LIST_DEPTH ? [] : findListedObjects(record);
@@ -146,29 +137,10 @@ export class Interpreter {
   /** Some recorders write the key only in the call, and Go leaves out a key or a code that is 0. */
   #fillIn(draft: Draft, call: Draft | undefined): void {
     const { optional } = this.#reading;
-    if (call !== undefined && this.#hasKeys) draft.key ??= call.key;
+    if (call !== undefined && this.answers.hasKeys) draft.key ??= call.key;
     if (optional.includes('key')) draft.key ??= 'null';
     if (optional.includes('f') && call === undefined && (draft.callAt ?? draft.type) !== undefined)
       draft.f ??= 0;
-  }
-
-  /**
-   * Remembers a call, or counts the answer to one. Returns whether that answer is filled.
-   *
-   * @param isAnswered whether the event is a completion without an error, whatever its flags say
-   */
-  #follow(event: Draft, isAnswered: boolean): boolean {
-    const { process, type, f, value } = event as Draft & { f: string };
-    if (process === 'nemesis') return false;
-    if (isAnswered) return this.answers.addAnswer(f, this.#calls.get(process)?.value, value);
-    if (type !== 'invoke') this.answers.troubled += 1;
-    else {
-      this.#calls.set(process, event);
-      this.#hasKeys ||= event.key !== undefined;
-      if (value !== undefined && value !== null && WRITES.includes(f))
-        this.answers.addArgument(value);
-    }
-    return false;
   }
 
   /** Lists what was guessed or ignored. Call this after the last record. */
@@ -214,7 +186,7 @@ export class Interpreter {
       ...this.#unusedFields.doubts(this.#reading, !!this.isUnnamed, isPart),
       ...(this.#jepsenClock?.hasFallen ? [BY_JEPSEN_TIME] : []),
       ...this.#values.doubts,
-      ...[...this.#decisive].filter((path) => !path.includes(',')).map(doubtGuess),
+      ...this.answers.doubts,
       ...this.#list.doubts(guessedTime, this.#isOneRecorder || this.#jepsenClock !== null),
       ...(doubted === undefined ? [] : [{ ...inSeconds, otherwise: `unit=${doubted}` }]),
     ];
@@ -227,7 +199,7 @@ export class Interpreter {
     if (record.error === null) record.error = undefined;
     const { type, error, value, node, time } = record;
     if (error !== undefined && type === 'ok') return false;
-    if (this.#hasKeys && record.key === undefined && type !== 'invoke') return false;
+    if (this.answers.hasKeys && record.key === undefined && type !== 'invoke') return false;
     if (
       (node !== undefined && !(this.#isOneRecorder && typeof node === 'number')) ||
       (isObject(value) && !Array.isArray(value))
@@ -270,7 +242,7 @@ export class Interpreter {
     throw new SyntaxError(`expected ${lacking} in this ${toText(f)}, got nothing`);
   }
 
-  /** @param call the last call of the client, if the record is a completion */
+  /** @param call the open call of the client, if the record is a completion */
   #interpret(
     parsed: ParsedRecord,
     word: string | null,
@@ -292,57 +264,14 @@ export class Interpreter {
     const events = isOperation
       ? this.#readOperation(draft, endingFields, others)
       : [this.#readEvent(draft, word, endingFields, others)];
+    const hasReturned = isOperation ? !hasNoReturn(draft) : word === 'ok' || word === 'return';
     for (const event of events) {
       if (extras !== undefined) event.extras = extras;
       this.#checkShape(event);
-      if (event.type === 'invoke') this.#follow(event, false);
-      else if (event.process !== 'nemesis') this.#countAnswer(event, parsed, word);
+      this.answers.addRecord(event, parsed, hasReturned, isOperation);
       this.#unusedFields.add(event as unknown as HistoryEvent, others, isOperation);
       this.#addEvent(event, line);
     }
-  }
-
-  /** Adds a completion to `answers`, and notes the guesses that its outcome rests on. */
-  #countAnswer(event: Draft, { draft, others, endingFields }: ParsedRecord, word: string | null) {
-    const f = event.f as string;
-    const reading = this.#reading;
-    const flags: Flag[] = [];
-    let isAnswered = event.type === 'ok';
-    if (!isAnswered) {
-      const hasReturned =
-        word === 'operation' ? !hasNoReturn(draft) : word === 'ok' || word === 'return';
-      const rest = endingFields.filter((field) => !isFlag(field));
-      const isDenied = hasReturned && rest.length < endingFields.length;
-      const ending = isDenied ? readEnding(f, rest, reading) : null;
-      isAnswered =
-        ending !== null && (ending.outcome ?? 'ok') === 'ok' && ending.error === undefined;
-    }
-    for (const field of endingFields) {
-      const { name, kind, value, guess, role } = field;
-      const isDeclared =
-        reading.outcomes.get('false') !== 'invoke' &&
-        (reading.outcomes.has('false') || reading.outcomes.has('true'));
-      if (isFlag(field) && role === undefined && !isDeclared)
-        flags.push([name, value === true, kind]);
-      const isCause = isFlag(field) ? isAnswered && !value : !isAnswered && value !== false;
-      if (guess !== undefined && event.type !== 'ok' && isCause) this.#decisive.add(name);
-    }
-    others.forEach((value, name) => {
-      if (this.#notFlags.has(name) || (value ?? '') === '') return;
-      const truth = parseBoolean(value);
-      if (truth !== undefined && this.answers.flags.size < MAX_FLAGS)
-        flags.push([name, truth, undefined]);
-      else {
-        if (this.#notFlags.size < MAX_FLAGS) this.#notFlags.add(name);
-        if (this.answers.flags.get(name)?.kind === undefined) this.answers.flags.delete(name);
-      }
-    });
-    const isFilled = this.#follow(event, isAnswered);
-    for (const flag of flags) this.answers.addFlag(flag, isAnswered ? f : null, isFilled);
-    if (this.answers.kinds.get(f)?.count !== 1) return;
-    const find = (field: string) =>
-      this.finder.findPath(field) ?? this.finder.findPath('value') ?? field;
-    this.answers.paths = { input: find('input'), output: find('output') };
   }
 
   #addEndingField(fields: EndingField[], kind: 'error' | 'outcome', value: unknown = null): void {

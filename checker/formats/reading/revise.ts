@@ -1,6 +1,6 @@
 import { namedModels } from '../../models/index.ts';
 import { AnswerStats, type KindStats } from './answer-stats.ts';
-import type { Doubt, Revision } from './doubts.ts';
+import { type Doubt, doubtGuess, type Revision } from './doubts.ts';
 import { reviseFlags } from './flags.ts';
 import { addFields, isObject, parseFields, type Reading } from './reading.ts';
 import { READS, REMOVALS, WITH_ANSWER, WRITES } from './vocabulary.ts';
@@ -13,23 +13,31 @@ export interface RevisedReading {
   readonly fields: string | undefined;
   /** Other readings that the verdict must be compared with. */
   readonly doubts: readonly Doubt[];
+  /** The model that will check the history. The answers for any but a built-in one stay as they are. */
+  readonly model: string | undefined;
+}
+
+/** The reading before any revision. */
+export function startReading(
+  fields: string | undefined,
+  model: string | undefined,
+): RevisedReading {
+  return { entries: [], fields, doubts: [], model };
 }
 
 /**
  * Decides what the flags and the answers of a history mean, once all of it has been read. If the
- * result has `entries`, the files must be read again with them.
- *
- * @param model the name of the model. The answers for a model of the user's stay as they are.
+ * result has more `entries` than `earlier`, the files must be read again.
  */
 export function reviseReading(
   files: readonly { readonly answers: AnswerStats }[],
-  fields: string | undefined,
-  model = 'cas-register',
+  earlier: RevisedReading,
 ): RevisedReading {
+  const { fields, model } = earlier;
   const stats = AnswerStats.merge(files.map(({ answers }) => answers));
   const reading = parseFields(fields);
   const names = namedModels.find(({ name }) => name === model)?.operationNames;
-  const revisions = reviseFlags(stats, reading, names !== undefined);
+  const revisions = reviseFlags(stats, reading, names);
   for (const [f, kind] of names === undefined ? [] : stats.kinds) {
     const isNamed = reading.byOperation
       .get(f)
@@ -43,19 +51,16 @@ export function reviseReading(
     )
       revisions.push(reviseAnswers(f, kind, stats, names ?? []));
   }
-  const entries = revisions.flatMap((one) => one.fields ?? []);
-  // The comparison without the field, which every guess gets.
+  const added = revisions
+    .flatMap((one) => one.fields ?? [])
+    .filter((one) => !earlier.entries.includes(one));
   const without = revisions.flatMap(({ guess }) => (guess === undefined ? [] : doubtGuess(guess)));
   return {
-    entries,
-    fields: entries.length === 0 ? fields : addFields(fields, entries.join(',')),
-    doubts: [...revisions.flatMap(({ doubts }) => doubts), ...without],
+    entries: [...earlier.entries, ...added],
+    fields: added.length === 0 ? fields : addFields(fields, added.join(',')),
+    doubts: [...earlier.doubts, ...revisions.flatMap(({ doubts }) => doubts), ...without],
+    model,
   };
-}
-
-/** The reading without a field whose meaning was guessed. The user gets a note if it matters. */
-export function doubtGuess(path: string): Doubt {
-  return { role: path, claim: `${path} means something else`, fields: `ignore=${path}` };
 }
 
 /** Decides what the answers of an operation that changes the object say. */
@@ -117,7 +122,13 @@ function suspectReads(kind: KindStats, stats: AnswerStats, reading: Reading): Do
   const zero = kind.zeros > 0 ? '0' : kind.emptyTexts > 0 ? '""' : null;
   // A recorder that can write null has no need for another word.
   const hasNulls = kind.count > kind.filled + kind.zeros + kind.emptyTexts + kind.falses;
-  if (zero !== null && !hasNulls && !stats.isZeroWritten && reading.nulls === null) {
+  if (
+    zero !== null &&
+    stats.hasWholeOperations &&
+    !hasNulls &&
+    !stats.isZeroWritten &&
+    reading.nulls === null
+  ) {
     const claim = `${zero} stands for no value`;
     return [{ ...alike, claim, fields: `null=${zero}`, otherwise: 'null=' }];
   }

@@ -125,7 +125,7 @@ function suspectKey(
   const turns = rows.filter(({ atCall }, at) => atCall !== rows[at - 1]?.atCall).length - size;
   const isLong = rows.length >= MIN_CONVINCING_OPERATIONS && turns >= MIN_CONVINCING_OPERATIONS / 2;
   const isFarFetched = !varies || isLong || crossings > 3 || (size === rows.length && size > 2);
-  const likely = { ...doubt, isUnlikely: crossings > 0 || size === rows.length };
+  const likely = { ...doubt, isUnlikely: crossings > 0 || (size === rows.length && size > 2) };
   return [isFarFetched ? { ...likely, only: 'violation' } : likely];
 }
 
@@ -229,7 +229,7 @@ function suspectOutcome(
     );
     // Timeouts hit every kind of operation, leave a read without an answer, and have one marker.
     const isUnlikely =
-      (names.size === 1 && hit.length > 3) ||
+      (names.size === 1 && hit.length > 3 && !READS.includes(hit[0]?.call.f)) ||
       hit.some(({ call, end }) => READS.includes(call.f) && end?.value) ||
       rows.some(({ end }) => end?.type === 'info');
     const isPossible = isRare && (others || hit.length < 2);

@@ -184,8 +184,10 @@ test('a flag that says what a cas or a get found is an answer', async () => {
 test('a property that decides the verdict is refused with both verdicts and the ways out', async () => {
   const text = jsonl(lockWith('ours'));
   expect(await getVerdict(text, 'lock')).toBe(
-    " the verdict depends on whether ours says how an operation ended: valid if so, violation if not; pass --fields 'outcome=ours,fail=false,ok=*' if so, or --fields ignore=ours if not",
+    " the verdict depends on whether ours is the store's yes or no to acquire: valid if so, violation if not; pass --fields acquire.answer=ours if so, or --fields ignore=ours if not",
   );
+  expect(await getVerdict(text, 'lock', 'acquire.answer=ours')).toBe('valid');
+  expect(await getVerdict(text, 'lock', 'outcome=ours,fail=false,ok=*')).toBe('valid');
   expect(await getVerdict(text, 'lock', 'outcome=ours')).toBe('valid');
   expect(await getVerdict(text, 'lock', 'ignore=ours')).toBe('violation');
   const words = text.replaceAll('true', '"won"').replaceAll('false', '"lost"');

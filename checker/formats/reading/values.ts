@@ -132,13 +132,11 @@ export class ValueReader {
         draft[output] = value ?? (READS.includes(f) ? undefined : null);
       } else {
         const isYes = parseBoolean(value ?? false) ?? (value !== '' && value !== 0);
-        const isOutput = role === 'answer' && (f === 'contains' || (isYes && COUNTED.includes(f)));
-        if (isOutput) draft[output] = f === 'contains' ? isYes : 1;
-        else {
-          if (draft[output] === value && typeof value === 'boolean' && !READS.includes(f))
-            draft[output] = undefined;
-          endingFields.push({ name: path, kind: 'answer', value: isYes, role });
-        }
+        const isAnswer = role === 'answer';
+        if (isAnswer && f === 'contains') draft[output] ??= isYes;
+        else if (isAnswer && isYes && COUNTED.includes(f) && !WITH_ANSWER.has(draft.f))
+          draft[output] = 1;
+        else endingFields.push({ name: path, kind: 'answer', value: isYes, role });
       }
     }
   }

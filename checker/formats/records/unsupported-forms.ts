@@ -93,6 +93,7 @@ function describeTable(text: string): string | null {
   const [first = '', second = ''] = text.split('\n').filter((line) => !isBeforeTable(line));
   const header = parseHeader(first);
   if (header === null || second.split(header.delimiter).length < header.columns.length) return null;
-  const hasName = header.columns.some((name) => /^f$/i.test(name));
-  return `the table has no column ${hasName ? 'callAt or type' : 'f, for the name of the operation'}`;
+  const has = (names: RegExp) => header.columns.some((name) => names.test(name));
+  if (!has(/^f$/i)) return 'the table has no column f, for the name of the operation';
+  return has(/^(?:type|callAt)$/i) ? null : 'the table has no column callAt, and none called type';
 }

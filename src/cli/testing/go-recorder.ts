@@ -38,7 +38,14 @@ function drawShape(chance: Chance) {
   const swapped = chance.pick(['swapped', 'cas_applied', 'applied', lost === 'ok' ? 'hit' : 'ok']);
   const found = isCounter ? '' : chance.pick(['', 'found', 'found', 'present']);
   return {
-    ...{ isCounter, layout, hasDeletes, hasCas, lost, isOmitting, swapped, found },
+    isCounter,
+    layout,
+    hasDeletes,
+    hasCas,
+    lost,
+    isOmitting,
+    swapped,
+    found,
     areNumbers: isCounter || chance.percent(35),
     spelling: chance.pick(['snake', 'camel', 'pascal'] as const),
     words: chance.pick(['lower', 'lower', 'upper', 'title', 'codes'] as const),

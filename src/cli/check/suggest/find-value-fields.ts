@@ -66,7 +66,12 @@ function ratePair(input: Candidate, output: Candidate, sent: ReadonlySet<string>
   const hits = output.values.filter((value) => sent.has(value)).length;
   const isChance = !isOne && output.isShared && !output.isNamed;
   const readBack = isChance ? 0 : (3 * hits) / Math.max(1, output.values.length);
-  return input.score + output.score + readBack + (isOne ? 0.3 : input.isShared ? -3 : 0);
+  return (
+    input.score +
+    output.score +
+    readBack +
+    (isOne ? (output.values.length > 0 ? 0.3 : -1) : input.isShared ? -3 : 0)
+  );
 }
 
 function rateInput(

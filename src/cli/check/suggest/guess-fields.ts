@@ -217,6 +217,10 @@ function findWholeOperations(layout: Layout, { paths }: Reading): SampledOperati
 
 /** Finds two fields of times of which the second is never before the first. */
 function findInterval({ typical, columns, entries }: Layout): [string, string] | undefined {
+  const [usualCall, usualReturn] = ['callAt', 'returnAt'].map((field) => {
+    return columns.find((path) => spellField(field).includes(getLastName(path)));
+  });
+  if (usualCall !== undefined && usualReturn !== undefined) return [usualCall, usualReturn];
   const times = columns.filter((path) => !entries.isTaken(path) && areTimes(typical, path));
   const pairs = times.flatMap((callAt) =>
     times.flatMap((returnAt) => {

@@ -1,3 +1,4 @@
+import { DEFAULT_MODEL } from '../../../../checker/criteria.ts';
 import { toText } from '../../../../checker/formats/reading/ending.ts';
 import type { Reading } from '../../../../checker/formats/reading/reading.ts';
 import { ALL_OPERATIONS } from '../../../../checker/formats/reading/vocabulary.ts';
@@ -33,7 +34,6 @@ interface ValueFacts {
   readonly findOwn: (word: string) => string[];
 }
 
-const DEFAULT_MODEL = 'cas-register';
 /** Some models call the operations of a register by these names. */
 const KV_NAMES: Readonly<Record<string, string>> = { read: 'get', write: 'put' };
 

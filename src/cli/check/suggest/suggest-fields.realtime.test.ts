@@ -145,10 +145,9 @@ test('the printed command has all files and options', async () => {
 test('for standard input, the message has the option', async () => {
   const lines = EVENTS.map((event) => `${JSON.stringify(renamed({ f: 'op' }, event))}\n`).join('');
   const { stderr } = await commandFed(lines, 'check', '-');
-  expect(normalize(stderr)).toMatchInlineSnapshot(`
-    "splitbrain: standard input:1: expected f to be the operation's name, got nothing; its fields seem to have other names or places; add to this command: --fields f=op
-    To see what a history looks like, run: splitbrain check --help"
-  `);
+  expect(normalize(stderr)).toMatchInlineSnapshot(
+    `"splitbrain: standard input:1: expected f to be the operation's name, got nothing; its fields seem to have other names or places; add to this command: --fields f=op"`,
+  );
   const { stdout } = await commandFed(lines, 'check', '-', '--fields', 'f=op');
   expect(stdout).toMatch(/^violation: /);
 });

@@ -28,6 +28,7 @@ interface ChangedArguments {
   readonly model?: string;
   readonly file?: readonly string[];
   readonly 'allow-truncated'?: boolean;
+  readonly stream?: boolean;
 }
 
 /** The command that the user ran. */
@@ -80,8 +81,8 @@ export async function suggestFields(
   const files = paths.flatMap(expandPath);
   const canReadAgain = files.every(isRegularFile);
   const facts = failure.error instanceof FileFormatError ? failure.error.facts : null;
-  if (facts?.kind === 'no call' && !settings.stream)
-    return `if this is an excerpt of a history, pass --allow-truncated: ${formatCommand({ 'allow-truncated': true })}`;
+  if (facts?.kind === 'no call')
+    return `if this is an excerpt of a history, pass --allow-truncated: ${formatCommand({ 'allow-truncated': true, stream: false })}`;
   if (facts?.kind === 'ambiguous') {
     if (!canReadAgain) return null;
     const guess = { fields: facts.likelier, model: undefined, assumed: [], unclear: [] };
