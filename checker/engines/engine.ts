@@ -73,7 +73,7 @@ export interface Engine {
    * Returns the verdict for one object, or null to pass the object on to the next engine or the
    * search.
    *
-   * @param initialValue the initial value of a register. Default: null
+   * @param initialValue the initial value of a register or counter. Default: null
    */
   decide(subject: Subject, initialValue?: Json): Decision | null;
 }

@@ -38,7 +38,7 @@ interface EngineDecision {
  * - A custom model may reuse a built-in name. It gets only the `witness` engine, which is safe for
  *   any model: it replays the operations in the order of the store's replicated log.
  * - A built-in model may have a non-default initial value. It gets `witness` and the register
- *   engine `zones`, because the other engines assume the default.
+ *   engine `zones`, and the counter's engine if the value is known. The others assume the default.
  *
  * @returns null if no engine can decide this history, which leaves it to the search
  */
@@ -48,7 +48,11 @@ export function askEngines(
   among: readonly Engine[],
 ): EngineDecision | null {
   const isUsual = namedModels.includes(model);
-  const able = among.filter((engine) => engine === zones && isBuiltIn(model));
+  const able = among.filter(
+    (engine) =>
+      isBuiltIn(model) &&
+      (engine === zones || (engine === counterEngine && !model.isInitialUnknown)),
+  );
   for (const engine of isUsual || among.length === 0
     ? among
     : [...able, createWitnessEngine(model)]) {

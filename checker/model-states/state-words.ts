@@ -2,6 +2,7 @@ import type { Json } from '../history/event.ts';
 import { isList } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 import { partOf, visible } from '../history/visible.ts';
+import { isAdd, showsSum } from '../models/counter/facts.ts';
 import { isBuiltIn } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 import { callSafely } from '../models/model-words.ts';
@@ -52,8 +53,9 @@ export function chooseStateWords(model: Model): (state: Json) => string {
 }
 
 /** Whether the state after this operation is known, whatever the initial value was. */
-export function revealsState({ f, outcome }: Operation): boolean {
-  return outcome !== 'mismatch' && f !== 'append' && f !== 'add';
+export function revealsState(operation: Operation): boolean {
+  const { f, outcome } = operation;
+  return outcome !== 'mismatch' && f !== 'append' && (!isAdd(f) || showsSum(operation));
 }
 
 function describeValue(value: Json): string {

@@ -1,10 +1,13 @@
 import type { Json } from '../history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
+import { isAdd, showsSum } from './counter/facts.ts';
+import { comparedValue, isRead } from './register/facts.ts';
 
 /** True if the whole value is known after the operation, as after a successful read or write. */
-export function fixesValue({ f, outcome }: Operation): boolean {
-  return outcome === 'ok' && f !== 'append' && f !== 'add';
+export function fixesValue(operation: Operation): boolean {
+  const { f, outcome } = operation;
+  return outcome === 'ok' && f !== 'append' && (!isAdd(f) || showsSum(operation));
 }
 
 /**
@@ -21,14 +24,14 @@ export function takeUntilValueIsKnown(operations: readonly Operation[]): readonl
  * Returns the values to try if a key's initial value is unknown:
  *
  * - null
- * - every value that a read returned or a cas compared with
+ * - every value that a read or an exchange returned, or a cas compared with
  * - the prefixes of those values that appends may have extended, such as `[1]` for `[1, 2]`
  * - one string and one list that nobody observed, which stand for all other values
  */
 export function listStartValues(operations: readonly Operation[]): readonly Json[] {
-  const seen = operations.flatMap(({ f, input, output = null }): Json[] => {
-    if (f === 'get' || f === 'read') return [output];
-    return f === 'cas' && isList(input) ? [input[0] ?? null] : [];
+  const seen = operations.flatMap((operation): Json[] => {
+    const value = isRead(operation.f) ? (operation.output ?? null) : comparedValue(operation);
+    return value === undefined ? [] : [value];
   });
   const appended = operations.filter(({ f }) => f === 'append').length;
   const single = new Map(seen.filter((value) => !isList(value)).map((one) => [jsonKey(one), one]));

@@ -61,7 +61,8 @@ export interface ModelHints<S = Json> {
 
   /**
    * Drops info operations that do not matter, such as a write that nobody read. The verdict must
-   * stay the same, for the whole history and for each prefix of it.
+   * stay the same, for the whole history and for each prefix of it. It may also make
+   * interchangeable info operations identical, if they keep their ids.
    *
    * @param operations the operations on one object, except failed operations and unanswered reads
    */
@@ -119,8 +120,9 @@ export interface ModelHints<S = Json> {
    * operations. Returns the first answer that no order explains, or null if it cannot tell.
    *
    * @param culprits in call order
+   * @param value the initial value that was passed to `init`
    */
-  findImpossibleAnswer?(culprits: readonly Operation[]): Operation | null;
+  findImpossibleAnswer?(culprits: readonly Operation[], value?: Json): Operation | null;
 
   // Choosing the initial value
 

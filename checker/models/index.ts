@@ -73,7 +73,7 @@ export function withInitialValue(model: string | Model, value: Json): Model {
     'objectionToInitial',
     'no initial value to choose. These have one',
   );
-  const { name, firstWrong, explain } = known;
+  const { name, firstWrong, findImpossibleAnswer, explain } = known;
   const objection = known.objectionToInitial?.(value) ?? null;
   if (objection !== null) throw new RangeError(`${objection} (model ${name})`);
   const { states: _, ...rest } = known;
@@ -82,6 +82,9 @@ export function withInitialValue(model: string | Model, value: Json): Model {
     initialValue: value,
     init: () => known.init(value),
     ...(firstWrong === undefined ? {} : { firstWrong: (order) => firstWrong(order, value) }),
+    ...(findImpossibleAnswer && {
+      findImpossibleAnswer: (culprits) => findImpossibleAnswer(culprits, value),
+    }),
     ...(explain === undefined
       ? {}
       : { explain: (violation) => explain({ ...violation, initialValue: value }) }),

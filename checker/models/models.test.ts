@@ -35,7 +35,7 @@ function pair(f: string, sent: Json | undefined, answer?: Json, type: 'ok' | 'in
 }
 
 test.each<[string, HistoryEvent[], string]>([
-  ['an unknown operation', pair('cas', [1, 2]), "one of read, write, got 'cas'"],
+  ['an unknown operation', pair('cas', [1, 2]), "one of read, write, get-and-put, got 'cas'"],
   ['a read without an answer', pair('read', null), 'the ok of read to carry the value it saw'],
   ['a write without a value', pair('write', undefined), 'the invoke of a write to carry a value'],
   [

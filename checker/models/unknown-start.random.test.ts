@@ -7,6 +7,7 @@ import { tryOrders } from '../testing/brute-force/try-orders.ts';
 import { Chance } from '../testing/histories/chance.ts';
 import { testOf } from '../testing/histories/model-tests.ts';
 import { randomRun, smallPlan } from '../testing/histories/random-run.ts';
+import { refuse } from '../testing/histories/spec.ts';
 import { modelByName, namedModels, withInitialValues } from './index.ts';
 import { interpret } from './interpret.ts';
 import { operation } from './state-operations.ts';
@@ -43,8 +44,11 @@ function hasOrderFromSomeValue(name: string, events: readonly HistoryEvent[]): b
   const values = new Map(valuesToTry(name, operations).map((one) => [JSON.stringify(one), one]));
   // The Knossos register treats null as 0.
   const { spec } = testOf(name === 'knossos-cas-register' ? 'cas-register' : name);
+  // Brute force lets null stand for an empty list, but these models distinguish the two.
+  const strict: typeof spec = (state, request) =>
+    state === '[]' && request.output === null ? refuse(state) : spec(state, request);
   return [...values.values()].some((value) =>
-    tryOrders([operation(f, value), ...operations], spec),
+    tryOrders([operation(f, value), ...operations], strict),
   );
 }
 
@@ -62,9 +66,11 @@ const names = namedModels.filter((one) => one.possibleInitialValues).map(({ name
 test.each(names)(`%s from any value agrees with brute force (from seed ${SEED})`, (name) => {
   const model = withInitialValues(name, 'any');
   const counts = { valid: 0, violation: 0, inconclusive: 0, onlyWithAny: 0 };
-  for (let seed = SEED; seed < SEED + RUNS; seed++) {
+  for (let seed = SEED; seed < SEED + 2 * RUNS; seed++) {
     const chance = new Chance(seed);
-    const plan = { ...smallPlan(name, chance, 12), wrongAnswers: 25 };
+    const small = smallPlan(name, chance, 12);
+    const style = { ...small.style, answers: seed >= SEED + RUNS };
+    const plan = { ...small, style, wrongAnswers: 25 };
     const events = withoutBeginning(randomRun(plan, chance), chance.int(6));
     const { verdict, exhausted } = check(events, model);
     counts[verdict] += 1;

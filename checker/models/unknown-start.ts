@@ -27,8 +27,8 @@ export function possibleStarts(
 
 /** Returns a variant of a built-in model whose initial value is unknown. */
 export function withUnknownInitialValue(model: Model): Model {
-  // The hints `states` and `simplify` assume a single known initial state.
-  const { states: _, simplify: __, ...rest } = model;
+  // These hints assume a single known initial state.
+  const { states: _, simplify: __, findImpossibleAnswer: ___, ...rest } = model;
   return {
     ...rest,
     isInitialUnknown: true,

@@ -88,7 +88,11 @@ function otherThan({ f, value }: HistoryEvent): Json {
 }
 
 test.each<[string, HistoryEvent[], string]>([
-  ['kv', oneByOne(['write', 1]), "one of get, put, cas, delete, append, got 'write'"],
+  [
+    'kv',
+    oneByOne(['write', 1]),
+    "one of get, put, cas, delete, append, get-and-put, get-and-delete, got 'write'",
+  ],
   ['kv', oneByOne(['delete', 1]), 'the invoke of delete to carry no value, got 1'],
   ['kv', oneByOne(['cas', 1]), 'to be [from, to], got 1'],
   ['kv', oneByOne(['get']), 'the ok of get to carry the value it saw'],

@@ -43,6 +43,10 @@ export class SingleOperations {
     const { f, key, input = null, output = null, outcome } = this.table.at(row);
     if (f === 'read') return outcome === 'ok' ? [['r', key, output]] : [];
     if (f === 'write') return [['w', key, input]];
+    if (f === 'get-and-put') {
+      const write: TransactionStep = ['w', key, input];
+      return outcome === 'ok' ? [['r', key, output], write] : [write];
+    }
     if (f !== 'cas' || outcome === 'mismatch' || !Array.isArray(input)) return [];
     const [from = null, to = null] = input as readonly Json[];
     const write: TransactionStep = ['w', key, to];

@@ -1,4 +1,5 @@
 import type { Operation } from '../../history/operation.ts';
+import { isAdd } from '../../models/counter/facts.ts';
 import { findCommonDivisor } from '../../models/counter/possible-sums.ts';
 
 /** The operations on a counter whose adds all have the same amount. */
@@ -19,11 +20,12 @@ interface ImpossibleRead {
 export function separateReads(
   operations: readonly Operation[],
 ): AddsAndReads | ImpossibleRead | null {
-  const adds = operations.filter(({ f }) => f === 'add');
+  const adds = operations.filter(({ f }) => isAdd(f));
   const delta = Number(adds[0]?.input ?? 1);
   if (delta === 0 || adds.some(({ input }) => input !== delta)) return null;
   const reads = operations.filter(({ f }) => f === 'read');
-  const countAddsSeen = ({ output }: Operation) => (output === 0 ? 0 : Number(output) / delta);
+  const countAddsSeen = ({ output }: Operation) =>
+    Number(output) === 0 ? 0 : Number(output) / delta;
   const impossible = reads.find(
     (read) => !(Number.isInteger(countAddsSeen(read)) && countAddsSeen(read) >= 0),
   );

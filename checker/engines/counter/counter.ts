@@ -1,7 +1,9 @@
 import type { Operation } from '../../history/operation.ts';
-import { computeSumRanges, isImpossible } from '../../models/counter/possible-sums.ts';
+import { getAmount, isAdd, showsSum, startAtZero } from '../../models/counter/facts.ts';
+import { findOutOfRange, findSuspects } from '../../models/counter/possible-sums.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
 import { type AddsAndReads, findIndivisible, separateReads } from './adds-and-reads.ts';
+import { orderByAnswers } from './answered-sums.ts';
 import { assignAdds, type WrongCount } from './assign-adds.ts';
 import { orderAmounts } from './order-amounts.ts';
 import { buildWindows, type Windows } from './windows.ts';
@@ -15,30 +17,50 @@ import { buildWindows, type Windows } from './windows.ts';
  * If the amounts differ, the engine decides only some histories. A heuristic finds a linearization
  * for most valid ones. A violation is found only if a read is outside the range of possible sums,
  * or is not a multiple of the GCD of the amounts.
+ *
+ * Adds that answer with the sum are first turned into reads: see `answered-sums.ts`.
  */
 export const counterEngine: Engine = {
   name: 'counter',
   models: ['counter'],
-  decide(subject: Subject): Decision | null {
-    const operations = separateReads(subject.operations);
-    if (operations === null) return decideDifferentAmounts(subject.operations);
-    if ('impossible' in operations) return violation([operations.impossible]);
-    const { reads, counts, adds } = operations;
-    const maxCount = counts.at(-1) ?? 0;
-    const last = reads.at(-1);
-    if (last !== undefined && maxCount > adds.length) {
-      // A read saw more adds than the history has. Report this before calling `buildWindows`, which
-      // would allocate `maxCount` entries, and that number can be as large as 2^53.
-      return violation(withPossibleAdds([last], adds));
-    }
-    const windows = buildWindows(operations, maxCount);
-    const assigned = findEmptyWindow(windows) ?? assignAdds(adds, windows);
-    if ('kind' in assigned) {
-      return violation(withPossibleAdds(findBoundingReads(operations, windows, assigned), adds));
-    }
-    return { verdict: 'valid', order: buildOrder(operations, windows, assigned) };
+  decide(subject: Subject, initialValue): Decision | null {
+    const operations = startAtZero(subject.operations, initialValue);
+    // Beyond 2^53, the sums of this engine would be rounded.
+    const total = operations.reduce((sum, one) => sum + Math.abs(getAmount(one)), 0);
+    if (!Number.isSafeInteger(total)) return null;
+    const hasSums = operations.some((one) => isAdd(one.f) && showsSum(one));
+    return hasSums ? decideAnsweredSums(operations) : decidePlainAdds(operations);
   },
 };
+
+function decideAnsweredSums(operations: readonly Operation[]): Decision | null {
+  const order = orderByAnswers(operations, decidePlainAdds);
+  if (order !== null) return { verdict: 'valid', order };
+  const wrong = findSuspects(operations);
+  if (wrong.length === 0) return null;
+  const others = operations.filter((one) => isAdd(one.f) && !wrong.includes(one));
+  return violation(withPossibleAdds(wrong, others));
+}
+
+function decidePlainAdds(all: readonly Operation[]): Decision | null {
+  const operations = separateReads(all);
+  if (operations === null) return decideDifferentAmounts(all);
+  if ('impossible' in operations) return violation([operations.impossible]);
+  const { reads, counts, adds } = operations;
+  const maxCount = counts.at(-1) ?? 0;
+  const last = reads.at(-1);
+  if (last !== undefined && maxCount > adds.length) {
+    // A read saw more adds than the history has. Report this before calling `buildWindows`, which
+    // would allocate `maxCount` entries, and that number can be as large as 2^53.
+    return violation(withPossibleAdds([last], adds));
+  }
+  const windows = buildWindows(operations, maxCount);
+  const assigned = findEmptyWindow(windows) ?? assignAdds(adds, windows);
+  if ('kind' in assigned) {
+    return violation(withPossibleAdds(findBoundingReads(operations, windows, assigned), adds));
+  }
+  return { verdict: 'valid', order: buildOrder(operations, windows, assigned) };
+}
 
 function decideDifferentAmounts(operations: readonly Operation[]): Decision | null {
   const indivisible = findIndivisible(operations);
@@ -49,12 +71,10 @@ function decideDifferentAmounts(operations: readonly Operation[]): Decision | nu
 
 /** Returns a violation for the first read whose result is too high or too low, or else null. */
 function refuteRead(operations: readonly Operation[]): Decision | null {
-  const ranges = computeSumRanges(operations);
-  const wrong = operations.filter((one) => isImpossible(one, ranges.get(one.id)));
-  const [read] = wrong.sort((a, b) => a.returnAt - b.returnAt);
+  const [read] = findOutOfRange(operations);
   if (read === undefined) return null;
   return violation(
-    operations.filter((one) => one === read || (one.f === 'add' && one.callAt <= read.returnAt)),
+    operations.filter((one) => one === read || (isAdd(one.f) && one.callAt <= read.returnAt)),
   );
 }
 

@@ -1,5 +1,6 @@
 import type { Operation } from '../../history/operation.ts';
 import { counter } from '../../models/counter/counter.ts';
+import { isAdd } from '../../models/counter/facts.ts';
 import { replay } from '../../replay.ts';
 import { InfoAdds } from './info-adds.ts';
 import { buildLevels, type Level } from './levels.ts';
@@ -33,7 +34,7 @@ const MAX_EXTENDED_ORDERS = { perLevel: 20, more: 20_000 };
  * @returns the operations' ids in order; null if it finds no order, which proves nothing
  */
 export function orderAmounts(operations: readonly Operation[]): number[] | null {
-  const adds = operations.filter(({ f }) => f === 'add');
+  const adds = operations.filter(({ f }) => isAdd(f));
   const reads = operations.filter(({ f }) => f === 'read');
   const numbers = [
     ...adds.map(({ input }) => Number(input)),

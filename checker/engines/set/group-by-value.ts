@@ -1,11 +1,12 @@
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
+import { isCountedChange } from '../../models/set/facts.ts';
 
 /** The operations on one value of a set, without reads of the whole set. */
 export interface ValueOperations {
   readonly add: Operation | null;
   readonly remove: Operation | null;
-  /** The `contains` operations that returned true. */
+  /** The `contains` operations that returned true, and the remove if it answered 1. */
   readonly found: readonly Operation[];
   /** The `contains` operations that returned false. */
   readonly missed: readonly Operation[];
@@ -24,7 +25,10 @@ type Draft = {
   missed: Operation[];
 };
 
-/** Groups a set's operations by value; null if a value is added or removed more than once. */
+/**
+ * Groups a set's operations by value; null if a value is added or removed more than once. The only
+ * add of a value always changes the set, so its answer needs no check.
+ */
 export function groupByValue(operations: readonly Operation[]): SetOperations | null {
   const byValue = new Map<JsonKey, Draft>();
   let hasRemoves = false;
@@ -40,6 +44,10 @@ export function groupByValue(operations: readonly Operation[]): SetOperations | 
       if (own.remove !== null) return null;
       own.remove = operation;
       hasRemoves = true;
+      if (!isCountedChange(operation)) continue;
+      // A remove that is still running has found the value only if it takes effect.
+      if (operation.outcome === 'info') return null;
+      own.found.push(operation);
     }
   }
   return { byValue, hasRemoves };

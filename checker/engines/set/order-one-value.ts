@@ -45,7 +45,9 @@ export function orderOneValue(operations: ValueOperations): LinearizationPoint[]
   }
   const lastMissed = minBy(missed, ({ callAt }) => -callAt);
   const points =
-    remove === null ? null : removeThenAdd(operations, add, remove, latestAdd, lastMissed);
+    remove === null || found.includes(remove)
+      ? null
+      : removeThenAdd(operations, add, remove, latestAdd, lastMissed);
   if (points !== null) return points;
   const all = new Set([add, remove, firstFound, lastFound, missedInside ?? null, lastMissed]);
   return { culprits: [...all].filter((one) => one !== null) };
@@ -70,6 +72,7 @@ function addThenRemove(
   const points: LinearizationPoint[] = [{ operation: add, at: addAt, rank: 1 }];
   if (remove !== null) points.push({ operation: remove, at: removeAt, rank: 3 });
   for (const operation of found) {
+    if (operation === remove) continue;
     points.push({ operation, at: Math.max(operation.callAt, addAt), rank: 2 });
   }
   for (const operation of missed) {

@@ -11,16 +11,18 @@ import {
 } from '../objections.ts';
 import { createSingleValueStates } from '../state-operations.ts';
 import { explainCounter } from './explain.ts';
+import { getAmount, getSumAfter, getSumBefore, isAdd, showsSum, startAtZero } from './facts.ts';
 import { findImpossibleRead } from './possible-sums.ts';
 
-const OPERATIONS = ['add', 'read'];
+const OPERATIONS = ['add', 'read', 'add-and-get', 'get-and-add'];
 
 const MAX_AMOUNT = 2 ** 32;
 
 /**
  * A counter per key, initially 0, with `read` and `add`. An add takes a whole number between -2^32
  * and 2^32. This limit keeps the sum of two million adds exact. A read that failed with the error
- * `not-found` counts as a read of 0.
+ * `not-found`, or returned null, counts as a read of 0. `add-and-get` is an add that returns the new
+ * sum, and `get-and-add` one that returns the old sum.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"add","key":"x","value":1}
  *     {"index":1,"process":1,"type":"ok","f":"add","key":"x","value":1}
@@ -40,7 +42,7 @@ export const counter: Model<Json> = {
   possibleInitialValues: listInitialSums,
   startsFor: (operations) => listInitialSums(operations, 1_000),
   step: stepCounter,
-  keyOf: Number,
+  keyOf: (sum) => sum as number | string,
   isPure: ({ f, input }) => f === 'read' || input === 0,
   interpret: (operation) =>
     operation.f === 'read' && interpretFailure(operation) === 'not found'
@@ -52,34 +54,43 @@ export const counter: Model<Json> = {
   relevant: dropLateInfoAdds,
   firstWrong: verifyCounterOrder,
   states: createSingleValueStates('add', 'read'),
-  findImpossibleAnswer: findImpossibleRead,
+  findImpossibleAnswer: (culprits, initial) => {
+    const id = findImpossibleRead(startAtZero(culprits, initial))?.id;
+    return culprits.find((one) => one.id === id) ?? null;
+  },
   explain: explainCounter,
 };
 
-function stepCounter(sum: Json, { f, input, output }: Operation): Json | typeof REFUSED {
-  if (f === 'add') return Number(sum) + Number(input);
-  return sum === output ? sum : REFUSED;
+function stepCounter(sum: Json, operation: Operation): Json | typeof REFUSED {
+  if (showsSum(operation) && sum !== getSumBefore(operation)) return REFUSED;
+  const next = Number(sum) + getAmount(operation);
+  if (typeof sum === 'number' && Number.isSafeInteger(next)) return next;
+  // A sum beyond 2^53 is kept as text. A number would be rounded, and stay wrong on the way back.
+  const exact = BigInt(sum as number | string) + BigInt(getAmount(operation));
+  return Number.isSafeInteger(Number(exact)) ? Number(exact) : String(exact);
 }
 
 /**
  * Returns the values that the counter may have started with, or null if there are more than `max`.
  *
- * 1. Take the result of the read that returned first.
+ * 1. Take the result of the read that returned first. An add that shows the sum counts as a read.
  * 2. Subtract the adds that returned before that read was called.
  * 3. Subtract any subset of the adds that overlap that read. Each subset gives one value.
  */
 function listInitialSums(operations: readonly Operation[], max: number): number[] | null {
-  const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
+  const reads = operations.filter((one) => showsSum(one) && one.outcome === 'ok');
   if (reads.length === 0) return [0];
   const first = reads.reduce((a, b) => (b.returnAt < a.returnAt ? b : a));
   const sums = new Set([0]);
-  let left = Number(first.output);
-  for (const { f, input, callAt, returnAt } of operations) {
-    if (f !== 'add' || callAt > first.returnAt) continue;
+  const isAlone = !operations.some((one) => one !== first && showsSum(one));
+  let left = getSumBefore(first);
+  for (const operation of operations) {
+    const { f, input, callAt, returnAt } = operation;
+    if (!isAdd(f) || operation === first || callAt > first.returnAt) continue;
     if (returnAt < first.callAt) left -= Number(input);
     // This add overlaps the first read, so keep each sum with and without the add. A history with
     // only one read can skip that: any start value that explains the read will do.
-    else if (reads.length > 1) for (const sum of [...sums]) sums.add(sum + Number(input));
+    else if (!isAlone) for (const sum of [...sums]) sums.add(sum + Number(input));
     if (sums.size > max) return null;
   }
   return Array.from(sums, (sum) => left - sum);
@@ -90,7 +101,7 @@ function validateCounterOperation(operation: Operation): string | null {
   const unknown = rejectUnknownOperation(operation, OPERATIONS);
   if (unknown !== null) return unknown;
   if (f === 'read') {
-    if (outcome !== 'ok' || Number.isSafeInteger(output)) return null;
+    if (outcome !== 'ok' || output === null || Number.isSafeInteger(output)) return null;
     return (
       rejectMissingAnswer(operation) ??
       describeWrongType('the value of a read', 'a whole number', output)
@@ -103,6 +114,13 @@ function validateCounterOperation(operation: Operation): string | null {
   if (Math.abs(Number(input)) > MAX_AMOUNT) {
     return describeWrongType('the value of an add', 'a whole number of 2^32 at most', input);
   }
+  if (f !== 'add') {
+    // A counter that does not exist yet has no old sum.
+    const isSum = Number.isSafeInteger(output) || (output === null && f === 'get-and-add');
+    const isExact = [getSumBefore(operation), getSumAfter(operation)].every(Number.isSafeInteger);
+    if (outcome !== 'ok' || (isSum && isExact)) return null;
+    return describeWrongType(`the answer of ${f}`, 'the sum, a whole number', output);
+  }
   const different = rejectDifferentAnswer(operation);
   // If an add answers with a number other than its amount, that is probably the counter's value.
   // The checker cannot use it: some stores return the old value, others the new one.
@@ -110,10 +128,10 @@ function validateCounterOperation(operation: Operation): string | null {
   return isSum ? `${different}, such as the sum, and read the counter instead` : different;
 }
 
-/** Drops the info adds that were called after the last read returned. */
+/** Drops the info adds that were called after the last answer that shows the sum. */
 function dropLateInfoAdds(operations: readonly Operation[]): readonly Operation[] {
   const lastRead = operations.reduce(
-    (last, { f, returnAt }) => (f === 'read' ? Math.max(last, returnAt) : last),
+    (last, one) => (showsSum(one) ? Math.max(last, one.returnAt) : last),
     Number.NEGATIVE_INFINITY,
   );
   return operations.filter(({ outcome, callAt }) => outcome !== 'info' || callAt <= lastRead);
@@ -121,15 +139,18 @@ function dropLateInfoAdds(operations: readonly Operation[]): readonly Operation[
 
 /**
  * Replays the operations in the given order, with BigInt so that no sum is rounded. Returns the
- * first read whose answer is wrong, or null if all are right.
+ * first operation whose answer is wrong, or null if all are right.
  *
  * @param initial the value before the first operation
  */
 function verifyCounterOrder(order: Iterable<Operation>, initial: unknown = 0): Operation | null {
   let sum = BigInt(Number(initial));
   for (const operation of order) {
-    if (operation.f === 'add') sum += BigInt(Number(operation.input));
-    else if (sum !== BigInt(Number(operation.output))) return operation;
+    const { f, input, output } = operation;
+    const before = sum;
+    if (f !== 'read') sum += BigInt(Number(input));
+    if (f === 'add' || output === undefined) continue;
+    if ((f === 'get-and-add' ? before : sum) !== BigInt(Number(output))) return operation;
   }
   return null;
 }

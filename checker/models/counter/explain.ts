@@ -1,29 +1,33 @@
 import type { Operation } from '../../history/operation.ts';
-import { readText } from '../../history/text.ts';
+import { callText, readText } from '../../history/text.ts';
 import { plural } from '../../plural.ts';
 import type { Violation } from '../model.ts';
 import { nameProcess, type Wording, wordViolation } from '../wording.ts';
+import { getSumAfter, getSumBefore, isAdd, showsSum } from './facts.ts';
 import { computeSumRanges, findCommonDivisor } from './possible-sums.ts';
 
 const NOUN = 'the counter';
 
 /**
  * Explains why a read of a counter is impossible, using only the operations' values and times.
+ * An add that shows the sum counts as a read of the sum before it.
  *
  * @returns null if the values and times do not prove the violation
  */
 export function explainCounter(violation: Violation): string | null {
   const { operations, violatingOperation: read, initialValue = 0 } = violation;
-  if (read.f !== 'read' || read.outcome !== 'ok') return null;
-  const sum = Number(read.output) - Number(initialValue);
-  const adds = operations.filter(({ f, outcome }) => f === 'add' && outcome !== 'fail');
+  if (!showsSum(read) || read.outcome !== 'ok') return null;
+  const sum = getSumBefore(read) - Number(initialValue);
+  const adds = operations.filter((one) => isAdd(one.f) && one.outcome !== 'fail' && one !== read);
+  const every = read.f === 'read' ? 'every add' : 'every other add';
   const called = adds.filter(({ callAt }) => callAt <= read.returnAt);
   const why =
-    explainAmounts(sum, adds, 'every add') ??
+    explainAmounts(sum, adds, every) ??
     explainRange(read, sum, adds) ??
-    explainAmounts(sum, called, 'every add called by then');
+    explainAmounts(sum, called, `${every} called by then`);
   if (why !== null) return `${describeRead(read, wordViolation(violation, NOUN))}, but ${why}`;
   return (
+    explainOverlap(violation, called) ??
     explainEarlierRead(violation, adds, 'no add') ??
     explainEarlierRead(violation, called, 'no add called by then')
   );
@@ -55,7 +59,38 @@ function explainRange(read: Operation, sum: number, adds: readonly Operation[]):
   }
   return sum < min
     ? `the adds that had finished before sum to ${min}`
-    : `all adds that had been called by then sum to ${max}`;
+    : `all ${read.f === 'read' ? '' : 'other '}adds that had been called by then sum to ${max}`;
+}
+
+/** 1 if no add is negative, -1 if none is positive, and 0 if there are both. */
+function findSign(adds: readonly Operation[]): number {
+  if (!adds.some(({ input }) => Number(input) < 0)) return 1;
+  return adds.some(({ input }) => Number(input) > 0) ? 0 : -1;
+}
+
+/**
+ * Explains two answers that claim the same part of the counter's way, such as two increments that
+ * both returned 2. A counter that moves in one direction passes each sum only once.
+ */
+function explainOverlap(violation: Violation, adds: readonly Operation[]): string | null {
+  const { operations, violatingOperation: wrong } = violation;
+  const isUntil = (one: Operation) => one.outcome === 'ok' && one.returnAt <= wrong.returnAt;
+  const sign = findSign(isAdd(wrong.f) ? [...adds, wrong] : adds);
+  const isPast = (one: Operation, other: Operation) =>
+    (getSumAfter(one) - getSumBefore(other)) * sign > 0;
+  const other = operations.find(
+    (one) =>
+      one !== wrong && isUntil(one) && showsSum(one) && isPast(one, wrong) && isPast(wrong, one),
+  );
+  if (other === undefined) return null;
+  const say = wordViolation(violation, NOUN, other);
+  const isSame =
+    other.f === wrong.f && other.input === wrong.input && other.output === wrong.output;
+  const also = isSame
+    ? `so did ${nameProcess(other)}'s`
+    : describeRead(other, { ...say, where: 'it' });
+  const when = isSame ? ` ${say.when(other)}` : '';
+  return `${describeRead(wrong, say)}, but ${also}${when}, and no add called by then is ${sign > 0 ? 'negative' : 'positive'}`;
 }
 
 /**
@@ -68,16 +103,17 @@ function explainEarlierRead(
   noAdd: string,
 ): string | null {
   const { operations, violatingOperation: read } = violation;
-  const sign = adds.some(({ input }) => Number(input) < 0) ? -1 : 1;
-  if (adds.some(({ input }) => Number(input) * sign < 0)) return null;
+  const sign = findSign(isAdd(read.f) ? [...adds, read] : adds);
+  if (sign === 0) return null;
   const isBefore = ({ outcome, returnAt }: Operation) => outcome === 'ok' && returnAt < read.callAt;
-  const earlier = operations.filter((one) => one.f === 'read' && isBefore(one));
-  const progressSince = ({ output }: Operation) => (Number(read.output) - Number(output)) * sign;
+  const earlier = operations.filter((one) => showsSum(one) && isBefore(one));
+  const progressSince = (one: Operation) => (getSumBefore(read) - getSumAfter(one)) * sign;
 
   const further = earlier.find((one) => progressSince(one) < 0);
   if (further !== undefined) {
     const say = wordViolation(violation, NOUN, further.returnAt);
-    const had = `${nameProcess(further)} had already ${readText(further)} at ${say.at(further.returnAt)}`;
+    const did = further.f === 'read' ? readText(further) : `changed it to ${getSumAfter(further)}`;
+    const had = `${nameProcess(further)} had already ${did} at ${say.at(further.returnAt)}`;
     return `${describeRead(read, say)}, but ${had}, and ${noAdd} is ${sign > 0 ? 'negative' : 'positive'}`;
   }
 
@@ -100,5 +136,9 @@ function explainEarlierRead(
 }
 
 function describeRead(read: Operation, say: Wording): string {
+  if (read.f !== 'read') {
+    const change = `from ${getSumBefore(read)} to ${getSumAfter(read)}`;
+    return `${nameProcess(read)}'s ${callText(read)} changed ${say.where} ${change} ${say.when(read)}`;
+  }
   return `${nameProcess(read)} ${readText(read)} from ${say.where} ${say.when(read)}`;
 }

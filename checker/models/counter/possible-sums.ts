@@ -1,4 +1,6 @@
 import type { Operation } from '../../history/operation.ts';
+import { getAmount, getSumAfter, getSumBefore, isAdd, showsSum } from './facts.ts';
+import { findClash } from './moves.ts';
 
 export type SumRange = readonly [min: number, max: number];
 
@@ -9,6 +11,8 @@ export type SumRange = readonly [min: number, max: number];
  *
  * - minimum: all certain adds, plus the possible adds that are negative
  * - maximum: all certain adds, plus the possible adds that are positive
+ *
+ * An add that shows the sum counts as a read of the sum before it.
  *
  * @param operations in call order, without failed operations
  * @returns the range of each read, by its id
@@ -24,13 +28,15 @@ export function computeSumRanges(operations: readonly Operation[]): ReadonlyMap<
   for (const operation of returned) {
     for (; (operations[next]?.callAt ?? Number.POSITIVE_INFINITY) <= operation.returnAt; next++) {
       const one = operations[next] as Operation;
-      if (one.f === 'add') called.add(one);
-      else atCall.set(one.id, [finished.positive, finished.negative]);
+      if (isAdd(one.f)) called.add(one);
+      if (showsSum(one)) atCall.set(one.id, [finished.positive, finished.negative]);
     }
-    if (operation.f === 'add') finished.add(operation);
+    if (isAdd(operation.f)) finished.add(operation);
     const [positive, negative] = atCall.get(operation.id) ?? [0, 0];
-    if (operation.f === 'read') {
-      ranges.set(operation.id, [positive + called.negative, negative + called.positive]);
+    if (showsSum(operation)) {
+      const own = getAmount(operation);
+      const min = positive + called.negative - Math.min(own, 0);
+      ranges.set(operation.id, [min, negative + called.positive - Math.max(own, 0)]);
     }
   }
   return ranges;
@@ -49,15 +55,27 @@ class Sums {
 }
 
 /** True if the read returned a value outside this range of sums. */
-export function isImpossible({ output }: Operation, range: SumRange | undefined): boolean {
-  return range !== undefined && (Number(output) < range[0] || Number(output) > range[1]);
+function isImpossible(read: Operation, range: SumRange | undefined): boolean {
+  return range !== undefined && (getSumBefore(read) < range[0] || getSumBefore(read) > range[1]);
+}
+
+/** The first answer whose sum is too high or too low, if there is one. */
+export function findOutOfRange(operations: readonly Operation[]): Operation[] {
+  const ranges = computeSumRanges(operations);
+  const wrong = operations.filter((one) => isImpossible(one, ranges.get(one.id)));
+  return wrong.sort((a, b) => a.returnAt - b.returnAt).slice(0, 1);
+}
+
+/** Finds one or two answers that look impossible, in a history whose adds show the sum. */
+export function findSuspects(operations: readonly Operation[]): Operation[] {
+  return findClash(operations) ?? findOutOfRange(operations);
 }
 
 /** The greatest common divisor of the amounts of all adds; 0 if they add nothing. */
 export function findCommonDivisor(operations: readonly Operation[]): number {
   let divisor = 0;
   for (const { f, input } of operations) {
-    if (f === 'add') divisor = greatestCommonDivisor(divisor, Math.abs(Number(input)));
+    if (isAdd(f)) divisor = greatestCommonDivisor(divisor, Math.abs(Number(input)));
     if (divisor === 1) break;
   }
   return divisor;
@@ -69,10 +87,15 @@ function greatestCommonDivisor(a: number, b: number): number {
 
 /**
  * Finds the first of up to two reads that the adds cannot explain, alone or after the other. It shares
- * no code with the engine, whose violations it confirms.
+ * no code with the engine, whose violations it confirms. An add that shows the sum counts as a read. Such
+ * adds cannot be left out of the culprits, so only the suspects among them are tested.
  */
 export function findImpossibleRead(operations: readonly Operation[]): Operation | null {
-  const reads = operations.filter(({ f }) => f === 'read').sort((a, b) => a.returnAt - b.returnAt);
+  const answers = operations.filter((one) => showsSum(one) && one.outcome !== 'info');
+  const hasMany = answers.length > 2 && answers.some(({ f }) => isAdd(f));
+  const reads = (hasMany ? findSuspects(operations) : answers).sort(
+    (a, b) => a.returnAt - b.returnAt,
+  );
   const [first, second] = reads;
   if (first === undefined || reads.length > 2) return null;
   const canFollow = (earlier: Operation | null, read: Operation) => {
@@ -81,12 +104,13 @@ export function findImpossibleRead(operations: readonly Operation[]): Operation 
     let min = 0;
     let max = 0;
     for (const add of operations) {
-      if (add.f !== 'add' || add.returnAt < callAt || add.callAt > read.returnAt) continue;
+      if (add === earlier || add === read) continue;
+      if (!isAdd(add.f) || add.returnAt < callAt || add.callAt > read.returnAt) continue;
       const isCertain = add.callAt > returnAt && add.returnAt < read.callAt;
       min += isCertain ? Number(add.input) : Math.min(0, Number(add.input));
       max += isCertain ? Number(add.input) : Math.max(0, Number(add.input));
     }
-    const added = Number(read.output) - Number(earlier?.output ?? 0);
+    const added = getSumBefore(read) - (earlier === null ? 0 : getSumAfter(earlier));
     return read.returnAt >= callAt && min <= added && added <= max;
   };
   const alone = reads.find((read) => !canFollow(null, read));

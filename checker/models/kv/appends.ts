@@ -2,8 +2,14 @@ import type { Json } from '../../history/event.ts';
 import { isList, type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Holding, Simplified } from '../hints.ts';
-import { comparedValue, isRead, registerHolding } from '../register/facts.ts';
-import { dropUnobservedWrites } from '../register/relevance.ts';
+import {
+  comparedValue,
+  isCountedDelete,
+  isExchange,
+  isRead,
+  registerHolding,
+} from '../register/facts.ts';
+import { dropUnobservedWrites, mergeUnobservedWrites } from '../register/relevance.ts';
 
 /**
  * The `f` that `rewriteAppendsAsCas` gives to `append(7)` if no read or cas saw the 7. Nobody reads
@@ -56,6 +62,7 @@ export function rewriteAppendsAsCas(
   const simpler = operations.map((operation): Operation => {
     const { f, input = null, output } = operation;
     if (isRead(f)) return { ...operation, output: toShortName(output) };
+    if (isExchange(f) && output !== undefined) return { ...operation, output: toShortName(output) };
     if (f === 'cas' && isList(input)) return { ...operation, input: input.map(toShortName) };
     if (f !== 'append') return operation;
     const known = seen.get(jsonKey(input));
@@ -127,7 +134,8 @@ function collectUniqueAppends(
     appended.add(jsonKey(input));
   }
   const written = operations.map(({ f, input }) => {
-    return f === 'cas' && isList(input) ? input[1] : f === 'put' ? input : null;
+    if (f === 'put' || f === 'get-and-put') return input;
+    return f === 'cas' && isList(input) ? input[1] : null;
   });
   const isClear = [initial, ...written].every((value) => {
     return !isList(value) || (value.length > 0 && !value.some((one) => appended.has(jsonKey(one))));
@@ -174,7 +182,7 @@ function mayCompare(
   );
 }
 
-/** Returns the value that a read returned, or that a cas compared with. */
+/** Returns the value that a read or an exchange returned, or that a cas compared with. */
 function getObservedValue(operation: Operation): Json | undefined {
   return isRead(operation.f) ? operation.output : comparedValue(operation);
 }
@@ -211,7 +219,9 @@ function isNeeded(value: Json): boolean {
 export function dropUnobservedKvWrites(operations: readonly Operation[]): readonly Operation[] {
   if (operations.some(({ f }) => f === 'append')) return operations;
   const hasUnread = operations.some(({ f }) => f === UNREAD_APPEND);
-  return dropUnobservedWrites(operations, hasUnread ? isNeeded : undefined);
+  const needed = hasUnread ? isNeeded : undefined;
+  const kept = dropUnobservedWrites(operations, needed);
+  return kept.some(isCountedDelete) ? mergeUnobservedWrites(kept, needed) : kept;
 }
 
 /** Says which value a get, put, cas or delete reads, and which it writes. */

@@ -4,12 +4,14 @@ import type { Operation } from '../../history/operation.ts';
 import { explainList } from '../list-append/explain.ts';
 import type { Violation } from '../model.ts';
 import { explainRegister } from '../register/explain.ts';
-import { registerHolding } from '../register/facts.ts';
+import { isCountedDelete, registerHolding } from '../register/facts.ts';
 import { hasAppend } from './appends.ts';
+import { explainCountedDelete } from './counted-delete.ts';
 
 /** Explains a violation by treating the key as a register or a list; null if neither works. */
 export function explainKv(violation: Violation): string | null {
   const { operations, violatingOperation } = violation;
+  if (isCountedDelete(violatingOperation)) return explainCountedDelete(violation);
   if (!hasAppend(operations)) return explainRegister(violation);
   const { f, output = null } = violatingOperation;
   // Appends produce only lists. If the get returned something else, explain it without the appends.
@@ -32,7 +34,7 @@ function explainRepeated({
   if (f !== 'get' || outcome !== 'ok' || !isList(output)) return null;
   const happened = operations.filter((one) => one.outcome !== 'fail');
   const writesList = ({ f, input }: Operation) =>
-    (f === 'put' || f === 'cas') && isList(input) && input.length > 0;
+    (f === 'put' || f === 'get-and-put' || f === 'cas') && isList(input) && input.length > 0;
   const elements = new Map(output.map((element) => [jsonKey(element), element]));
   for (const value of elements.values()) {
     const count = output.filter((one) => sameJson(one, value)).length;

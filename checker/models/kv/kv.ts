@@ -2,6 +2,7 @@ import type { Json } from '../../history/event.ts';
 import { beginsWith, isList, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { listStartValues, takeUntilValueIsKnown } from '../growing-states.ts';
+import type { Holding } from '../hints.ts';
 import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
@@ -14,8 +15,13 @@ import {
   rejectTransaction,
   rejectUnknownOperation,
 } from '../objections.ts';
-import { neverChangesRegister, registerHolding } from '../register/facts.ts';
-import { createRegisterInterpreter } from '../register/registers.ts';
+import {
+  isCountedDelete,
+  isExchange,
+  neverChangesRegister,
+  registerHolding,
+} from '../register/facts.ts';
+import { createRegisterInterpreter, stepExchange } from '../register/registers.ts';
 import { createSingleValueStates } from '../state-operations.ts';
 import {
   dropUnobservedKvWrites,
@@ -26,7 +32,7 @@ import {
 } from './appends.ts';
 import { explainKv } from './explain.ts';
 
-const OPERATIONS = ['get', 'put', 'cas', 'delete', 'append'];
+const OPERATIONS = ['get', 'put', 'cas', 'delete', 'append', 'get-and-put', 'get-and-delete'];
 
 /**
  * A key of a key-value store with get, put, cas, delete and append. A key without a value is
@@ -39,7 +45,8 @@ const OPERATIONS = ['get', 'put', 'cas', 'delete', 'append'];
  *     {"index":3,"process":1,"type":"ok","f":"get","key":"x","value":[5]}
  *
  * A cas carries `[from, to]`; one whose comparison failed is `fail` with the error `mismatch`. The
- * errors `not-found` and `exists` say whether there was a value.
+ * errors `not-found` and `exists` say whether there was a value, and so does a delete that answers
+ * 0 or 1. `get-and-put` and `get-and-delete` return the value that they replaced.
  */
 export const kv: Model<Json> = {
   name: 'kv',
@@ -58,7 +65,7 @@ export const kv: Model<Json> = {
   objection: validateKvOperation,
   relevant: dropUnobservedKvWrites,
   simplify: rewriteAppendsAsCas,
-  holding: (operations) => (hasAppend(operations) ? null : listHolding),
+  holding: chooseHolding,
   firstWrong: verifyKvOrder,
   states: createSingleValueStates('put', 'get'),
   growth: {
@@ -76,6 +83,12 @@ export const kv: Model<Json> = {
   explain: explainKv,
 };
 
+function chooseHolding(operations: readonly Operation[]): Holding | null {
+  if (hasAppend(operations)) return null;
+  // A delete that answered 1 may have removed any value, also one that nobody read.
+  return operations.some(isCountedDelete) ? { ...listHolding, isNeeded: () => true } : listHolding;
+}
+
 function stepKv(state: Json, { f, input, output, outcome }: Operation): Json | typeof REFUSED {
   switch (f) {
     case 'get':
@@ -83,7 +96,11 @@ function stepKv(state: Json, { f, input, output, outcome }: Operation): Json | t
     case 'put':
       return input ?? null;
     case 'delete':
-      return null;
+      return output === 1 && state === null ? REFUSED : null;
+    case 'get-and-put':
+      return stepExchange(state, output, input ?? null);
+    case 'get-and-delete':
+      return stepExchange(state, output, null);
     case 'append':
       if (state === null) return [input ?? null];
       return isList(state) ? [...state, input ?? null] : REFUSED;
@@ -104,8 +121,10 @@ function validateKvOperation(operation: Operation): string | null {
   const { f, input } = operation;
   if (f === 'get') return rejectMissingAnswer(operation) ?? rejectReadArgument(operation);
   if (f === 'delete') return rejectArgument(operation) ?? rejectDifferentAnswer(operation, true);
+  if (f === 'get-and-delete') return rejectArgument(operation) ?? rejectMissingAnswer(operation);
   const missing = rejectMissingArgument(operation);
   if (missing !== null) return missing;
+  if (f === 'get-and-put') return rejectTransaction(operation) ?? rejectMissingAnswer(operation);
   if (f === 'cas' && !(isList(input) && input.length === 2)) {
     return describeWrongType('the value of a cas', '[from, to]', input);
   }
@@ -134,7 +153,9 @@ function verifyKvOrder(order: Iterable<Operation>, initial: unknown = null): Ope
       if (holds(held, from) === (outcome === 'mismatch')) return operation;
       if (outcome !== 'mismatch') held = toJsonText(to);
     } else {
-      held = f === 'delete' ? 'null' : toJsonText(input);
+      if (f === 'delete' && output === 1 && held === 'null') return operation;
+      if (isExchange(f) && output !== undefined && !holds(held, output)) return operation;
+      held = f === 'delete' || f === 'get-and-delete' ? 'null' : toJsonText(input);
     }
   }
   return null;

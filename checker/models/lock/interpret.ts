@@ -1,6 +1,7 @@
+import type { Json } from '../../history/event.ts';
 import { isMap } from '../../history/json.ts';
 import type { Meaning, Operation } from '../../history/operation.ts';
-import { interpretFailure } from '../failures.ts';
+import { findingIn, interpretFailure } from '../failures.ts';
 import { isZeroValue, rejectUnknownOperation } from '../objections.ts';
 
 export const LOCK_OPERATIONS: readonly string[] = ['acquire', 'release'];
@@ -36,9 +37,16 @@ export function validateLockOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
   const unknown = rejectUnknownOperation(operation, LOCK_OPERATIONS);
   if (unknown !== null || outcome !== 'ok') return unknown;
-  if (output === false) {
-    return `expected the ok of ${f} to mean that it succeeded, got false; write fail if it did not`;
+  if (isDenial(output)) {
+    return `expected the ok of ${f} to mean that it succeeded, got ${JSON.stringify(output)}; write fail if it did not`;
   }
   if (isZeroValue(input) || isMap(output)) return null;
   return `expected the invoke of ${f} to carry no value, got ${JSON.stringify(input)}; if it names the lock, write it as key`;
+}
+
+/** True for `false`, and for the name of an error such as `not-owner`. */
+function isDenial(answer: Json | undefined): boolean {
+  if (typeof answer !== 'string') return answer === false;
+  // These words can also describe the lock after the operation has succeeded.
+  return !/^:?(?:locked|held|not.?locked|not.?held)$/i.test(answer) && findingIn(answer) !== null;
 }

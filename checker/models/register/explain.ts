@@ -1,5 +1,5 @@
 import type { Json } from '../../history/event.ts';
-import { isList, type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
+import { type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { callText, readText, timesText, valueText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
@@ -12,7 +12,7 @@ import {
   type Wording,
   wordViolation,
 } from '../wording.ts';
-import { comparedValue, isRead, neverChangesRegister } from './facts.ts';
+import { comparedValue, isExchange, isRead, neverChangesRegister, writtenValue } from './facts.ts';
 
 const NOUN = 'the register';
 /** The maximum number of cas operations to name in one sentence. */
@@ -65,6 +65,10 @@ export function describeAnswer(operation: Operation, say: Wording): string {
   const when = say.when(operation);
   if (isRead(f))
     return `${nameProcess(operation)} ${readText(operation)} from ${say.where} ${when}`;
+  if (isExchange(f)) {
+    const answer = valueText(operation.output);
+    return `${nameProcess(operation)}'s ${callText(operation)} on ${say.where} returned ${answer} ${when}`;
+  }
   const how = outcome === 'mismatch' ? 'was answered with a mismatch' : 'succeeded';
   return `${nameProcess(operation)}'s ${callText(operation)} on ${say.where} ${how} ${when}`;
 }
@@ -73,9 +77,14 @@ export function describeAnswer(operation: Operation, say: Wording): string {
 function explainUnwritten(violation: Violation, value: Json, later: Operation | undefined): string {
   const { operations, violatingOperation } = violation;
   const say = wordViolation(violation, NOUN, (later ?? violatingOperation).callAt);
+  const isOwn =
+    isExchange(violatingOperation.f) && sameJson(writtenValue(violatingOperation), value);
+  const never = isOwn
+    ? `nothing else wrote ${valueText(value)}`
+    : describeUnwritten(value, 'written', operations);
   const why =
     later === undefined
-      ? describeUnwritten(value, 'written', operations)
+      ? never
       : `${valueText(value)} was written only later: ${describeCall(later)} was called at ${say.at(later.callAt)}`;
   return `${describeAnswer(violatingOperation, say)}, but ${why}`;
 }
@@ -143,13 +152,22 @@ function explainExcessCas(
     })
     .map(({ operation }) => operation);
   const timesSet = sources.length + (sameJson(value, initialValue) ? 1 : 0);
-  if (violatingOperation.f !== 'cas' || takers.length <= timesSet) return null;
+  if (isRead(violatingOperation.f) || takers.length <= timesSet) return null;
   const named = takers.slice(-MAX_NAMED_CAS);
   const moments = named.map(({ returnAt }) => returnAt);
   const { where, at } = createWording({ key: violatingOperation.key, clock }, NOUN, moments);
+  const what = valueText(value);
+  if (takers.some(({ f }) => isExchange(f))) {
+    const last = violatingOperation;
+    const others = takers.filter((one) => one !== last);
+    const [other] = others;
+    if (other === undefined || others.length === takers.length) return null;
+    const say = wordViolation({ operations, clock, violatingOperation }, NOUN);
+    const also = others.length === 1 ? describeCall(other) : `${others.length} other operations`;
+    return `${describeAnswer(last, say)}, but ${also} also replaced ${what}, and ${where} was set to ${what} at most ${timesText(timesSet)}`;
+  }
   const list = named.map((one) => `${describeCall(one)}, answered at ${at(one.returnAt)}`);
   const only = takers.length > MAX_NAMED_CAS ? `, the last ${MAX_NAMED_CAS}` : '';
-  const what = valueText(value);
   return `${takers.length} cas from ${what} on ${where} succeeded (${list.join('; ')}${only}), but ${where} was set to ${what} at most ${timesText(timesSet)}`;
 }
 
@@ -182,11 +200,8 @@ function explainMismatch(violation: Violation): string | null {
 /** Returns the writes and cas operations that may have taken effect. */
 function listChanges(operations: readonly Operation[]): Change[] {
   return operations.flatMap((operation): Change[] => {
-    const { f, input } = operation;
     if (operation.outcome === 'fail' || neverChangesRegister(operation)) return [];
-    if (f === 'write' || f === 'put') return [{ operation, to: input ?? null }];
-    if (f === 'delete') return [{ operation, to: null }];
-    return f === 'cas' && isList(input) ? [{ operation, to: input[1] ?? null }] : [];
+    return operation.f === 'append' ? [] : [{ operation, to: writtenValue(operation) }];
   });
 }
 

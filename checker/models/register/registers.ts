@@ -15,11 +15,11 @@ import {
 } from '../objections.ts';
 import { createSingleValueStates } from '../state-operations.ts';
 import { explainRegister } from './explain.ts';
-import { isRead, neverChangesRegister, registerHolding } from './facts.ts';
+import { isRead, neverChangesRegister, registerHolding, writtenValue } from './facts.ts';
 import { dropUnobservedWrites } from './relevance.ts';
 
-const WITHOUT_CAS = ['read', 'write'];
-const WITH_CAS = [...WITHOUT_CAS, 'cas'];
+const WITHOUT_CAS = ['read', 'write', 'get-and-put'];
+const WITH_CAS = ['read', 'write', 'cas', 'get-and-put'];
 
 const common: Omit<Model<Json>, 'name' | 'describe' | 'objection'> = {
   perKey: true,
@@ -38,7 +38,7 @@ const common: Omit<Model<Json>, 'name' | 'describe' | 'objection'> = {
   interpretsOnlyErrors: true,
 };
 
-/** A register with read and write; initially null. */
+/** A register, initially null, with read, write, and `get-and-put`, which returns the old value. */
 export const register: Model<Json> = {
   ...common,
   name: 'register',
@@ -64,22 +64,33 @@ function stepRegister(
 ): Json | typeof REFUSED {
   if (f === 'read') return sameJson(state, output ?? null) ? state : REFUSED;
   if (f === 'write') return input ?? null;
+  if (f === 'get-and-put') return stepExchange(state, output, input ?? null);
   const [from, to] = isList(input) ? input : [];
   const matches = sameJson(state, from ?? null);
   if (outcome === 'mismatch') return matches ? REFUSED : state;
   return matches ? (to ?? null) : REFUSED;
 }
 
+/** Returns `next`, unless the exchange has an answer that differs from the state. */
+export function stepExchange(
+  state: Json,
+  answer: Json | undefined,
+  next: Json,
+): Json | typeof REFUSED {
+  return answer === undefined || sameJson(state, answer) ? next : REFUSED;
+}
+
 function validateRegisterOperation(operation: Operation, known: readonly string[]): string | null {
   const { f, input, output, outcome } = operation;
   // This runs for every operation, and comparing names is faster than searching `known`.
-  const isKnown = f === 'read' || f === 'write' || (f === 'cas' && known.length > 2);
-  if (!isKnown) return rejectUnknownOperation(operation, known);
+  const isKnown = f === 'read' || f === 'write' || (f === 'cas' && known === WITH_CAS);
+  if (!isKnown && f !== 'get-and-put') return rejectUnknownOperation(operation, known);
   if (f === 'read') {
     if (outcome === 'ok' && output === undefined) return rejectMissingAnswer(operation);
     return input === undefined || input === null ? null : rejectReadArgument(operation);
   }
   if (input === undefined) return `expected the invoke of a ${f} to carry a value, got none`;
+  if (f === 'get-and-put') return rejectTransaction(operation) ?? rejectMissingAnswer(operation);
   if (f === 'cas' && !(isList(input) && input.length === 2)) {
     return `expected the value of a cas to be [from, to], got ${JSON.stringify(input)}`;
   }
@@ -114,12 +125,13 @@ export function createRegisterInterpreter(
     const isCas = hasCas && operation.f === 'cas';
     if (finding === 'other value' && isCas) return { outcome: 'mismatch', output: undefined };
     if (finding !== 'exists' || !hasCas || isRead(operation.f)) return operation;
-    return { f: 'cas', input: [null, newValue(operation)], outcome: 'mismatch', output: undefined };
+    return {
+      f: 'cas',
+      input: [null, writtenValue(operation)],
+      outcome: 'mismatch',
+      output: undefined,
+    };
   };
-}
-
-function newValue({ f, input }: Operation): Json {
-  return (f === 'cas' && isList(input) ? input[1] : input) ?? null;
 }
 
 /**
@@ -142,6 +154,10 @@ export function verifyRegisterOrder(
         break;
       case 'read':
         if (!isSame(operation.output, held)) return operation;
+        break;
+      case 'get-and-put':
+        if (operation.output !== undefined && !isSame(operation.output, held)) return operation;
+        held = operation.input;
         break;
       default: {
         const [from, to] = operation.input as readonly unknown[];

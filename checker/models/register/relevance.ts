@@ -1,13 +1,14 @@
 import type { Json } from '../../history/event.ts';
-import { isList, type JsonKey, jsonKey } from '../../history/json.ts';
+import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { isRead } from './facts.ts';
+import { comparedValue, isCountedDelete, isRead, writtenValue } from './facts.ts';
 
 /**
  * Drops info writes and cas operations whose value nobody observed. Any valid order is also
  * valid without them.
  *
- * One exception: an info write is kept if it may explain why a cas failed with `mismatch`.
+ * One exception: an info write is kept if it may explain why a cas failed with `mismatch`, or why
+ * a delete found a value.
  *
  * @param isNeeded returns true for a value whose writes must be kept even if nobody observed it
  */
@@ -24,6 +25,28 @@ export function dropUnobservedWrites(
   }
   const dropped = dropUnobserved(infos);
   return dropped.size === 0 ? operations : operations.filter((o) => !dropped.has(o));
+}
+
+/**
+ * Gives all info puts whose values nobody observed the same value. Any of them can explain a delete
+ * that answered 1, and the search need not try the subsets of identical operations.
+ *
+ * @param isNeeded returns true for a value that must stay as it is
+ */
+export function mergeUnobservedWrites(
+  operations: readonly Operation[],
+  isNeeded: (value: Json) => boolean = () => false,
+): readonly Operation[] {
+  const observed = new Set(operations.map((one) => jsonKey(getObservedValue(one) ?? null)));
+  let first: Operation | undefined;
+  return operations.map((one) => {
+    const { f, input = null, output, outcome } = one;
+    const isPut = f === 'put' || (f === 'get-and-put' && output === undefined);
+    if (outcome !== 'info' || !isPut || input === null) return one;
+    if (isNeeded(input) || observed.has(jsonKey(input))) return one;
+    first ??= one;
+    return { ...one, f: first.f, input: first.input };
+  });
 }
 
 /** The info operations that set the same value. */
@@ -43,15 +66,17 @@ function groupInfosByValue(
 ): ReadonlyMap<JsonKey, InfoWrites> {
   let lastMismatchAt = Number.NEGATIVE_INFINITY;
   let hasInfo = false;
-  for (const { outcome, returnAt } of operations) {
-    if (outcome === 'mismatch') lastMismatchAt = Math.max(lastMismatchAt, returnAt);
+  for (const operation of operations) {
+    const { outcome, returnAt } = operation;
+    if (outcome === 'mismatch' || isCountedDelete(operation))
+      lastMismatchAt = Math.max(lastMismatchAt, returnAt);
     hasInfo ||= outcome === 'info';
   }
   const infos = new Map<JsonKey, InfoWrites>();
   if (!hasInfo) return infos;
   for (const operation of operations) {
     if (operation.outcome !== 'info' || operation.callAt <= lastMismatchAt) continue;
-    const set = getWrittenValue(operation);
+    const set = writtenValue(operation);
     if (isNeeded(set)) continue;
     const value = jsonKey(set);
     const same = infos.get(value);
@@ -82,12 +107,6 @@ function dropUnobserved(infos: ReadonlyMap<JsonKey, InfoWrites>): ReadonlySet<Op
 }
 
 /** The value that the operation reads or compares with; undefined for a write. */
-function getObservedValue({ f, input, output }: Operation): Json | undefined {
-  if (isRead(f)) return output;
-  return isList(input) && f === 'cas' ? input[0] : undefined;
-}
-
-/** The value that a write or cas sets. */
-function getWrittenValue({ f, input }: Operation): Json {
-  return (isList(input) && f === 'cas' ? input[1] : input) ?? null;
+function getObservedValue(operation: Operation): Json | undefined {
+  return isRead(operation.f) ? operation.output : comparedValue(operation);
 }

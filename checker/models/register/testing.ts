@@ -9,7 +9,9 @@ import { keyValue } from '../kv/testing.ts';
 
 function draw(context: GeneratorContext): Invocation {
   const isRead = context.chance.percent(45);
-  return isRead ? { f: 'read' } : { f: 'write', input: newValue(context) };
+  if (isRead) return { f: 'read' };
+  const isExchange = context.style.answers === true && context.chance.percent(60);
+  return { f: isExchange ? 'get-and-put' : 'write', input: newValue(context) };
 }
 
 const register: ModelTest = { spec: keyValue, draw, states: [null, 1, '1', [1], { a: 1 }] };

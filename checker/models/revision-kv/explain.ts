@@ -2,7 +2,9 @@ import type { Json } from '../../history/event.ts';
 import { isList, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { valueText } from '../../history/text.ts';
+import { explainCountedDelete } from '../kv/counted-delete.ts';
 import type { Violation } from '../model.ts';
+import { isCountedDelete } from '../register/facts.ts';
 import { canProve, nameProcess, wordViolation } from '../wording.ts';
 
 /**
@@ -14,6 +16,7 @@ import { canProve, nameProcess, wordViolation } from '../wording.ts';
  */
 export function explainRevision(violation: Violation): string | null {
   const { operations, violatingOperation } = violation;
+  if (isCountedDelete(violatingOperation)) return explainCountedDelete(violation);
   const known = readRevision(violatingOperation);
   if (known === null) return null;
   const { value, revision } = known;
@@ -42,7 +45,7 @@ function describe(operation: Operation, value: Json): string {
 
 /** Returns the value and revision that the operation observed or wrote; null if unknown. */
 function readRevision({ f, input, output, outcome }: Operation): Revision | null {
-  if (outcome !== 'ok') return null;
+  if (outcome !== 'ok' || f === 'delete') return null;
   const [value = null, revision] = isList(f === 'get' ? output : input)
     ? ((f === 'get' ? output : input) as readonly Json[])
     : [];

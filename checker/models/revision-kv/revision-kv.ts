@@ -4,6 +4,7 @@ import type { Operation } from '../../history/operation.ts';
 import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { describeWrongType, rejectUnknownOperation } from '../objections.ts';
+import { isCountedDelete } from '../register/facts.ts';
 import { interpretVersions, validateVersionOperation } from '../versioned-kv/versioned-kv.ts';
 import { explainRevision } from './explain.ts';
 
@@ -65,7 +66,7 @@ function stepRevisionKv(
 ): Json | typeof REFUSED {
   const [held = null, revision = 0, isKnown = true] = isList(state) ? state : [];
   const last = isList(state) ? Number(revision) : Number(state ?? 0);
-  if (f === 'delete') return isList(state) ? last : state;
+  if (f === 'delete') return isList(state) ? last : output === 1 ? REFUSED : state;
   const fits = (other: Json) =>
     isKnown === true ? other === revision : Number(other) >= Number(revision);
   if (f === 'get') {
@@ -87,11 +88,12 @@ function stepRevisionKv(
 /**
  * Drops unanswered gets, and info puts whose value no get returned. If any put expects a
  * specific revision, all info puts are kept, because one of them may have created that revision.
+ * Likewise, one of them may have written the value that a delete found.
  */
 function dropUnseenInfos(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
   const seen = new Set<JsonKey>();
-  let hasConditions = false;
+  let hasConditions = operations.some(isCountedDelete);
   for (const { f, input, output } of operations) {
     if (f === 'get' && isList(output)) seen.add(jsonKey(output[0] ?? null));
     hasConditions ||= f === 'put' && isList(input) && input[1] !== null;
@@ -133,6 +135,7 @@ function verifyRevisionOrder(order: Iterable<Operation>): Operation | null {
   for (const operation of order) {
     const { f, input, output, outcome } = operation;
     if (f === 'delete') {
+      if (output === 1 && max === 0) return operation;
       held = 'null';
       min = 0;
       max = 0;

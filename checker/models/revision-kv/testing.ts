@@ -6,6 +6,7 @@ import {
   changeTo,
   mismatch,
   type Request,
+  withCount,
 } from '../../testing/histories/spec.ts';
 
 /** A key's value, and the lowest and highest revision it can have. A null `max` is unbounded. */
@@ -22,7 +23,8 @@ function spec(state: string, { f, input, ...request }: Request): Answer {
   const { value, min, max, above = min } = known;
   const isAbsent = state === 'null' || known.above !== undefined;
   if (f === 'delete') {
-    return changeTo(isAbsent ? JSON.parse(state) : { value: null, min: 0, max: 0, above });
+    const next = isAbsent ? JSON.parse(state) : { value: null, min: 0, max: 0, above };
+    return withCount(changeTo(next), !isAbsent, { f, input, ...request });
   }
   const isTried = 'output' in request;
   const isIn = (revision: unknown) =>
@@ -59,6 +61,7 @@ export const tests: TestingModule['tests'] = {
     draw: (context) => {
       const { chance, state, style } = context;
       const f = chance.pick(['get', 'get', 'put', 'put', 'put', style.removes ? 'delete' : 'get']);
+      if (f === 'delete' && style.answers === true) return { f, counts: true };
       if (f !== 'put') return { f };
       const { min } = (JSON.parse(state) ?? { min: 0 }) as { min: number };
       const isFree = style.reads || chance.percent(20);

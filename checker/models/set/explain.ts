@@ -10,6 +10,7 @@ import {
   summarizeList,
   type Wording,
 } from '../wording.ts';
+import { isCountedChange } from './facts.ts';
 
 const NOUN = 'the set';
 /** The maximum number of elements to show in an explanation. A longer result is summarized. */
@@ -134,7 +135,7 @@ function describe(operation: Operation, say: Wording, relevant: readonly Json[] 
     case 'add':
       return `${who} added ${value} to ${where}`;
     case 'remove':
-      return `${who} removed ${value} from ${where}`;
+      return `${who} ${isCountedChange(operation) ? 'found and removed' : 'removed'} ${value} from ${where}`;
     case 'contains':
       return `${who} ${output === true ? 'found' : 'did not find'} ${value} in ${where}`;
     default: {

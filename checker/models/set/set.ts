@@ -14,6 +14,8 @@ import {
 } from '../objections.ts';
 import { restrictToValues } from '../restrict-to-values.ts';
 import { operation } from '../state-operations.ts';
+import { explainCountedChange } from './counted-change.ts';
+import { isCountedChange } from './facts.ts';
 
 const OPERATIONS = ['add', 'remove', 'contains', 'read'];
 
@@ -21,7 +23,8 @@ const OPERATIONS = ['add', 'remove', 'contains', 'read'];
  * A set per key, initially empty. `add` and `remove` always succeed, whether or not the set
  * contained the value. `contains` returns true or false. `read` returns all elements as a list in
  * any order, or `null` for the empty set. An add that failed with `exists`, or a remove that failed
- * with `not-found`, counts as a `contains`.
+ * with `not-found`, counts as a `contains`. So does one that answered 0. One that answered 1
+ * must have changed the set.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"add","key":"x","value":5}
  *     {"index":1,"process":1,"type":"ok","f":"add","key":"x","value":5}
@@ -46,6 +49,7 @@ export const set: Model<Json> = {
   relevant: dropUnseenAdds,
   restrict: restrictToValues,
   firstWrong: verifySetOrder,
+  explain: explainCountedChange,
   states: {
     reach: (state) => decodeElements(state).map((value) => operation('add', value)),
     confirm: (state) => [operation('read', undefined, decodeElements(state))],
@@ -63,13 +67,15 @@ function interpretSet(operation: Operation): Meaning {
 }
 
 /** The state is a sorted list of the set's elements, each encoded as a string. */
-function stepSet(state: Json, { f, input, output }: Operation): Json | typeof REFUSED {
+function stepSet(state: Json, operation: Operation): Json | typeof REFUSED {
+  const { f, input, output } = operation;
   const elements = isList(state) ? state : [];
   if (f === 'read')
     return hasSameElements(elements, isList(output) ? output : []) ? state : REFUSED;
   const element = encodeElement(input ?? null);
   const isIn = elements.includes(element);
   if (f === 'contains') return isIn === output ? state : REFUSED;
+  if (isCountedChange(operation) && isIn === (f === 'add')) return REFUSED;
   if (f === 'add') return isIn ? state : [...elements, element].sort();
   return isIn ? elements.filter((other) => other !== element) : state;
 }
@@ -126,8 +132,10 @@ function validateSetOperation(operation: Operation): string | null {
 function dropUnseenAdds(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ f, outcome }) => f === 'add' && outcome === 'info')) return operations;
   const seen = new Set<JsonKey>();
-  for (const { f, input, output } of operations) {
-    if (f === 'contains' && output === true) seen.add(jsonKey(input ?? null));
+  for (const one of operations) {
+    const { f, input, output } = one;
+    const isFound = f === 'contains' ? output === true : f === 'remove' && isCountedChange(one);
+    if (isFound) seen.add(jsonKey(input ?? null));
     if (f === 'read' && isList(output)) for (const value of output) seen.add(jsonKey(value));
   }
   return operations.filter(
@@ -148,6 +156,8 @@ function verifySetOrder(order: Iterable<Operation>): Operation | null {
   let reads = 0;
   for (const operation of order) {
     const { f, input, output } = operation;
+    if (isCountedChange(operation) && elements.has(toReferenceKey(input)) !== (f === 'remove'))
+      return operation;
     if (f === 'add') elements.set(toReferenceKey(input), reads);
     else if (f === 'remove') elements.delete(toReferenceKey(input));
     else if (f === 'contains') {

@@ -1,7 +1,9 @@
 import { isList, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { valueText } from '../../history/text.ts';
+import { explainCountedDelete } from '../kv/counted-delete.ts';
 import type { Violation } from '../model.ts';
+import { isCountedDelete } from '../register/facts.ts';
 import { canProve, nameProcess, type Wording, wordViolation } from '../wording.ts';
 
 /**
@@ -12,6 +14,7 @@ import { canProve, nameProcess, type Wording, wordViolation } from '../wording.t
  */
 export function explainVersion(violation: Violation): string | null {
   const { operations, violatingOperation } = violation;
+  if (isCountedDelete(violatingOperation)) return explainCountedDelete(violation);
   const { f, callAt, returnAt, input, output, outcome } = violatingOperation;
   const [value = null, version] = splitVersion(f === 'get' ? output : input);
   if (outcome !== 'ok' || version === null) return null;

@@ -6,6 +6,7 @@ import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
   describeWrongType,
+  isZeroValue,
   rejectArgument,
   rejectDifferentAnswer,
   rejectMissingAnswer,
@@ -28,7 +29,7 @@ const OPERATIONS = ['get', 'put', 'delete'];
  *     {"index":3,"process":1,"type":"ok","f":"get","key":"x","value":["a",1]}
  *
  * A put that found another version is `fail` with the error `ErrVersion`. With `ErrMaybe`, it may
- * have happened.
+ * have happened. A delete that answers 0 or 1 says whether the key was there.
  */
 export const versionedKv: Model<Json> = {
   name: 'versioned-kv',
@@ -43,7 +44,7 @@ export const versionedKv: Model<Json> = {
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
   operationNames: OPERATIONS,
-  objection: validateVersionOperation,
+  objection: (operation) => validateVersionOperation(operation) ?? rejectAbsentValue(operation),
   firstWrong: verifyVersionOrder,
   explain: explainVersion,
 };
@@ -63,7 +64,7 @@ function stepVersionedKv(
   state: Json,
   { f, input, output, outcome }: Operation,
 ): Json | typeof REFUSED {
-  if (f === 'delete') return null;
+  if (f === 'delete') return output === 1 && state === null ? REFUSED : null;
   if (f === 'get')
     return sameJson(state, isAbsent(output) ? null : (output ?? null)) ? state : REFUSED;
   const [value = null, expected] = isList(input) ? input : [];
@@ -81,6 +82,12 @@ function listStartVersions(operations: readonly Operation[]): Json[] {
 /** True if the answer has version 0, which is how some clients report an absent key. */
 function isAbsent(answer: Json | undefined): boolean {
   return isList(answer) && answer[1] === 0;
+}
+
+/** Rejects an answer such as `["a", 0]`, whose value would otherwise go unchecked. */
+function rejectAbsentValue({ f, output }: Operation): string | null {
+  if (f !== 'get' || !isList(output) || !isAbsent(output) || isZeroValue(output[0])) return null;
+  return `expected a get of version 0 to carry no value, got ${JSON.stringify(output)}; versions begin at 1, and null stands for an absent key`;
 }
 
 /** Returns what is wrong with an operation on a versioned key, or null. */
@@ -119,6 +126,7 @@ function verifyVersionOrder(order: Iterable<Operation>): Operation | null {
     const { f, input, output, outcome } = operation;
     const [value, at] = (f === 'get' ? (output ?? [null, 0]) : (input ?? [])) as unknown[];
     if (f === 'delete') {
+      if (output === 1 && version === 0) return operation;
       version = 0;
     } else if (f === 'get') {
       if (at !== version || (version > 0 && toJsonText(value) !== held)) return operation;

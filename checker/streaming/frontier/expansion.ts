@@ -1,26 +1,16 @@
-import { createValueLookup } from '../../counterexample/values-used.ts';
-import type { JsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import type { Model } from '../../models/model.ts';
 import { ConfigurationSet } from '../../search/configuration-set.ts';
 import type { StreamContext } from '../context.ts';
 import type { ExhaustedBudget } from '../stream-engine.ts';
 import type { FrontierConfiguration } from './configuration.ts';
 import type { LiveStates } from './live-states.ts';
 import { flip, isSet, type PendingOperations } from './pending-operations.ts';
+import { createInfoFinder, type InfoFinder } from './usable-infos.ts';
 
 /** The approximate size of a configuration, including its list of linearized operations. */
 const CONFIGURATION_BYTES = 200;
 /** The time and work limits are checked after every this many candidate orders. */
 const CHECK_EVERY = 256;
-
-const REGISTERS: ReadonlySet<string> = new Set([
-  'register',
-  'cas-register',
-  'kv',
-  'etcd-log',
-  'knossos-cas-register',
-]);
 
 /**
  * Advances all candidate orders (`FrontierConfiguration`) past the return of one operation (Lowe, "Testing
@@ -28,13 +18,13 @@ const REGISTERS: ReadonlySet<string> = new Set([
  *
  * - The returning operation must be linearized. Any other pending operation may go before it.
  * - A read-only operation is linearized as soon as its answer fits.
- * - If two orders have the same result, the one that uses extran info operations is dropped.
+ * - If two orders have the same result, the one that uses extra info operations is dropped.
  */
 export class Expansion {
   readonly #context: StreamContext;
   readonly #pending: PendingOperations;
   readonly #states: LiveStates;
-  readonly #infoClasses: readonly (readonly Operation[])[];
+  readonly #findInfos: InfoFinder;
   readonly #returningSlot: number;
   readonly #expanded: ConfigurationSet;
   readonly #kept: ConfigurationSet;
@@ -56,7 +46,7 @@ export class Expansion {
     this.#pending = pending;
     this.#states = states;
     this.#returningSlot = pending.getBit(returning);
-    this.#infoClasses = findUsableClasses(pending, model);
+    this.#findInfos = createInfoFinder(pending, returning, model);
     this.#expanded = new ConfigurationSet(slotWords, infoWords, memory);
     this.#kept = new ConfigurationSet(slotWords, infoWords, memory);
   }
@@ -125,7 +115,7 @@ export class Expansion {
       if (!this.#pending.isOpen(slot, one.mask)) continue;
       this.#try(one, operation, slot, 0);
     }
-    for (const infoClass of this.#infoClasses) {
+    for (const infoClass of this.#findInfos(this.#states.at(one.state))) {
       const operation = this.#pending.findFirstUnused(infoClass, one.mask);
       if (operation !== null) this.#try(one, operation, this.#pending.getBit(operation), 1);
     }
@@ -158,25 +148,4 @@ export class Expansion {
     if (!this.#kept.add(0, one.state, mask)) return;
     this.#after.push({ ...one, mask });
   }
-}
-
-/**
- * Returns the info operations that are worth trying now, in groups of identical ones.
- *
- * For a register, an info write(3) is worth trying only if a pending operation expects 3, such as
- * a read of 3 or cas(3, 4). The exception is a pending cas that will report a mismatch: any write
- * may have caused that, so all are returned.
- */
-function findUsableClasses(
-  pending: PendingOperations,
-  model: Model,
-): readonly (readonly Operation[])[] {
-  const all = [...pending.classes];
-  if (all.length === 0 || !REGISTERS.has(model.name)) return all;
-  const returning = pending.slots.filter((one) => one !== null);
-  const candidates = [...returning, ...all.map(([first]) => first as Operation)];
-  const valuesUsed = createValueLookup(model, candidates);
-  if (valuesUsed === null || returning.some(({ outcome }) => outcome === 'mismatch')) return all;
-  const needed = new Set<JsonKey | undefined>(candidates.map((one) => valuesUsed(one).requires));
-  return all.filter(([first]) => needed.has(valuesUsed(first as Operation).writes));
 }

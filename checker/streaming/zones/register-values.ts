@@ -1,6 +1,7 @@
 import type { Json } from '../../history/event.ts';
 import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
+import { isCountedDelete, writtenValue } from '../../models/register/facts.ts';
 
 /** What one operation says about the register's value. */
 interface RegisterValues {
@@ -14,14 +15,10 @@ interface RegisterValues {
 
 /**
  * Returns the values that an operation read and wrote. Returns null for an operation that computes
- * the new value from the old one, such as an append.
+ * the new value from the old one, such as an append, and for a delete that found some value.
  */
-export function readRegisterValues({
-  f,
-  input,
-  output,
-  outcome,
-}: Operation): RegisterValues | null {
+export function readRegisterValues(operation: Operation): RegisterValues | null {
+  const { f, input, output, outcome } = operation;
   switch (f) {
     case 'read':
     case 'get':
@@ -30,7 +27,12 @@ export function readRegisterValues({
     case 'put':
       return { valueWritten: input ?? null };
     case 'delete':
-      return { valueWritten: null };
+      return isCountedDelete(operation) ? null : { valueWritten: null };
+    case 'get-and-put':
+    case 'get-and-delete': {
+      const valueWritten = writtenValue(operation);
+      return output === undefined ? { valueWritten } : { valueRead: output, valueWritten };
+    }
     case 'cas': {
       const [from, to] = isList(input) ? input : [];
       if (outcome === 'mismatch') return { valueNotHeld: from ?? null };

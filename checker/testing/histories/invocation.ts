@@ -9,6 +9,8 @@ export interface OperationStyle {
   readonly reads: boolean;
   /** Whether to generate operations that remove an element or delete a key. */
   readonly removes: boolean;
+  /** Whether changes say what they found, such as `get-and-put`, or a delete that answers 1. */
+  readonly answers?: boolean;
   /** The amount that each `add` adds to a counter; null for random amounts. */
   readonly delta: number | null;
 }
@@ -17,6 +19,8 @@ export interface OperationStyle {
 export interface Invocation {
   readonly f: string;
   readonly input?: Json;
+  /** Whether the answer is the number of keys or elements that the operation changed. */
+  readonly counts?: boolean;
 }
 
 /** The input of a function that draws the next random operation. */

@@ -9,6 +9,8 @@ export interface Request {
    */
   readonly output?: unknown;
   readonly outcome?: string;
+  /** Asks for the number of changes as the answer, when a history is generated. */
+  readonly counts?: boolean;
 }
 
 /** The answer of a sequential object, and its next state. */
@@ -42,6 +44,16 @@ export const answer = (state: string, value: unknown): Answer => ({
   seen: JSON.stringify(value ?? null),
   state,
 });
+/** Builds the answer of an operation that sets the state and returns `value`. */
+export const exchange = (state: unknown, value: unknown): Answer => ({
+  ...changeTo(state),
+  seen: JSON.stringify(value ?? null),
+});
+/** Adds the number of changes, 0 or 1, to an answer if the request wants or has it. */
+export function withCount(plain: Answer, isChange: boolean, request: Request): Answer {
+  const hasCount = request.output === 1 && request.input !== 1;
+  return request.counts === true || hasCount ? { ...plain, seen: isChange ? '1' : '0' } : plain;
+}
 /** Builds the answer of an operation that cannot succeed in this state. */
 export const refuse = (state: string): Answer => ({ outcome: 'fail', seen: null, state });
 /** Builds the answer for a failed precondition, as when a cas finds an unexpected value. */

@@ -22,6 +22,7 @@ export function drawWrongAnswer(
     const failure = invocation.f === 'cas' && chance.percent(70) ? 'mismatch' : 'fail';
     return { ...right, outcome: right.outcome === 'ok' ? failure : 'ok' };
   }
+  if (invocation.counts === true) return { ...right, seen: right.seen === '1' ? '0' : '1' };
   if (chance.percent(60)) return spec(chance.pick(states), request);
   return { ...right, seen: JSON.stringify(change(JSON.parse(right.seen), chance)) };
 }

@@ -39,7 +39,9 @@ export function isSource(write: ReportedOperation, read: ReportedOperation): boo
   const pick = ({ f, input = null }: ReportedOperation, at: number) =>
     f === 'cas' && isList(input) ? (input[at] ?? null) : input;
   const seen = read.f === 'cas' ? pick(read, 0) : (read.output ?? null);
-  return !isRead(write.f) && write.outcome !== 'fail' && sameJson(pick(write, 1), seen);
+  return (
+    !isRead(write.f) && write !== read && write.outcome !== 'fail' && sameJson(pick(write, 1), seen)
+  );
 }
 
 /**

@@ -1,0 +1,67 @@
+import type { Operation } from '../../history/operation.ts';
+import { readText, timesText } from '../../history/text.ts';
+import type { Violation } from '../model.ts';
+import { isCountedDelete, isRead, writtenValue } from '../register/facts.ts';
+import {
+  canProve,
+  describeCall,
+  mentionOperations,
+  nameProcess,
+  type Wording,
+  wordViolation,
+} from '../wording.ts';
+
+const NOUN = 'the key';
+
+/**
+ * Explains why a delete cannot have found a value, although it answered 1. It serves `kv` and the
+ * models with versions.
+ *
+ * @returns null if the operations' times and their number do not prove it
+ */
+export function explainCountedDelete(violation: Violation): string | null {
+  const { operations, violatingOperation: wrong, initialValue = null } = violation;
+  const describe = (say: Wording) =>
+    `${nameProcess(wrong)}'s delete removed a value from ${say.where} ${say.when(wrong)}`;
+  const called = operations.filter(({ callAt }) => callAt <= wrong.returnAt);
+  const writes = called.filter(mayLeaveValue);
+  const values = writes.length + (initialValue === null ? 0 : 1);
+  if (values === 0) {
+    return `${describe(wordViolation(violation, NOUN))}, but nothing had been written`;
+  }
+  const lastWriteAt = writes.reduce((last, { returnAt }) => Math.max(last, returnAt), -Infinity);
+  const proof = called.find(
+    (one) =>
+      leavesNoValue(one) &&
+      lastWriteAt < one.callAt &&
+      one.returnAt < wrong.callAt &&
+      canProve(violation, one),
+  );
+  if (proof !== undefined) {
+    const say = wordViolation(violation, NOUN, proof.returnAt);
+    const gone = isRead(proof.f)
+      ? `${nameProcess(proof)} had already ${readText(proof)}`
+      : `it had none: ${describeCall(proof)} had finished`;
+    return `${describe(say)}, but ${gone} at ${say.at(proof.returnAt)}, and nothing was written after that`;
+  }
+  const others = called.filter(
+    (one) => one !== wrong && isCountedDelete(one) && one.returnAt <= wrong.returnAt,
+  );
+  const last = others.at(-1);
+  if (last === undefined || others.length < values) return null;
+  const say = wordViolation(violation, NOUN, last);
+  mentionOperations(others);
+  const also = others.length === 1 ? describeCall(last) : `${others.length} other deletes`;
+  return `${describe(say)}, but so did ${also}, and ${say.where} got a value at most ${timesText(values)}`;
+}
+
+function mayLeaveValue(operation: Operation): boolean {
+  const { f, outcome } = operation;
+  if (outcome === 'fail' || outcome === 'mismatch' || isRead(f)) return false;
+  return f === 'append' || writtenValue(operation) !== null;
+}
+
+function leavesNoValue(operation: Operation): boolean {
+  if (operation.outcome !== 'ok') return false;
+  return isRead(operation.f) ? operation.output === null : !mayLeaveValue(operation);
+}
