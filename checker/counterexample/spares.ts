@@ -119,6 +119,15 @@ function isProofAlone(
   return isExplained === null ? null : !isExplained;
 }
 
+/** A state that `canOrder` has reached. A register has few, so each step is computed only once. */
+interface StateNode {
+  readonly state: Json;
+  /** The state after each operation. Null if the model refuses it, and undefined until it is tried. */
+  readonly next: (StateNode | null)[];
+  /** The sets of remaining operations that were tried from here, as bit masks. */
+  readonly tried: Set<number>;
+}
+
 /** Tries all orders in which each optional operation takes effect in time, or not at all. */
 function canOrder(
   needed: readonly Operation[],
@@ -132,19 +141,33 @@ function canOrder(
   const before = all.map(({ callAt }) =>
     all.reduce((bits, { returnAt }, at) => (returnAt < callAt ? bits | (1 << at) : bits), 0),
   );
-  const tried = new Set<string>();
-  const canFinish = (state: Json, left: number): boolean => {
-    if ((left & neededBits) === 0) return true;
-    const key = `${left} ${JSON.stringify(state)}`;
-    if (tried.has(key) || tried.size >= MAX_STEPS) return false;
-    tried.add(key);
-    return all.some((one, at) => {
-      const earlier = before[at] as number;
-      if (!(left & (1 << at)) || earlier & left & neededBits) return false;
-      const next = model.step(state, one);
-      return next !== REFUSED && canFinish(next, left & ~(1 << at) & ~earlier);
-    });
+  const nodes = new Map<string, StateNode>();
+  const findNode = (state: Json): StateNode => {
+    const key = JSON.stringify(state);
+    const node = nodes.get(key) ?? { state, next: [], tried: new Set() };
+    nodes.set(key, node);
+    return node;
   };
-  if (starts.some((state) => canFinish(state, 2 ** all.length - 1))) return true;
-  return tried.size >= MAX_STEPS ? null : false;
+  const follow = ({ state }: StateNode, at: number) => {
+    const next = model.step(state, all[at] as Operation);
+    return next === REFUSED ? null : findNode(next);
+  };
+  let steps = 0;
+  const canFinish = (node: StateNode, left: number): boolean => {
+    if ((left & neededBits) === 0) return true;
+    if (steps >= MAX_STEPS || node.tried.has(left)) return false;
+    node.tried.add(left);
+    steps += 1;
+    for (let bits = left; bits !== 0; bits &= bits - 1) {
+      const at = 31 - Math.clz32(bits & -bits);
+      const earlier = before[at] as number;
+      if (earlier & left & neededBits) continue;
+      if (node.next[at] === undefined) node.next[at] = follow(node, at);
+      const next = node.next[at];
+      if (next && canFinish(next, left & ~(1 << at) & ~earlier)) return true;
+    }
+    return false;
+  };
+  if (starts.some((state) => canFinish(findNode(state), 2 ** all.length - 1))) return true;
+  return steps >= MAX_STEPS ? null : false;
 }
