@@ -8,8 +8,12 @@ import type { Task, Work } from './strategy.ts';
 
 /** The try cannot be interrupted, so it must stay short. */
 const MAX_OPERATIONS = 2_000;
-/** It gives up after so many steps, plus some for each operation of its longest order. */
-const STEPS = { first: 400, perOperation: 20 };
+/**
+ * It gives up after so many steps, plus some for each operation of its longest order. The steps
+ * of a register are cheap, so it gets `extra` for each. Every info operation multiplies the dead ends,
+ * and halves `extra`.
+ */
+const STEPS = { first: 400, perOperation: 20, extra: 160 };
 /** A dead end counts as so many steps. An easy object has hardly any. */
 const STEPS_PER_DEAD_END = 25;
 const BYTES_PER_OPERATION = 200;
@@ -70,9 +74,11 @@ function findOrder(head: Entry, model: Model): number[] | null {
   let state = model.init();
   let hash = 0;
   let longest = 0;
+  let extra = model.holding !== undefined && model.growth === undefined ? STEPS.extra : 0;
+  for (let one = head.next; one !== null; one = one.next) if (one.returnAt === NEVER) extra >>= 1;
   /** The last write that was tried after `order`. */
   let tried: Entry | null = null;
-  for (let steps = 0; steps < STEPS.first + STEPS.perOperation * longest; ) {
+  for (let steps = 0; steps < STEPS.first + (STEPS.perOperation + extra) * longest; ) {
     // A read that fits goes first. Writes are tried in the order of their returns.
     let best: Entry | null = null;
     let until = NEVER;
