@@ -89,6 +89,21 @@ test.each(['jsonl', 'edn'] as const)(
   },
 );
 
+test('words mean the same after the table of words is full, and if they begin alike', async () => {
+  const file = join(folder, 'many.jsonl');
+  const endings = ['', 'é', '\\n', '\\"', '\x7f'];
+  const values = Array.from({ length: 30_000 }, (_, at) => `"v${at}${endings[at % 5]}"`);
+  const alike = '1.25 1.25 1.255 1.25 "1.25" [1.25] [1.255] "abcd" "abcd" "abcde" "abc"'.split(' ');
+  const lines = [...values, ...alike, '"a\tb"'].map(
+    (value) => `{"process":1,"type":"invoke","f":"write","key":"k","value":${value}}\n`,
+  );
+  writeFileSync(file, lines.join(''));
+  const quickly = await read(file, 'jsonl');
+  expect(quickly.events).toHaveLength(lines.length - 1);
+  vi.spyOn(FlatLines.prototype, 'read').mockReturnValue(null);
+  expect(quickly).toStrictEqual(await read(file, 'jsonl'));
+});
+
 const PART_OF_A_WORD = ['a*', '"a"']
   .map((value) => `{:process 1, :type :invoke, :f :write, :value ${value}}\n`)
   .join('');

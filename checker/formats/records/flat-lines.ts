@@ -10,7 +10,10 @@ export interface FlatSyntax {
   readonly separator: number;
   /** Parses a record with a single field, such as `{"f":"read"}`. It may throw. */
   readonly parse: (text: string) => unknown;
-  /** A shortcut for words that mean the same in every field. Returns undefined for the others. */
+  /**
+   * A shortcut for words that mean the same in every field, as strings in quotes then must. Returns
+   * undefined for the others.
+   */
   readonly parseWord?: (word: string) => unknown;
 }
 
@@ -28,6 +31,8 @@ interface Field extends Packed {
   readonly label: string;
   readonly name: string;
   readonly next: Field[];
+  /** The last words of this field, by a 5-bit hash of their first four bytes. */
+  readonly recent: (Word | null)[];
 }
 
 /** A string, keyword, constant or unusual number, and its value in a field or a field's list. */
@@ -114,7 +119,7 @@ export class FlatLines {
     // Now V8 expects any value here, and need not recompile the readers when times pass 2^31.
     setProperty(record, name, null);
     const { length, quads, shift } = this.#pack(this.at, text.length);
-    const field = { length, quads, shift, label, name, next: [] };
+    const field = { length, quads, shift, label, name, next: [], recent: Array(32).fill(null) };
     choices.push(field);
     this.#fields += 1;
     return field;
@@ -156,6 +161,18 @@ export class FlatLines {
   }
 
   #readWord(field: Field, isItem: boolean): unknown {
+    const from = this.at;
+    const slot = Math.imul(this.#view.getInt32(from, true), 0x9e3779b1) >>> 27;
+    const word = field.recent[slot] as Word | null;
+    if (word === null || word.isItem !== isItem || !this.#matches(word, from))
+      return this.#scanWord(field, isItem, slot);
+    if (IS_BARE[this.#bytes[from + word.length] as number] === 1)
+      return this.#scanWord(field, isItem, slot);
+    this.at = from + word.length;
+    return word.value;
+  }
+
+  #scanWord(field: Field, isItem: boolean, recentSlot: number): unknown {
     const bytes = this.#bytes;
     const from = this.at;
     let at = from;
@@ -179,14 +196,22 @@ export class FlatLines {
       word.name === field.name &&
       word.isItem === isItem &&
       this.#matches(word, from);
-    return isSame ? word.value : this.#learnWord(field, isItem, from, hash);
+    if (!isSame) return this.#learnWord(field, isItem, from, hash);
+    field.recent[recentSlot] = word;
+    return word.value;
   }
 
   #learnWord({ label, name }: Field, isItem: boolean, from: number, hash: number): unknown {
-    const text = this.#bytes.toString('utf8', from, this.at);
     // The parser remembers the words of a file, so it must not see a part of one.
-    if (text === '' || !WORD_ENDS.includes(this.#bytes[this.at] as number)) return undefined;
+    if (from === this.at || !WORD_ENDS.includes(this.#bytes[this.at] as number)) return undefined;
+    const slot = hash & (WORD_SLOTS - 1);
+    const isKept = this.#words[slot] === null || ++this.#misses % MISSES_PER_EVICTION === 0;
     const { parse, parseWord } = this.#syntax;
+    if (!isKept && parseWord !== undefined) {
+      const plain = readPlainString(this.#bytes, from, this.at);
+      if (plain !== null) return plain;
+    }
+    const text = this.#bytes.toString('utf8', from, this.at);
     let value = parseWord && attempt(parseWord, text);
     if (value === undefined) {
       const record = attempt(parse, `{${label}${isItem ? `[${text}]` : text}}`) as
@@ -194,8 +219,7 @@ export class FlatLines {
         | undefined;
       value = isItem ? (record?.[name] as unknown[] | undefined)?.[0] : record?.[name];
     }
-    const slot = hash & (WORD_SLOTS - 1);
-    if (this.#words[slot] !== null && ++this.#misses % MISSES_PER_EVICTION !== 0) return value;
+    if (!isKept) return value;
     const { length, quads, shift } = this.#pack(from, this.at - from);
     this.#words[slot] = { length, quads, shift, name, hash, isItem, value };
     return value;
@@ -216,6 +240,16 @@ export class FlatLines {
       quads.push(this.#view.getInt32(from + at, true) << (at + 4 > length ? shift : 0));
     return { length, quads, shift };
   }
+}
+
+/** Returns the content of a string in quotes, or null unless it is ASCII and has no escapes. */
+function readPlainString(bytes: Buffer, from: number, to: number): string | null {
+  if (bytes[from] !== 0x22 /* " */) return null;
+  for (let at = from + 1; at < to - 1; at++) {
+    const byte = bytes[at] as number;
+    if (byte < 0x20 || byte > 0x7e || byte === 0x5c /* \ */) return null;
+  }
+  return bytes.toString('latin1', from + 1, to - 1);
 }
 
 function attempt(parse: (text: string) => unknown, text: string): unknown {
