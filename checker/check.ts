@@ -7,7 +7,7 @@ import { rememberModel } from './model-states/checked-model.ts';
 import { modelOf } from './models/index.ts';
 import type { Model } from './models/model.ts';
 import { ObjectChecks, type WorkerResults } from './partition/object-checks.ts';
-import { createPartitions } from './partition/partition.ts';
+import { indexPartitions } from './partition/partition.ts';
 import type { CheckResult, CheckVerdict, Counterexample, PartitionResult } from './result.ts';
 import type { Timeouts } from './timeouts/schedule.ts';
 
@@ -128,7 +128,7 @@ export function beginCheck(
   const operations = paired(history);
   const timeouts = describeTimeouts(operations, options.maxLatenessMs);
   const context = { model: known, memory, engines: options.engines ?? engines, timeouts };
-  return new ObjectChecks(createPartitions(operations, context), known, {
+  return new ObjectChecks(indexPartitions(operations, context), known, {
     nowMs,
     startMs,
     memoryLimitBytes: memory.limitBytes,

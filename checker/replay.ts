@@ -1,10 +1,13 @@
 import type { Operation } from './history/operation.ts';
 import { isRecordedId, partIndex, recordedId } from './history/sub-operations.ts';
-import { FAIL, MISMATCH, OK } from './history/table/outcomes.ts';
+import { MISMATCH, OK } from './history/table/outcomes.ts';
 import { indexById } from './history/table/positions-by-id.ts';
 import { ListRows, type Rows } from './history/table/rows.ts';
 import type { Model } from './models/model.ts';
 import { REFUSED } from './models/model.ts';
+
+/** For so few operations, a scan is faster than creating an index. */
+const MAX_SCANNED_OPERATIONS = 8;
 
 /** Tells whether an order must contain the operation at `position` in `rows`. */
 export type MustContain = (rows: Rows, position: number) => boolean;
@@ -31,15 +34,17 @@ export function replay(
   mustContain: MustContain = isAnswered,
 ): string | null {
   const rows = isList(operations) ? new ListRows(operations) : operations;
-  const { outcomes } = rows;
-  const findPosition = indexById(rows.ids.subarray(0, rows.length));
+  const findPosition =
+    rows.length <= MAX_SCANNED_OPERATIONS
+      ? (id: number) => scanForId(rows, id)
+      : indexById(rows.ids.subarray(0, rows.length));
   const isInOrder = new Uint8Array(rows.length);
   const positions = new Int32Array(order.length);
   for (let index = 0; index < order.length; index++) {
     const id = order[index] as number;
     const position = findPosition(id);
     if (position < 0) return `operation ${id} is not in the history`;
-    if (outcomes[position] === FAIL) return `operation ${id} failed: it did not happen`;
+    if (rows.at(position).outcome === 'fail') return `operation ${id} failed: it did not happen`;
     if (isInOrder[position] === 1) return `operation ${id} is in the order twice`;
     isInOrder[position] = 1;
     positions[index] = position;
@@ -63,6 +68,12 @@ export function hasAnswer({ outcome }: Operation): boolean {
 export function isAnswered({ outcomes }: Rows, position: number): boolean {
   const outcome = outcomes[position];
   return outcome === OK || outcome === MISMATCH;
+}
+
+function scanForId(rows: Rows, id: number): number {
+  let position = rows.length - 1;
+  while (position >= 0 && rows.at(position).id !== id) position -= 1;
+  return position;
 }
 
 /** Returns the position of the first required operation that the order lacks, or -1. */
@@ -96,20 +107,18 @@ function findRealTimeProblem(
   positions: Int32Array,
   isInOrder: Uint8Array,
 ): string | null {
-  const { callsAt, returnsAt } = rows;
   let latest = -1;
   let latestCallAt = Number.NEGATIVE_INFINITY;
   for (let index = 0; index < positions.length; index++) {
     const position = positions[index] as number;
-    if ((returnsAt[position] as number) < latestCallAt)
-      return describeInversion(rows, position, latest);
-    const callAt = callsAt[position] as number;
+    const { callAt, returnAt } = rows.at(position);
+    if (returnAt < latestCallAt) return describeInversion(rows, position, latest);
     if (callAt <= latestCallAt) continue;
     latest = position;
     latestCallAt = callAt;
   }
   for (let position = 0; position < isInOrder.length; position++) {
-    if (isInOrder[position] === 1 || !((returnsAt[position] as number) < latestCallAt)) continue;
+    if (isInOrder[position] === 1 || !(rows.at(position).returnAt < latestCallAt)) continue;
     if (isAnswered(rows, position)) return describeInversion(rows, position, latest);
   }
   return null;

@@ -8,7 +8,7 @@ import { findInitialValue } from '../models/unknown-start.ts';
 import type { Counterexample } from '../result.ts';
 import { limitSteps } from '../search/budget.ts';
 import { decidePart } from '../strategies/searches.ts';
-import { splitIntoObjects } from './objects.ts';
+import { indexObjects } from './objects.ts';
 
 /** This many steps take far less than a second. */
 const MAX_STEPS = 200_000;
@@ -29,7 +29,8 @@ export function findExplainingValue(
   const known = namedModels.find((one) => one.name === name);
   if (known?.possibleInitialValues === undefined) return undefined;
   const model = withInitialValues(known, 'any');
-  const rows = splitIntoObjects(history, model).find((one) => one.key === key)?.candidates;
+  const { keys, getObject } = indexObjects(history, model);
+  const rows = keys.includes(key) ? getObject(keys.indexOf(key)).candidates : undefined;
   const position = rows?.ids.subarray(0, rows.length).indexOf(violatingOperation) ?? -1;
   // Each operation before the wrong answer takes at least one step.
   if (rows === undefined || position < 0 || position > MAX_STEPS) return undefined;

@@ -1,7 +1,7 @@
 import type { Model } from '../models/model.ts';
 import type { PartitionResult } from '../result.ts';
-import { buildObjectResult, limitMinimizing } from './object-result.ts';
-import type { Partition } from './partition.ts';
+import { buildObjectResult, buildValidResult, limitMinimizing } from './object-result.ts';
+import { Partition, type Partitions } from './partition.ts';
 import { RoundRobin } from './round-robin.ts';
 
 /** The limits of a check, and its clock. */
@@ -24,15 +24,21 @@ export class ObjectChecks {
   readonly limits: CheckLimits;
   /** True if a violation in one object stopped the check before all others were decided. */
   isStopped = false;
-  readonly #partitions: readonly Partition[];
+  readonly #partitions: Partitions;
+  /** The objects that have begun. One that was easy to order has left only its result. */
+  readonly #begun: (Partition | PartitionResult)[] = [];
   readonly #rounds: RoundRobin;
 
-  constructor(partitions: readonly Partition[], model: Model, limits: CheckLimits) {
+  constructor(partitions: Partitions, model: Model, limits: CheckLimits) {
     const { nowMs, startMs, timeLimitMs, stopAtViolation: atViolation } = limits;
     this.model = model;
     this.limits = limits;
     this.#partitions = partitions;
-    this.#rounds = new RoundRobin(partitions, { nowMs, endMs: startMs + timeLimitMs, atViolation });
+    this.#rounds = new RoundRobin(this.#begin(), {
+      nowMs,
+      endMs: startMs + timeLimitMs,
+      atViolation,
+    });
   }
 
   /** The objects still undecided after their first time slice. Worker threads can take them. */
@@ -64,6 +70,24 @@ export class ObjectChecks {
       hasTime,
       canContinue,
     };
-    return this.#partitions.map((one) => elsewhere.get(one) ?? buildObjectResult(one, limits));
+    const results: PartitionResult[] = [];
+    for (let object = 0; object < this.#partitions.length; object++) {
+      const one = this.#begun[object] ?? (this.#partitions.at(object) as Partition);
+      results.push(
+        one instanceof Partition ? (elsewhere.get(one) ?? buildObjectResult(one, limits)) : one,
+      );
+    }
+    return results;
+  }
+
+  /** Yields each object for its first time slice. */
+  *#begin(): Generator<Partition> {
+    for (let object = 0; object < this.#partitions.length; object++) {
+      const partition = this.#partitions.at(object) as Partition;
+      this.#begun.push(partition);
+      yield partition;
+      const { outcome } = partition;
+      if (outcome?.kind === 'order') this.#begun[object] = buildValidResult(partition, outcome);
+    }
   }
 }

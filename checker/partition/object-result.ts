@@ -8,7 +8,7 @@ import { createValueLookup } from '../counterexample/values-used.ts';
 import type { Subject } from '../engines/engine.ts';
 import type { Operation } from '../history/operation.ts';
 import { isRecordedId, recordedId, toRecordedIds } from '../history/sub-operations.ts';
-import { FAIL, MISMATCH, OK } from '../history/table/outcomes.ts';
+import type { Rows } from '../history/table/rows.ts';
 import { ModelError } from '../models/custom-model.ts';
 import { isBuiltIn } from '../models/index.ts';
 import type { ObjectHistory } from '../models/wording.ts';
@@ -18,6 +18,7 @@ import { findSmallProof } from '../shortcuts/shortcuts.ts';
 import { searchAll } from '../strategies/searches.ts';
 import {
   ContradictionError,
+  type Order,
   type Outcome,
   type Refutation,
   type Task,
@@ -66,37 +67,59 @@ export function limitMinimizing(
  */
 export function buildObjectResult(partition: Partition, limits: ResultLimits): PartitionResult {
   const { subject, rows, outcome: decided, progress } = partition;
-  const { ids, outcomes } = rows;
-  let answered = 0;
-  let happened = 0;
-  for (let position = 0; position < rows.length; position++) {
-    const outcome = outcomes[position];
-    // An operation that was split into parts counts once, such as a drain split into dequeues.
-    if (outcome === FAIL || !isRecordedId(ids[position] as number)) continue;
-    happened += 1;
-    if (outcome === OK || outcome === MISMATCH) answered += 1;
-  }
-  const isValid = decided?.kind === 'order';
-  const problem = isValid ? partition.replay(decided.order) : null;
-  if (problem !== null) {
-    const what = `the order that the ${nameEngine(decided)} found does not replay`;
-    throw new ContradictionError(`${what}: ${problem}`);
-  }
+  if (decided?.kind === 'order') return buildValidResult(partition, decided);
+  const { operations, answered } = countOperations(rows);
   const [outcome, counterexample] =
-    decided === null || isValid ? [decided, null] : explain(partition, decided, limits);
-  // The fields are listed one by one, because a spread is slow for a history with many keys.
+    decided === null ? [null, null] : explain(partition, decided, limits);
   const result: PartitionResult = {
     key: subject.key,
-    verdict: isValid ? 'valid' : counterexample !== null ? 'violation' : 'inconclusive',
+    verdict: counterexample !== null ? 'violation' : 'inconclusive',
     engine: outcome === null ? (progress.unconfirmed ?? 'search') : nameEngine(outcome),
-    operations: happened,
-    linearization: isValid ? toRecordedIds(decided.order, rows) : null,
+    operations,
+    linearization: null,
     counterexample,
     exhausted: null,
-    explained: isValid ? answered : countOrdered(partition, outcome),
+    explained: countOrdered(partition, outcome),
     answered,
   };
-  return result.verdict === 'inconclusive' ? addProgress(result, partition, limits) : result;
+  return counterexample === null ? addProgress(result, partition, limits) : result;
+}
+
+/**
+ * Verifies an object's linearization by replaying it, and builds its result.
+ *
+ * @throws ContradictionError if the replay fails
+ */
+export function buildValidResult(partition: Partition, { engine, order }: Order): PartitionResult {
+  const { subject, rows } = partition;
+  const problem = partition.replay(order);
+  if (problem !== null)
+    throw new ContradictionError(`the order that the ${engine} found does not replay: ${problem}`);
+  const { operations, answered } = countOperations(rows);
+  return {
+    key: subject.key,
+    verdict: 'valid',
+    engine,
+    operations,
+    linearization: toRecordedIds(order, rows),
+    counterexample: null,
+    exhausted: null,
+    explained: answered,
+    answered,
+  };
+}
+
+function countOperations(rows: Rows): Pick<PartitionResult, 'operations' | 'answered'> {
+  let operations = 0;
+  let answered = 0;
+  for (let position = 0; position < rows.length; position++) {
+    const { id, outcome } = rows.at(position);
+    // An operation that was split into parts counts once, such as a drain split into dequeues.
+    if (outcome === 'fail' || !isRecordedId(id)) continue;
+    operations += 1;
+    if (outcome !== 'info') answered += 1;
+  }
+  return { operations, answered };
 }
 
 /**
@@ -118,9 +141,8 @@ function explain(
   }
 }
 
-function nameEngine(outcome: Outcome | null): string {
-  if (outcome?.kind === 'order') return outcome.engine;
-  if (outcome?.kind !== 'proof') return outcome?.kind === 'regression' ? 'numbers' : 'search';
+function nameEngine(outcome: Refutation): string {
+  if (outcome.kind !== 'proof') return outcome.kind === 'regression' ? 'numbers' : 'search';
   return outcome.violation?.engine ?? (outcome.window === undefined ? 'search' : 'window');
 }
 

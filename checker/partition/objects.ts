@@ -18,6 +18,12 @@ interface ObjectRows {
   readonly candidates: Rows;
 }
 
+/** The objects of a history, numbered in the order of their first operations. */
+interface ObjectIndex {
+  readonly keys: readonly (string | null)[];
+  readonly getObject: (object: number) => ObjectRows;
+}
+
 /** Which object each operation belongs to, and whether the check needs it. */
 interface Classification {
   /** The keys of the objects, in the order of their first operations. */
@@ -39,8 +45,32 @@ interface Classification {
  * @throws HistoryError if an operation is malformed for the model
  */
 export function splitIntoObjects(history: Paired, model: Model): ObjectRows[] {
-  const objects = splitRecordedObjects(history, model);
-  return model.expand === undefined ? objects : objects.map((one) => expandAll(one, model));
+  const { keys, getObject } = indexObjects(history, model);
+  return keys.map((_, object) => getObject(object));
+}
+
+/**
+ * Like `splitIntoObjects`, but creates each object on demand. A million objects would take several
+ * times the memory of their history.
+ *
+ * @throws HistoryError if an operation is malformed for the model
+ */
+export function indexObjects({ table }: Paired, model: Model): ObjectIndex {
+  const { keys, objects, isCandidate, rows } = classify(table, model);
+  const findPositions = objects && groupByObject(objects, keys.length);
+  const getRecorded = (object: number): ObjectRows => {
+    const key = keys[object] as string | null;
+    if (findPositions === null) {
+      const candidates = isCandidate === null ? rows : rows.pick(findMarkedPositions(isCandidate));
+      return { key, rows, candidates };
+    }
+    const positions = findPositions(object);
+    const own = rows.pick(positions);
+    const candidates = isCandidate === null ? positions : select(positions, isCandidate);
+    return { key, rows: own, candidates: candidates === positions ? own : rows.pick(candidates) };
+  };
+  if (model.expand === undefined) return { keys, getObject: getRecorded };
+  return { keys, getObject: (object) => expandAll(getRecorded(object), model) };
 }
 
 /** Splits each compound operation, such as a drain. If there is none, returns the same object. */
@@ -58,23 +88,6 @@ function expandAll(object: ObjectRows, model: Model): ObjectRows {
   return { key: object.key, rows: new ListRows(expanded), candidates: new ListRows(candidates) };
 }
 
-function splitRecordedObjects({ table }: Paired, model: Model): ObjectRows[] {
-  const { keys, objects, isCandidate, rows } = classify(table, model);
-  if (objects === null) {
-    const candidates = isCandidate === null ? rows : rows.pick(findMarkedPositions(isCandidate));
-    return keys.map((key) => ({ key, rows, candidates }));
-  }
-  return groupByObject(objects, keys.length).map((positions, object) => {
-    const own = rows.pick(positions);
-    const candidates = isCandidate === null ? positions : select(positions, isCandidate);
-    return {
-      key: keys[object] as string | null,
-      rows: own,
-      candidates: candidates === positions ? own : rows.pick(candidates),
-    };
-  });
-}
-
 /**
  * Whether a linearization may need the operation. Failed operations did not happen, and an
  * unanswered read neither changes nor proves anything.
@@ -87,13 +100,13 @@ export function isCandidate(operation: Operation, model: Model): boolean {
 
 function classify(table: OperationTable, model: Model): Classification {
   const rows = interpretAll(model, table);
-  const numbers = new Map<string | null, number>();
+  const keys: (string | null)[] = [];
+  /** The object of each key number, or -1. */
+  const numbers = new Int32Array(table.keyCount).fill(-1);
   // Both arrays stay null until they are needed. Many histories have only one object, and no
   // operation to leave out.
   let objects: Int32Array | null = null;
   let candidates: Uint8Array | null = null;
-  let lastKey: string | null | undefined;
-  let number = 0;
   for (let position = 0; position < table.length; position++) {
     const operation = rows.at(position);
     const problem = model.objection(operation);
@@ -102,19 +115,17 @@ function classify(table: OperationTable, model: Model): Classification {
       const text = describeRefusal(model, recorded as Operation, problem);
       throw new HistoryError(table.lineOf(position), operation.id, text);
     }
-    const key = model.perKey ? operation.key : null;
-    if (key !== lastKey) {
-      number = numbers.get(key) ?? numbers.size;
-      numbers.set(key, number);
-      lastKey = key;
-      if (number > 0) objects ??= new Int32Array(table.length);
+    const key = model.perKey ? table.keyNumberAt(position) : 0;
+    if (numbers[key] === -1) numbers[key] = keys.push(model.perKey ? operation.key : null) - 1;
+    if (keys.length > 1) {
+      objects ??= new Int32Array(table.length);
+      objects[position] = numbers[key] as number;
     }
-    if (objects !== null) objects[position] = number;
     if (isCandidate(operation, model)) continue;
     candidates ??= new Uint8Array(table.length).fill(1);
     candidates[position] = 0;
   }
-  return { keys: [...numbers.keys()], objects, isCandidate: candidates, rows };
+  return { keys, objects, isCandidate: candidates, rows };
 }
 
 /**
@@ -154,17 +165,16 @@ function select(positions: Int32Array, marks: Uint8Array): Int32Array {
   return selected;
 }
 
-/** Returns, for each object, the row numbers of its operations in the history's table. */
-function groupByObject(objects: Int32Array, count: number): Int32Array[] {
-  const sizes = new Int32Array(count);
-  for (const object of objects) sizes[object] = (sizes[object] as number) + 1;
-  const groups = Array.from(sizes, (size) => new Int32Array(size));
-  sizes.fill(0);
-  for (let position = 0; position < objects.length; position++) {
-    const object = objects[position] as number;
-    const used = sizes[object] as number;
-    (groups[object] as Int32Array)[used] = position;
-    sizes[object] = used + 1;
-  }
-  return groups;
+/** Returns a function that gives the row numbers of an object's operations in the history's table. */
+function groupByObject(objects: Int32Array, count: number): (object: number) => Int32Array {
+  // A counting sort. `starts` first holds the size of each group, then its end, and then its start.
+  const starts = new Int32Array(count + 1);
+  for (let position = 0; position < objects.length; position++)
+    (starts[objects[position] as number] as number)++;
+  for (let object = 1; object <= count; object++)
+    (starts[object] as number) += starts[object - 1] as number;
+  const sorted = new Int32Array(objects.length);
+  for (let position = objects.length - 1; position >= 0; position--)
+    sorted[--(starts[objects[position] as number] as number)] = position;
+  return (object) => sorted.subarray(starts[object], starts[object + 1]);
 }

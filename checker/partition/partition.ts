@@ -14,9 +14,10 @@ import type {
   Task,
   Work,
 } from '../strategies/strategy.ts';
+import { orderWrittenOnce } from '../strategies/written-once.ts';
 import { findDeadline } from '../timeouts/schedule.ts';
 import { suitsTimeouts } from '../timeouts/timeout-searches.ts';
-import { isCandidate, splitIntoObjects } from './objects.ts';
+import { indexObjects, isCandidate } from './objects.ts';
 
 /** A strategy at work on one object. */
 interface Runner {
@@ -25,6 +26,9 @@ interface Runner {
   position: number;
   work?: Work;
 }
+
+/** The objects of a check. It asks for each only once. */
+export type Partitions = Pick<readonly Partition[], 'length' | 'at'>;
 
 /** The part of a history that belongs to one object. It lets the strategies take turns on it. */
 export class Partition implements Task {
@@ -58,6 +62,13 @@ export class Partition implements Task {
   /** Whether it is certain that there is no linearization. */
   get isRefuted(): boolean {
     return this.outcome !== null && this.outcome.kind !== 'order';
+  }
+
+  /** Decides the object if it is too simple to need the strategies. Returns whether it was. */
+  decideAtOnce(): boolean {
+    const order = orderWrittenOnce(this);
+    if (order !== null && !this.#isTooLate(order)) this.outcome = order;
+    return this.outcome !== null;
   }
 
   /** Works for roughly this many steps. Returns true if there is more to do. */
@@ -126,9 +137,18 @@ export class Partition implements Task {
  * @throws HistoryError if an operation is malformed for the model
  */
 export function createPartitions(history: Paired, context: CheckContext): Partition[] {
-  return splitIntoObjects(history, context.model).map(({ key, rows, candidates }) => {
+  const { length, at } = indexPartitions(history, context);
+  return Array.from({ length }, (_, object) => at(object) as Partition);
+}
+
+/** Like `createPartitions`, but `at` creates each partition on demand. */
+export function indexPartitions(history: Paired, context: CheckContext): Partitions {
+  const { keys, getObject } = indexObjects(history, context.model);
+  const at = (object: number) => {
+    const { key, rows, candidates } = getObject(object);
     return new Partition(new RowSubject(key, history.clock, candidates), rows, context);
-  });
+  };
+  return { length: keys.length, at };
 }
 
 /** The operations on one object, as engines receive them. `operations` is built on first use. */

@@ -12,6 +12,7 @@ function countLooks(slices: readonly number[]) {
         left -= 1;
         return left > 0;
       },
+      decideAtOnce: () => false,
       isRefuted: false,
       abandon: () => undefined,
     };

@@ -8,6 +8,8 @@ const SLICE_MS = { min: 1, max: 4 };
 /** The initial and the maximum number of search steps per slice. */
 const FIRST_SLICE_STEPS = 50;
 const MAX_SLICE_STEPS = 1_000_000;
+/** So many objects that are decided at once share a slice. Each takes less time than ending one. */
+const EASY_PER_SLICE = 256;
 
 /** The conditions that stop `RoundRobin` before all objects are decided. */
 export interface StopConditions {
@@ -29,18 +31,18 @@ export interface StopConditions {
 export class RoundRobin {
   /** True once an object is known to have a violation. */
   hasRefuted = false;
-  readonly #partitions: readonly Partition[];
+  readonly #partitions: Iterable<Partition>;
   readonly #end: StopConditions;
-  /** The objects that get a time slice in this round. */
-  #round: readonly Partition[];
+  /** The objects that get a time slice in this round. Null in the first round, when all do. */
+  #round: readonly Partition[] | null = null;
   /** The number of objects that have had their time slice in this round. */
   #served = 0;
   /** The objects for the next round: they had their slice and are still undecided. */
   #next: Partition[] = [];
 
-  constructor(partitions: readonly Partition[], end: StopConditions) {
+  /** @param partitions is iterated once: each is taken when the one before it has had its slice */
+  constructor(partitions: Iterable<Partition>, end: StopConditions) {
     this.#partitions = partitions;
-    this.#round = partitions;
     this.#end = end;
   }
 
@@ -49,8 +51,7 @@ export class RoundRobin {
    * first round, and when the check is about to stop at a violation.
    */
   get hard(): readonly Partition[] {
-    const isFirstRound = this.#round === this.#partitions;
-    if (isFirstRound || this.#isStopping) return [];
+    if (this.#round === null || this.#isStopping) return [];
     return [...this.#next, ...this.#round.slice(this.#served)];
   }
 
@@ -59,7 +60,7 @@ export class RoundRobin {
     try {
       yield* this.#runSlices();
     } finally {
-      for (const partition of this.#partitions) partition.abandon();
+      for (const partition of [...this.#next, ...(this.#round ?? [])]) partition.abandon();
     }
   }
 
@@ -71,9 +72,12 @@ export class RoundRobin {
     const { nowMs, endMs } = this.#end;
     let steps = FIRST_SLICE_STEPS;
     let now = nowMs();
-    while (this.#round.length > 0 && !this.#isStopping) {
-      for (const partition of this.#round) {
+    let easy = 0;
+    while (this.#round?.length !== 0 && !this.#isStopping) {
+      for (const partition of this.#round ?? this.#partitions) {
         if (now >= endMs) return;
+        if (this.#round === null && partition.decideAtOnce() && ++easy % EASY_PER_SLICE !== 0)
+          continue;
         if (partition.advance(steps)) this.#next.push(partition);
         else if (partition.isRefuted) this.hasRefuted = true;
         this.#served += 1;

@@ -2,7 +2,7 @@ import type { Operation } from '../operation.ts';
 import type { Rows } from './rows.ts';
 
 /** The maximum number of array slots per operation. Ids that need more go into a `Map`. */
-const MAX_ENTRIES_PER_OPERATION = 4;
+const MAX_ENTRIES_PER_OPERATION = 8;
 
 /** Returns a function that finds the position of an operation by its id, or -1 if there is none. */
 export function indexById(ids: Float64Array): (id: number) => number {

@@ -56,6 +56,16 @@ export class OperationTable implements Rows {
     return new TableRow(this.#columns, this.#names, this.#row(position));
   }
 
+  /** The number of keys in the whole history. */
+  get keyCount(): number {
+    return this.#names.keys.length;
+  }
+
+  /** A number below `keyCount` that identifies the operation's key. */
+  keyNumberAt(position: number): number {
+    return this.#columns.keys[this.#row(position)] as number;
+  }
+
   /** The position of the `invoke` event, from 1. In a JSON Lines file, this is its line. */
   lineOf(position: number): number {
     return (this.#columns.eventPositions[this.#row(position)] as number) + 1;
