@@ -64,15 +64,15 @@ export class AnswerCounter {
     return false;
   }
 
-  /** Like `addEvent`, for an event whose record may have flags. */
-  addRecord(event: Draft, parsed: ParsedRecord, hasReturned: boolean, isWhole: boolean): void {
+  /** Like `addEvent`, for an event whose record may have flags. Returns whether it is an answer. */
+  addRecord(event: Draft, parsed: ParsedRecord, hasReturned: boolean, isWhole: boolean): boolean {
     const { stats } = this;
     const { process, type, f } = event as Draft & { f: string };
     const { endingFields, others } = parsed;
     const isAnswered =
       type === 'ok' || (type !== 'invoke' && hasReturned && this.#isDenied(f, parsed));
     const isFilled = this.addEvent(event, isAnswered);
-    if (type === 'invoke' || process === 'nemesis') return;
+    if (type === 'invoke' || process === 'nemesis') return false;
     // Here each operation may be a process of its own.
     this.#calls.delete(process);
     const answered = isAnswered ? f : null;
@@ -94,6 +94,7 @@ export class AnswerCounter {
     stats.hasWholeOperations ||= isWhole;
     if (isFilled)
       stats.paths = { input: this.#findPath('input'), output: this.#findPath('output') };
+    return isAnswered;
   }
 
   /** Whether nothing but a flag keeps an operation from being `ok`. */

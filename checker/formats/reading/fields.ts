@@ -88,8 +88,8 @@ const ARGUMENTS = /(?:^|\.)(?:args|arguments|params|parameters)$/i;
 const MAX_PATH_LENGTH = 5;
 /** How many `RecordLayout`s are cached. Few files have more distinct sets of property names. */
 const MAX_LAYOUTS = 32;
-/** What an `optional` field is if it is left out, unless that is null. Go leaves out each 0. */
-const ZEROS: Properties = { process: 0, type: 0, callAt: 0, time: 0 };
+/** The `optional` fields that are not null if they are left out. The `Interpreter` fills them in. */
+const ZEROS: readonly string[] = ['key', 'f', 'process', 'type', 'callAt', 'time'];
 
 /**
  * Finds the event fields (`process`, `f`, `value`, …) in a parsed object or row. It looks at the
@@ -168,8 +168,7 @@ export class FieldFinder {
         this.missing.delete(field);
     }
     for (const field of this.#reading.optional) {
-      // A completion takes the name and the key from its call.
-      if (field !== 'f' && field !== 'key') draft[field] ??= ZEROS[field] ?? null;
+      if (!ZEROS.includes(field)) draft[field] ??= null;
       this.missing.delete(field);
     }
     if (this.#reading.paths.get('recorder') === 'process') draft.recorder = draft.process;

@@ -49,16 +49,17 @@ export function reviseFlags(
   reading: Reading,
   names: readonly string[] | undefined,
 ): Revision[] {
-  const counted = [...REMOVALS, ...(names?.includes('contains') ? ['add'] : [])];
-  const refusable = [...LOCKS, ...counted, 'cas'];
   return [...stats.flags].flatMap(([path, { kind, isEverFalse, byKind }]) => {
     const uses = [...stats.kinds].map(([f, { count, filled, falses }]): Use => {
       const { yes = 0, no = 0, yesFilled = 0 } = byKind.get(f) ?? {};
       // A read that found a value has an answer, unless that value is 0 or empty.
       const fitsAnswers = filled === yesFilled && (yes === yesFilled || stats.isZeroWritten);
+      const isCounted = isCountedChange(f, names ?? []);
       const isOnlyAnswer = f === 'contains' && filled + falses === 0;
-      const mayBeAnswer = READS.includes(f) ? fitsAnswers : refusable.includes(f) || isOnlyAnswer;
-      const isYesChecked = (names !== undefined && counted.includes(f)) || isOnlyAnswer;
+      const mayBeAnswer = READS.includes(f)
+        ? fitsAnswers
+        : isConditional(f) || isCounted || isOnlyAnswer;
+      const isYesChecked = (names !== undefined && isCounted) || isOnlyAnswer;
       const denied = isEverFalse ? no : count - yes;
       return { f, count, filled, yes, no, yesFilled, denied, mayBeAnswer, isYesChecked };
     });
@@ -116,7 +117,8 @@ function findMeaning(flag: Flag, use: Use, usual: FlagRole): Meaning {
   if (use.denied === 0 || !use.mayBeAnswer || marksTimeouts(flag)) return { role: usual };
   // In Go, `ok` often says whether a key was found or a cas has swapped.
   const isOnlyHere = uses.every((one) => one === use || one.yes === 0);
-  const isOtherLikelier = !hasOtherErrors && !isOnlyHere && isRare(use);
+  const isOtherLikelier =
+    !hasOtherErrors && !isOnlyHere && use.denied <= MAX_TIMEOUT_SHARE * use.count;
   return { role: 'answer', other: 'acked', isOtherLikelier };
 }
 
@@ -127,7 +129,7 @@ function findMeaningOfFalse(flag: Flag, use: Use, usual: FlagRole, kind: EndingK
   if (READS.includes(f) && filled > 0) return { role: null };
   // A recorder that writes the flag only for some kinds of operation means it.
   if (no > 0 && !isEverywhere) return { role: usual };
-  if (no === 0 && !(denied > 0 && (f === 'cas' || LOCKS.includes(f)))) return { role: null };
+  if (no === 0 && !(denied > 0 && isConditional(f))) return { role: null };
   if (f === 'cas' && isAboutPresence(path)) return { role: null };
   // Perhaps the store said no to all of them.
   const mayBeNo = use.mayBeAnswer && (usual === 'answer' || !marksTimeouts(flag));
@@ -143,8 +145,12 @@ function findMeaningOfFalse(flag: Flag, use: Use, usual: FlagRole, kind: EndingK
 /** Guesses what a flag with an unknown name may say, from the operations in which it is true. */
 function suspectFlag({ path, uses, isEverywhere }: Flag): Doubt[] {
   const denying = uses.filter(({ denied }) => denied > 0);
-  const isDeliberate = !isEverywhere || denying.every(({ f }) => f === 'cas' || LOCKS.includes(f));
-  const all = uses.filter(({ yes, no }) => yes > 0 || (no > 0 && isDeliberate));
+  const isDeliberate = !isEverywhere || denying.every(({ f }) => isConditional(f));
+  // If no cas or lock has ever succeeded, its flag is false throughout.
+  const isNeverTrue = uses.every(({ yes }) => yes === 0);
+  const all = uses.filter(({ f, yes, no }) => {
+    return yes > 0 || (no > 0 && (isDeliberate || (isNeverTrue && isConditional(f))));
+  });
   // A flag that is true in every write may still say no to a cas.
   const isGeneral = all.some(({ mayBeAnswer }) => !mayBeAnswer);
   const refused = all.filter(({ denied }) => denied > 0);
@@ -158,7 +164,8 @@ function suspectFlag({ path, uses, isEverywhere }: Flag): Doubt[] {
   const isDenied = speaking.some(({ denied }) => denied > 0);
   if (speaking.every(({ mayBeAnswer }) => mayBeAnswer)) {
     const matters = isDenied || speaking.some(({ isYesChecked }) => isYesChecked);
-    return matters ? [{ ...as('answer'), isAnswer: true }] : [];
+    const only = isNeverTrue && !isDeliberate ? ({ only: 'violation' } as const) : {};
+    return matters ? [{ ...as('answer'), isAnswer: true, ...only }] : [];
   }
   const dropsAnswers = speaking.some((use) => READS.includes(use.f) && use.filled > use.yesFilled);
   const mayBeTimeouts = isDenied && speaking.every(isRare) && !dropsAnswers;
@@ -168,6 +175,15 @@ function suspectFlag({ path, uses, isEverywhere }: Flag): Doubt[] {
 /** Whether the flag is also false where that cannot be the store's answer, as in a plain write. */
 function marksTimeouts({ uses }: Flag): boolean {
   return uses.some(({ mayBeAnswer, yes, denied }) => !mayBeAnswer && yes > 0 && denied > 0);
+}
+
+/** Whether an operation may answer that it changed nothing: a delete, or the add of a set. */
+export function isCountedChange(f: string, names: readonly string[]): boolean {
+  return REMOVALS.includes(f) || (f === 'add' && names.includes('contains'));
+}
+
+function isConditional(f: string): boolean {
+  return f === 'cas' || LOCKS.includes(f);
 }
 
 function isRare({ count, denied }: Use): boolean {

@@ -116,10 +116,11 @@ export class Interpreter {
       return true;
     }
     const found = this.finder.find(record, text, this.#format === 'jsonl');
+    this.#fillZeros(found.draft);
     const word = this.#classifyType(found.draft);
     const isCompletion = word !== null && word !== 'invoke' && word !== 'operation';
     const call = isCompletion ? this.answers.findCall(found.draft.process) : undefined;
-    this.#fillIn(found.draft, call);
+    this.#fillFromCall(found.draft, call);
     if (this.#format === 'log' && !this.#isEvent(found.draft, call)) {
       const listed = depth === MAX_LIST_DEPTH ? [] : findListedObjects(record);
       return listed.filter((one) => this.addObject(one, line, text, depth + 1)).length > 0;
@@ -134,8 +135,18 @@ export class Interpreter {
     return this.#reading.outcomes.get(toText(type ?? '')) ?? classifyWord(type);
   }
 
-  /** Some recorders write the key only in the call, and Go leaves out a key or a code that is 0. */
-  #fillIn(draft: Draft, call: Draft | undefined): void {
+  /** Go leaves out a client, a time or a type that is 0. A record with none of these is no event. */
+  #fillZeros(draft: Draft): void {
+    if ((draft.f ?? draft.type ?? draft.callAt ?? draft.returnAt ?? null) === null) return;
+    for (const field of this.#reading.optional) {
+      const isZero =
+        field === 'callAt' ? draft.returnAt : ['process', 'type', 'time'].includes(field);
+      if (isZero) draft[field] ??= 0;
+    }
+  }
+
+  /** Some recorders write the key only in the call. Go also leaves out a key or a code that is 0. */
+  #fillFromCall(draft: Draft, call: Draft | undefined): void {
     const { optional } = this.#reading;
     if (call !== undefined && this.answers.hasKeys) draft.key ??= call.key;
     if (optional.includes('key')) draft.key ??= 'null';
@@ -268,8 +279,11 @@ export class Interpreter {
     for (const event of events) {
       if (extras !== undefined) event.extras = extras;
       this.#checkShape(event);
-      this.answers.addRecord(event, parsed, hasReturned, isOperation);
-      this.#unusedFields.add(event as unknown as HistoryEvent, others, isOperation);
+      const isAnswered = this.answers.addRecord(event, parsed, hasReturned, isOperation);
+      // An unused field may show that an operation with `found=false` has in fact timed out.
+      const seen =
+        isAnswered && event.type !== 'ok' ? { ...event, type: 'ok', value: null } : event;
+      this.#unusedFields.add(seen as unknown as HistoryEvent, others, isOperation);
       this.#addEvent(event, line);
     }
   }

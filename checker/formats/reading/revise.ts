@@ -1,7 +1,7 @@
 import { namedModels } from '../../models/index.ts';
 import { AnswerStats, type KindStats } from './answer-stats.ts';
 import { type Doubt, doubtGuess, type Revision } from './doubts.ts';
-import { reviseFlags } from './flags.ts';
+import { isCountedChange, reviseFlags } from './flags.ts';
 import { addFields, isObject, parseFields, type Reading } from './reading.ts';
 import { READS, REMOVALS, WITH_ANSWER, WRITES } from './vocabulary.ts';
 
@@ -70,24 +70,24 @@ function reviseAnswers(
   stats: AnswerStats,
   names: readonly string[],
 ): Revision {
-  const { count, zeros, trues, falses } = kind;
-  const isCounted = REMOVALS.includes(f) || (f === 'add' && names.includes('contains'));
-  if (isCounted && trues > 0 && falses > 0)
-    return { fields: `${f}.answer=${stats.paths.output}`, doubts: [] };
+  const { count, filled, zeros, trues, falses } = kind;
+  const isCounted = isCountedChange(f, names);
+  if (isCounted && trues > 0) {
+    const fields = `${f}.answer=${stats.paths.output}`;
+    // A true that never varies may only confirm the operation.
+    const claim = `true says that ${f} changed something`;
+    return falses > 0 ? { fields, doubts: [] } : { doubts: [{ role: f, claim, fields }] };
+  }
   const others = [...kind.others].filter((answer) => !isCounted || answer !== 1);
-  if (others.length === 0) {
+  // The first sum that `get-and-add` returns is 0.
+  const isFirstSum = zeros > 0 && names.includes('get-and-add') && (filled > 0 || count === 1);
+  if (others.length === 0 && !isFirstSum) {
     // Go writes 0 where there is no answer. If it does so for writes, it does so for deletes.
-    const hasZeros = (other: string) =>
-      !READS.includes(other) &&
-      !REMOVALS.includes(other) &&
-      (stats.kinds.get(other)?.zeros ?? 0) > 0;
-    const isNone =
-      zeros > 0 &&
-      kind.filled === 0 &&
-      (!isCounted || [...stats.kinds.keys()].some((other) => other !== f && hasZeros(other)));
-    if (isNone && (count > 1 || !names.includes('get-and-add')))
-      return { fields: `${f}.output=`, doubts: [] };
-    if (zeros === 0 || !names.includes('get-and-add')) return { doubts: [] };
+    const isInWrites = [...stats.kinds].some(
+      ([name, one]) => name !== f && WRITES.includes(name) && one.zeros > 0,
+    );
+    const isNone = zeros > 0 && filled === 0 && (!isCounted || isInWrites);
+    return { ...(isNone && { fields: `${f}.output=` }), doubts: [] };
   }
   const [first, second] = names.filter((name) => WITH_ANSWER.get(name)?.includes(f));
   if (first === undefined) return { doubts: [] };

@@ -123,7 +123,10 @@ export class ValueReader {
       if (role === 'input') {
         if (input === null) continue;
         if (output !== null && draft[output] === draft[input]) draft[output] = undefined;
-        draft[input] = value ?? (this.#reading.omitted === undefined ? null : undefined);
+        // `add.input=1` is for increments without an amount.
+        const constant = /^-?\d+$/.test(path) ? Number(path) : undefined;
+        draft[input] =
+          value ?? constant ?? (this.#reading.omitted === undefined ? null : undefined);
       } else if (output === null) continue;
       else if (role === 'output') {
         const old = draft[output] as Json;

@@ -111,6 +111,9 @@ function runClients(shape: Shape, chance: Chance): Done[] {
       returnAt,
     });
   }
+  // A flag that is left out wherever it is false shows only if some cas has swapped.
+  const hasSwapped = all.some(({ f, isYes, isLost }) => f === 'cas' && isYes && !isLost);
+  if (shape.hasCas && !hasSwapped && shape.isOmitting) return runClients(shape, chance);
   const wrong = chance.pick(all.slice(20));
   const other = chance.pick(all.filter(({ f }) => f === 'get'));
   if (chance.percent(40)) return all;

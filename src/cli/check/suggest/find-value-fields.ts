@@ -1,8 +1,8 @@
 import { toText } from '../../../../checker/formats/reading/ending.ts';
 import type { Reading } from '../../../../checker/formats/reading/reading.ts';
-import { ALL_OPERATIONS, READS } from '../../../../checker/formats/reading/vocabulary.ts';
+import { ALL_OPERATIONS, READS, WRITES } from '../../../../checker/formats/reading/vocabulary.ts';
 import type { Kinds } from './guess-operations.ts';
-import { hasName, type SampledOperation } from './sample.ts';
+import { hasName, isCode, type SampledOperation } from './sample.ts';
 
 /** The fields of arguments and answers, and the words of the operations that read. */
 export interface ValueFields {
@@ -38,20 +38,29 @@ export function findValueFields(
   columns: readonly string[],
   kinds: Kinds,
   { paths }: Reading,
+  model: string | undefined,
 ): ValueFields {
   const words = [...kinds.keys()];
   const named = words.filter((word) => READS.includes(kinds.get(word)));
   const unknown =
     named.length > 0 ? [] : words.filter((word) => !ALL_OPERATIONS.includes(kinds.get(word)));
+  // A cas may have fields of its own, and a delete sends nothing.
+  const plain = words.filter(
+    (word) => WRITES.includes(kinds.get(word)) && kinds.get(word) !== 'cas',
+  );
   const given = (field: string) => paths.get(field) ?? paths.get('value');
   const list = (field: string) => (given(field) ? [given(field)] : [undefined, ...columns]);
   let best = { score: 0, input: given('input'), output: given('output'), reads: new Set(named) };
-  for (const reads of [named, ...unknown.map((word) => [word])].map((some) => new Set(some))) {
+  const isCounter =
+    model === 'counter' || (model === undefined && [...kinds.values()].includes('add'));
+  const hypotheses = [...(unknown.some(isCode) ? [] : [named]), ...unknown.map((word) => [word])];
+  for (const reads of hypotheses.map((some) => new Set(some))) {
     const outputs = list('output').map((path) => rateOutput(path, answered, reads));
-    for (const input of list('input').map((path) => rateInput(path, all, reads))) {
+    for (const input of list('input').map((path) => rateInput(path, all, reads, plain))) {
       const sent = new Set(input.values);
       for (const output of outputs) {
-        const score = ratePair(input, output, sent) - (reads.size > named.length ? 0.1 : 0);
+        const score =
+          ratePair(input, output, isCounter ? null : sent) - (reads.size > named.length ? 0.1 : 0);
         if (score > best.score) best = { score, input: input.path, output: output.path, reads };
       }
     }
@@ -59,10 +68,12 @@ export function findValueFields(
   return best;
 }
 
-function ratePair(input: Candidate, output: Candidate, sent: ReadonlySet<string>): number {
+/** @param sent the arguments; null for a counter, whose reads return sums instead */
+function ratePair(input: Candidate, output: Candidate, sent: ReadonlySet<string> | null): number {
   const isOne = input.path === output.path;
   // A field that every operation has, such as the node, seems to be read back.
   if (isOne && !input.isNamed) return 0;
+  if (sent === null) return input.score + output.score + (isOne ? -2 : input.isShared ? -3 : 0);
   const hits = output.values.filter((value) => sent.has(value)).length;
   const isChance = !isOne && output.isShared && !output.isNamed;
   const readBack = isChance ? 0 : (3 * hits) / Math.max(1, output.values.length);
@@ -78,9 +89,12 @@ function rateInput(
   path: string | undefined,
   all: readonly SampledOperation[],
   reads: ReadonlySet<string>,
+  plain: readonly string[],
 ): Candidate {
   const writes = all.filter(({ word }) => !reads.has(word));
-  const filled = writes.map(({ call }) => call.get(path ?? '')).filter(Boolean);
+  const isOwn =
+    plain.length > 0 && !all.some(({ word, call }) => plain.includes(word) && call.get(path ?? ''));
+  const filled = isOwn ? [] : writes.map(({ call }) => call.get(path ?? '')).filter(Boolean);
   const isShared = all.some(({ word, call }) => reads.has(word) && call.get(path ?? ''));
   const name = rateName(path, INPUT, /^in/i);
   const score =

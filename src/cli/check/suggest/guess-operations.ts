@@ -54,8 +54,10 @@ export function nameOperations(
   // Only the user knows the operations of another model.
   if (chosen !== undefined && !namedModels.some(({ name }) => name === chosen)) return [plain];
   const unknown = [...kinds].filter(([, f]) => !ALL_OPERATIONS.includes(f)).map(([word]) => word);
+  const isIncrement = guessIncrement(facts, kinds, chosen);
+  if (isIncrement) entries.others.push('add.input=1');
   const unclear = unknown.filter((word) => {
-    const f = guessOperation(word, facts, chosen);
+    const f = isIncrement ? 'add' : guessOperation(word, facts, chosen);
     if (f !== null) kinds.set(word, f);
     return f === null;
   });
@@ -64,6 +66,7 @@ export function nameOperations(
     return [plain];
   }
   const assumed = unknown.map((word) => `${word} is ${kinds.get(word)}`);
+  if (isIncrement) assumed.push('each add adds 1');
   const areTexts = facts.answers.some((answer) => typeof answer === 'string');
   const isKv = [...kinds.keys()].some((word) => /^put$/i.test(word));
   const rate = (name: string) => {
@@ -95,6 +98,20 @@ export function nameOperations(
   return variants.length > 0 ? variants : [plain];
 }
 
+/** Whether the only operation beside reads sends nothing, and answers are numbers above 1. */
+function guessIncrement(facts: ValueFacts, kinds: Kinds, model: string | undefined): boolean {
+  const { operations, input = '', output = '' } = facts;
+  const [[word, f] = [], ...more] = [...kinds].filter(([, name]) => name !== 'read');
+  if (more.length > 0 || (f !== 'add' && ALL_OPERATIONS.includes(f))) return false;
+  const sendsNothing = input === output || operations.every(({ call }) => !call.get(input));
+  const grows = operations.some(({ end }) => Number(end?.get(output)) > 1);
+  const isOwn =
+    input === output && operations.some((one) => one.word === word && one.call.has(input));
+  return (
+    word !== undefined && sendsNothing && !isOwn && grows && (model ?? 'counter') === 'counter'
+  );
+}
+
 /** Tells from what an operation sends and gets what it does. Returns null if that is unclear. */
 function guessOperation(word: string, facts: ValueFacts, model: string | undefined): string | null {
   const { operations, input = '', reads, written, answers, findOwn } = facts;
@@ -103,9 +120,12 @@ function guessOperation(word: string, facts: ValueFacts, model: string | undefin
   const calls = operations.filter((one) => one.word === word).map(({ call }) => call);
   const sent = calls.map((call) => call.get(input)).filter(Boolean);
   if (sent.length === 0) return isCode(word) && reads.size > 0 ? 'delete' : null;
-  const compares = findOwn(word).some((path) =>
-    calls.some((call) => written.has(toText(call.get(path) ?? ''))),
-  );
+  // A cas sends a second value of the same sort.
+  const compares = findOwn(word).some((path) => {
+    const second = calls.map((call) => call.get(path)).filter(Boolean);
+    const isAlike = second.length > 0 && second.every((value) => typeof value === typeof sent[0]);
+    return isAlike && (isCode(word) || second.some((value) => written.has(toText(value))));
+  });
   if (compares) return 'cas';
   const others = filled.filter((answer) => !written.has(toText(answer)));
   const areNumbers = [...sent, ...filled].every((value) => typeof value === 'number');

@@ -1,4 +1,8 @@
-import { classifyStatus, toText } from '../../../../checker/formats/reading/ending.ts';
+import {
+  classifyStatus,
+  isAboutPresence,
+  toText,
+} from '../../../../checker/formats/reading/ending.ts';
 import {
   getLastName,
   isObject,
@@ -63,7 +67,7 @@ export function guessValues(
     const named = reading.operations.get(word);
     kinds.set(word, named ?? toRegisterOperation(word) ?? word.toLowerCase());
   }
-  const fields = findValueFields(all, answered, free.slice(0, MAX_COLUMNS), kinds, reading);
+  const fields = findValueFields(all, answered, free.slice(0, MAX_COLUMNS), kinds, reading, model);
   const { input, output } = fields;
   if (input === output && input !== undefined) entries.paths.set('value', input);
   else {
@@ -82,12 +86,7 @@ export function guessValues(
   const answers = answered
     .filter(({ word }) => fields.reads.has(word))
     .map(({ end }) => end?.get(output ?? ''));
-  /** The fields that only the operations with this word fill. */
-  const findOwn = (word: string) =>
-    rest.filter((path) => {
-      const fills = ({ call, end }: SampledOperation) => Boolean(call.get(path) || end?.get(path));
-      return all.some(fills) && all.every((one) => one.word === word || !fills(one));
-    });
+  const findOwn = (word: string) => listOwnColumns(all, rest, word);
   const facts = { operations: all, input, output, reads: fields.reads, written, answers, findOwn };
   const variants = nameOperations(facts, kinds, entries, reading, model);
   const byKind = (f: string) => all.filter(({ word }) => kinds.get(word) === f);
@@ -117,6 +116,18 @@ export function guessValues(
         entries: [...first.entries, ...own.unchecked.map((f) => `${f}.output=`)],
       },
     ];
+  });
+}
+
+/** Lists the columns that only the operations with this word fill. */
+function listOwnColumns(
+  all: readonly SampledOperation[],
+  columns: readonly string[],
+  word: string,
+) {
+  return columns.filter((path) => {
+    const fills = ({ call, end }: SampledOperation) => Boolean(call.get(path) || end?.get(path));
+    return all.some(fills) && all.every((one) => one.word === word || !fills(one));
   });
 }
 
@@ -191,6 +202,8 @@ function guessOutcomes(
   entries: Entries,
   { outcomes, paths }: Reading,
 ): void {
+  const findOwn = (word: string) =>
+    listOwnColumns(all, listColumns(all.map(({ end }) => end)), word);
   for (const path of endings) {
     const values = listValues(
       all.map(({ end }) => end),
@@ -229,7 +242,10 @@ function guessOutcomes(
         (findErrorWord(toText(value)) === undefined ||
           hasName(toText(value), /^cas$|conflict|reject/i));
       const answer = names.has('cas') ? 'mismatch' : names.has('read') ? 'not-found' : 'info';
-      const meaning = isOk ? 'ok' : isOwn ? answer : 'info';
+      // If a flag already says no for this operation, the word means something else.
+      const own = findOwn(having(value)[0]?.word ?? '');
+      const hasFlag = all.some(({ end }) => own.some((one) => end?.get(one) === true));
+      const meaning = isOk ? 'ok' : isOwn && !hasFlag ? answer : 'info';
       entries.others.push(`${meaning}=${toText(value).replaceAll(',', '*')}`);
       entries.assumed.push(
         `${path} ${toText(value)} is ${meaning === 'info' ? 'a timeout' : meaning}`,
@@ -263,14 +279,18 @@ function guessZeros(
   const zero = areNumbers ? 0 : '';
   const isMissing = [...sent, ...seen, ...compared].includes(undefined);
   // A flag like `found` tells a missing key from one that holds the zero.
+  const isZeroWritten = sent.some((value) => !value);
   const hasFlag = listColumns(readers.map(({ end }) => end)).some((path) => {
-    const found = readers.filter(({ end }) => end?.get(path) === true);
-    const isEverFalse = found.length < readers.length || /found/i.test(getLastName(path));
+    const isFound = ({ end }: SampledOperation) => end?.get(path) === true;
+    const hasValue = ({ end }: SampledOperation) => Boolean(end?.get(output ?? ''));
+    const fits = readers.every(
+      (one) => isFound(one) === hasValue(one) || (isZeroWritten && isFound(one)),
+    );
+    const isNamed = isAboutPresence(path) || classifyField(getLastName(path)) === undefined;
     return (
-      isEverFalse &&
-      found.length > 0 &&
-      readers.every(({ end }) => end?.get(path) === true || !end?.get(output ?? '')) &&
-      found.some(({ end }) => end?.get(output ?? ''))
+      fits &&
+      readers.some(isFound) &&
+      (isAboutPresence(path) || (!readers.every(isFound) && (isNamed || !isZeroWritten)))
     );
   });
   const isZeroValue = model === 'counter' || model === 'porcupine-kv' || (hasFlag && areNumbers);
