@@ -12,7 +12,7 @@ export class LineSplitter {
     this.#onLine = onLine;
   }
 
-  /** @throws RangeError if a line is far too long */
+  /** @throws RangeError if a line is far too long. That line is dropped. */
   push(bytes: Uint8Array): void {
     let from = 0;
     for (;;) {
@@ -25,7 +25,10 @@ export class LineSplitter {
     if (from === bytes.length) return;
     this.#parts.push(bytes.slice(from));
     this.#length += bytes.length - from;
-    if (this.#length > MAX_LENGTH) throw new RangeError('a line of more than 64 MB without an end');
+    if (this.#length <= MAX_LENGTH) return;
+    this.#parts = [];
+    this.#length = 0;
+    throw new RangeError('a line of more than 64 MiB, which is the limit');
   }
 
   /** The stream is over: what has no line end is a line, too. */

@@ -90,7 +90,7 @@ async function saveData(
     const name = join(folder, `${node}${path.replaceAll('/', '-')}`);
     if (await copy(`${container}:${path}`, `${name}.tar.gz`)) continue;
     await rm(`${name}.tar.gz`, { force: true });
-    const size = `larger than ${MAX_SIZE / 1024 / 1024} MB`;
+    const size = `larger than ${MAX_SIZE / 1024 / 1024} MiB`;
     await writeFile(
       `${name}.txt`,
       `The files in ${path} were not saved, because they are ${size}.\n`,

@@ -58,7 +58,12 @@ export class NodeLog {
   /** @param virtualNs when a simulated program wrote them */
   write(bytes: Uint8Array, virtualNs?: number): void {
     this.#virtualNs = virtualNs;
-    this.#splitter.push(bytes);
+    try {
+      this.#splitter.push(bytes);
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error;
+      this.#add(`splitbrain: left out ${error.message}`);
+    }
   }
 
   /** The program has sent a message, so it has survived the exceptions that it logged before. */

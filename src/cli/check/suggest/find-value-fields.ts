@@ -96,7 +96,7 @@ function rateInput(
     plain.length > 0 && !all.some(({ word, call }) => plain.includes(word) && call.get(path ?? ''));
   const filled = isOwn ? [] : writes.map(({ call }) => call.get(path ?? '')).filter(Boolean);
   const isShared = all.some(({ word, call }) => reads.has(word) && call.get(path ?? ''));
-  const name = rateName(path, INPUT, /^in/i);
+  const name = rateName(path, INPUT, /^in/i) - rateName(path, OUTPUT, OUTPUT);
   const score =
     filled.length === 0 ? name / 4 : name + Number(!isShared) + (2 * filled.length) / writes.length;
   // A cas may send `[from, to]`.

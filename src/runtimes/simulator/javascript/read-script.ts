@@ -4,7 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BuildFailure, Message, Metafile, Plugin, PluginBuild } from 'esbuild';
 import { shellWord } from '../../../base/command-line.ts';
-import { UsageError } from '../../../base/errors.ts';
+import { ProgramError, UsageError } from '../../../base/errors.ts';
 import { ThreadPool } from '../thread/thread-pool.ts';
 import type { Script } from './script.ts';
 
@@ -36,7 +36,7 @@ export async function readScript(
     const { errors } = error as Partial<BuildFailure>;
     if (errors === undefined) throw error;
     const lines = errors.slice(0, MAX_SHOWN_ERRORS).map(describeError);
-    throw new UsageError(`Cannot load ${name}:\n${lines.join('\n')}`);
+    throw new ProgramError(`Cannot load ${name}:\n${lines.join('\n')}`);
   });
   const program: Script = { file, processCommand, ...bundled };
   return new ThreadPool({

@@ -129,7 +129,9 @@ export class ProgramRun {
   #handle(request: Request): Instruction | null {
     if (this.#lines.isTooLong) {
       this.kill();
-      this.#events.ended({ what: 'wrote 64 MB to standard output without a line end' });
+      this.#events.ended({
+        what: 'wrote a line of more than 64 MiB to standard output, which is the limit',
+      });
       return null;
     }
     switch (request.kind) {

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { messageOf, UsageError } from '../../../base/errors.ts';
 import { ThreadPool } from '../thread/thread-pool.ts';
+import { MAX_MEMORY_BYTES } from './calls/host.ts';
 import { wasiNames } from './calls/imports.ts';
 
 const WASI = 'wasi_snapshot_preview1';
@@ -66,10 +67,9 @@ function checkImports(module: WebAssembly.Module, file: string): void {
 const HEADER_BYTES = 8;
 const MEMORY_SECTION = 5;
 const HAS_MAXIMUM = 1;
-/** In pages of 64 kB: 1 GB. */
-const MAX_PAGES = 16_384;
+const MAX_PAGES = MAX_MEMORY_BYTES / 2 ** 16;
 
-/** Limits the module's memory to 1 GB. The program sees a failed allocation at this limit. */
+/** Limits the module's memory. The program sees a failed allocation at this limit. */
 function limitMemory(module: Uint8Array): Uint8Array {
   for (let at = HEADER_BYTES; at < module.length; ) {
     const size = readNumber(module, at + 1);

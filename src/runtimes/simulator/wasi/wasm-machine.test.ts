@@ -112,7 +112,7 @@ test('a program ends by itself: how is reported, and its last text counts as a l
 test('a program that writes without a line end is stopped', async () => {
   const { timeline, ends } = await start(forever(writeFrom(1, 0, int(65_536))));
   await timeline.sleep(1000);
-  expect(ends).toEqual(['wrote 64 MB to standard output without a line end']);
+  expect(ends).toEqual(['wrote a line of more than 64 MiB to standard output, which is the limit']);
 });
 
 test('a program that never waits reads in its log why it may see no input', async () => {

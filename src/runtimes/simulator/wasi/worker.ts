@@ -5,7 +5,7 @@ import { exitWithCode, type ProgramExit } from '../machine.ts';
 import type { ProgramStart, Request } from '../thread/messages.ts';
 import { announceThread, ProgramHost, Stopped } from '../thread/program-host.ts';
 import type { ThreadData } from '../thread/shared-memory.ts';
-import { type Host, ProgramMemory } from './calls/host.ts';
+import { type Host, MAX_MEMORY_BYTES, ProgramMemory } from './calls/host.ts';
 import { wasiCalls } from './calls/imports.ts';
 import { Exit } from './calls/process-calls.ts';
 
@@ -47,7 +47,7 @@ function run(host: WasiHost, program: ProgramStart): Request {
     return { kind: 'ended', exit: exitWithCode(0) };
   } catch (error) {
     if (error instanceof Stopped) return { kind: 'stopped' };
-    return { kind: 'ended', exit: toExit(error) };
+    return { kind: 'ended', exit: addMemoryLimit(toExit(error), host.memory) };
   }
 }
 
@@ -59,6 +59,18 @@ function toExit(error: unknown): ProgramExit {
   const stack = (error.stack ?? '').split('\n').filter((line) => line.includes('wasm://'));
   const uncaught = { reason: `a trap: ${detail}`, stack };
   return { what: 'crashed', detail, code: ABORTED_CODE, uncaught };
+}
+
+/** A program sees the limit only as an allocation that fails, and most then abort. */
+function addMemoryLimit(exit: ProgramExit, memory: ProgramMemory): ProgramExit {
+  const mebibytes = Math.floor(memory.bytes.length / 2 ** 20);
+  // An allocator that doubles its memory fails from half of the limit on.
+  if (exit.code === 0 || 2 * memory.bytes.length < MAX_MEMORY_BYTES) return exit;
+  const hint =
+    memory.bytes.length === MAX_MEMORY_BYTES
+      ? 'It had reached the limit of 1 GiB of memory'
+      : `It had ${mebibytes} MiB of memory, and an allocation beyond the limit of 1 GiB fails`;
+  return { ...exit, detail: exit.detail === undefined ? hint : `${exit.detail}. ${hint}` };
 }
 
 function isTrap(error: unknown): error is Error {

@@ -39,6 +39,9 @@ export interface Range {
   readonly length: number;
 }
 
+/** The limit for the memory of a program. */
+export const MAX_MEMORY_BYTES: number = 2 ** 30;
+
 /** The memory of a program. Its views are replaced when it grows. */
 export class ProgramMemory {
   #memory: WebAssembly.Memory | null = null;

@@ -24,6 +24,8 @@ export function int(value: number): Code {
 
 export const LONG_ZERO: Code = [0x42, 0];
 export const UNREACHABLE: Code = [0x00];
+/** Asks for 64 MiB more memory, and aborts if there is none. */
+export const GROW: Code = [int(1_024), 0x40, 0, 0x41, 0x7f, 0x46, 0x04, 0x40, UNREACHABLE, 0x0b];
 /** Calls the main function again. Its result would be used, so the stack grows. */
 export const RECURSE: Code = [0x10, NAMES.length];
 

@@ -1,0 +1,241 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { folder, useFolder } from '../../../../checker/formats/testing/history-files.ts';
+import { checkText, jsonl, type Row } from '../../testing/check-text.ts';
+import { followAdvice } from '../../testing/follow-advice.ts';
+
+useFolder();
+
+/** Gives operations one client, and times that follow each other. */
+const inTurn = (rows: readonly Row[], call = 'callAt', end = 'returnAt'): Row[] =>
+  rows.map((row, at) => ({ process: 0, ...row, [call]: 10 * at + 1, [end]: 10 * at + 6 }));
+
+function follow(rows: readonly Row[], model?: string) {
+  writeFileSync(join(folder, 'recorded'), jsonl(rows));
+  return followAdvice(join(folder, 'recorded'), model === undefined ? {} : { model });
+}
+
+/** Each case makes a history that is correct if `ok` is true, and has one wrong answer if not. */
+type Case = readonly [title: string, model: string | undefined, rows: (ok: boolean) => Row[]];
+
+const put = (input: unknown, more: Row = {}) => ({ f: 'put', input, ...more });
+const get = (output: unknown, more: Row = {}) => ({ f: 'get', output, ...more });
+const cas = (from: unknown, to: unknown, more: Row = {}) => ({
+  f: 'cas',
+  input: [from, to],
+  ...more,
+});
+const remove = (more: Row) => ({ f: 'delete', ...more });
+const add = (output: number) => ({ f: 'add', input: 1, output });
+
+describe('without any flag but the model', () => {
+  test.each<Case>([
+    [
+      'a flag that is false in every read',
+      'kv',
+      (ok) => [
+        put(1, { committed: true }),
+        put(2, { committed: true }),
+        get(ok ? 2 : 1, { committed: false }),
+      ],
+    ],
+    [
+      'a flag that is false in every write',
+      'kv',
+      (ok) => [put(1, { found: false }), get(ok ? 1 : 0, { found: ok })],
+    ],
+    [
+      'a flag that is left out where it is false',
+      'kv',
+      (ok) => [put(1), cas(1, 2, { matched: true }), cas(ok ? 1 : 2, 3)],
+    ],
+    [
+      'a false in an operation that never returned',
+      'kv',
+      (ok) => [
+        put(1, { swapped: false }),
+        cas(1, 2, { swapped: true }),
+        cas(2, 3, { swapped: false, outcome: 'info' }),
+        get(ok ? 3 : 1, { swapped: false }),
+      ],
+    ],
+    [
+      'a 0 where there is no answer',
+      'kv',
+      (ok) => [put(4, { output: 0 }), remove({ output: 0 }), get(ok ? null : 4)],
+    ],
+    [
+      'deletes that count',
+      'kv',
+      (ok) => [put(4), remove({ output: 1 }), remove({ output: ok ? 0 : 1 })],
+    ],
+    [
+      'deletes that say yes and no',
+      'kv',
+      (ok) => [
+        remove({ output: false }),
+        put(4),
+        remove({ output: true }),
+        remove({ output: !ok }),
+      ],
+    ],
+    [
+      'deletes with a flag',
+      'kv',
+      (ok) => [remove({ found: false }), put(4), remove({ found: true }), remove({ found: !ok })],
+    ],
+    [
+      'deletes that return the value',
+      'kv',
+      (ok) => [put('a'), remove({ output: 'a' }), remove(ok ? {} : { output: 'a' })],
+    ],
+    [
+      'puts that return the value before',
+      'kv',
+      (ok) => [put('a'), put('b', { output: 'a' }), put('c', { output: ok ? 'b' : 'a' })],
+    ],
+    ['adds that return the sum', 'counter', (ok) => [1, 2, ok ? 3 : 2].map(add)],
+    ['adds that return the sum before', 'counter', (ok) => [0, 1, ok ? 2 : 1].map(add)],
+  ])('%s', async (_, model = '', rows) => {
+    for (const stream of [false, true]) {
+      for (const ok of [true, false]) {
+        const { verdict, output } = await checkText(jsonl(inTurn(rows(ok))), { model, stream });
+        expect(verdict, output).toBe(ok ? 'valid' : 'violation');
+      }
+    }
+  });
+
+  test('a completion takes its name and its key from its call', async () => {
+    const events = (seen: number) => [
+      { process: 0, type: 'invoke', f: 'write', key: 'k', value: 3 },
+      { process: 1, type: 'invoke', f: 'read', key: 'k' },
+      { process: 0, type: 'ok', f: 'write' },
+      { process: 1, type: 'ok', value: seen },
+    ];
+    expect((await checkText(jsonl(events(3)))).verdict).toBe('valid');
+    expect((await checkText(jsonl(events(4)))).output).toContain('read 4 from k');
+  });
+});
+
+describe('the output', () => {
+  const check = async (rows: Row[], fields?: string) =>
+    (await checkText(jsonl(inTurn(rows)), { model: 'kv', ...(fields && { fields }) })).output;
+
+  test('has the verdict without a guessed field, if that is another', async () => {
+    const rows = [put(1), put(2, { err: 'EOF' }), get(1)];
+    expect(await check(rows)).toContain(
+      'if err means something else, the verdict is violation: pass --fields ignore=err',
+    );
+    expect(await check(rows, 'error=err')).not.toContain('means something else');
+    expect(await check(rows.slice(0, 2))).not.toContain('means something else');
+  });
+
+  test('names the answers that were not checked', async () => {
+    expect(await check([put(1, { output: 507 }), get(1)], 'put.output=')).toContain(
+      'the answers of put are not checked',
+    );
+    expect(await check([put(1), remove({ output: true }), remove({ output: true })])).toContain(
+      'if true says that delete changed something, the verdict is violation: pass --fields delete.answer=output',
+    );
+  });
+
+  test('blames no answer while a field that may hold the answers is unused', async () => {
+    const rows = [put(1), { f: 'get', saw: 1 }, put(2), { f: 'get', saw: 1 }];
+    expect(await check(rows, 'optional=output')).toContain(
+      'which answer is wrong depends on whether saw is the answer',
+    );
+    expect(await check(rows, 'output=saw')).toContain('called in line 4');
+  });
+
+  test('says that a value was written in another spelling', async () => {
+    const table = 'f,input,output,callAt,returnAt\nwrite,2.50,,1,2\nread,,2.5,3,4\n';
+    expect((await checkText(table)).output).toContain('"2.50" was written, which is not 2.5');
+    expect(await check([put('7'), get(7)])).toContain('"7" was written, which is not 7');
+  });
+});
+
+test.each<Case>([
+  [
+    "Porcupine's operations with codes",
+    undefined,
+    (ok) =>
+      inTurn(
+        [
+          [1, 'a', ''],
+          [2, 'b', ''],
+          [0, '', 'ab'],
+          [2, 'c', ''],
+          [0, '', ok ? 'abc' : 'ab'],
+        ].map(([Op, Value, seen]) => ({ Input: { Op, Key: 'k', Value }, Output: { Value: seen } })),
+        'Call',
+        'Return',
+      ),
+  ],
+  [
+    "Porcupine's events",
+    undefined,
+    (ok) =>
+      [
+        ['put', 'a', ''],
+        ['put', 'b', ''],
+        ['get', '', ok ? 'b' : 'a'],
+      ].flatMap(([Op, Value, seen], Id) => [
+        { Kind: false, Value: { Op, Value }, Id },
+        { Kind: true, Value: seen, Id },
+      ]),
+  ],
+  [
+    'a cas with two fields of its own',
+    undefined,
+    (ok) =>
+      inTurn(
+        [
+          { kind: 'write', value: 1 },
+          { kind: 'cas', a: 1, b: 2, hit: true },
+          { kind: 'cas', a: 1, b: 3, hit: !ok },
+          { kind: 'read', saw: ok ? 2 : 3 },
+        ],
+        't0',
+        't1',
+      ),
+  ],
+  [
+    'structs under our own names',
+    'kv',
+    (ok) =>
+      inTurn([put({ value: 'a' }), put({ value: 'b' }), get({ value: ok ? 'b' : 'a', term: 3 })]),
+  ],
+  ['an empty text for no value', 'kv', (ok) => inTurn([get(''), put('a'), get(ok ? 'a' : '')])],
+  [
+    'puts that return a revision',
+    'kv',
+    (ok) => inTurn([put('a', { output: 71 }), put('b', { output: 72 }), get(ok ? 'b' : 'a')]),
+  ],
+  [
+    'increments without an amount',
+    undefined,
+    (ok) =>
+      inTurn(
+        [1, 2, ok ? 3 : 2].map((result) => ({ op: 'bump', result })),
+        'start',
+        'end',
+      ),
+  ],
+  [
+    'an excerpt without calls',
+    undefined,
+    (ok) =>
+      [
+        ['write', 1, 0],
+        ['write', 2, 0],
+        ['read', 1, 1],
+        ['read', ok ? 2 : 1, 0],
+      ].map(([f, value, process]) => ({ process, type: 'ok', f, value })),
+  ],
+])('the command at the end of a refusal gives the true verdict: %s', async (_, model, rows) => {
+  for (const ok of [true, false]) {
+    const { verdict, output } = await follow(rows(ok), model);
+    expect(verdict, output).toBe(ok ? 'valid' : 'violation');
+  }
+});
