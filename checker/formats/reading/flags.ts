@@ -37,6 +37,8 @@ interface Meaning {
 
 /** Timeouts are rarer than this. Mismatches and missing keys often are not. */
 const MAX_TIMEOUT_SHARE = 0.2;
+/** If more operations than this all have a false, it is likelier to mean nothing. */
+const MAX_TIMEOUTS_IN_A_ROW = 2;
 
 /**
  * Finds out for which kinds of operation each flag speaks: for those in which it is ever true.
@@ -137,9 +139,13 @@ function findMeaningOfFalse(flag: Flag, use: Use, usual: FlagRole, kind: EndingK
     return { role: 'answer', other: null };
   if (mayBeNo) return { role: null, other: 'answer', isOtherLikelier: true };
   // Or there are only a few, and all have timed out.
-  const isForOthers = uses.some((one) => guessFlagRole({ name: path, kind }, one.f) === 'answer');
+  const isForOthers = uses.some((one) => {
+    return one.f === 'cas' || guessFlagRole({ name: path, kind }, one.f) === 'answer';
+  });
   const mayBeTimeouts = count < MIN_CONVINCING_OPERATIONS && (kind === 'flag' || !isForOthers);
-  return mayBeTimeouts ? { role: null, other: 'acked', isOtherLikelier: true } : { role: null };
+  return mayBeTimeouts
+    ? { role: null, other: 'acked', isOtherLikelier: count <= MAX_TIMEOUTS_IN_A_ROW }
+    : { role: null };
 }
 
 /** Guesses what a flag with an unknown name may say, from the operations in which it is true. */

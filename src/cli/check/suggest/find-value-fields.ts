@@ -73,8 +73,10 @@ function ratePair(input: Candidate, output: Candidate, sent: ReadonlySet<string>
   const isOne = input.path === output.path;
   // A field that every operation has, such as the node, seems to be read back.
   if (isOne && !input.isNamed) return 0;
+  const hits = output.values.filter((value) => sent?.has(value)).length;
+  // An object that is never read back is a struct around the value.
+  if (hits === 0 && output.values.some((value) => value.startsWith('{'))) return 0;
   if (sent === null) return input.score + output.score + (isOne ? -2 : input.isShared ? -3 : 0);
-  const hits = output.values.filter((value) => sent.has(value)).length;
   const isChance = !isOne && output.isShared && !output.isNamed;
   const readBack = isChance ? 0 : (3 * hits) / Math.max(1, output.values.length);
   return (

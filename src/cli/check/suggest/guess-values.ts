@@ -245,7 +245,11 @@ function guessOutcomes(
       // If a flag already says no for this operation, the word means something else.
       const own = findOwn(having(value)[0]?.word ?? '');
       const hasFlag = all.some(({ end }) => own.some((one) => end?.get(one) === true));
-      const meaning = isOk ? 'ok' : isOwn && !hasFlag ? answer : 'info';
+      const hasEmptyReads = all.some(({ word, end }) => {
+        return kinds.get(word) === 'read' && end?.get(path) !== value && !end?.get(output ?? '');
+      });
+      const isAnswer = isOwn && !hasFlag && !(answer === 'not-found' && hasEmptyReads);
+      const meaning = isOk ? 'ok' : isAnswer ? answer : 'info';
       entries.others.push(`${meaning}=${toText(value).replaceAll(',', '*')}`);
       entries.assumed.push(
         `${path} ${toText(value)} is ${meaning === 'info' ? 'a timeout' : meaning}`,
