@@ -51,6 +51,7 @@ export function reviseFlags(
   reading: Reading,
   names: readonly string[] | undefined,
 ): Revision[] {
+  const answering = [...stats.flags.values()].filter(({ kind }) => kind === 'answer');
   return [...stats.flags].flatMap(([path, { kind, isEverFalse, byKind }]) => {
     const uses = [...stats.kinds].map(([f, { count, filled, falses }]): Use => {
       const { yes = 0, no = 0, yesFilled = 0 } = byKind.get(f) ?? {};
@@ -58,9 +59,12 @@ export function reviseFlags(
       const fitsAnswers = filled === yesFilled && (yes === yesFilled || stats.isZeroWritten);
       const isCounted = isCountedChange(f, names ?? []);
       const isOnlyAnswer = f === 'contains' && filled + falses === 0;
-      const mayBeAnswer = READS.includes(f)
+      const canSayNo = READS.includes(f)
         ? fitsAnswers
         : isConditional(f) || isCounted || isOnlyAnswer;
+      const isAnsweredElsewhere =
+        kind === 'flag' && answering.some((one) => one.byKind.get(f)?.yes);
+      const mayBeAnswer = canSayNo && !isAnsweredElsewhere;
       const isYesChecked = (names !== undefined && isCounted) || isOnlyAnswer;
       const denied = isEverFalse ? no : count - yes;
       return { f, count, filled, yes, no, yesFilled, denied, mayBeAnswer, isYesChecked };

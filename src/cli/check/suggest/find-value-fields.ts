@@ -36,6 +36,7 @@ export function findValueFields(
   all: readonly SampledOperation[],
   answered: readonly SampledOperation[],
   columns: readonly string[],
+  key: string | undefined,
   kinds: Kinds,
   { paths }: Reading,
   model: string | undefined,
@@ -61,7 +62,13 @@ export function findValueFields(
       for (const output of outputs) {
         const score =
           ratePair(input, output, isCounter ? null : sent) - (reads.size > named.length ? 0.1 : 0);
-        if (score > best.score) best = { score, input: input.path, output: output.path, reads };
+        // Codes could be the other way round, but a read mostly returns one of the last writes.
+        const recent =
+          unknown.length > 0 && score + 1 > best.score
+            ? rateRecency(all, reads, key, input, output)
+            : 0;
+        if (score + recent > best.score)
+          best = { score: score + recent, input: input.path, output: output.path, reads };
       }
     }
   }
@@ -85,6 +92,29 @@ function ratePair(input: Candidate, output: Candidate, sent: ReadonlySet<string>
     readBack +
     (isOne ? (output.values.length > 0 ? 0.3 : -1) : input.isShared ? -3 : 0)
   );
+}
+
+/** Returns the share of answers that equal the last value sent for their key. */
+function rateRecency(
+  all: readonly SampledOperation[],
+  reads: ReadonlySet<string>,
+  key: string | undefined,
+  input: Candidate,
+  output: Candidate,
+): number {
+  const last = new Map<unknown, unknown>();
+  let answers = 0;
+  let hits = 0;
+  for (const { word, call, end } of all.slice(0, MAX_COMPARED_ANSWERS)) {
+    const value = reads.has(word) ? end?.get(output.path ?? '') : call.get(input.path ?? '');
+    if (!value) continue;
+    if (!reads.has(word)) last.set(call.get(key ?? ''), value);
+    else {
+      answers += 1;
+      hits += Number(last.get(call.get(key ?? '')) === value);
+    }
+  }
+  return hits / Math.max(1, answers);
 }
 
 function rateInput(

@@ -112,3 +112,15 @@ export function isOperation(word: unknown): boolean {
 export function isCode(word: unknown): boolean {
   return /^(?:\d|true|false)$/.test(`${typeof word === 'object' ? '' : word}`);
 }
+
+/** Lists the columns that only the operations with this word fill. */
+export function listOwnColumns(
+  all: readonly SampledOperation[],
+  columns: readonly string[],
+  word: string,
+): string[] {
+  return columns.filter((path) => {
+    const fills = ({ call, end }: SampledOperation) => Boolean(call.get(path) || end?.get(path));
+    return all.some(fills) && all.every((one) => one.word === word || !fills(one));
+  });
+}

@@ -1,0 +1,129 @@
+import { classifyStatus, toText } from '../../../../checker/formats/reading/ending.ts';
+import {
+  getLastName,
+  isObject,
+  type Reading,
+} from '../../../../checker/formats/reading/reading.ts';
+import {
+  classifyField,
+  classifyFlag,
+  findErrorWord,
+  isNoError,
+  READS,
+} from '../../../../checker/formats/reading/vocabulary.ts';
+import type { Entries } from './entries.ts';
+import { OUTPUT } from './find-value-fields.ts';
+import type { Kinds } from './guess-operations.ts';
+import {
+  hasName,
+  listColumns,
+  listOwnColumns,
+  listValues,
+  type SampledOperation,
+  TYPE_NAME,
+} from './sample.ts';
+
+/** A field with more distinct words than this holds error texts, and not outcomes. */
+const MAX_OUTCOMES = 8;
+
+/** Whether a field says how operations ended. `result` may hold their answers instead. */
+export function isEnding(path: string, values: readonly unknown[]): boolean {
+  const name = getLastName(path);
+  const kind = classifyField(name);
+  const areWords =
+    values.length <= MAX_OUTCOMES && values.every((value) => typeof value === 'string');
+  if (kind !== undefined && !hasName(path, OUTPUT)) return true;
+  if (values.length > 0 && values.every((value) => typeof value === 'boolean'))
+    return classifyFlag(name) !== undefined;
+  const known = values.filter((value) => classifyStatus(value) !== null);
+  const isNamed = kind !== undefined || hasName(path, TYPE_NAME) || hasName(path, /code$/i);
+  return (
+    isNamed &&
+    areWords &&
+    known.length > 0 &&
+    (kind === undefined || 2 * known.length >= values.length)
+  );
+}
+
+/** Whether an operation has an error or never returned, so that its answer means nothing. */
+export function hasTrouble(
+  { end }: SampledOperation,
+  endings: readonly string[],
+  { paths }: Entries,
+): boolean {
+  const returnAt = Number(end?.get(paths.get('returnAt') ?? '') ?? (paths.has('returnAt') ? 0 : 1));
+  const isSum = paths.get('returnAt')?.includes('+');
+  if (!isSum && (returnAt <= 0 || returnAt > 9e18)) return true;
+  return [...endings, paths.get('type') ?? ''].some((path) => {
+    const value = end?.get(path) ?? '';
+    const name = getLastName(path);
+    const isError = (classifyField(name) ?? classifyFlag(name)) === 'error';
+    if (typeof value === 'boolean') return isError && value;
+    return isError ? !isNoError(toText(value)) : (classifyStatus(value) ?? 'ok') !== 'ok';
+  });
+}
+
+/** Gives a meaning to outcomes and error codes that the reader does not know. */
+export function guessOutcomes(
+  all: readonly SampledOperation[],
+  endings: readonly string[],
+  kinds: Kinds,
+  output: string | undefined,
+  entries: Entries,
+  { outcomes, paths }: Reading,
+): void {
+  const findOwn = (word: string) =>
+    listOwnColumns(all, listColumns(all.map(({ end }) => end)), word);
+  for (const path of endings) {
+    const values = listValues(
+      all.map(({ end }) => end),
+      path,
+    );
+    const kind = classifyField(getLastName(path));
+    if (kind === 'error' || values.some((value) => isObject(value) || typeof value === 'boolean'))
+      continue;
+    const errors = values.map(String).filter((word) => !isNoError(word));
+    const unknown = values.filter(
+      (value) => classifyStatus(value) === null && !outcomes.has(toText(value)),
+    );
+    const areErrors =
+      errors.length > 0 && errors.every(findErrorWord) && hasName(path, /(?:code|status)$/i);
+    if (areErrors && !paths.has('error') && !entries.paths.has('error')) {
+      entries.paths.set('error', path);
+      continue;
+    }
+    if (kind === undefined && !entries.paths.has('outcome')) entries.paths.set('outcome', path);
+    const having = (value: unknown) => all.filter(({ end }) => end?.get(path) === value);
+    const byCount = unknown.toSorted((a, b) => having(b).length - having(a).length);
+    const hasOk = values.some(
+      (value) => classifyStatus(value) === 'ok' || outcomes.get(toText(value)) === 'ok',
+    );
+    for (const value of unknown.length > MAX_OUTCOMES ? [] : byCount) {
+      const names = new Set(having(value).map(({ word }) => kinds.get(word)));
+      const hasAnswers = having(value).some(
+        ({ word, end }) => READS.includes(kinds.get(word)) && end?.get(output ?? ''),
+      );
+      const isOk =
+        hasAnswers ||
+        isNoError(toText(value)) ||
+        (!hasOk && value === byCount[0] && !unknown.includes(0));
+      const isOwn =
+        names.size === 1 &&
+        (findErrorWord(toText(value)) === undefined ||
+          hasName(toText(value), /^cas$|conflict|reject/i));
+      const answer = names.has('cas') ? 'mismatch' : names.has('read') ? 'not-found' : 'info';
+      // If a flag already says no for this operation, the word means something else.
+      const own = findOwn(having(value)[0]?.word ?? '');
+      const hasFlag = all.some(({ end }) => own.some((one) => end?.get(one) === true));
+      const hasEmptyReads = all.some(({ word, end }) => {
+        return kinds.get(word) === 'read' && end?.get(path) !== value && !end?.get(output ?? '');
+      });
+      const isAnswer = isOwn && !hasFlag && !(answer === 'not-found' && hasEmptyReads);
+      const meaning = isOk ? 'ok' : isAnswer ? answer : 'info';
+      entries.others.push(`${meaning}=${toText(value).replaceAll(',', '*')}`);
+      entries.assumed.push(
+        `${path} ${toText(value)} is ${meaning === 'info' ? 'a timeout' : meaning}`,
+      );
+    }
+  }
+}
