@@ -25,6 +25,8 @@ export interface WrongRead {
   readonly sentence: string;
   /** The rows of the transactions involved. */
   readonly rows: readonly number[];
+  /** The row of the transaction to blame. Default: the last one that was answered. */
+  readonly wrong?: number;
 }
 
 /** A dependency cycle: each transaction must come before the next, so no order exists. */
@@ -62,6 +64,7 @@ export const READ_ANOMALIES = {
   'internal inconsistency':
     'A transaction cannot rely on seeing exactly the writes that it has made so far.',
   'impossible answer': 'Clients can tell that there is more than one copy of the data.',
+  'impossible read': 'A transaction sees stale data, or a state that the database never had.',
   'non-repeatable read': 'Data can change while a transaction is using it.',
 } as const;
 

@@ -73,7 +73,8 @@ test('a valid history has an order, with only the unanswered transactions that s
 
 test('a repeated value is no false alarm, and hides no violation of other keys', () => {
   expect(all('x+1 fail | x+1 | x?[1]').verdict).toBe('valid');
-  expect(all('x+1 | x+1 info | x?[1,1]').exhausted).toMatch(/^x gets the value 1 more than once/);
+  expect(all('x+1 | x+1 info | x?[1,1]').verdict).toBe('valid');
+  expect(all('x+1 | x+1 info | x?[1,1,1]').verdict).toBe('violation');
   expect(all('x=1 | x=1 | y=1 | y?null').verdict).toBe('violation');
 });
 

@@ -38,7 +38,8 @@ const ENGINE = 'dependencies';
 /**
  * Checks a history of transactions on lists or registers, in Elle's format. The value of each
  * operation is a list of steps, such as `[["append","x",1],["r","y",[2,3]]]`, or `["w","x",1]` for
- * a register. The values written to a key must be unique.
+ * a register. If the values written to a key repeat, only
+ * `strict-serializable` is decided, by a search.
  *
  * It also checks a history of single `read`, `write` and `cas` operations, for example whether it
  * is `sequential` or `causal`.
@@ -58,7 +59,7 @@ export function checkTransactions(
 export function analyzeTransactions(
   history: History,
   options: TransactionOptions,
-): { result: TransactionResult; anomalyLines: readonly string[] } {
+): { result: TransactionResult; anomalyLines: readonly string[]; remarks: readonly string[] } {
   expectOptions(options);
   const { consistency: wanted = DEFAULT_CONSISTENCY, timeLimitMs = DEFAULT_TIME_LIMIT_MS } =
     options;
@@ -98,7 +99,17 @@ export function analyzeTransactions(
     ...(levels && describeLevels(task, levels)),
     durationMs: nowMs() - startMs,
   };
-  return { result, anomalyLines: found?.lines ?? [] };
+  const remarks = levels && !transactions.isSingle ? explainUndecided(levels, decision) : [];
+  return { result, anomalyLines: found?.lines ?? [], remarks };
+}
+
+/** Says why some levels are undecided, unless the verdict of the whole check does. */
+function explainUndecided(levels: Levels, decisive: Decision): string[] {
+  if (decisive.verdict === 'inconclusive') return [];
+  const decisions = levels.named.map((level) => levels.get(level)[1]);
+  return decisions
+    .flatMap((one) => (one.verdict === 'inconclusive' && one.hasRepeats ? one.reason : []))
+    .slice(0, 1);
 }
 
 function decideSilent(): Decision {
@@ -175,14 +186,17 @@ function buildResult(
 
 function buildCounterexample(
   { table }: Transactions,
-  { rows, lines, anomaly }: Explanation,
+  { rows, lines, anomaly, wrong }: Explanation,
 ): Counterexample {
   const culprits = rows.map((row) => table.at(row));
   const inCycle = new Set(anomaly.cycle.map(({ from }) => from));
   const answered = culprits
     .filter(({ outcome }) => outcome === 'ok')
     .sort((a, b) => b.returnAt - a.returnAt);
-  const last = answered.find(({ id }) => inCycle.has(id)) ?? answered[0];
+  const last =
+    wrong === undefined
+      ? (answered.find(({ id }) => inCycle.has(id)) ?? answered[0])
+      : table.at(wrong);
   return {
     key: null,
     explanation: `${anomaly.name}: ${lines.join(' ')}`,

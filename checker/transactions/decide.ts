@@ -2,7 +2,6 @@ import { check } from '../check.ts';
 import { MISMATCH, OK } from '../history/table/outcomes.ts';
 import { withInitialValue } from '../models/index.ts';
 import { casRegister } from '../models/register/registers.ts';
-import type { PartitionResult } from '../result.ts';
 import type { AnomalyEvidence } from './anomalies.ts';
 import { type Consistency, RULES, type Rules, readsAtLeast } from './consistency.ts';
 import { type Decision, judgeReplay, type TransactionCheck } from './decision.ts';
@@ -15,10 +14,10 @@ import {
 } from './graph/dependencies.ts';
 import { Graph } from './graph/graph.ts';
 import { findComponents, findCycles } from './graph/paths.ts';
-import { findRows, select, sortRows } from './graph/rows.ts';
+import { findRows, mergeLinearizations, select, sortRows } from './graph/rows.ts';
+import { decideRepeated } from './repeated/decide-repeated.ts';
 import { replay, replayInOrder } from './replay/replay.ts';
 import { findOrder } from './search/find-order.ts';
-import type { Transactions } from './transactions.ts';
 import { addReads } from './versions/reads.ts';
 import { Writes } from './versions/writes.ts';
 import { decideReadUncommitted } from './weak/read-uncommitted.ts';
@@ -28,6 +27,8 @@ import { decideVisibility } from './weak/visibility.ts';
 const GRAPH_BYTES_PER_TRANSACTION = 100;
 const OUT_OF_TIME =
   'the time limit ran out in the search for an order of writes that no read shows; appends to lists that are read at the end need no search';
+const ONLY_STRICT =
+  'With repeated values, only strict-serializable is decided; a weaker level passes if that one holds';
 
 /**
  * Decides whether the transactions satisfy the given consistency level.
@@ -41,6 +42,10 @@ export function decide(task: TransactionCheck, consistency: Consistency): Decisi
     return runOutOfMemory(task);
   if (reads === 'uncommitted') return decideReadUncommitted(task);
   const decision = decideByGraph(task, consistency);
+  if (!isSingle && decision.verdict === 'inconclusive' && decision.hasRepeats) {
+    if (consistency === 'strict-serializable') return decideRepeated(task, decision.reason);
+    return { ...decision, reason: `${decision.reason}. ${ONLY_STRICT}` };
+  }
   if (!isSingle || order !== 'real time' || decision.verdict === 'violation') return decision;
   const isExact =
     decision.verdict === 'valid' && !table.outcomes.subarray(0, table.length).includes(MISMATCH);
@@ -159,27 +164,13 @@ function decideLinearizable(task: TransactionCheck, byGraph: Decision): Decision
     const finding = { name: 'impossible answer', sentence, rows: culprits.map(toRow) } as const;
     return { verdict: 'violation', findings: [finding] };
   }
-  const order = mergeKeys(history, results, toRow);
+  const orders = results.map(({ linearization }) => (linearization ?? []).map(toRow));
+  const order = select(
+    mergeLinearizations(orders, table.callsAt),
+    (row) => table.outcomes[row] !== MISMATCH,
+  );
   // With a coarse clock, a linearization may swap two operations of one process.
   return replayInOrder(history, 'strict-serializable', order) === null
     ? { verdict: 'valid', order }
     : byGraph;
-}
-
-/** Merges the linearizations of all keys. Each operation takes effect as early as it can. */
-function mergeKeys(
-  { table }: Transactions,
-  results: readonly PartitionResult[],
-  toRow: (id: number) => number,
-): Int32Array {
-  const effectsAt = new Float64Array(table.length);
-  const rows = results.flatMap(({ linearization }) => {
-    let at = Number.NEGATIVE_INFINITY;
-    return (linearization ?? []).map(toRow).filter((row) => {
-      at = Math.max(at, table.callsAt[row] as number);
-      effectsAt[row] = at;
-      return table.at(row).outcome !== 'mismatch';
-    });
-  });
-  return sortRows(Int32Array.from(rows), effectsAt);
 }

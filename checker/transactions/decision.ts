@@ -20,7 +20,12 @@ export interface TransactionCheck {
 export type Decision =
   | { readonly verdict: 'valid'; readonly order: Int32Array }
   | { readonly verdict: 'violation'; readonly findings: readonly AnomalyEvidence[] }
-  | { readonly verdict: 'inconclusive'; readonly reason: string };
+  | {
+      readonly verdict: 'inconclusive';
+      readonly reason: string;
+      /** True if the reason is that a key got the same value twice. */
+      readonly hasRepeats?: boolean;
+    };
 
 export function hasTime({ nowMs, untilMs }: TransactionCheck): boolean {
   return nowMs() < untilMs;
@@ -38,6 +43,6 @@ export function judgeReplay(
   doubt: string | null,
 ): Decision {
   if (problem === null) return { verdict: 'valid', order };
-  if (doubt !== null) return { verdict: 'inconclusive', reason: doubt };
+  if (doubt !== null) return { verdict: 'inconclusive', reason: doubt, hasRepeats: true };
   throw new Error(`internal error: the order of the transactions does not replay: ${problem}`);
 }

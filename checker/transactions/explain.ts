@@ -22,6 +22,8 @@ export interface Explanation {
   readonly lines: readonly string[];
   /** The rows of the transactions that suffice to prove the violation. */
   readonly rows: readonly number[];
+  /** The row of the transaction to blame, if the finding names one. */
+  readonly wrong?: number | undefined;
 }
 
 /** Explains a wrong read or a dependency cycle in sentences. */
@@ -44,9 +46,9 @@ export class Explainer {
 
   explain(finding: AnomalyEvidence): Explanation {
     if ('edges' in finding) return this.#explainCycle(finding);
-    const { name, sentence, rows } = finding;
+    const { name, sentence, rows, wrong } = finding;
     const anomaly = { name, meaning: READ_ANOMALIES[name], cycle: [] };
-    return { anomaly, lines: [sentence], rows: this.#addWitnesses(rows) };
+    return { anomaly, lines: [sentence], rows: this.#addWitnesses(rows), wrong };
   }
 
   /** Returns the name of a finding's anomaly, which takes less time than to explain it. */

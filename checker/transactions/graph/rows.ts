@@ -54,3 +54,19 @@ function merge(
     rows[at] = (isRightFirst ? rows[right++] : spare[--waiting]) as number;
   }
 }
+
+/** Merges the linearizations of several objects. Each row takes effect as early as it can. */
+export function mergeLinearizations(
+  orders: readonly (readonly number[])[],
+  callsAt: ArrayLike<number>,
+): Int32Array {
+  const effectsAt = new Float64Array(callsAt.length);
+  for (const order of orders) {
+    let at = Number.NEGATIVE_INFINITY;
+    for (const row of order) {
+      at = Math.max(at, callsAt[row] as number);
+      effectsAt[row] = at;
+    }
+  }
+  return sortRows(Int32Array.from(orders.flat()), effectsAt);
+}

@@ -62,6 +62,55 @@ export function tryTransactions(
   });
 }
 
+/**
+ * Compares the checker with brute force on a small history of transactions whose values repeat. It
+ * must decide strict serializability, and each weaker level if that holds. A counterexample must
+ * remain a violation without the reads of all other transactions.
+ *
+ * @returns the name of the anomaly, or the verdict if there is no anomaly
+ * @throws Error if the checker and brute force disagree
+ */
+export function tryRepeatedValues(seed: number): string {
+  const chance = new Chance(seed);
+  const isRegister = chance.pick([...KINDS_OF_KEY, () => true]);
+  const fold = (value: Json): Json =>
+    isList(value) ? value.map(fold) : value === null ? null : Number(value) % 2;
+  const events = randomHistory(chance, isRegister, false).map((event) => {
+    const steps = event.value as readonly TransactionStep[];
+    return { ...event, value: steps.map(([f, key, value]) => [f, key, fold(value)]) };
+  });
+  const { operations } = toOperations(events);
+  const { verdict, anomaly, counterexample } = checkTransactions(events);
+  if (!operations.some(({ outcome }) => outcome === 'ok')) return verdict;
+  const fail = (problem: string) => {
+    const lines = events.map((event) => JSON.stringify(event)).join('\n');
+    throw new Error(`seed ${seed}: ${problem}\n${counterexample?.explanation}\n${lines}`);
+  };
+  const judge = (some: readonly Operation[], level: Consistency) =>
+    hasExecution(some, level, isRegister) ? 'valid' : 'violation';
+  if (verdict !== judge(operations, 'strict-serializable')) fail(`${verdict} is wrong`);
+  // Brute force for these two levels relies on unique values.
+  const level = chance.pick(
+    CONSISTENCIES.filter((one) => one !== 'causal' && one !== 'read-uncommitted'),
+  );
+  const weaker = checkTransactions(events, { consistency: level }).verdict;
+  const isRight =
+    weaker === 'inconclusive' ? verdict !== 'valid' : weaker === judge(operations, level);
+  if (!isRight) fail(`${weaker} is wrong for ${level}`);
+  if (anomaly?.name !== 'impossible read' || counterexample === null)
+    return anomaly?.name ?? verdict;
+  if (!counterexample.culprits.includes(counterexample.violatingOperation))
+    fail('no culprit is blamed');
+  const alone = operations.map((one) => {
+    const writes = (one.input as readonly TransactionStep[]).filter(([f]) => f !== 'r');
+    return counterexample.culprits.includes(one.id)
+      ? one
+      : { ...one, input: writes, output: undefined };
+  });
+  if (judge(alone, 'strict-serializable') === 'valid') fail('the culprits are no violation');
+  return anomaly.name;
+}
+
 function unknown(operation: Operation): Operation[] {
   // The culprits of the checker of registers may rely on single operations that failed.
   if (operation.f !== 'txn' && ['mismatch', 'fail'].includes(operation.outcome)) return [];
