@@ -85,13 +85,16 @@ export function operationText(op: ReportedOperation): string {
     return `cas ${valueText(input[0])}→${valueText(input[1])}`;
   }
   const question =
-    input === undefined || ((isRead(f) || f === 'delete') && input === null)
+    input === undefined ||
+    ((isRead(f) || f === 'delete' || f === 'get-and-delete') && input === null)
       ? ''
       : valueText(input);
   const isEmpty = output === undefined || (f === 'delete' && output === null);
   const answer = op.outcome === 'ok' && !isEmpty ? valueText(output) : '';
   const call = question === '' ? f : `${f} ${question}`;
-  return answer === '' || answer === question ? call : `${call} → ${answer}`;
+  // The answer of an `add-and-get` is no echo, even if it equals the argument.
+  const isEcho = answer === question && !/^get-and-|-and-get$/.test(f);
+  return answer === '' || isEcho ? call : `${call} → ${answer}`;
 }
 
 /** A date in UTC: `2026-11-23 14:28:01 UTC`. */
