@@ -1,6 +1,7 @@
 import type { Operation } from '../../history/operation.ts';
 import { getAmount, isAdd, showsSum, startAtZero } from '../../models/counter/facts.ts';
 import { findOutOfRange, findSuspects } from '../../models/counter/possible-sums.ts';
+import { findHardShortage } from '../../models/counter/shortage.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
 import { type AddsAndReads, findIndivisible, separateReads } from './adds-and-reads.ts';
 import { orderByAnswers } from './answered-sums.ts';
@@ -16,7 +17,7 @@ import { buildWindows, type Windows } from './windows.ts';
  *
  * If the amounts differ, the engine decides only some histories. A heuristic finds a linearization
  * for most valid ones. A violation is found only if a read is outside the range of possible sums,
- * or is not a multiple of the GCD of the amounts.
+ * is not a multiple of the GCD of the amounts, or if the reads change more often than the adds allow.
  *
  * Adds that answer with the sum are first turned into reads: see `answered-sums.ts`.
  */
@@ -29,7 +30,10 @@ export const counterEngine: Engine = {
     const total = operations.reduce((sum, one) => sum + Math.abs(getAmount(one)), 0);
     if (!Number.isSafeInteger(total)) return null;
     const hasSums = operations.some((one) => isAdd(one.f) && showsSum(one));
-    return hasSums ? decideAnsweredSums(operations) : decidePlainAdds(operations);
+    const decision = hasSums ? decideAnsweredSums(operations) : decidePlainAdds(operations);
+    if (decision !== null) return decision;
+    const shortage = findHardShortage(operations);
+    return shortage && blame(shortage.reads, operations);
   },
 };
 
@@ -37,8 +41,13 @@ function decideAnsweredSums(operations: readonly Operation[]): Decision | null {
   const order = orderByAnswers(operations, decidePlainAdds);
   if (order !== null) return { verdict: 'valid', order };
   const wrong = findSuspects(operations);
-  if (wrong.length === 0) return null;
-  const others = operations.filter((one) => isAdd(one.f) && !wrong.includes(one));
+  return wrong.length === 0 ? null : blame(wrong, operations);
+}
+
+/** The violation of these answers, with every add that they may have seen. */
+function blame(wrong: readonly Operation[], operations: readonly Operation[]): Decision {
+  const own = new Set(wrong);
+  const others = operations.filter((one) => isAdd(one.f) && !own.has(one));
   return violation(withPossibleAdds(wrong, others));
 }
 

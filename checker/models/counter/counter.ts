@@ -13,6 +13,7 @@ import { createSingleValueStates } from '../state-operations.ts';
 import { explainCounter } from './explain.ts';
 import { getAmount, getSumAfter, getSumBefore, isAdd, showsSum, startAtZero } from './facts.ts';
 import { findImpossibleRead } from './possible-sums.ts';
+import { findHardShortage } from './shortage.ts';
 
 const OPERATIONS = ['add', 'read', 'add-and-get', 'get-and-add'];
 
@@ -55,7 +56,8 @@ export const counter: Model<Json> = {
   firstWrong: verifyCounterOrder,
   states: createSingleValueStates('add', 'read'),
   findImpossibleAnswer: (culprits, initial) => {
-    const id = findImpossibleRead(startAtZero(culprits, initial))?.id;
+    const operations = startAtZero(culprits, initial);
+    const id = (findImpossibleRead(operations) ?? findHardShortage(operations)?.reads.at(-1))?.id;
     return culprits.find((one) => one.id === id) ?? null;
   },
   explain: explainCounter,

@@ -3,8 +3,9 @@ import { callText, readText } from '../../history/text.ts';
 import { plural } from '../../plural.ts';
 import type { Violation } from '../model.ts';
 import { nameProcess, type Wording, wordViolation } from '../wording.ts';
-import { getSumAfter, getSumBefore, isAdd, showsSum } from './facts.ts';
+import { getSumAfter, getSumBefore, isAdd, showsSum, startAtZero } from './facts.ts';
 import { computeSumRanges, findCommonDivisor } from './possible-sums.ts';
+import { findHardShortage } from './shortage.ts';
 
 const NOUN = 'the counter';
 
@@ -29,8 +30,21 @@ export function explainCounter(violation: Violation): string | null {
   return (
     explainOverlap(violation, called) ??
     explainEarlierRead(violation, adds, 'no add') ??
-    explainEarlierRead(violation, called, 'no add called by then')
+    explainEarlierRead(violation, called, 'no add called by then') ??
+    explainShortage(violation)
   );
+}
+
+/** Explains a counter that changed more often than its adds allow. */
+function explainShortage(violation: Violation): string | null {
+  const { operations, violatingOperation: read, initialValue } = violation;
+  const happened = operations.filter(({ outcome }) => outcome !== 'fail');
+  const shortage = findHardShortage(startAtZero(happened, initialValue));
+  if (shortage === null || shortage.reads.at(-1)?.id !== read.id) return null;
+  const { reads, changes, sign, needed, available } = shortage;
+  const kind = sign === 0 ? 'add' : `${sign > 0 ? 'positive' : 'negative'} add`;
+  const why = `${plural(reads.length, 'read')} in a row show ${plural(changes, 'change')} that take at least ${plural(needed, kind)}, and only ${available} can have made them`;
+  return `${describeRead(read, wordViolation(violation, NOUN))}, but it changed too often: ${why}`;
 }
 
 /**
