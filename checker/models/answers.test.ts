@@ -44,7 +44,7 @@ test.each<[string, string[], string]>([
   [
     'kv',
     ['put 5', 'delete', 'delete → 1'],
-    "process 2's delete removed a value from k, but it had none: delete by process 1 had finished at event 3, and nothing was written after that",
+    "process 2's delete removed a value from k, but there was none: delete by process 1 had finished at event 3, and nothing was written after that",
   ],
   [
     'versioned-kv',
@@ -54,7 +54,7 @@ test.each<[string, string[], string]>([
   [
     'revision-kv',
     ['put [5,null] → 3', 'delete → 1', 'delete → 1'],
-    "process 2's delete removed a value from k, but it had none: delete by process 1 had finished at event 3, and nothing was written after that",
+    "process 2's delete removed a value from k, but there was none: delete by process 1 had finished at event 3, and nothing was written after that",
   ],
   [
     'register',

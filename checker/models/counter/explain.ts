@@ -20,7 +20,7 @@ export function explainCounter(violation: Violation): string | null {
   if (!showsSum(read) || read.outcome !== 'ok') return null;
   const sum = getSumBefore(read) - Number(initialValue);
   const adds = operations.filter((one) => isAdd(one.f) && one.outcome !== 'fail' && one !== read);
-  const every = read.f === 'read' ? 'every add' : 'every other add';
+  const every = read.f === 'read' ? 'every add' : 'any other add';
   const called = adds.filter(({ callAt }) => callAt <= read.returnAt);
   const why =
     explainAmounts(sum, adds, every) ??

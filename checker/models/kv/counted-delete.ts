@@ -41,7 +41,7 @@ export function explainCountedDelete(violation: Violation): string | null {
     const say = wordViolation(violation, NOUN, proof.returnAt);
     const gone = isRead(proof.f)
       ? `${nameProcess(proof)} had already ${readText(proof)}`
-      : `it had none: ${describeCall(proof)} had finished`;
+      : `there was none: ${describeCall(proof)} had finished`;
     return `${describe(say)}, but ${gone} at ${say.at(proof.returnAt)}, and nothing was written after that`;
   }
   const others = called.filter(

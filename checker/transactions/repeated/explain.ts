@@ -129,15 +129,7 @@ function describe(
   readers: readonly Member[],
   visible: readonly Member[],
 ): string {
-  const [wrong, ...others] = readers as [Member, ...Member[]];
-  const reads = wrong.steps.filter(isRead);
-  const why =
-    others.length > 0
-      ? `no order explains that if ${listSome(others, (one) => describeReads(history, one))}`
-      : reads.length > 1
-        ? 'no order of the writes leaves these values together'
-        : 'no order of the writes explains that';
-  const first = `${describeReads(history, wrong)}, but ${why}.`;
+  const first = `${describeContradiction(history, readers)}.`;
   const writers = visible.filter(({ steps }) => !steps.every(isRead)).reverse();
   if (writers.length === 0) return `${first} No other transaction had written that.`;
   const describeWrites = ({ row, steps }: Member) => {
@@ -149,12 +141,24 @@ function describe(
   return `${first} The latest writes are those of ${listSome(writers, describeWrites)}.`;
 }
 
-/** `T5 read 1 from x and 2 from y` */
-function describeReads(history: Transactions, { row, steps }: Member): string {
-  const texts = steps
-    .filter(isRead)
-    .map(([, key, value]) => `${valueText(value)} from ${history.keyName(key)}`);
-  return `${history.formatName(row)} read ${joinTexts(texts)}`;
+/** The clause before the colon is short enough for a headline. */
+function describeContradiction(history: Transactions, readers: readonly Member[]): string {
+  const listReads = ({ steps }: Member) =>
+    steps
+      .filter(isRead)
+      .map(([, key, value]) => `${valueText(value)} from ${history.keyName(key)}`);
+  const describeReads = (one: Member) =>
+    `${history.formatName(one.row)} read ${joinTexts(listReads(one))}`;
+  const [wrong, ...others] = readers as [Member, ...Member[]];
+  const name = history.formatName(wrong.row);
+  if (others.length > 0) {
+    const whose = listSome(others, ({ row }) => history.formatName(row));
+    const reads = readers.slice(0, MAX_NAMED_TRANSACTIONS + 1).map(describeReads);
+    return `${name} contradicts what ${whose} read: ${reads.join('; ')}`;
+  }
+  return listReads(wrong).length > 1
+    ? `${name} read a state that no order of the writes leaves: ${joinTexts(listReads(wrong))}`
+    : `${describeReads(wrong)}, but no order of the writes explains that`;
 }
 
 function listSome(members: readonly Member[], describeOne: (member: Member) => string): string {

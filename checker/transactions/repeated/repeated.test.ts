@@ -15,12 +15,12 @@ test.each([
   ],
   [
     'x=3 y=3 | x=3 y=3 z=1 | x=4 y=4 info | z?1 x?4 y?3',
-    'T6 read 4 from x and 3 from y, but no order of the writes leaves these values together. The latest writes are those of T4 (4 to x, 4 to y, unanswered) and T2 (3 to x, 3 to y).',
+    'T6 read a state that no order of the writes leaves: 4 from x and 3 from y. The latest writes are those of T4 (4 to x, 4 to y, unanswered) and T2 (3 to x, 3 to y).',
     [2, 4, 6],
   ],
   [
     'x=3 | x=3 | x=4 info | x?4 | x?3',
-    'T8 read 3 from x, but no order explains that if T6 read 4 from x. The latest writes are those of T4 (4 to x, unanswered) and T2 (3 to x).',
+    'T8 contradicts what T6 read: T8 read 3 from x; T6 read 4 from x. The latest writes are those of T4 (4 to x, unanswered) and T2 (3 to x).',
     [2, 4, 6, 8],
   ],
 ])('explains %s', (text, sentence, culprits) => {
