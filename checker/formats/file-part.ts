@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs';
 import type { HistoryEvent } from '../history/event.ts';
 import type { Paired } from '../history/paired.ts';
 import { Pairing } from '../history/pairing.ts';
@@ -5,6 +6,11 @@ import { isRegularFile } from './bytes/standard-input.ts';
 import { EventStream, type EventStreamOptions, type FileFacts } from './event-stream.ts';
 import { type FileLocation, locateErrors } from './file-format-error.ts';
 import type { EventTimes } from './values/event-times.ts';
+
+/** A little less than two short lines of JSON or EDN. */
+const BYTES_PER_OPERATION = 128;
+/** A file may have far larger operations, and each row that stays empty takes 16 bytes. */
+const MAX_ESTIMATED_OPERATIONS = 2 ** 21;
 
 /** The operations read from one file. A history may consist of several files, one per client. */
 export interface FilePart extends FileFacts {
@@ -47,7 +53,7 @@ export async function readPart(file: string, given: EventStreamOptions = {}): Pr
   const startMs = performance.now();
   const stream = new EventStream(file, options);
   const batches = stream.batches();
-  let pairing = new Pairing();
+  let pairing = new Pairing(estimateOperations(file));
   let count = 0;
   let isReversed = false;
   const toPosition = (event: number) => (isReversed ? count - 1 - event : event);
@@ -87,6 +93,12 @@ export async function readPart(file: string, given: EventStreamOptions = {}): Pr
     isSorted: !pairing.isUnsorted,
     readMs: performance.now() - startMs,
   };
+}
+
+/** A table that begins large enough is never copied. */
+function estimateOperations(file: string): number {
+  const bytes = isRegularFile(file) ? statSync(file).size : 0;
+  return Math.min(Math.floor(bytes / BYTES_PER_OPERATION), MAX_ESTIMATED_OPERATIONS);
 }
 
 /** Whether the events are sorted newest first, as in an export from a log server. */

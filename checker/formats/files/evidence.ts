@@ -54,9 +54,10 @@ export class EvidenceCounter {
   #acquisitions = 0;
   #firstCall = Number.POSITIVE_INFINITY;
   #firstReturn = Number.POSITIVE_INFINITY;
-  #lastCall = -1;
-  #lastReturn = -1;
-  readonly #sample: Counted[] = [];
+  #lastCall = Number.NEGATIVE_INFINITY;
+  #lastReturn = Number.NEGATIVE_INFINITY;
+  readonly #sampledCalls: number[] = [];
+  readonly #sampledReturns: number[] = [];
   readonly #ignoredCas = new Map<string, number>();
   readonly #openCalls = new Map<HistoryEvent['process'], HistoryEvent & { at: number }>();
   readonly #order = new EventOrder((process) => this.#openCalls.get(process)?.at, true);
@@ -76,7 +77,10 @@ export class EvidenceCounter {
 
   add(operation: Counted): void {
     const { f, key, outcome, error, input, output, callAt, returnAt } = operation;
-    if (this.#sample.length < MAX_SAMPLED_OPERATIONS) this.#sample.push(operation);
+    if (this.#sampledCalls.length < MAX_SAMPLED_OPERATIONS) {
+      this.#sampledCalls.push(callAt);
+      this.#sampledReturns.push(returnAt);
+    }
     if (outcome === 'fail' && !isAnswer(error)) {
       if (f === 'cas' && error !== undefined) countError(this.#ignoredCas, error);
       return;
@@ -116,7 +120,8 @@ export class EvidenceCounter {
       ...(this.#ignoredCas.size > 0 && { ignoredCas: Object.fromEntries(this.#ignoredCas) }),
     } as const;
     if (!needsOrder || this.answers < 2) return evidence;
-    if (this.#firstReturn < this.#lastCall) return { ...evidence, hasTies: hasTies(this.#sample) };
+    if (this.#firstReturn < this.#lastCall)
+      return { ...evidence, hasTies: hasTies(this.#sampledCalls, this.#sampledReturns) };
     return { ...evidence, order: this.#firstCall === this.#lastReturn ? 'one time' : 'none' };
   }
 
@@ -180,11 +185,9 @@ function hasMessages(step: Json): boolean {
   return Object.values(step[1] ?? {}).some((entries) => isList(entries) && entries.length > 0);
 }
 
-function hasTies(operations: readonly Counted[]): boolean {
+function hasTies(callsAt: readonly number[], returnsAt: readonly number[]): boolean {
   const returns = new Map<number, number>();
-  for (const { returnAt } of operations) returns.set(returnAt, (returns.get(returnAt) ?? 0) + 1);
+  for (const returnAt of returnsAt) returns.set(returnAt, (returns.get(returnAt) ?? 0) + 1);
   // An operation may be called and return at the same time. Do not count it as tied with itself.
-  return operations.some(
-    ({ callAt, returnAt }) => (returns.get(callAt) ?? 0) > Number(callAt === returnAt),
-  );
+  return callsAt.some((at, row) => (returns.get(at) ?? 0) > Number(at === returnsAt[row]));
 }

@@ -65,7 +65,7 @@ async function checkParts(
     readMs: parts.reduce((sum, { readMs }) => sum + readMs, 0),
     countEvidence: () => {
       const counter = new EvidenceCounter(checked.result.model, settings);
-      for (const operation of table) counter.add(operation);
+      for (let row = 0; row < table.length; row++) counter.add(table.at(row));
       return counter;
     },
   };
