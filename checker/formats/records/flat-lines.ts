@@ -55,6 +55,8 @@ const MAX_LIST_DEPTH = 8;
 const WORD_SLOTS = 1 << 13;
 /** Keeping every word would only make garbage if words are unique, as times are. */
 const MISSES_PER_EVICTION = 17;
+/** V8 stores a longer slice as a view, which would keep the whole text. */
+const MAX_SLICED_LENGTH = 12;
 
 /**
  * Quickly reads the lines that fill most JSON and EDN files: one record, without records inside it.
@@ -72,6 +74,9 @@ export class FlatLines {
   #misses = 0;
   #bytes = Buffer.alloc(0);
   #view = new DataView(this.#bytes.buffer);
+  #length = 0;
+  /** The bytes as Latin-1, made on demand. Slicing it is cheaper than decoding each word. */
+  #text: string | null = null;
   readonly #syntax: FlatSyntax;
 
   constructor(syntax: FlatSyntax) {
@@ -84,7 +89,9 @@ export class FlatLines {
       this.#bytes = Buffer.alloc(2 * (lines.length + MAX_LABEL_BYTES));
       this.#view = new DataView(this.#bytes.buffer);
     }
-    this.#bytes[lines.copy(this.#bytes)] = 0x0a /* \n */;
+    this.#length = lines.copy(this.#bytes);
+    this.#bytes[this.#length] = 0x0a /* \n */;
+    this.#text = null;
   }
 
   /** Returns the record of the line that begins at `from`, or null if the line is not flat. */
@@ -208,7 +215,7 @@ export class FlatLines {
     const isKept = this.#words[slot] === null || ++this.#misses % MISSES_PER_EVICTION === 0;
     const { parse, parseWord } = this.#syntax;
     if (!isKept && parseWord !== undefined) {
-      const plain = readPlainString(this.#bytes, from, this.at);
+      const plain = this.#readPlainString(from, this.at);
       if (plain !== null) return plain;
     }
     const text = this.#bytes.toString('utf8', from, this.at);
@@ -223,6 +230,19 @@ export class FlatLines {
     const { length, quads, shift } = this.#pack(from, this.at - from);
     this.#words[slot] = { length, quads, shift, name, hash, isItem, value };
     return value;
+  }
+
+  /** Returns the content of a string in quotes, or null unless it is ASCII and has no escapes. */
+  #readPlainString(from: number, to: number): string | null {
+    const bytes = this.#bytes;
+    if (bytes[from] !== 0x22 /* " */) return null;
+    for (let at = from + 1; at < to - 1; at++) {
+      const byte = bytes[at] as number;
+      if (byte < 0x20 || byte > 0x7e || byte === 0x5c /* \ */) return null;
+    }
+    if (to - from - 2 > MAX_SLICED_LENGTH) return bytes.toString('latin1', from + 1, to - 1);
+    this.#text ??= bytes.toString('latin1', 0, this.#length);
+    return this.#text.slice(from + 1, to - 1);
   }
 
   #matches({ quads, shift }: Packed, from: number): boolean {
@@ -240,16 +260,6 @@ export class FlatLines {
       quads.push(this.#view.getInt32(from + at, true) << (at + 4 > length ? shift : 0));
     return { length, quads, shift };
   }
-}
-
-/** Returns the content of a string in quotes, or null unless it is ASCII and has no escapes. */
-function readPlainString(bytes: Buffer, from: number, to: number): string | null {
-  if (bytes[from] !== 0x22 /* " */) return null;
-  for (let at = from + 1; at < to - 1; at++) {
-    const byte = bytes[at] as number;
-    if (byte < 0x20 || byte > 0x7e || byte === 0x5c /* \ */) return null;
-  }
-  return bytes.toString('latin1', from + 1, to - 1);
 }
 
 function attempt(parse: (text: string) => unknown, text: string): unknown {
