@@ -35,18 +35,17 @@ export function replay(
 ): string | null {
   const rows = isList(operations) ? new ListRows(operations) : operations;
   const findPosition =
-    rows.length <= MAX_SCANNED_OPERATIONS
-      ? (id: number) => scanForId(rows, id)
-      : indexById(rows.ids.subarray(0, rows.length));
-  const isInOrder = new Uint8Array(rows.length);
-  const positions = new Int32Array(order.length);
+    rows.length > MAX_SCANNED_OPERATIONS ? indexById(rows.ids.subarray(0, rows.length)) : null;
+  // Plain arrays are cheaper to create than typed ones, and most objects are short.
+  const isInOrder = new Array<true>(rows.length);
+  const positions = new Array<number>(order.length);
   for (let index = 0; index < order.length; index++) {
     const id = order[index] as number;
-    const position = findPosition(id);
+    const position = findPosition === null ? scanForId(rows, id) : findPosition(id);
     if (position < 0) return `operation ${id} is not in the history`;
     if (rows.at(position).outcome === 'fail') return `operation ${id} failed: it did not happen`;
-    if (isInOrder[position] === 1) return `operation ${id} is in the order twice`;
-    isInOrder[position] = 1;
+    if (isInOrder[position] === true) return `operation ${id} is in the order twice`;
+    isInOrder[position] = true;
     positions[index] = position;
   }
   const missing = findFirstMissing(rows, isInOrder, mustContain);
@@ -77,9 +76,13 @@ function scanForId(rows: Rows, id: number): number {
 }
 
 /** Returns the position of the first required operation that the order lacks, or -1. */
-function findFirstMissing(rows: Rows, isInOrder: Uint8Array, mustContain: MustContain): number {
+function findFirstMissing(
+  rows: Rows,
+  isInOrder: readonly true[],
+  mustContain: MustContain,
+): number {
   for (let position = 0; position < isInOrder.length; position++) {
-    if (isInOrder[position] === 0 && mustContain(rows, position)) return position;
+    if (isInOrder[position] !== true && mustContain(rows, position)) return position;
   }
   return -1;
 }
@@ -104,8 +107,8 @@ function findSequenceProblem(ordered: Iterable<Operation>): string | null {
  */
 function findRealTimeProblem(
   rows: Rows,
-  positions: Int32Array,
-  isInOrder: Uint8Array,
+  positions: readonly number[],
+  isInOrder: readonly true[],
 ): string | null {
   let latest = -1;
   let latestCallAt = Number.NEGATIVE_INFINITY;
@@ -118,7 +121,7 @@ function findRealTimeProblem(
     latestCallAt = callAt;
   }
   for (let position = 0; position < isInOrder.length; position++) {
-    if (isInOrder[position] === 1 || !(rows.at(position).returnAt < latestCallAt)) continue;
+    if (isInOrder[position] === true || !(rows.at(position).returnAt < latestCallAt)) continue;
     if (isAnswered(rows, position)) return describeInversion(rows, position, latest);
   }
   return null;

@@ -26,7 +26,7 @@ export class ObjectChecks {
   isStopped = false;
   readonly #partitions: Partitions;
   /** The objects that have begun. One that was easy to order has left only its result. */
-  readonly #begun: (Partition | PartitionResult)[] = [];
+  readonly #begun: (Partition | PartitionResult | undefined)[];
   readonly #rounds: RoundRobin;
 
   constructor(partitions: Partitions, model: Model, limits: CheckLimits) {
@@ -34,6 +34,7 @@ export class ObjectChecks {
     this.model = model;
     this.limits = limits;
     this.#partitions = partitions;
+    this.#begun = new Array(partitions.length);
     this.#rounds = new RoundRobin(this.#begin(), {
       nowMs,
       endMs: startMs + timeLimitMs,
@@ -70,12 +71,11 @@ export class ObjectChecks {
       hasTime,
       canContinue,
     };
-    const results: PartitionResult[] = [];
-    for (let object = 0; object < this.#partitions.length; object++) {
+    const results = new Array<PartitionResult>(this.#partitions.length);
+    for (let object = 0; object < results.length; object++) {
       const one = this.#begun[object] ?? (this.#partitions.at(object) as Partition);
-      results.push(
-        one instanceof Partition ? (elsewhere.get(one) ?? buildObjectResult(one, limits)) : one,
-      );
+      results[object] =
+        one instanceof Partition ? (elsewhere.get(one) ?? buildObjectResult(one, limits)) : one;
     }
     return results;
   }
@@ -84,7 +84,7 @@ export class ObjectChecks {
   *#begin(): Generator<Partition> {
     for (let object = 0; object < this.#partitions.length; object++) {
       const partition = this.#partitions.at(object) as Partition;
-      this.#begun.push(partition);
+      this.#begun[object] = partition;
       yield partition;
       const { outcome } = partition;
       if (outcome?.kind === 'order') this.#begun[object] = buildValidResult(partition, outcome);

@@ -1,6 +1,8 @@
 import { zones } from '../engines/register/zones.ts';
+import type { Json } from '../history/event.ts';
 import { isList, sameJson } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
+import type { Rows } from '../history/table/rows.ts';
 import { isBuiltIn } from '../models/index.ts';
 import type { Order, Task } from './strategy.ts';
 
@@ -21,39 +23,53 @@ export function orderWrittenOnce(task: Pick<Task, 'subject' | 'context'>): Order
   if (!zones.models.includes(model.name) || !isBuiltIn(model) || model.isInitialUnknown === true)
     return null;
   const initial = model.init();
-  const order: Operation[] = [];
-  const after: Operation[] = [];
-  let write: Operation | undefined;
+  let write: Operation | null = null;
   for (let position = 0; position < rows.length; position++) {
     const one = rows.at(position);
-    const { f } = one;
-    if (f === 'read' || f === 'get')
-      (sameJson(one.output ?? null, initial) ? order : after).push(one);
-    else if (write === undefined) write = one;
-    else return null;
+    if (isRead(one)) continue;
+    if (write !== null) return null;
+    write = one;
   }
-  if (write !== undefined) {
-    const { f, input = null, outcome } = write;
-    const isCas = f === 'cas' && outcome !== 'mismatch' && isList(input);
-    if (isCas ? !sameJson(input[0] ?? null, initial) : f !== 'write' && f !== 'put') return null;
-    const value = isCas ? (input[1] ?? null) : input;
-    if (sameJson(value, initial)) return null;
-    if (outcome === 'ok' || after.length > 0) order.push(write);
-    for (const read of after) {
-      if (!sameJson(read.output ?? null, value)) return null;
-      order.push(read);
-    }
-  } else if (after.length > 0) return null;
-  return keepsRealTime(order)
-    ? { kind: 'order', engine: zones.name, order: order.map(({ id }) => id) }
-    : null;
+  const value = write === null ? initial : findNewValue(write, initial);
+  if (value === undefined || (write !== null && sameJson(value, initial))) return null;
+  const order = sortByPhase(rows, initial, value);
+  // An info write that nobody read need not have happened.
+  if (write?.outcome === 'info' && order?.at(-1) === write.id) order.pop();
+  return order && { kind: 'order', engine: zones.name, order };
 }
 
-function keepsRealTime(order: readonly Operation[]): boolean {
+/** Returns undefined unless the operation is a write, or a cas that can replace `initial`. */
+function findNewValue({ f, input = null, outcome }: Operation, initial: Json): Json | undefined {
+  if (f === 'write' || f === 'put') return input;
+  if (f !== 'cas' || outcome === 'mismatch' || !isList(input)) return undefined;
+  return sameJson(input[0] ?? null, initial) ? (input[1] ?? null) : undefined;
+}
+
+/** Returns the ids in order. Null if that contradicts real time, or if a read saw a third value. */
+function sortByPhase(rows: Rows, initial: Json, value: Json): number[] | null {
+  const order = new Array<number>(rows.length);
+  let count = 0;
   let latestCallAt = Number.NEGATIVE_INFINITY;
-  for (const { callAt, returnAt } of order) {
-    if (returnAt < latestCallAt) return false;
-    latestCallAt = Math.max(latestCallAt, callAt);
+  for (let phase = 0; phase < 3; phase++) {
+    for (let position = 0; position < rows.length; position++) {
+      const one = rows.at(position);
+      if (findPhase(one, initial, value) !== phase) continue;
+      if (one.returnAt < latestCallAt) return null;
+      latestCallAt = Math.max(latestCallAt, one.callAt);
+      order[count++] = one.id;
+    }
   }
-  return true;
+  return count === rows.length ? order : null;
+}
+
+/** 0 for a read of `initial`, 1 for the write, 2 for a read of `value`, and -1 for another read. */
+function findPhase(operation: Operation, initial: Json, value: Json): number {
+  if (!isRead(operation)) return 1;
+  const { output = null } = operation;
+  if (sameJson(output, initial)) return 0;
+  return sameJson(output, value) ? 2 : -1;
+}
+
+function isRead({ f }: Operation): boolean {
+  return f === 'read' || f === 'get';
 }

@@ -24,7 +24,7 @@ export interface Rows extends Iterable<Operation> {
   /** Returns a table with only the given rows of this one. */
   pick(positions: Int32Array): Rows;
   /** Iterates over the given rows of this table, in the order of `positions`. */
-  inOrder(positions: Int32Array): Iterable<Operation>;
+  inOrder(positions: ArrayLike<number>): Iterable<Operation>;
 }
 
 /** Adapts an array of operations to the `Rows` interface. */
@@ -64,7 +64,7 @@ export class ListRows implements Rows {
     return new ListRows(this.#pickList(positions));
   }
 
-  inOrder(positions: Int32Array): Iterable<Operation> {
+  inOrder(positions: ArrayLike<number>): Iterable<Operation> {
     return this.#pickList(positions);
   }
 
@@ -77,7 +77,7 @@ export class ListRows implements Rows {
     return this.#columns;
   }
 
-  #pickList(positions: Int32Array): Operation[] {
+  #pickList(positions: ArrayLike<number>): Operation[] {
     const picked: Operation[] = [];
     for (let at = 0; at < positions.length; at++) picked.push(this.at(positions[at] as number));
     return picked;

@@ -133,7 +133,7 @@ export class OperationTable implements Rows {
     return new OperationTable(this.length, columns, this.#names, this.#positions);
   }
 
-  inOrder(positions: Int32Array): Iterable<Operation> {
+  inOrder(positions: ArrayLike<number>): Iterable<Operation> {
     return new RowIterator(this, positions);
   }
 
@@ -281,10 +281,10 @@ export class TableRow implements Operation {
  */
 class RowIterator implements IterableIterator<Operation> {
   readonly #table: OperationTable;
-  readonly #positions: Int32Array | null;
+  readonly #positions: ArrayLike<number> | null;
   #next = 0;
 
-  constructor(table: OperationTable, positions: Int32Array | null) {
+  constructor(table: OperationTable, positions: ArrayLike<number> | null) {
     this.#table = table;
     this.#positions = positions;
   }
