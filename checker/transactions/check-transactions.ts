@@ -38,8 +38,8 @@ const ENGINE = 'dependencies';
 /**
  * Checks a history of transactions on lists or registers, in Elle's format. The value of each
  * operation is a list of steps, such as `[["append","x",1],["r","y",[2,3]]]`, or `["w","x",1]` for
- * a register. If the values written to a key repeat, only
- * `strict-serializable` is decided, by a search.
+ * a register. If the values written to a key repeat, a search decides `strict-serializable`. Weaker
+ * levels are then usually `inconclusive`, unless that one holds.
  *
  * It also checks a history of single `read`, `write` and `cas` operations, for example whether it
  * is `sequential` or `causal`.
