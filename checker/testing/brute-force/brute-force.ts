@@ -82,6 +82,9 @@ function canOrder(held: string, left: readonly Span[], needed: ReadonlySet<Span>
 function apply(held: string, { f, sent, seen, outcome }: Span): string | null {
   if (f === 'write') return JSON.stringify(sent);
   if (f === 'read') return outcome === 'info' || JSON.stringify(seen) === held ? held : null;
+  if (f === 'get-and-put') {
+    return outcome === 'info' || JSON.stringify(seen) === held ? JSON.stringify(sent) : null;
+  }
   const [from, to] = (sent as readonly unknown[]).map((value) => JSON.stringify(value));
   if (outcome === 'mismatch') return from === held ? null : held;
   return from === held ? (to ?? null) : null;
