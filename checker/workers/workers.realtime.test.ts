@@ -25,7 +25,7 @@ function repeatValues(history: readonly HistoryEvent[], values: number): History
 }
 
 const hard = repeatValues(
-  syntheticHistory({ operations: 3_000, clients: 30, keys: 6, infoPerMille: 0, seed: 3 }),
+  syntheticHistory({ operations: 3_000, clients: 50, keys: 6, infoPerMille: 0, seed: 3 }),
   40,
 );
 /** Four keys, each with too many orders to search. */
