@@ -103,11 +103,14 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
     await expectValid(frame(27));
     expect(await refusal('check', frame(28))).toContain('128 MiB, which is the limit');
   },
-  'an amount added to a counter: ±2^32': async () => {
+  'an amount added to a `counter`; `g-counter` and `pn-counter` have no limit: ±2^32': async () => {
     const add = (amount: number) => write('add.jsonl', operation('add', `${amount}`));
     await expectValid(add(-(2 ** 32)), '--model', 'counter');
-    for (const model of ['counter', 'g-counter', 'pn-counter'])
-      expect(await refusal('check', add(2 ** 32 + 1), '--model', model)).toContain('2^32');
+    expect(await refusal('check', add(2 ** 32 + 1), '--model', 'counter')).toContain('2^32');
+    const read = '{"f":"read","output":18014398509481983,"final?":true,"callAt":3,"returnAt":4}\n';
+    const adds = [2 ** 53 - 1, 2 ** 53 - 1, 1].map((amount) => operation('add', `${amount}`));
+    for (const model of ['g-counter', 'pn-counter'])
+      await expectValid(write('sum.jsonl', adds.join('') + read), '--model', model);
   },
   'operations on the page of a history: 1,000,000; without `--report`, its picture has the 20,000 around the violation':
     async () => {

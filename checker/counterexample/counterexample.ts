@@ -141,7 +141,7 @@ function locateFirstViolation(
 
 /** The counterexample of a violation that is certain, but could not be explained. */
 export function buildBareCounterexample(
-  { subject }: Task,
+  { subject, rows, context }: Task,
   found: Refutation,
   error: unknown,
 ): Counterexample {
@@ -152,11 +152,20 @@ export function buildBareCounterexample(
       : found.kind === 'regression'
         ? found.lower
         : found.operation;
+  // Arithmetic can refute an answer although no order of the answers before it is known.
+  const isCounted = found.kind === 'proof' && found.violation && context.model.findImpossibleAnswer;
+  const explain = () => {
+    const violation = { operations: rows.list, clock: subject.clock, violatingOperation: stuckAt };
+    const reason = isCounted ? context.model.explain?.(violation) : null;
+    return {
+      text: reason ? `${reason}. An earlier answer may be wrong too.` : describeFailure(error),
+    };
+  };
   return new LazyCounterexample(
     subject.key,
     { violatingOperation: stuckAt, prefix: [], earliest: false },
     { operations: all, minimal: false, refutedBy: 'search' },
-    () => ({ text: describeFailure(error) }),
+    explain,
   );
 }
 

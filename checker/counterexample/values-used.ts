@@ -2,6 +2,8 @@ import { isList, type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 import { isBuiltIn } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
+import { isCountedDelete, isExchange, writtenValue } from '../models/register/facts.ts';
+import { isCountedChange } from '../models/set/facts.ts';
 
 /** The values that an operation depends on and changes. */
 interface UsedValues {
@@ -28,13 +30,21 @@ export function createValueLookup(
 ): ValueLookup | null {
   if (!isBuiltIn(model)) return null;
   const some = (f: string) => operations.some((operation) => operation.f === f);
-  if (REGISTERS.includes(model.name)) return some('append') ? null : onRegister;
+  if (REGISTERS.includes(model.name)) {
+    // A delete that answered 1 depends on some value, but does not say on which.
+    return some('append') || operations.some(isCountedDelete) ? null : onRegister;
+  }
   if (model.name === 'fifo-queue') return onQueue;
   if (model.name === 'set') return some('read') ? null : onSet;
   return null;
 }
 
-function onRegister({ f, input, output, outcome }: Operation): UsedValues {
+function onRegister(operation: Operation): UsedValues {
+  const { f, input, output, outcome } = operation;
+  if (isExchange(f)) {
+    const writes = jsonKey(writtenValue(operation));
+    return output === undefined ? { writes } : { requires: jsonKey(output), writes };
+  }
   if (f === 'read' || f === 'get') return { requires: jsonKey(output ?? null) };
   if (f === 'delete') return { writes: jsonKey(null) };
   if (f !== 'cas') return { writes: jsonKey(input ?? null) };
@@ -47,7 +57,9 @@ function onQueue({ f, input, output }: Operation): UsedValues {
   return output === undefined || output === null ? {} : { requires: jsonKey(output) };
 }
 
-function onSet({ f, input }: Operation): UsedValues {
+function onSet(operation: Operation): UsedValues {
+  const { f, input } = operation;
   const value = jsonKey(input ?? null);
+  if (isCountedChange(operation)) return { requires: value, writes: value };
   return f === 'contains' ? { requires: value } : { writes: value };
 }

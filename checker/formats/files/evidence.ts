@@ -5,7 +5,7 @@ import { areSteps, kindOf, READ } from '../../history/steps.ts';
 import type { HistoryEvent, Json, Operation } from '../../index.ts';
 import { findingInFailure } from '../../models/failures.ts';
 import { countError } from '../reading/notes.ts';
-import { ACQUIRES, READS } from '../reading/vocabulary.ts';
+import { ACQUIRES, READS, REMOVALS, WITH_ANSWER } from '../reading/vocabulary.ts';
 import type { CheckFilesOptions } from './options.ts';
 
 /**
@@ -160,7 +160,10 @@ export class EvidenceCounter {
     if (f === 'contains') return output === true;
     if (f === 'cas')
       return output !== false && isList(input) && this.#isWritten(key, input[0] ?? null);
-    return READS.includes(f) && this.#isWritten(key, output);
+    if (READS.includes(f)) return this.#isWritten(key, output);
+    if (REMOVALS.includes(f)) return output === 1 && input !== 1;
+    if (f === 'add-and-get') return output !== input;
+    return WITH_ANSWER.has(f) && this.#isWritten(key, output);
   }
 
   #isWritten(key: string | null, value: Json): boolean {

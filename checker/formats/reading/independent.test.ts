@@ -6,6 +6,7 @@ import { check } from '../../check.ts';
 import type { HistoryEvent, Json } from '../../history/event.ts';
 import type { HistoryFileOptions } from '../event-stream.ts';
 import { readHistoryFile } from '../history-file.ts';
+import { IndependentKeys } from './independent.ts';
 
 let folder = '';
 beforeAll(async () => {
@@ -103,4 +104,16 @@ test('an info or fail may drop the tuple, an ok or invoke may not', async () => 
   );
   const other = '{:process 9 :type :invoke :f :write :value 7}';
   await expect(read(`${REGISTERS}${other}`)).rejects.toThrow('got 7; pass --no-independent if');
+});
+
+test('a tuple with steps is detected whatever the operation is called', () => {
+  const keys = new IndependentKeys(undefined);
+  const call = {
+    index: 0,
+    process: 0,
+    type: 'invoke',
+    f: 'read',
+    value: [7, [[':r', 0, null]]],
+  } as const;
+  expect(keys.take([{ ...call }])).toMatchObject([{ key: '7', value: [[':r', 0, null]] }]);
 });

@@ -1,7 +1,7 @@
 import type { HistoryEvent, Json } from '../../history/event.ts';
 import { HistoryError } from '../../history/history-error.ts';
 import { isList, nameOf } from '../../history/json.ts';
-import { areSteps, TXN } from '../../history/steps.ts';
+import { areSteps } from '../../history/steps.ts';
 
 type Tuple = readonly [key: Json, value: Json];
 
@@ -101,7 +101,7 @@ function detect(event: HistoryEvent): boolean | null {
   if (type !== 'invoke') return type === 'ok' && !isTuple(value) ? false : null;
   // If the first element is a list, this is a transaction and not a tuple: [[:r 9 nil] [:w 8 1]].
   if (!isTuple(value) || typeof value[0] === 'object') return false;
-  if (f === TXN && areSteps(value[1])) return true;
+  if (areSteps(value[1])) return true;
   if (f === 'cas') return isTuple(value[1]) ? null : false;
   return WITHOUT_ARGUMENT.has(f) && value[1] === null ? true : null;
 }

@@ -58,7 +58,11 @@ export function tryTogether<Name extends string>(
   for (let first = seed; first < seed + runs; first += BATCH) {
     const cases = Array.from({ length: Math.min(BATCH, seed + runs - first) }, (_, offset) => {
       const chance = new Chance(Math.imul(first + offset, 0x9e3779b1));
-      return new TestCase(randomRun(plan(chance), chance), model);
+      const drawn = plan(chance);
+      // In every fourth small history, changes say what they found, unless the plan decides that.
+      const answers = drawn.operations <= 16 && (first + offset) % 4 === 3;
+      const style = { answers, ...drawn.style };
+      return new TestCase(randomRun({ ...drawn, style }, chance), model);
     });
     for (const name of names) {
       for (const [offset, testCase] of cases.entries()) {

@@ -66,6 +66,16 @@ describe('without any flag but the model', () => {
       (ok) => [put(4, { output: 0 }), remove({ output: 0 }), get(ok ? null : 4)],
     ],
     [
+      'a 0 as the argument of a delete',
+      'kv',
+      (ok) => [
+        put(4),
+        remove({ input: 0 }),
+        cas(4, 5, { outcome: 'mismatch' }),
+        get(ok ? null : 4),
+      ],
+    ],
+    [
       'deletes that count',
       'kv',
       (ok) => [put(4), remove({ output: 1 }), remove({ output: ok ? 0 : 1 })],
