@@ -8,7 +8,7 @@ import { addPipeCopy, type FilePart, readPart } from './file-part.ts';
 import { keptFiles } from './files/kept-files.ts';
 import { checkSource } from './files/source.ts';
 import { settleDoubts } from './reading/doubts.ts';
-import { addEntries, type ReadingNotes } from './reading/notes.ts';
+import { addRevision, type ReadingNotes } from './reading/notes.ts';
 import { type RevisedReading, reviseReading, startReading } from './reading/revise.ts';
 import type { FormatName } from './records/format.ts';
 
@@ -119,7 +119,7 @@ async function finishReading(
 ): Promise<ReadFile> {
   refuseMissingFields([facts]);
   const { file, format, truncated, independent, lineOf } = facts;
-  const notes = addEntries(facts.notes, reading.entries);
+  const notes = addRevision(facts.notes, reading);
   const doubts = [...reading.doubts, ...facts.doubts];
   const known = { lineOf, format, truncated, independent };
   const part = doubts.some(({ otherwise }) => otherwise) ? await getPart() : null;

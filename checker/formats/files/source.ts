@@ -4,7 +4,7 @@ import { appendArgument } from '../bytes/standard-input.ts';
 import type { FileFacts } from '../event-stream.ts';
 import { FileFormatError, type FileLocation } from '../file-format-error.ts';
 import { type Judgment, mentionUnusedFields, settleDoubts } from '../reading/doubts.ts';
-import { addEntries, mergeNotes } from '../reading/notes.ts';
+import { addRevision, mergeNotes } from '../reading/notes.ts';
 import { type RevisedReading, reviseReading, startReading } from '../reading/revise.ts';
 import type { EventTimes } from '../values/event-times.ts';
 import type { EvidenceCounter } from './evidence.ts';
@@ -69,7 +69,7 @@ export async function checkSource(
     doubts: [...reading.doubts, ...files.flatMap(({ doubts }) => doubts)],
     recheck: reread && ((other) => judge(reread(other), startReading(other, reading.model))),
   });
-  const notes = addEntries(mergeNotes(files.map((one) => one.notes)), reading.entries);
+  const notes = addRevision(mergeNotes(files.map((one) => one.notes)), reading);
   const counter = checked.countEvidence();
   const evidence = counter.finish(criterion.needsRealTime(result));
   const provesNothing = evidence.answers === 0 || evidence.order === 'one time';

@@ -28,7 +28,7 @@ import {
   type UnusedValues,
 } from './fields.ts';
 import { JepsenClock } from './jepsen-clock.ts';
-import { countError, type ReadingNotes } from './notes.ts';
+import { countError, describeUnchecked, type ReadingNotes } from './notes.ts';
 import { DEFAULT_READING, isObject, type Reading } from './reading.ts';
 import { parseUnitSuffix } from './time-fields.ts';
 import { UnusedFields } from './unused-fields.ts';
@@ -170,9 +170,7 @@ export class Interpreter {
     });
     const more = [
       assumedUnit && `${assumedUnit.time} and ${assumedUnit.duration} are taken to have one unit`,
-      this.#values.unchecked.size === 0
-        ? null
-        : `the answers of ${[...this.#values.unchecked].join(' and ')} are not checked`,
+      ...describeUnchecked([...this.#values.unchecked]),
       renamed && `a client that goes on after a timeout gets another name, such as ${renamed}`,
     ];
     return {

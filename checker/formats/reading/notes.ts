@@ -24,10 +24,24 @@ export function countError(counts: Map<string, number>, text: string, count = 1)
   counts.set(word, (counts.get(word) ?? 0) + count);
 }
 
-/** Adds the `--fields` entries that the reader found by itself. */
-export function addEntries(notes: ReadingNotes, entries: readonly string[]): ReadingNotes {
-  const added = entries.flatMap((text) => text.split(','));
-  return { ...notes, fields: [...notes.fields, ...added.filter((one) => one !== 'outcome=')] };
+/** Adds the `--fields` entries that the reader found by itself, and the answers left unchecked. */
+export function addRevision(
+  notes: ReadingNotes,
+  {
+    entries,
+    unchecked,
+  }: { readonly entries: readonly string[]; readonly unchecked: readonly string[] },
+): ReadingNotes {
+  const added = entries.flatMap((text) => text.split(',')).filter((one) => one !== 'outcome=');
+  const remarks = [...notes.remarks, ...describeUnchecked(unchecked)];
+  return { ...notes, fields: [...notes.fields, ...added], remarks };
+}
+
+/** Returns the remark that names operations whose answers are not checked, if there are any. */
+export function describeUnchecked(names: readonly string[]): string[] {
+  return names.length === 0
+    ? []
+    : [`the values that ${names.join(' and ')} answered are not checked`];
 }
 
 export function mergeNotes(all: readonly ReadingNotes[]): ReadingNotes {

@@ -1,9 +1,10 @@
+import { guaranteeModels } from '../../guarantees/index.ts';
 import { namedModels } from '../../models/index.ts';
 import { AnswerStats, type KindStats } from './answer-stats.ts';
 import { type Doubt, doubtGuess, type Revision } from './doubts.ts';
 import { isCountedChange, reviseFlags } from './flags.ts';
 import { addFields, isObject, parseFields, type Reading } from './reading.ts';
-import { READS, REMOVALS, WITH_ANSWER, WRITES } from './vocabulary.ts';
+import { ACQUIRES, LOCKS, READS, REMOVALS, WITH_ANSWER, WRITES } from './vocabulary.ts';
 
 /** What a file must be read with, as far as its contents show. */
 export interface RevisedReading {
@@ -13,6 +14,8 @@ export interface RevisedReading {
   readonly fields: string | undefined;
   /** Other readings that the verdict must be compared with. */
   readonly doubts: readonly Doubt[];
+  /** The operations with answers that the model accepts, but does not check. */
+  readonly unchecked: readonly string[];
   /** The model that will check the history. The answers for any but a built-in one stay as they are. */
   readonly model: string | undefined;
 }
@@ -22,7 +25,7 @@ export function startReading(
   fields: string | undefined,
   model: string | undefined,
 ): RevisedReading {
-  return { entries: [], fields, doubts: [], model };
+  return { entries: [], fields, doubts: [], unchecked: [], model };
 }
 
 /**
@@ -43,6 +46,8 @@ export function reviseReading(
       .get(f)
       ?.some(({ role, path }) => role === 'output' && path === '');
     if (READS.includes(f)) revisions.push({ doubts: suspectReads(kind, stats, reading) });
+    else if (ACQUIRES.includes(f) && !reading.byOperation.has(f))
+      revisions.push({ doubts: suspectAcquires(f, kind, stats) });
     else if (
       [...WRITES, ...REMOVALS].includes(f) &&
       !WITH_ANSWER.has(f) &&
@@ -59,8 +64,27 @@ export function reviseReading(
     entries: [...earlier.entries, ...added],
     fields: added.length === 0 ? fields : addFields(fields, added.join(',')),
     doubts: [...earlier.doubts, ...revisions.flatMap(({ doubts }) => doubts), ...without],
+    unchecked: [...stats.kinds].filter(([f, kind]) => isUnchecked(f, kind, model)).map(([f]) => f),
     model,
   };
+}
+
+/** Whether an operation answers with more than an acknowledgement, which the model passes over. */
+function isUnchecked(f: string, { others, objects }: KindStats, model = ''): boolean {
+  if (others.size + objects.length === 0) return false;
+  if (guaranteeModels.some(({ name }) => name === model))
+    return WRITES.includes(f) && others.size > 0;
+  if (!namedModels.some(({ name }) => name === model)) return false;
+  // A cas that a flag calls failed may have returned the value that it found.
+  return f === 'cas' || (LOCKS.includes(f) && !(model === 'fenced-lock' && ACQUIRES.includes(f)));
+}
+
+/** Redis answers 0 if it did not grant a lock. Other stores count holds or free permits. */
+function suspectAcquires(f: string, { zeros, others }: KindStats, { paths }: AnswerStats): Doubt[] {
+  if (zeros === 0 || [...others].some((answer) => answer !== 1)) return [];
+  const claim = `0 says that ${f} did not get the lock`;
+  const fields = `${f}.answer=${paths.output}`;
+  return [{ role: f, claim, fields, otherwise: `${f}.output=`, only: 'violation', isAnswer: true }];
 }
 
 /** Decides what the answers of an operation that changes the object say. */

@@ -143,8 +143,13 @@ describe('the output', () => {
 
   test('names the answers that were not checked', async () => {
     expect(await check([put(1, { output: 507 }), get(1)], 'put.output=')).toContain(
-      'the answers of put are not checked',
+      'the values that put answered are not checked',
     );
+    const failed = cas(5, 6, { swapped: false, output: 9 });
+    expect(await check([put(1), failed])).toContain('the values that cas answered are not checked');
+    const holds = jsonl(inTurn([{ f: 'acquire', output: 3 }]));
+    expect((await checkText(holds, { model: 'lock' })).output).toContain('that acquire answered');
+    expect((await checkText(holds, { model: 'fenced-lock' })).output).not.toContain('not checked');
     expect(await check([put(1), remove({ output: true }), remove({ output: true })])).toContain(
       'if true says that delete changed something, the verdict is violation: pass --fields delete.answer=output',
     );
@@ -221,6 +226,12 @@ test.each<Case>([
     'puts that return a revision',
     'kv',
     (ok) => inTurn([put('a', { output: 71 }), put('b', { output: 72 }), get(ok ? 'b' : 'a')]),
+  ],
+  [
+    'a lock that is granted with 1 and refused with 0',
+    'lock',
+    (ok) =>
+      inTurn([1, 0, ok ? 0 : 1].map((output, process) => ({ process, f: 'acquire', output }))),
   ],
   [
     'increments without an amount',
