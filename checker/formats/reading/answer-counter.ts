@@ -7,6 +7,7 @@ import { parseBoolean, WRITES } from './vocabulary.ts';
 
 /** At most this many unused fields are tested as flags. */
 const MAX_FLAGS = 200;
+const MAX_PLAIN_EVENTS = 4_000;
 
 /** Follows each client from its call to its completion, and counts the answers in `stats`. */
 export class AnswerCounter {
@@ -17,7 +18,11 @@ export class AnswerCounter {
   readonly #finder: FieldFinder;
   /** Whether `--fields` says what true and false mean, so that nothing is left to find out. */
   readonly #areFlagsDeclared: boolean;
-  readonly #calls = new Map<unknown, Draft | undefined>();
+  /** The open calls. Every event needs this, and an array is faster than a `Map`. */
+  readonly #numberedCalls: (Draft | undefined)[] = [];
+  readonly #namedCalls = new Map<unknown, Draft>();
+  #plainEvents = 0;
+  #hasFlags = false;
   /** The guessed fields that made some operation anything but `ok`. */
   readonly #decisive = new Set<string>();
   /** The unused fields that have held something other than a truth value. */
@@ -38,43 +43,59 @@ export class AnswerCounter {
 
   /** Returns the open call of a client. */
   findCall(process: unknown): Draft | undefined {
-    return this.#calls.get(process);
+    return typeof process === 'number'
+      ? this.#numberedCalls[process]
+      : this.#namedCalls.get(process);
   }
 
   /**
-   * Remembers a call, or counts the answer to one. Returns whether that answer is filled.
-   *
-   * @param isAnswered whether the event is a completion without an error, whatever its flags say
+   * Follows an event that is in the standard form. As long as the file has no flags, only the first
+   * of these are counted: that is enough to see what it answers, and keeps reading fast.
    */
-  addEvent(event: Draft, isAnswered: boolean = event.type === 'ok'): boolean {
+  addEvent(event: Draft): void {
+    if (this.#plainEvents < MAX_PLAIN_EVENTS || this.#hasFlags) {
+      this.#plainEvents += 1;
+      this.#count(event, event.type === 'ok');
+    } else this.#follow(event);
+  }
+
+  #follow(event: Draft): void {
+    const { process } = event;
+    const call = event.type === 'invoke' ? event : undefined;
+    if (typeof process === 'number') this.#numberedCalls[process] = call;
+    else if (call === undefined) this.#namedCalls.delete(process);
+    else this.#namedCalls.set(process, call);
+  }
+
+  /**
+   * Returns whether the event is an answer that is filled.
+   *
+   * @param isAnswered whether it is a completion without an error, whatever its flags say
+   */
+  #count(event: Draft, isAnswered: boolean): boolean {
     const { process, type, f, value } = event as Draft & { f: string };
     if (process === 'nemesis') return false;
-    if (type === 'invoke') {
-      this.#calls.set(process, event);
+    const sent = isAnswered ? this.findCall(process)?.value : undefined;
+    this.#follow(event);
+    if (isAnswered) return this.stats.addAnswer(f, sent, value);
+    if (type !== 'invoke') this.stats.troubled += 1;
+    else {
       this.hasKeys ||= event.key !== undefined;
       if (value !== undefined && value !== null && WRITES.includes(f))
         this.stats.addArgument(value);
-      return false;
     }
-    const call = this.#calls.get(process);
-    // This is faster than `delete`, and the client usually calls again.
-    this.#calls.set(process, undefined);
-    if (isAnswered) return this.stats.addAnswer(f, call?.value, value);
-    this.stats.troubled += 1;
     return false;
   }
 
-  /** Like `addEvent`, for an event whose record may have flags. Returns whether it is an answer. */
+  /** Counts an event whose record may have flags. Returns whether it is an answer. */
   addRecord(event: Draft, parsed: ParsedRecord, hasReturned: boolean, isWhole: boolean): boolean {
     const { stats } = this;
     const { process, type, f } = event as Draft & { f: string };
     const { endingFields, others } = parsed;
     const isAnswered =
       type === 'ok' || (type !== 'invoke' && hasReturned && this.#isDenied(f, parsed));
-    const isFilled = this.addEvent(event, isAnswered);
+    const isFilled = this.#count(event, isAnswered);
     if (type === 'invoke' || process === 'nemesis') return false;
-    // Here each operation may be a process of its own.
-    this.#calls.delete(process);
     const answered = isAnswered ? f : null;
     for (const field of endingFields) {
       const { name, kind, value, guess, role } = field;
@@ -91,8 +112,10 @@ export class AnswerCounter {
       if (truth === undefined && stats.flags.get(name)?.kind === undefined)
         stats.flags.delete(name);
     });
+    this.#hasFlags = stats.flags.size > 0;
     stats.hasWholeOperations ||= isWhole;
-    if (isFilled)
+    // The first answers show where the file has its values.
+    if (isFilled && (stats.kinds.get(f)?.filled ?? 0) <= 2)
       stats.paths = { input: this.#findPath('input'), output: this.#findPath('output') };
     return isAnswered;
   }
