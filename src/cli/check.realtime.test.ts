@@ -184,3 +184,29 @@ describe('with --stream, a history', () => {
     }
   });
 });
+
+describe('a stream on standard input, which cannot be read twice,', () => {
+  const feed = (...answers: object[]) => {
+    const rows = answers.map((row, at) => ({ ...row, callAt: 2 * at + 1, returnAt: 2 * at + 2 }));
+    const text = rows.map((row) => `${JSON.stringify(row)}\n`).join('');
+    return commandFed(text, 'check', '-', '--stream', '--model', 'kv');
+  };
+
+  it('is refused with a command if it was misread', async () => {
+    const { exitCode, stderr } = await feed(
+      { f: 'put', input: 1, found: false },
+      { f: 'get', output: 1, found: true },
+    );
+    expect(exitCode).toBe(64);
+    expect(stderr).toMatch(/run: .* --fields get.answer=found.*--stream$/);
+  });
+
+  it('gets its verdict if another reading only checks more', async () => {
+    const { stdout } = await feed(
+      { f: 'delete', output: false },
+      { f: 'put', input: 1 },
+      { f: 'delete', output: true },
+    );
+    expect(stdout).toMatch(/^valid.*the verdict may differ: pass --fields delete.answer=output/s);
+  });
+});

@@ -6,7 +6,7 @@ import { STANDARD_INPUT } from '../bytes/standard-input.ts';
 const JEPSEN_HISTORIES = ['history.edn', 'history.txt', 'jepsen.log'];
 /** The names of a test's history file, in order of preference. */
 const HISTORIES = ['history.jsonl', ...JEPSEN_HISTORIES];
-const COMPRESSIONS = ['', '.gz', '.zst', '.zip'];
+const COMPRESSIONS = ['', '.gz', '.zst', '.zip', '.xz', '.bz2'];
 /** A folder with this file holds a complete splitbrain run. */
 const RUN_MARKER = 'run.json';
 /** Jepsen's symbolic link to the most recent run of a test. */

@@ -112,6 +112,18 @@ async function checkRevised(
   if (fields === undefined || fields === earlier.fields)
     return { source, checked: await (early ?? check()), reading };
   if (source.reread !== null) return checkRevised(await source.reread(fields), reading);
+  if (!reading.corrects) {
+    const stricter = {
+      role: 'answer',
+      claim: 'its flags are answers too',
+      fields: reading.entries.join(','),
+    };
+    return {
+      source,
+      checked: await (early ?? check()),
+      reading: { ...earlier, doubts: [stricter] },
+    };
+  }
   const problem = 'its flags or answers need another reading, but a pipe cannot be read again';
   const fix = `pass ${appendArgument('--fields', fields)}, or leave out --stream`;
   const facts = { kind: 'ambiguous', likelier: fields, assumed: [] } as const;

@@ -39,8 +39,8 @@ export interface Doubt {
 export interface Revision {
   /** The `--fields` entries with which the file must be read again, if any. */
   readonly fields?: string;
-  /** The path whose meaning these entries guess. */
-  readonly guess?: string;
+  /** Whether these only check more answers, so that the first reading was weak but not wrong. */
+  readonly isStricter?: boolean;
   readonly doubts: readonly Doubt[];
 }
 
@@ -117,7 +117,7 @@ export async function settleDoubts(doubted: DoubtfulVerdict): Promise<string[]> 
       : `the verdict depends on whether ${claim}: ${other} if so, ${verdict} if not`;
   const fix = `pass ${flag(ifSo)} if so, or ${flag(ifNot)} if not`;
   const likelier = joinDistinct(parts.map((one) => (one.isUnlikely ? one.otherwise : one.fields)));
-  const assumed = parts.map((one) => `${one.isUnlikely ? 'it is not true that ' : ''}${one.claim}`);
+  const assumed = parts.flatMap((one) => (one.isUnlikely ? [] : one.claim));
   const facts = { kind: 'ambiguous', likelier: addFields(fields, likelier), assumed } as const;
   throw new FileFormatError(file, null, `${problem}; ${fix}`, { facts });
 }

@@ -1,5 +1,5 @@
 import type { AnswerStats, FlagCounts } from './answer-stats.ts';
-import { type Doubt, MIN_CONVINCING_OPERATIONS, type Revision } from './doubts.ts';
+import { type Doubt, doubtGuess, MIN_CONVINCING_OPERATIONS, type Revision } from './doubts.ts';
 import { guessFlagRole, isAboutPresence } from './ending.ts';
 import type { FlagRole, Reading } from './reading.ts';
 import { type EndingKind, LOCKS, READS, REMOVALS } from './vocabulary.ts';
@@ -26,6 +26,8 @@ interface Flag {
   readonly isEverywhere: boolean;
   /** Whether the history has errors or timeouts that the flag is not needed for. */
   readonly hasOtherErrors: boolean;
+  /** Whether `--fields` names it as the outcome. */
+  readonly isNamed: boolean;
 }
 
 /** What a flag means for one kind of operation; null is nothing. `other` is tested too. */
@@ -53,6 +55,12 @@ export function reviseFlags(
 ): Revision[] {
   const answering = [...stats.flags.values()].filter(({ kind }) => kind === 'answer');
   return [...stats.flags].flatMap(([path, { kind, isEverFalse, byKind }]) => {
+    // A read that has an answer but no flag shows that a missing flag is no false.
+    const isOmitted =
+      !isEverFalse &&
+      [...stats.kinds].every(([f, { filled }]) => {
+        return !READS.includes(f) || filled === (byKind.get(f)?.yesFilled ?? filled);
+      });
     const uses = [...stats.kinds].map(([f, { count, filled, falses }]): Use => {
       const { yes = 0, no = 0, yesFilled = 0 } = byKind.get(f) ?? {};
       // A read that found a value has an answer, unless that value is 0 or empty.
@@ -66,23 +74,21 @@ export function reviseFlags(
         kind === 'flag' && answering.some((one) => one.byKind.get(f)?.yes);
       const mayBeAnswer = canSayNo && !isAnsweredElsewhere;
       const isYesChecked = (names !== undefined && isCounted) || isOnlyAnswer;
-      const denied = isEverFalse ? no : count - yes;
+      const denied = isOmitted ? count - yes : no;
       return { f, count, filled, yes, no, yesFilled, denied, mayBeAnswer, isYesChecked };
     });
     // `--fields` could not name these.
     if (path.includes(',') || uses.some(({ f }) => /[\s,=]/.test(f))) return [];
     const isEverywhere = uses.length > 1 && uses.every(({ yes, no }) => yes + no > 0);
-    const flag = { path, uses, isEverywhere, hasOtherErrors: stats.troubled > 0 };
-    if (kind === undefined) return { doubts: suspectFlag(flag) };
-    const revision = reviseFlag(flag, kind);
-    const isNamed = reading.paths.get('outcome') === path && revision.fields !== undefined;
-    return isNamed ? { ...revision, fields: `outcome=,${revision.fields}` } : revision;
+    const isNamed = reading.paths.get('outcome') === path;
+    const flag = { path, uses, isEverywhere, isNamed, hasOtherErrors: stats.troubled > 0 };
+    return kind === undefined ? { doubts: suspectFlag(flag) } : reviseFlag(flag, kind);
   });
 }
 
 /** Revises a flag that the reader has applied to every operation, because it knows its name. */
 function reviseFlag(flag: Flag, kind: EndingKind): Revision {
-  const { path, uses } = flag;
+  const { path, uses, isNamed } = flag;
   const meanings = uses.map((use) => {
     const usual = guessFlagRole({ name: path, kind }, use.f);
     const find = use.yes > 0 ? findMeaning : findMeaningOfFalse;
@@ -92,20 +98,38 @@ function reviseFlag(flag: Flag, kind: EndingKind): Revision {
     if (role === null) return use.no > 0;
     return role !== usual || use.denied > use.no || (role === 'answer' && use.isYesChecked);
   });
-  const toFields = (changed?: Use) => {
-    const entries = meanings.flatMap(({ use, role, other }) => {
-      const chosen = use === changed ? other : role;
-      return chosen ? `${use.f}.${chosen}=${path}` : [];
-    });
-    return entries.join(',') || `ignore=${path}`;
+  const toFields = (
+    choose: (meaning: (typeof meanings)[number]) => FlagRole | null | undefined,
+  ) => {
+    const entries = meanings.flatMap((one) =>
+      choose(one) ? `${one.use.f}.${choose(one)}=${path}` : [],
+    );
+    return `${isNamed ? 'outcome=,' : ''}${entries.join(',') || `ignore=${path}`}`;
   };
-  const alike = { role: path, otherwise: toFields(), only: 'violation', isAnswer: true } as const;
+  const fields = toFields(({ role }) => role);
+  const alike = { role: path, only: 'violation' } as const;
   const doubts = meanings.flatMap(({ use, other, isOtherLikelier }): Doubt[] => {
     if (other === undefined) return [];
     const claim = describe(path, use.f, other);
-    return [{ ...alike, claim, fields: toFields(use), isUnlikely: !isOtherLikelier }];
+    const changed = toFields((one) => (one.use === use ? other : one.role));
+    return [{ ...alike, claim, fields: changed, otherwise: fields, isUnlikely: !isOtherLikelier }];
   });
-  return { ...(isChanged && { fields: toFields(), guess: path }), doubts };
+  if (!isChanged) return { doubts };
+  if (meanings.some(({ use, role }) => role === null && use.no > 0)) {
+    const everywhere = toFields(({ use, usual }) => (use.yes + use.no > 0 ? usual : null));
+    doubts.push({ ...alike, claim: `${path} speaks for every operation`, fields: everywhere });
+  }
+  // A few operations cannot show that a missing flag is a timeout.
+  const isShort = uses.reduce((sum, { count }) => sum + count, 0) < MIN_CONVINCING_OPERATIONS;
+  const hides = meanings.some(({ use, role }) => role === 'acked' && use.denied > use.no);
+  const without = {
+    ...doubtGuess(path),
+    ...(isShort && hides && { otherwise: fields, isUnlikely: true }),
+  };
+  const isStricter = meanings.every(({ use, role }) =>
+    role ? use.denied === use.no : use.no === 0,
+  );
+  return { fields, isStricter, doubts: isNamed ? doubts : [...doubts, without] };
 }
 
 /**
@@ -120,11 +144,12 @@ function findMeaning(flag: Flag, use: Use, usual: FlagRole): Meaning {
     // A flag that is true in every delete may only confirm it.
     return use.isYesChecked && use.denied === 0 ? { role: usual, other: null } : { role: usual };
   }
-  if (use.denied === 0 || !use.mayBeAnswer || marksTimeouts(flag)) return { role: usual };
+  if (use.denied === 0 || !use.mayBeAnswer || marksTimeouts(flag) || flag.isNamed)
+    return { role: usual };
   // In Go, `ok` often says whether a key was found or a cas has swapped.
   const isOnlyHere = uses.every((one) => one === use || one.yes === 0);
-  const isOtherLikelier =
-    !hasOtherErrors && !isOnlyHere && use.denied <= MAX_TIMEOUT_SHARE * use.count;
+  const areFew = use.denied <= MAX_TIMEOUT_SHARE * use.count || (use.yes === 0 && use.f !== 'cas');
+  const isOtherLikelier = !hasOtherErrors && !isOnlyHere && areFew;
   return { role: 'answer', other: 'acked', isOtherLikelier };
 }
 
@@ -134,7 +159,13 @@ function findMeaningOfFalse(flag: Flag, use: Use, usual: FlagRole, kind: EndingK
   const { f, count, filled, no, denied } = use;
   if (READS.includes(f) && filled > 0) return { role: null };
   // A recorder that writes the flag only for some kinds of operation means it.
-  if (no > 0 && !isEverywhere) return { role: usual };
+  if (no > 0 && !isEverywhere)
+    return kind === 'flag' && f === 'cas' ? findMeaning(flag, use, usual) : { role: usual };
+  // So does one that sets it where it can only mean success. A few operations may all have failed.
+  const isGeneral =
+    (kind === 'flag' || flag.isNamed) && uses.some((one) => one.yes > 0 && !one.mayBeAnswer);
+  if (no > 0 && isGeneral && (use.mayBeAnswer || count < MIN_CONVINCING_OPERATIONS))
+    return findMeaning(flag, use, usual);
   if (no === 0 && !(denied > 0 && isConditional(f))) return { role: null };
   if (f === 'cas' && isAboutPresence(path)) return { role: null };
   // Perhaps the store said no to all of them.

@@ -82,7 +82,7 @@ export class Interpreter {
     this.finder = new FieldFinder(reading, isJepsenFormat(format));
     this.answers = new AnswerCounter(reading, this.finder);
     this.#jepsenClock = format === 'edn' && !reading.paths.has('time') ? new JepsenClock() : null;
-    this.#values = new ValueReader(reading, format === 'log', this.#guesses);
+    this.#values = new ValueReader(reading, format === 'log', this.#guesses, model);
     this.#clients = new ClientRenamer(model !== 'knossos-mutex');
   }
 

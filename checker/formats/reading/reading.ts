@@ -111,16 +111,17 @@ function parseChoice<T extends string>(choices: readonly T[], name: string, word
 
 /**
  * Appends entries to a `--fields` value. A new path for a field replaces the old one, and so does
- * a new meaning for a flag.
+ * a new meaning for a flag or an operation.
  */
 export function addFields(text: string | undefined, more: string): string {
-  const { paths, byOperation, ignored } = parseFields(more);
+  const { paths, byOperation, operations, ignored } = parseFields(more);
   const flags = [...ignored, ...[...byOperation.values()].flat().map(({ path }) => path)];
   const added = more.split(',');
   const kept = text?.split(',').filter((part) => {
     const [name = '', path = ''] = part.split('=').map((word) => word.trim());
     const isOfFlag = /^ignore$|\.(?:answer|acked)$/.test(name) && flags.includes(path);
-    return !paths.has(name) && !isOfFlag && !added.includes(part);
+    const isRenamed = ALL_OPERATIONS.includes(name) && operations.has(path);
+    return !paths.has(name) && !isRenamed && !isOfFlag && !added.includes(part);
   });
   return [...(kept ?? []), more].join(',');
 }

@@ -1,7 +1,7 @@
 import { guaranteeModels } from '../../guarantees/index.ts';
 import { namedModels } from '../../models/index.ts';
 import { AnswerStats, type KindStats } from './answer-stats.ts';
-import { type Doubt, doubtGuess, type Revision } from './doubts.ts';
+import type { Doubt, Revision } from './doubts.ts';
 import { isCountedChange, reviseFlags } from './flags.ts';
 import { addFields, isObject, parseFields, type Reading } from './reading.ts';
 import { ACQUIRES, LOCKS, READS, REMOVALS, WITH_ANSWER, WRITES } from './vocabulary.ts';
@@ -14,6 +14,8 @@ export interface RevisedReading {
   readonly fields: string | undefined;
   /** Other readings that the verdict must be compared with. */
   readonly doubts: readonly Doubt[];
+  /** Whether the history was misread without these entries, and not just checked less strictly. */
+  readonly corrects: boolean;
   /** The operations with answers that the model accepts, but does not check. */
   readonly unchecked: readonly string[];
   /** The model that will check the history. The answers for any but a built-in one stay as they are. */
@@ -25,7 +27,7 @@ export function startReading(
   fields: string | undefined,
   model: string | undefined,
 ): RevisedReading {
-  return { entries: [], fields, doubts: [], unchecked: [], model };
+  return { entries: [], fields, doubts: [], corrects: false, unchecked: [], model };
 }
 
 /**
@@ -59,11 +61,11 @@ export function reviseReading(
   const added = revisions
     .flatMap((one) => one.fields ?? [])
     .filter((one) => !earlier.entries.includes(one));
-  const without = revisions.flatMap(({ guess }) => (guess === undefined ? [] : doubtGuess(guess)));
   return {
     entries: [...earlier.entries, ...added],
     fields: added.length === 0 ? fields : addFields(fields, added.join(',')),
-    doubts: [...earlier.doubts, ...revisions.flatMap(({ doubts }) => doubts), ...without],
+    doubts: [...earlier.doubts, ...revisions.flatMap(({ doubts }) => doubts)],
+    corrects: revisions.some((one) => one.fields !== undefined && !one.isStricter),
     unchecked: [...stats.kinds].filter(([f, kind]) => isUnchecked(f, kind, model)).map(([f]) => f),
     model,
   };
@@ -94,14 +96,23 @@ function reviseAnswers(
   stats: AnswerStats,
   names: readonly string[],
 ): Revision {
-  const { count, filled, zeros, trues, falses } = kind;
+  const { count, filled, zeros, trues } = kind;
   const isCounted = isCountedChange(f, names);
   if (isCounted && trues > 0) {
     const fields = `${f}.answer=${stats.paths.output}`;
+    const hasNo = [...stats.kinds].some(
+      ([name, one]) => isCountedChange(name, names) && one.falses > 0,
+    );
     // A true that never varies may only confirm the operation.
     const claim = `true says that ${f} changed something`;
-    return falses > 0 ? { fields, doubts: [] } : { doubts: [{ role: f, claim, fields }] };
+    return hasNo
+      ? { fields, isStricter: true, doubts: [] }
+      : { doubts: [{ role: f, claim, fields }] };
   }
+  // Redis's clients may keep a count as text.
+  const areBits =
+    kind.others.size > 0 && [...kind.others].every((one) => one === '0' || one === '1');
+  if (isCounted && areBits) return { fields: `${f}.answer=${stats.paths.output}`, doubts: [] };
   const others = [...kind.others].filter((answer) => !isCounted || answer !== 1);
   // The first sum that `get-and-add` returns is 0.
   const isFirstSum = zeros > 0 && names.includes('get-and-add') && (filled > 0 || count === 1);
@@ -136,7 +147,7 @@ function reviseSums({ zeros }: KindStats, unchecked: Doubt): Revision {
   const after = { fields: 'add-and-get=add', claim: 'add answers with the sum after it' };
   const before = { fields: 'get-and-add=add', claim: 'add answers with the sum before it' };
   const [{ fields }, other] = zeros > 0 ? [before, after] : [after, before];
-  const doubt: Doubt = { ...unchecked, ...other, otherwise: fields, isAnswer: true };
+  const doubt: Doubt = { ...unchecked, ...other, otherwise: fields };
   return { fields, doubts: [doubt, unchecked] };
 }
 

@@ -85,6 +85,7 @@ export function suspectField(
     ...(!history.hasOutputs && isLikeAnswer(rows, writes)
       ? [{ ...as('output', 'is the answer'), isAnswer: true }]
       : []),
+    ...suspectOldValues(name, rows, writes),
     ...(history.isUnnamed && isOwner ? [as('process', 'names the client')] : []),
   ];
 }
@@ -184,6 +185,20 @@ function isLikeAnswer(rows: readonly Row[], writes: readonly Row[]): boolean {
   });
 }
 
+/** Returns the guess that only puts or deletes have a field, for the value that they replaced. */
+function suspectOldValues(name: string, rows: readonly Row[], writes: readonly Row[]): Doubt[] {
+  const written = new Set(writes.map(({ call }) => toText(call.value ?? null)));
+  const having = rows.filter(({ atEnd }) => atEnd !== '' && atEnd !== '0');
+  const isOld = ({ call, atCall, atEnd, isWhole }: Row) => {
+    const replaces = ['put', 'write', 'delete'].includes(call.f) && (isWhole || atCall === '');
+    return replaces && written.has(atEnd);
+  };
+  const isEcho = ({ call, atEnd }: Row) => toText(call.value ?? null) === atEnd;
+  if (having.length === 0 || !having.every(isOld) || having.every(isEcho)) return [];
+  const fields = [...new Set(having.map(({ call }) => `${call.f}.output=${name}`))].join(',');
+  return [{ role: name, claim: `${name} is the value before the operation`, fields }];
+}
+
 /**
  * Guesses how an unused field may be an operation's status, such as "`code=E7` means a timeout".
  * Returns [] unless the field holds booleans, codes, a few distinct words, or error texts.
@@ -228,7 +243,13 @@ function suspectOutcome(
       (row) => names.has(row.call.f) && row.end?.type === 'ok' && !hit.includes(row),
     );
     // Timeouts hit every kind of operation, leave a read without an answer, and have one marker.
+    const empty = rows.filter(({ call, end }) => READS.includes(call.f) && !end?.value);
+    // If it marks just the reads that found nothing, it says that.
+    const meansEmpty = empty.length === hit.length && empty.every((row) => hit.includes(row));
     const isUnlikely =
+      meansEmpty ||
+      hit.every(({ call }) => call.f === 'cas') ||
+      (bad.join() === '1' && !isSparse && history.answers < MIN_CONVINCING_OPERATIONS) ||
       (names.size === 1 && hit.length > 3 && !READS.includes(hit[0]?.call.f)) ||
       hit.some(({ call, end }) => READS.includes(call.f) && end?.value) ||
       rows.some(({ end }) => end?.type === 'info');

@@ -38,11 +38,13 @@ export class ValueReader {
   readonly unchecked: Set<string> = new Set();
   readonly #reading: Reading;
   readonly #isLog: boolean;
+  readonly #isCounter: boolean;
   readonly #guesses: Set<string>;
   /** For each placeholder such as `NA`: true if it is a real value, false if it stands for null. */
   readonly #placeholders = new Map<unknown, boolean>();
 
-  constructor(reading: Reading, isLog: boolean, guesses: Set<string>) {
+  constructor(reading: Reading, isLog: boolean, guesses: Set<string>, model?: string) {
+    this.#isCounter = model === 'counter';
     this.#reading = reading;
     this.#isLog = isLog;
     this.#guesses = guesses;
@@ -92,7 +94,7 @@ export class ValueReader {
     if (output !== null && draft[output] === undefined && (READS.includes(f) || WITH_ANSWER.has(f)))
       draft[output] = omitted ?? (WITH_ANSWER.has(f) ? null : undefined);
     for (const name of this.#reading.nulls === null ? [] : [input, output])
-      if (name !== null) draft[name] = this.#replaceZeros(draft[name], f === 'cas');
+      if (name !== null) draft[name] = this.#replaceNulls(draft[name], f === 'cas');
   }
 
   #readName(draft: Draft, isOperation: boolean): string | undefined {
@@ -144,17 +146,20 @@ export class ValueReader {
     }
   }
 
-  /** Applies `null=0` and `null=""`. */
-  #replaceZeros(value: unknown, isPair: boolean): unknown {
-    if (isPair && Array.isArray(value)) return value.map((one) => this.#replaceZeros(one, false));
-    const isZero = value === 0 || value === '';
-    return isZero && this.#reading.nulls?.includes(JSON.stringify(value)) ? null : value;
+  /** Applies entries such as `null=-1` and `null=""`, also to the two values of a cas. */
+  #replaceNulls(value: unknown, isPair: boolean): unknown {
+    if (isPair && Array.isArray(value)) return value.map((one) => this.#replaceNulls(one, false));
+    const word = value === '' ? '""' : typeof value === 'object' ? null : `${value}`;
+    return word !== null && this.#reading.nulls?.includes(word) ? null : value;
   }
 
   /** Replaces a placeholder such as `NA` with null, and a Rust `Result` with its content. */
   #unwrap(draft: Draft, name: string, isOperation: boolean, isCall: boolean): void {
     const value = draft[name];
     const isWritten = WRITES.includes(draft.f) && name !== 'output' && (isOperation || isCall);
+    // Redis's clients return sums as text.
+    if (this.#isCounter && typeof value === 'string' && /^-?\d{1,15}$/.test(value))
+      draft[name] = Number(value);
     if (typeof value === 'string' && this.#isNull(value, isWritten)) draft[name] = null;
     // Rust writes a `Result` as `{"Ok":7}` or `{"Err":"timeout"}`.
     const isResult = isObject(value) && ('Ok' in value || 'Err' in value);

@@ -164,5 +164,5 @@ function rateOutput(
 function rateName(path: string | undefined, last: RegExp, around: RegExp): number {
   if (path === undefined) return 0;
   const parents = path.split('.').slice(0, -1);
-  return (hasName(path, last) ? 2 : 0) + (parents.some((name) => around.test(name)) ? 0.75 : 0);
+  return (hasName(path, last) ? 3 : 0) + (parents.some((name) => around.test(name)) ? 0.75 : 0);
 }

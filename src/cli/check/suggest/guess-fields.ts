@@ -79,7 +79,10 @@ export function guessFields(
   if (key !== undefined && operations.some(({ call }) => !call.has(key)))
     entries.others.push('optional=key');
   if (operations.some(({ call }) => !call.has(f))) entries.others.push('optional=f');
-  return guessValues(operations, entries, reading, model).map((variant) => {
+  const variants = guessValues(operations, entries, reading, model);
+  if (entries.mayBeCounter && model === undefined)
+    return guessFields(sample, given, 'counter').map((guess) => ({ ...guess, model: 'counter' }));
+  return variants.map((variant) => {
     const paths = [...entries.paths].filter(([field, path]) => {
       const isUsual = isBeside(path) === 1 && spellField(field).includes(getLastName(path));
       return (
@@ -108,10 +111,14 @@ function findName(rows: readonly Row[]): string | undefined {
       Number(hasName(path, F_NAME));
     const known = rows.filter((row) => isOperation(row.get(path))).length;
     if (known > 0) return rank > 0 || values.every(isOperation) ? { path, rank, known } : [];
+    // A flag like `write` tells two operations apart.
+    if (isOperation(getLastName(path)) && values.every((one) => typeof one === 'boolean'))
+      return values.length === 0 ? [] : { path, rank: 1, known };
+    const isId = values.length > 3 && values.every((one, at) => one === Number(values[0]) + at);
+    if (isId && rows.filter((row) => row.has(path)).length <= 2 * values.length) return [];
     // `name` is too common: it counts only if its value is a known operation.
     if (values.length === 0 || values.length > MAX_KINDS || hasName(path, /^name$/i)) return [];
-    const areWords =
-      hasName(path, F_NAME) && !values.some((one) => isObject(one) || classifyWord(one));
+    const areWords = hasName(path, F_NAME) && !values.some(isObject) && !values.every(classifyWord);
     const areCodes = rank > 0 && 2 * values.filter(isCode).length >= values.length;
     return areWords || areCodes ? { path, rank: rank + values.length / 100, known } : [];
   });

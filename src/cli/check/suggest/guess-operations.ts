@@ -1,7 +1,7 @@
 import { DEFAULT_MODEL } from '../../../../checker/criteria.ts';
 import { toText } from '../../../../checker/formats/reading/ending.ts';
 import type { Reading } from '../../../../checker/formats/reading/reading.ts';
-import { ALL_OPERATIONS } from '../../../../checker/formats/reading/vocabulary.ts';
+import { ALL_OPERATIONS, WRITES } from '../../../../checker/formats/reading/vocabulary.ts';
 import { namedModels } from '../../../../checker/models/index.ts';
 import type { Entries } from './entries.ts';
 import { isCode, type SampledOperation } from './sample.ts';
@@ -36,6 +36,7 @@ interface ValueFacts {
 
 /** Some models call the operations of a register by these names. */
 const KV_NAMES: Readonly<Record<string, string>> = { read: 'get', write: 'put' };
+const SET_NAMES: Readonly<Record<string, string>> = { write: 'add', delete: 'remove' };
 
 /**
  * Completes `kinds` for codes and unknown words, and lists the models that have all operations.
@@ -61,6 +62,13 @@ export function nameOperations(
     if (f !== null) kinds.set(word, f);
     return f === null;
   });
+  // Codes that fit no write have been misread.
+  const hasWrite = [...kinds.values()].some((f) => WRITES.includes(f) && f !== 'cas');
+  // An amount beside a sum looks like the two values of a cas.
+  entries.mayBeCounter = !hasWrite && unknown.some((word) => kinds.get(word) === 'cas');
+  if (!hasWrite && unclear.length === 0) unclear.push(...unknown.filter(isCode));
+  if (unknown.length === 2 && kinds.size === 2 && isQueue(facts, kinds, chosen))
+    for (const [word, f] of kinds) kinds.set(word, f === 'read' ? 'dequeue' : 'enqueue');
   if (unclear.length > 0) {
     entries.unclear.push(`the meaning of ${unclear.slice(0, 5).sort().join(', ')}, as in read=…`);
     return [plain];
@@ -81,7 +89,7 @@ export function nameOperations(
     .flatMap(({ name, operationNames }) => {
       if (operationNames === undefined && chosen === undefined) return [];
       const toName = (word: string, f: string) =>
-        [word.toLowerCase(), f, KV_NAMES[f] ?? f].find(
+        [word.toLowerCase(), f, KV_NAMES[f] ?? f, (name === 'set' && SET_NAMES[f]) || f].find(
           (one) => operationNames?.includes(one) ?? true,
         );
       const names = new Map(
@@ -96,6 +104,24 @@ export function nameOperations(
       return { model, names, entries: renamed.map(([word, f]) => `${f}=${word}`), assumed };
     });
   return variants.length > 0 ? variants : [plain];
+}
+
+/** Whether each value is read at most once, and mostly not while it is the last one written. */
+function isQueue(facts: ValueFacts, kinds: Kinds, model: string | undefined): boolean {
+  const { operations, input = '', output = '', answers } = facts;
+  if ([...kinds.values()].sort().join() !== 'read,write') return false;
+  if (model !== undefined) return model === 'fifo-queue';
+  const sent = operations.filter(({ word }) => kinds.get(word) === 'write');
+  const filled = answers.filter(Boolean);
+  const isInOrder =
+    filled.length >= 2 &&
+    filled.slice(0, 2).every((one) => sent.slice(0, 4).some(({ call }) => call.get(input) === one));
+  let last: unknown;
+  const isOvertaken = operations.some(({ word, call, end }) => {
+    if (kinds.get(word) === 'write') last = call.get(input);
+    return kinds.get(word) === 'read' && Boolean(end?.get(output)) && end?.get(output) !== last;
+  });
+  return isInOrder && isOvertaken && new Set(filled).size >= 0.95 * filled.length;
 }
 
 /** Whether the only operation beside reads sends nothing, and answers are numbers above 1. */
@@ -119,12 +145,18 @@ function guessOperation(word: string, facts: ValueFacts, model: string | undefin
   if (reads.has(word)) return filled.length > 0 || isCode(word) ? 'read' : null;
   const calls = operations.filter((one) => one.word === word).map(({ call }) => call);
   const sent = calls.map((call) => call.get(input)).filter(Boolean);
-  if (sent.length === 0) return isCode(word) && reads.size > 0 ? 'delete' : null;
+  const own = findOwn(word).filter((path) => calls.some((call) => call.get(path)));
+  const isCompared = (path: string) =>
+    calls.some((call) => written.has(toText(call.get(path) ?? '')));
+  if (sent.length === 0) {
+    if (own.length >= 2 && own.some(isCompared)) return 'cas';
+    return reads.size > 0 && (isCode(word) || isFollowedByNothing(word, facts)) ? 'delete' : null;
+  }
   // A cas sends a second value of the same sort.
-  const compares = findOwn(word).some((path) => {
+  const compares = own.some((path) => {
     const second = calls.map((call) => call.get(path)).filter(Boolean);
     const isAlike = second.length > 0 && second.every((value) => typeof value === typeof sent[0]);
-    return isAlike && (isCode(word) || second.some((value) => written.has(toText(value))));
+    return isAlike && (isCode(word) || isCompared(path));
   });
   if (compares) return 'cas';
   const others = filled.filter((answer) => !written.has(toText(answer)));
@@ -133,8 +165,22 @@ function guessOperation(word: string, facts: ValueFacts, model: string | undefin
   const tails = others.filter((answer) => typeof answer === 'string');
   const isAppended = sent
     .slice(0, 50)
-    .some((value) => tails.some((answer) => answer.endsWith(`${value}`)));
+    .some((value) => tails.some((answer) => typeof value === 'string' && answer.endsWith(value)));
   if (isAppended) return 'append';
-  const isReadBack = sent.some((value) => filled.includes(value));
-  return isCode(word) || isReadBack ? 'write' : null;
+  // An append may have changed the value before anybody read it.
+  const isReadBack = sent.some(
+    (value) =>
+      filled.includes(value) ||
+      tails.some((one) => typeof value === 'string' && one.startsWith(value)),
+  );
+  const isAlike = filled.every((answer) => typeof answer === typeof sent[0]);
+  return isReadBack || (isCode(word) && isAlike) ? 'write' : null;
+}
+
+/** Whether reads mostly find no value right after this operation. */
+function isFollowedByNothing(word: string, { operations, reads, output = '' }: ValueFacts) {
+  const next = operations.filter(
+    (one, at) => reads.has(one.word) && operations[at - 1]?.word === word,
+  );
+  return 3 * next.filter(({ end }) => !end?.get(output)).length > next.length;
 }

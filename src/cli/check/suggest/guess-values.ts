@@ -64,7 +64,7 @@ export function guessValues(
     const named = reading.operations.get(word);
     kinds.set(word, named ?? toRegisterOperation(word) ?? word.toLowerCase());
   }
-  const fields = findValueFields(
+  const found = findValueFields(
     all,
     answered,
     free.slice(0, MAX_COLUMNS),
@@ -73,6 +73,12 @@ export function guessValues(
     reading,
     model,
   );
+  // The element of a set may be called its key.
+  const isSet = [...kinds.values()].includes('contains') && entries.paths.has('key');
+  const hasElements = all.some(
+    ({ call }) => call.get(found.input ?? '') && typeof call.get(found.input ?? '') !== 'boolean',
+  );
+  const fields = isSet && !hasElements ? { ...found, input: entries.paths.get('key') } : found;
   const { input, output } = fields;
   if (input === output && input !== undefined) entries.paths.set('value', input);
   else {
@@ -194,6 +200,9 @@ function guessZeros(
   });
   const isZeroValue = model === 'counter' || model === 'porcupine-kv' || (hasFlag && areNumbers);
   if (isZeroValue) return isMissing ? [`omitted=${JSON.stringify(zero)}`] : [];
+  const marker = findMarker(all, answered, kinds, { input, output, reads }, entries);
+  const claim = `${marker} stands for no value`;
+  if (marker !== undefined && !entries.assumed.includes(claim)) entries.assumed.push(claim);
   const optional = [
     ...(sent.includes(undefined) ? [input === output ? 'value' : 'input'] : []),
     ...(seen.includes(undefined) ? [input === output ? 'value' : 'output'] : []),
@@ -203,8 +212,31 @@ function guessZeros(
   const isNull = isNone && !hasNulls && !(hasFlag && sent.includes(zero));
   return [
     ...[...new Set(optional)].map((field) => `optional=${field}`),
+    ...(marker === undefined ? [] : [`null=${marker}`]),
     ...(isNull ? [`null=${JSON.stringify(zero)}`] : []),
   ];
+}
+
+/** Finds a word like -1 or `nil`: nobody writes it, and reads return it before the first write. */
+function findMarker(
+  all: readonly SampledOperation[],
+  answered: readonly SampledOperation[],
+  kinds: Kinds,
+  { input = '', output = '', reads }: ValueFields,
+  { paths }: Entries,
+): string | undefined {
+  const getKey = ({ call }: SampledOperation) => call.get(paths.get('key') ?? '');
+  const writes = all.filter(({ word }) => WRITES.includes(kinds.get(word)));
+  const sent = new Set(writes.flatMap(({ call }) => [...call.values()].map(toText)));
+  const changed = new Set<unknown>();
+  const isAnswered = new Set(answered);
+  const first = all.flatMap((one) => {
+    if (!reads.has(one.word)) changed.add(getKey(one));
+    return changed.has(getKey(one)) || !isAnswered.has(one) ? [] : [one.end?.get(output)];
+  });
+  const [marker] = first;
+  const isWord = Boolean(marker) && /^[^,\s{[]+$/.test(toText(marker)) && input !== '';
+  return isWord && !sent.has(toText(marker)) ? toText(marker) : undefined;
 }
 
 /** Finds what operations other than reads answered, if it is more than an acknowledgement. */

@@ -61,6 +61,35 @@ describe('without any flag but the model', () => {
       ],
     ],
     [
+      'a general flag that is false in the only cas',
+      'kv',
+      (ok) => [
+        put(1, { success: true }),
+        cas(7, 2, { success: false }),
+        get(ok ? 1 : 2, { success: true }),
+      ],
+    ],
+    [
+      'a general flag that is false in the only write',
+      'kv',
+      (ok) => [put(1, { ok: false }), get(1, { ok: true }), get(ok ? 1 : null, { ok: true })],
+    ],
+    [
+      'a read with an answer, but without the flag',
+      'kv',
+      (ok) => [put(1), put(2), get(ok ? 2 : 1), get(2, { ok: true })],
+    ],
+    [
+      'deletes that count as text',
+      'kv',
+      (ok) => [put('a'), remove({ output: '1' }), remove({ output: ok ? '0' : '1' })],
+    ],
+    [
+      'sums as text',
+      'counter',
+      (ok) => ['1', ok ? '2' : '3'].map((output) => ({ ...add(0), output })),
+    ],
+    [
       'a 0 where there is no answer',
       'kv',
       (ok) => [put(4, { output: 0 }), remove({ output: 0 }), get(ok ? null : 4)],
@@ -139,6 +168,15 @@ describe('the output', () => {
     );
     expect(await check(rows, 'error=err')).not.toContain('means something else');
     expect(await check(rows.slice(0, 2))).not.toContain('means something else');
+  });
+
+  test('asks whether a false is a mismatch or a timeout, unless --fields names the flag', async () => {
+    const rows = [put(1, { ok: true }), remove({ ok: false }), get(1, { ok: true })];
+    expect(await check(rows)).toContain(
+      'whether delete has timed out unless ok is true: valid if so',
+    );
+    expect(await check(rows, 'outcome=ok')).toMatch(/^valid/);
+    expect(await check(rows, 'delete.answer=ok')).toMatch(/^violation/);
   });
 
   test('names the answers that were not checked', async () => {
@@ -232,6 +270,58 @@ test.each<Case>([
     'lock',
     (ok) =>
       inTurn([1, 0, ok ? 0 : 1].map((output, process) => ({ process, f: 'acquire', output }))),
+  ],
+  [
+    'the old value in a field of its own',
+    'kv',
+    (ok) => inTurn([put(5), put(6, { was: 5 }), put(7, { was: ok ? 6 : 5 })]),
+  ],
+  [
+    'a marker for no value',
+    undefined,
+    (ok) =>
+      inTurn(
+        [
+          ['get', -1],
+          ['put', 8],
+          ['get', ok ? 8 : -1],
+        ].map(([op, v]) => ({ op, v })),
+        'from',
+        'until',
+      ),
+  ],
+  [
+    'a flag as the name of the operation',
+    undefined,
+    (ok) =>
+      inTurn(
+        [
+          [true, 7],
+          [true, 8],
+          [false, ok ? 8 : 7],
+        ].map(([write, value]) => ({
+          in: { write, value: write ? value : 0 },
+          out: write ? 0 : value,
+        })),
+        'call',
+        'end',
+      ),
+  ],
+  [
+    'a queue with words of its own',
+    undefined,
+    (ok) =>
+      inTurn(
+        [
+          ['push', 5],
+          ['push', 6],
+          ['push', 7],
+          ['pop', 5],
+          ['pop', ok ? 6 : 7],
+        ].map(([op, value]) => ({ op, value })),
+        'call',
+        'end',
+      ),
   ],
   [
     'increments without an amount',

@@ -81,12 +81,14 @@ export async function suggestFields(
   const files = paths.flatMap(expandPath);
   const canReadAgain = files.every(isRegularFile);
   const facts = failure.error instanceof FileFormatError ? failure.error.facts : null;
-  if (facts?.kind === 'no call')
-    return `if this is an excerpt of a history, pass --allow-truncated: ${formatCommand({ 'allow-truncated': true, stream: false })}`;
+  if (facts?.kind === 'no call') {
+    const fix = settings.allowTruncated ? 'leave out --stream' : 'pass --allow-truncated';
+    const command = formatCommand({ 'allow-truncated': true, stream: false });
+    return `if this is an excerpt of a history, ${fix}: ${command}`;
+  }
   if (facts?.kind === 'ambiguous') {
-    if (!canReadAgain) return null;
     const guess = { fields: facts.likelier, model: undefined, assumed: [], unclear: [] };
-    const tried = await tryGuess(guess, invocation);
+    const tried = canReadAgain ? await tryGuess(guess, invocation) : guess;
     const command = formatCommand({ fields: tried.fields });
     return `${describeAssumptions(tried, 'for the likelier reading')}, run: ${command}`;
   }
