@@ -16,7 +16,7 @@ import {
   locateErrors,
   locateSyntaxError,
 } from './file-format-error.ts';
-import type { AnswerStats } from './reading/answer-stats.ts';
+import type { AnswerStats } from './reading/answers/answer-stats.ts';
 import type { Doubt } from './reading/doubts.ts';
 import { EventList } from './reading/event-list.ts';
 import { IndependentKeys } from './reading/independent.ts';

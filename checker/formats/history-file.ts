@@ -7,9 +7,9 @@ import { FileFormatError, hasKind } from './file-format-error.ts';
 import { addPipeCopy, type FilePart, readPart } from './file-part.ts';
 import { keptFiles } from './files/kept-files.ts';
 import { checkSource } from './files/source.ts';
+import { type RevisedReading, reviseReading, startReading } from './reading/answers/revise.ts';
 import { settleDoubts } from './reading/doubts.ts';
 import { addRevision, type ReadingNotes } from './reading/notes.ts';
-import { type RevisedReading, reviseReading, startReading } from './reading/revise.ts';
 import type { FormatName } from './records/format.ts';
 
 /** What is known about a file after it has been read. */

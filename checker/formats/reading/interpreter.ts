@@ -8,7 +8,7 @@ import { type FormatName, isJepsenFormat } from '../records/format.ts';
 import { findListedObjects } from '../records/log/log-records.ts';
 import type { FileRecord } from '../records/records.ts';
 import { isTimeText } from '../values/time-units.ts';
-import { AnswerCounter } from './answer-counter.ts';
+import { AnswerCounter } from './answers/answer-counter.ts';
 import { ClientRenamer } from './clients.ts';
 import type { Doubt } from './doubts.ts';
 import {

@@ -231,7 +231,7 @@ function suspectOutcome(
     const isConflict = hit.every(({ call }) => call.f === 'cas' || LOCKS.includes(call.f));
     if (bad.join() === '409' && hit.length > 0 && isConflict)
       return [declareFailures(doubt, bad, hit[0]?.call.f === 'cas' ? 'mismatch' : 'fail')];
-    // `flags.ts` tries the readings in which a false says that an operation did not work.
+    // `answers/flags.ts` tries the readings in which a false says that an operation did not work.
     if (bad.length === 1 && parseBoolean(bad[0]) === false) return [];
     // Guess that the values in `bad` mean "timeout" only if they are rare. With many timeouts,
     // almost any history is valid. Also, a value that every write has is a label and not a status.

@@ -1,8 +1,8 @@
+import { type Doubt, doubtGuess, MIN_CONVINCING_OPERATIONS, type Revision } from '../doubts.ts';
+import { guessFlagRole, isAboutPresence } from '../ending.ts';
+import type { FlagRole, Reading } from '../reading.ts';
+import { type EndingKind, LOCKS, READS, REMOVALS } from '../vocabulary.ts';
 import type { AnswerStats, FlagCounts } from './answer-stats.ts';
-import { type Doubt, doubtGuess, MIN_CONVINCING_OPERATIONS, type Revision } from './doubts.ts';
-import { guessFlagRole, isAboutPresence } from './ending.ts';
-import type { FlagRole, Reading } from './reading.ts';
-import { type EndingKind, LOCKS, READS, REMOVALS } from './vocabulary.ts';
 
 /** A flag in the answered operations of one name. */
 interface Use extends FlagCounts {

@@ -1,10 +1,10 @@
-import { guaranteeModels } from '../../guarantees/index.ts';
-import { namedModels } from '../../models/index.ts';
+import { guaranteeModels } from '../../../guarantees/index.ts';
+import { namedModels } from '../../../models/index.ts';
+import type { Doubt, Revision } from '../doubts.ts';
+import { addFields, isObject, parseFields, type Reading } from '../reading.ts';
+import { ACQUIRES, LOCKS, READS, REMOVALS, WITH_ANSWER, WRITES } from '../vocabulary.ts';
 import { AnswerStats, type KindStats } from './answer-stats.ts';
-import type { Doubt, Revision } from './doubts.ts';
 import { isCountedChange, reviseFlags } from './flags.ts';
-import { addFields, isObject, parseFields, type Reading } from './reading.ts';
-import { ACQUIRES, LOCKS, READS, REMOVALS, WITH_ANSWER, WRITES } from './vocabulary.ts';
 
 /** What a file must be read with, as far as its contents show. */
 export interface RevisedReading {

@@ -1,5 +1,5 @@
-import { isConfirmation } from '../../models/objections.ts';
-import type { EndingKind } from './vocabulary.ts';
+import { isConfirmation } from '../../../models/objections.ts';
+import type { EndingKind } from '../vocabulary.ts';
 
 /** How many values of each sort are kept, to compare answers with what was written. */
 const MAX_VALUES = 2_000;

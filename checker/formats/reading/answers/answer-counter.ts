@@ -1,9 +1,9 @@
+import { type Doubt, doubtGuess } from '../doubts.ts';
+import { isFlag, readEnding } from '../ending.ts';
+import type { Draft, FieldFinder, ParsedRecord } from '../fields.ts';
+import type { Reading } from '../reading.ts';
+import { parseBoolean, WRITES } from '../vocabulary.ts';
 import { AnswerStats } from './answer-stats.ts';
-import { type Doubt, doubtGuess } from './doubts.ts';
-import { isFlag, readEnding } from './ending.ts';
-import type { Draft, FieldFinder, ParsedRecord } from './fields.ts';
-import type { Reading } from './reading.ts';
-import { parseBoolean, WRITES } from './vocabulary.ts';
 
 /** At most this many unused fields are tested as flags. */
 const MAX_FLAGS = 200;
