@@ -60,6 +60,9 @@ export function readEnding(
   if (isAcked) outcome ??= 'ok';
   // A request can succeed while its operation is denied, as in `status=200 acquired=false`.
   if (denied !== undefined && error === undefined && (outcome ?? 'ok') === 'ok') return denied;
+  // `ok` may say only that an answer came, and the error what it was: `not found`.
+  if (outcome === 'ok' && error !== undefined && (findingIn(error) ?? 'maybe') !== 'maybe')
+    return { outcome: undefined, error };
   if (outcome === 'ok' && error !== undefined)
     throw createContradictionError(outcome, 'an error', error);
   return { outcome, error };

@@ -206,7 +206,7 @@ export class FieldFinder {
       if (value === '' || (isFlag && typeof value !== 'boolean')) continue;
       endingFields.push({
         name,
-        kind,
+        kind: kind === 'status' && typeof value === 'boolean' ? 'flag' : kind,
         value,
         guess: `${kind === 'error' ? kind : 'outcome'}=${name}`,
       });

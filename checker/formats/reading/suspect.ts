@@ -68,12 +68,12 @@ export function suspectField(
   const writes = rows.filter(({ call }) => WRITES.includes(call.f));
   const isArgument = writes.length > 0 && writes.every(({ atCall }) => atCall !== '');
   const isOwner = rows.every(({ call, atCall }) => LOCKS.includes(call.f) && atCall !== '');
-  const outcomes = suspectOutcome(
-    as('outcome', 'says how an operation ended'),
-    column,
-    rows,
-    history,
-  );
+  const outputs = history.hasOutputs ? [] : suspectAnswers(name, rows, writes);
+  const written = new Set(writes.map(({ call }) => toText(call.value ?? null)));
+  const holdsValues = outputs.length > 0 && rows.some(({ atEnd }) => written.has(atEnd));
+  const outcomes = holdsValues
+    ? []
+    : suspectOutcome(as('outcome', 'says how an operation ended'), column, rows, history);
   const keys = suspectKey(name, column, rows, history);
   // The field may be the outcome or the key. List the likelier guess first, because the error
   // message names the first guess that changes the verdict.
@@ -82,10 +82,9 @@ export function suspectField(
     ...(isLikelier ? [...outcomes, ...keys] : [...keys, ...outcomes]),
     ...(column.falls && isLikeTime(rows) ? [as('time', 'is the time')] : []),
     ...(!history.hasInputs && isArgument ? [as('input', 'is the argument')] : []),
-    ...(!history.hasOutputs && isLikeAnswer(rows, writes)
-      ? [{ ...as('output', 'is the answer'), isAnswer: true }]
-      : []),
+    ...outputs,
     ...suspectOldValues(name, rows, writes),
+    ...suspectSums(name, rows),
     ...(history.isUnnamed && isOwner ? [as('process', 'names the client')] : []),
   ];
 }
@@ -126,7 +125,10 @@ function suspectKey(
   const turns = rows.filter(({ atCall }, at) => atCall !== rows[at - 1]?.atCall).length - size;
   const isLong = rows.length >= MIN_CONVINCING_OPERATIONS && turns >= MIN_CONVINCING_OPERATIONS / 2;
   const isFarFetched = !varies || isLong || crossings > 3 || (size === rows.length && size > 2);
-  const likely = { ...doubt, isUnlikely: crossings > 0 || (size === rows.length && size > 2) };
+  const pairs = new Set(rows.map(({ call, atCall }) => `${call.process} ${atCall}`));
+  const isClient = pairs.size === size && size < rows.length;
+  const isUnique = size === rows.length && size > 2;
+  const likely = { ...doubt, isUnlikely: crossings > 0 || isUnique || isClient };
   return [isFarFetched ? { ...likely, only: 'violation' } : likely];
 }
 
@@ -168,14 +170,14 @@ function isLikeTime(rows: readonly Row[]): boolean {
 }
 
 /**
- * Whether an unused field seems to hold the results of reads. For example, a client wrote 7, and
+ * Returns the guess that an unused field holds the results of reads. For example, a client wrote 7, and
  * the completion of a read has `got=7`.
  */
-function isLikeAnswer(rows: readonly Row[], writes: readonly Row[]): boolean {
+function suspectAnswers(name: string, rows: readonly Row[], writes: readonly Row[]): Doubt[] {
   const written = new Set(writes.map(({ call, atCall }) => toText(call.value ?? atCall)));
   const others = rows.filter(({ call }) => !READS.includes(call.f));
   const isOnlyInReads = others.length > 0 && others.every(({ atEnd }) => atEnd === '');
-  return rows.some(({ call, atCall, atEnd, isWhole }) => {
+  const isAnswer = rows.some(({ call, atCall, atEnd, isWhole }) => {
     const isNew = atEnd !== '' && (isWhole || atCall === '');
     return (
       READS.includes(call.f) &&
@@ -183,6 +185,37 @@ function isLikeAnswer(rows: readonly Row[], writes: readonly Row[]): boolean {
       (isOnlyInReads || written.has(atEnd) || (!isWhole && others.length === 0))
     );
   });
+  const reads = rows.filter(({ call, end }) => READS.includes(call.f) && end?.type === 'ok');
+  // Go has these for no value.
+  const zero = ['0', ''].find(
+    (one) => !written.has(one) && reads.some(({ atEnd }) => atEnd === one),
+  );
+  const doubt = {
+    role: 'output',
+    claim: `${name} is the answer`,
+    fields: `output=${name}`,
+    isAnswer,
+  };
+  if (!isAnswer || zero === undefined) return isAnswer ? [doubt] : [];
+  const word = zero || '""';
+  const claim = `${doubt.claim}, with ${word} for no value`;
+  return [doubt, { ...doubt, claim, fields: `${doubt.fields},null=${word}`, only: 'violation' }];
+}
+
+/** Returns the guess that only adds have a field, for a sum that begins at about 0. */
+function suspectSums(name: string, rows: readonly Row[]): Doubt[] {
+  const having = rows.filter(({ atEnd }) => atEnd !== '' && atEnd !== '0');
+  const sums = new Set([0, ...having.map(({ atEnd }) => Number(atEnd))]);
+  const isSum = ({ call, atEnd }: Row) => sums.has(Number(atEnd) - Number(call.value));
+  const isFirst = ({ call, atEnd }: Row) => Number(atEnd) === call.value;
+  const isOwn = having.every((row) => row.call.f === 'add' && (row.isWhole || row.atCall === ''));
+  const fits =
+    having.some(isFirst) &&
+    !having.every(isFirst) &&
+    2 * having.filter(isSum).length > having.length;
+  return isOwn && fits
+    ? [{ role: name, claim: `${name} is the sum`, fields: `add.output=${name}` }]
+    : [];
 }
 
 /** Returns the guess that only puts or deletes have a field, for the value that they replaced. */
@@ -229,8 +262,8 @@ function suspectOutcome(
   return listFailures(all, isSparse).flatMap((bad) => {
     const hit = ended.filter(({ atEnd }) => bad.includes(atEnd));
     const isConflict = hit.every(({ call }) => call.f === 'cas' || LOCKS.includes(call.f));
-    if (bad.join() === '409' && hit.length > 0 && isConflict)
-      return [declareFailures(doubt, bad, hit[0]?.call.f === 'cas' ? 'mismatch' : 'fail')];
+    const refusal = declareFailures(doubt, bad, hit[0]?.call.f === 'cas' ? 'mismatch' : 'fail');
+    if (bad.join() === '409' && hit.length > 0 && isConflict) return [refusal];
     // `answers/flags.ts` tries the readings in which a false says that an operation did not work.
     if (bad.length === 1 && parseBoolean(bad[0]) === false) return [];
     // Guess that the values in `bad` mean "timeout" only if they are rare. With many timeouts,
@@ -254,7 +287,13 @@ function suspectOutcome(
       hit.some(({ call, end }) => READS.includes(call.f) && end?.value) ||
       rows.some(({ end }) => end?.type === 'info');
     const isPossible = isRare && (others || hit.length < 2);
-    return isPossible ? [{ ...declareFailures(doubt, bad, 'info'), isUnlikely }] : [];
+    const timeout = { ...declareFailures(doubt, bad, 'info'), isUnlikely };
+    const claim = `${doubt.claim}, and ${bad.join(' or ')} is the store's no`;
+    const mayBeNo = isConflict && hit.length > 0 && others;
+    return [
+      ...(mayBeNo ? [{ ...refusal, claim, only: 'violation' } as const] : []),
+      ...(isPossible ? [timeout] : []),
+    ];
   });
 }
 

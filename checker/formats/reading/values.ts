@@ -74,7 +74,9 @@ export class ValueReader {
     if (isTruth && ['contains', 'cas', ...LOCKS].includes(plain))
       draft.output = draft.output === 't';
     // Beside a field for answers, `value` is the argument of an operation that has both.
-    const isApart = WITH_ANSWER.has(f) && (isOperation || this.#reading.paths.has('output'));
+    const { paths, byOperation } = this.#reading;
+    const isArgument = isOperation && !byOperation.get(plain)?.some(({ role }) => role === 'input');
+    const isApart = WITH_ANSWER.has(f) && (isArgument || paths.has('output'));
     if (isOperation && draft.value !== undefined) {
       // In a read, `value` is the result and must not become the input.
       if (draft.input === undefined && !READS.includes(f)) draft.input = draft.value;
@@ -124,9 +126,10 @@ export class ValueReader {
       const value = findByPath(record, path)?.value;
       if (role === 'input') {
         if (input === null) continue;
-        if (output !== null && draft[output] === draft[input]) draft[output] = undefined;
         // `add.input=1` is for increments without an amount.
         const constant = /^-?\d+$/.test(path) ? Number(path) : undefined;
+        const isEcho = output !== null && constant === undefined && draft[output] === draft[input];
+        if (isEcho) draft[output] = undefined;
         draft[input] =
           value ?? constant ?? (this.#reading.omitted === undefined ? null : undefined);
       } else if (output === null) continue;

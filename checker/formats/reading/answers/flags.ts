@@ -35,12 +35,12 @@ interface Meaning {
   readonly role: FlagRole | null;
   readonly other?: FlagRole | null;
   readonly isOtherLikelier?: boolean;
+  /** Whether `other` is worth only a remark, and never a refusal. */
+  readonly isRemark?: boolean;
 }
 
 /** Timeouts are rarer than this. Mismatches and missing keys often are not. */
 const MAX_TIMEOUT_SHARE = 0.2;
-/** If more operations than this all have a false, it is likelier to mean nothing. */
-const MAX_TIMEOUTS_IN_A_ROW = 2;
 
 /**
  * Finds out for which kinds of operation each flag speaks: for those in which it is ever true.
@@ -53,7 +53,10 @@ export function reviseFlags(
   reading: Reading,
   names: readonly string[] | undefined,
 ): Revision[] {
-  const answering = [...stats.flags.values()].filter(({ kind }) => kind === 'answer');
+  const answering = [...stats.flags].filter(([, { kind }]) => kind === 'answer');
+  const hasOtherAnswer = (path: string, f: string) =>
+    reading.byOperation.get(f)?.some(({ role }) => role === 'answer') ||
+    answering.some(([other, { byKind }]) => other !== path && byKind.get(f)?.yes);
   return [...stats.flags].flatMap(([path, { kind, isEverFalse, byKind }]) => {
     // A read that has an answer but no flag shows that a missing flag is no false.
     const isOmitted =
@@ -71,7 +74,7 @@ export function reviseFlags(
         ? fitsAnswers
         : isConditional(f) || isCounted || isOnlyAnswer;
       const isAnsweredElsewhere =
-        kind === 'flag' && answering.some((one) => one.byKind.get(f)?.yes);
+        (kind === 'flag' || (f === 'cas' && isAboutPresence(path))) && hasOtherAnswer(path, f);
       const mayBeAnswer = canSayNo && !isAnsweredElsewhere;
       const isYesChecked = (names !== undefined && isCounted) || isOnlyAnswer;
       const denied = isOmitted ? count - yes : no;
@@ -108,10 +111,11 @@ function reviseFlag(flag: Flag, kind: EndingKind): Revision {
   };
   const fields = toFields(({ role }) => role);
   const alike = { role: path, only: 'violation' } as const;
-  const doubts = meanings.flatMap(({ use, other, isOtherLikelier }): Doubt[] => {
+  const doubts = meanings.flatMap(({ use, other, isOtherLikelier, isRemark }): Doubt[] => {
     if (other === undefined) return [];
     const claim = describe(path, use.f, other);
     const changed = toFields((one) => (one.use === use ? other : one.role));
+    if (isRemark) return [{ role: path, claim, fields: changed }];
     return [{ ...alike, claim, fields: changed, otherwise: fields, isUnlikely: !isOtherLikelier }];
   });
   if (!isChanged) return { doubts };
@@ -144,6 +148,8 @@ function findMeaning(flag: Flag, use: Use, usual: FlagRole): Meaning {
     // A flag that is true in every delete may only confirm it.
     return use.isYesChecked && use.denied === 0 ? { role: usual, other: null } : { role: usual };
   }
+  // A true in every delete may also say that each found a value.
+  if (use.denied === 0 && use.isYesChecked) return { role: usual, other: 'answer', isRemark: true };
   if (use.denied === 0 || !use.mayBeAnswer || marksTimeouts(flag) || flag.isNamed)
     return { role: usual };
   // In Go, `ok` often says whether a key was found or a cas has swapped.
@@ -159,11 +165,13 @@ function findMeaningOfFalse(flag: Flag, use: Use, usual: FlagRole, kind: EndingK
   const { f, count, filled, no, denied } = use;
   if (READS.includes(f) && filled > 0) return { role: null };
   // A recorder that writes the flag only for some kinds of operation means it.
+  if (f === 'cas' && isAboutPresence(path) && !use.mayBeAnswer) return { role: null };
   if (no > 0 && !isEverywhere)
     return kind === 'flag' && f === 'cas' ? findMeaning(flag, use, usual) : { role: usual };
   // So does one that sets it where it can only mean success. A few operations may all have failed.
   const isGeneral =
-    (kind === 'flag' || flag.isNamed) && uses.some((one) => one.yes > 0 && !one.mayBeAnswer);
+    (kind === 'flag' || flag.isNamed || (usual === 'acked' && !READS.includes(f))) &&
+    uses.some((one) => one.yes > 0 && !one.mayBeAnswer);
   if (no > 0 && isGeneral && (use.mayBeAnswer || count < MIN_CONVINCING_OPERATIONS))
     return findMeaning(flag, use, usual);
   if (no === 0 && !(denied > 0 && isConditional(f))) return { role: null };
@@ -177,9 +185,10 @@ function findMeaningOfFalse(flag: Flag, use: Use, usual: FlagRole, kind: EndingK
   const isForOthers = uses.some((one) => {
     return one.f === 'cas' || guessFlagRole({ name: path, kind }, one.f) === 'answer';
   });
+  const saysFound = uses.some((one) => READS.includes(one.f) && one.yes > 0 && one.denied > 0);
   const mayBeTimeouts = count < MIN_CONVINCING_OPERATIONS && (kind === 'flag' || !isForOthers);
   return mayBeTimeouts
-    ? { role: null, other: 'acked', isOtherLikelier: count <= MAX_TIMEOUTS_IN_A_ROW }
+    ? { role: null, other: 'acked', isOtherLikelier: count === 1 && !saysFound }
     : { role: null };
 }
 
@@ -228,6 +237,7 @@ function isConditional(f: string): boolean {
 }
 
 function isRare({ count, denied }: Use): boolean {
+  if (denied > 0 && 2 * denied >= count && count > 1) return false;
   const share = count < MIN_CONVINCING_OPERATIONS ? 0.5 : MAX_TIMEOUT_SHARE;
   return denied <= Math.max(1, share * count);
 }

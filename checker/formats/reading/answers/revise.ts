@@ -22,6 +22,9 @@ export interface RevisedReading {
   readonly model: string | undefined;
 }
 
+const SUM_AFTER = { fields: 'add-and-get=add', claim: 'add answers with the sum after it' };
+const SUM_BEFORE = { fields: 'get-and-add=add', claim: 'add answers with the sum before it' };
+
 /** The reading before any revision. */
 export function startReading(
   fields: string | undefined,
@@ -122,7 +125,11 @@ function reviseAnswers(
       ([name, one]) => name !== f && WRITES.includes(name) && one.zeros > 0,
     );
     const isNone = zeros > 0 && filled === 0 && (!isCounted || isInWrites);
-    return { ...(isNone && { fields: `${f}.output=` }), doubts: [] };
+    if (isNone) return { fields: `${f}.output=`, doubts: [] };
+    // Two adds of 1 that both answer 1 may be echoes, or a lost update.
+    const hasOwnField = stats.hasWholeOperations && stats.paths.input !== stats.paths.output;
+    const mayBeSums = names.includes('add-and-get') && hasOwnField && filled > trues;
+    return { doubts: mayBeSums ? [{ role: f, ...SUM_AFTER }] : [] };
   }
   const [first, second] = names.filter((name) => WITH_ANSWER.get(name)?.includes(f));
   if (first === undefined) return { doubts: [] };
@@ -135,7 +142,9 @@ function reviseAnswers(
   const areNumbers = others.every((answer) => typeof answer === 'number');
   if (second !== undefined) return areNumbers ? reviseSums(kind, unchecked) : { doubts: [] };
   const known = others.filter((answer) => stats.written.has(answer));
-  if (2 * known.length <= others.length) return { doubts: [] };
+  // The first put has nothing to replace, but does get a revision.
+  const areAllFilled = filled === count && first === 'get-and-put';
+  if (areAllFilled || 2 * known.length <= others.length) return { doubts: [] };
   const fields = `${first}=${f}`;
   // Revisions and counts are small numbers too.
   const doubt = { ...unchecked, isUnlikely: true, ...(areNumbers && { otherwise: fields }) };
@@ -144,9 +153,7 @@ function reviseAnswers(
 
 /** An add answers with the sum after it, or with the sum before it, which begins at 0. */
 function reviseSums({ zeros }: KindStats, unchecked: Doubt): Revision {
-  const after = { fields: 'add-and-get=add', claim: 'add answers with the sum after it' };
-  const before = { fields: 'get-and-add=add', claim: 'add answers with the sum before it' };
-  const [{ fields }, other] = zeros > 0 ? [before, after] : [after, before];
+  const [{ fields }, other] = zeros > 0 ? [SUM_BEFORE, SUM_AFTER] : [SUM_AFTER, SUM_BEFORE];
   const doubt: Doubt = { ...unchecked, ...other, otherwise: fields };
   return { fields, doubts: [doubt, unchecked] };
 }

@@ -60,6 +60,8 @@ export function findValueFields(
     for (const input of list('input').map((path) => rateInput(path, all, reads, plain))) {
       const sent = new Set(input.values);
       for (const output of outputs) {
+        // Without reads, nothing shows that one field holds both.
+        if (reads.size === 0 && input.path === output.path) continue;
         const score =
           ratePair(input, output, isCounter ? null : sent) - (reads.size > named.length ? 0.1 : 0);
         // Codes could be the other way round, but a read mostly returns one of the last writes.
@@ -86,12 +88,7 @@ function ratePair(input: Candidate, output: Candidate, sent: ReadonlySet<string>
   if (sent === null) return input.score + output.score + (isOne ? -2 : input.isShared ? -3 : 0);
   const isChance = !isOne && output.isShared && !output.isNamed;
   const readBack = isChance ? 0 : (3 * hits) / Math.max(1, output.values.length);
-  return (
-    input.score +
-    output.score +
-    readBack +
-    (isOne ? (output.values.length > 0 ? 0.3 : -1) : input.isShared ? -3 : 0)
-  );
+  return input.score + output.score + readBack + (isOne ? 0.3 : input.isShared ? -3 : 0);
 }
 
 /** Returns the share of answers that equal the last value sent for their key. */

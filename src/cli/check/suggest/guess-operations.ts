@@ -35,7 +35,7 @@ interface ValueFacts {
 }
 
 /** Some models call the operations of a register by these names. */
-const KV_NAMES: Readonly<Record<string, string>> = { read: 'get', write: 'put' };
+const KV_NAMES: Readonly<Record<string, string>> = { read: 'get', write: 'put', remove: 'delete' };
 const SET_NAMES: Readonly<Record<string, string>> = { write: 'add', delete: 'remove' };
 
 /**
@@ -131,8 +131,15 @@ function guessIncrement(facts: ValueFacts, kinds: Kinds, model: string | undefin
   if (more.length > 0 || (f !== 'add' && ALL_OPERATIONS.includes(f))) return false;
   const sendsNothing = input === output || operations.every(({ call }) => !call.get(input));
   const grows = operations.some(({ end }) => Number(end?.get(output)) > 1);
-  const isOwn =
-    input === output && operations.some((one) => one.word === word && one.call.has(input));
+  const own = operations.filter((one) => one.word === word && one.call.has(input));
+  const numbers = own.map(({ call }) => call.get(input)).filter(Boolean);
+  // In a shared field, sums count up from 1. So could writes, but those would be called so.
+  const areSums =
+    f !== 'add' &&
+    !isCode(word) &&
+    2 * new Set(numbers).size > numbers.length &&
+    numbers.every((one) => typeof one === 'number' && one <= operations.length);
+  const isOwn = input === output && own.length > 0 && !areSums;
   return (
     word !== undefined && sendsNothing && !isOwn && grows && (model ?? 'counter') === 'counter'
   );

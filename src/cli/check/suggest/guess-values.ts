@@ -1,4 +1,8 @@
-import { isAboutPresence, toText } from '../../../../checker/formats/reading/ending.ts';
+import {
+  classifyStatus,
+  isAboutPresence,
+  toText,
+} from '../../../../checker/formats/reading/ending.ts';
 import {
   getLastName,
   isObject,
@@ -42,15 +46,21 @@ export function guessValues(
   const ends = all.map(({ end }) => end);
   const columns = listColumns(all.flatMap(({ call, end }) => [call, end]));
   const endings = columns.filter(
-    (path) => !entries.isTaken(path) && isEnding(path, listValues(ends, path)),
+    (path) =>
+      !entries.isTaken(path) &&
+      isEnding(path, listValues(ends, path)) &&
+      !repeatsArguments(all, path),
   );
+  const hasContains = all.some(({ word }) => word.toLowerCase() === 'contains');
   const answered = all.filter((one) => one.end !== undefined && !hasTrouble(one, endings, entries));
   const free = columns.filter((path) => {
     const values = listValues(
       all.flatMap(({ call, end }) => [call, end]),
       path,
     );
-    const isFlag = values.every((value) => typeof value === 'boolean') && !hasName(path, OUTPUT);
+    const isFlag =
+      values.every((value) => typeof value === 'boolean') &&
+      !(hasContains && hasName(path, OUTPUT));
     const holdsRole = [...entries.paths.values()].some((one) => one.startsWith(`${path}.`));
     return (
       !entries.isTaken(path) &&
@@ -128,6 +138,20 @@ export function guessValues(
       },
     ];
   });
+}
+
+/** Whether a field like `result` has texts that other fields have too, and so holds values. */
+function repeatsArguments(all: readonly SampledOperation[], path: string): boolean {
+  if (!hasName(path, OUTPUT)) return false;
+  const words = new Set(
+    listValues(
+      all.map(({ end }) => end),
+      path,
+    ).filter((one) => typeof one === 'string' && !classifyStatus(one)),
+  );
+  return all.some(({ call }) =>
+    [...call].some(([other, value]) => other !== path && words.has(value)),
+  );
 }
 
 function readText(row: SampledOperation['end'], path: string | undefined): string {

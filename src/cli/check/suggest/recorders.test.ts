@@ -90,6 +90,24 @@ describe('without any flag but the model', () => {
       (ok) => ['1', ok ? '2' : '3'].map((output) => ({ ...add(0), output })),
     ],
     [
+      'a cas that creates its key',
+      'kv',
+      (ok) => [
+        cas(null, 1, { swapped: true, found: false }),
+        cas(1, 2, { swapped: true, found: true }),
+        get(ok ? 2 : 1, { swapped: false, found: true }),
+      ],
+    ],
+    [
+      'an ok with an error that is an answer',
+      'kv',
+      (ok) => [
+        put(1, { outcome: 'ok' }),
+        ...(ok ? [remove({})] : []),
+        get(null, { outcome: 'ok', error: 'not found' }),
+      ],
+    ],
+    [
       'a 0 where there is no answer',
       'kv',
       (ok) => [put(4, { output: 0 }), remove({ output: 0 }), get(ok ? null : 4)],
@@ -322,6 +340,44 @@ test.each<Case>([
         'call',
         'end',
       ),
+  ],
+  [
+    'a flag that is true for a mismatch',
+    'kv',
+    (ok) => inTurn([put(1), cas(1, 2), cas(1, 3, { clash: true }), get(ok ? 2 : 1)]),
+  ],
+  [
+    'sums in a field of their own',
+    'counter',
+    (ok) => inTurn([1, 2, ok ? 3 : 2].map((total) => ({ f: 'add', input: 1, total }))),
+  ],
+  [
+    'sums in the field of values',
+    undefined,
+    (ok) =>
+      inTurn(
+        [
+          ['query', 0],
+          ['bump', 1],
+          ['bump', 2],
+          ['bump', ok ? 3 : 2],
+        ].map(([op, value]) => ({ op, value })),
+      ),
+  ],
+  [
+    'answers beside acknowledgements',
+    undefined,
+    (ok) =>
+      inTurn([
+        { op: 'write', value: 'a', result: 'ok' },
+        { op: 'write', value: 'b', result: 'ok' },
+        { op: 'read', result: ok ? 'b' : 'a' },
+      ]),
+  ],
+  [
+    'puts that all return a small number',
+    'kv',
+    (ok) => inTurn([put(3, { output: 1 }), put(1, { output: 2 }), get(ok ? 1 : 3)]),
   ],
   [
     'increments without an amount',
