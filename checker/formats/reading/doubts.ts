@@ -104,7 +104,11 @@ export async function settleDoubts(doubted: DoubtfulVerdict): Promise<string[]> 
         remarks.push(`if ${doubt.claim}, the verdict may differ: pass ${flag(doubt.fields)}`);
     } else if (doubt.otherwise === undefined || verdict === 'inconclusive') {
       remarks.push(`if ${doubt.claim}, the verdict is ${other}: pass ${flag(doubt.fields)}`);
-    } else if ((doubt.only ?? verdict) === verdict) differing.push([doubt, other]);
+    } else if ((doubt.only ?? verdict) === verdict) {
+      // A wrong key mostly invents a violation, and the right one mostly removes some.
+      const isWrongKey = doubt.role === 'key' && other === 'violation';
+      differing.push([isWrongKey ? { ...doubt, isUnlikely: true } : doubt, other]);
+    }
   }
   const [doubt = shifting, other] =
     differing.find(([one]) => !one.isUnlikely) ?? differing[0] ?? [];

@@ -122,7 +122,7 @@ export class AnswerCounter {
 
   /** Whether nothing but a flag keeps an operation from being `ok`. */
   #isDenied(f: string, { endingFields }: ParsedRecord): boolean {
-    const rest = endingFields.filter((field) => !isFlag(field));
+    const rest = endingFields.filter((field) => !isFlag(field) || field.role === 'acked');
     if (rest.length === endingFields.length) return false;
     const { outcome = 'ok', error } = readEnding(f, rest, this.#reading);
     return outcome === 'ok' && error === undefined;

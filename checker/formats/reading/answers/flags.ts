@@ -74,7 +74,8 @@ export function reviseFlags(
         ? fitsAnswers
         : isConditional(f) || isCounted || isOnlyAnswer;
       const isAnsweredElsewhere =
-        (kind === 'flag' || (f === 'cas' && isAboutPresence(path))) && hasOtherAnswer(path, f);
+        (kind === 'flag' || kind === undefined || (f === 'cas' && isAboutPresence(path))) &&
+        hasOtherAnswer(path, f);
       const mayBeAnswer = canSayNo && !isAnsweredElsewhere;
       const isYesChecked = (names !== undefined && isCounted) || isOnlyAnswer;
       const denied = isOmitted ? count - yes : no;

@@ -4,8 +4,6 @@ export class Entries {
   readonly others: string[] = [];
   readonly assumed: string[] = [];
   readonly unclear: string[] = [];
-  /** Whether the operations make no sense for a register, but may for a counter. */
-  mayBeCounter = false;
 
   /** Whether a path has a role, or lies inside one that has. */
   isTaken(path: string): boolean {

@@ -77,6 +77,64 @@ export function findValueFields(
   return best;
 }
 
+/**
+ * Recognizes a counter whose two operations have codes: one sends small numbers, and the other
+ * gets numbers that grow far beyond those. Returns null for anything else.
+ */
+export function findCounter(
+  answered: readonly SampledOperation[],
+  columns: readonly string[],
+  key: string | undefined,
+  kinds: Kinds,
+): ValueFields | null {
+  const words = [...kinds.keys()];
+  if (words.length !== 2 || !words.every(isCode)) return null;
+  // Ids and times grow too, but never repeat.
+  const repeating = columns.filter((path) => {
+    return new Set(answered.map(({ end }) => end?.get(path))).size < 0.9 * answered.length;
+  });
+  for (const read of words) {
+    const readers = answered.filter(({ word }) => word === read);
+    const adders = answered.filter(({ word }) => word !== read);
+    const isInReads = (path: string) => readers.some(({ call }) => call.get(path));
+    const isInAdds = (path: string) =>
+      adders.every(({ call }) => typeof call.get(path) === 'number' && call.get(path));
+    const amounts = repeating.filter((path) => adders.length > 0 && isInAdds(path));
+    for (const input of amounts.toSorted((a, b) => Number(isInReads(a)) - Number(isInReads(b)))) {
+      const outputs = isInReads(input) ? [input] : repeating;
+      const output = outputs.find((path) => isSum(answered, read, key, input, path));
+      if (output !== undefined) return { input, output, reads: new Set([read]) };
+    }
+  }
+  return null;
+}
+
+/** Whether most reads return about the sum of the amounts before them, and more than any amount. */
+function isSum(
+  answered: readonly SampledOperation[],
+  read: string,
+  key: string | undefined,
+  input: string,
+  output: string,
+): boolean {
+  const totals = new Map<unknown, number>();
+  let largest = 0;
+  let reads = 0;
+  let hits = 0;
+  for (const { word, call, end } of answered) {
+    const total = totals.get(call.get(key ?? '')) ?? 0;
+    if (word !== read) {
+      largest = Math.max(largest, Number(call.get(input)));
+      totals.set(call.get(key ?? ''), total + Number(call.get(input)));
+    } else if (total > largest) {
+      const seen = Number(end?.get(output));
+      reads += 1;
+      hits += Number(seen > largest && Math.abs(seen - total) <= largest + total / 4);
+    }
+  }
+  return 2 * hits > reads && hits > 1;
+}
+
 /** @param sent the arguments; null for a counter, whose reads return sums instead */
 function ratePair(input: Candidate, output: Candidate, sent: ReadonlySet<string> | null): number {
   const isOne = input.path === output.path;
@@ -141,7 +199,7 @@ function rateOutput(
   reads: ReadonlySet<string>,
 ): Candidate {
   const find = ({ call, end }: SampledOperation) =>
-    (call === end || !call.get(path ?? '')) && end?.get(path ?? '');
+    (call === end || call.get(path ?? '') !== end?.get(path ?? '')) && end?.get(path ?? '');
   const filled = answered
     .filter(({ word }) => reads.size === 0 || reads.has(word))
     .map(find)

@@ -80,8 +80,6 @@ export function guessFields(
     entries.others.push('optional=key');
   if (operations.some(({ call }) => !call.has(f))) entries.others.push('optional=f');
   const variants = guessValues(operations, entries, reading, model);
-  if (entries.mayBeCounter && model === undefined)
-    return guessFields(sample, given, 'counter').map((guess) => ({ ...guess, model: 'counter' }));
   return variants.map((variant) => {
     const paths = [...entries.paths].filter(([field, path]) => {
       const isUsual = isBeside(path) === 1 && spellField(field).includes(getLastName(path));

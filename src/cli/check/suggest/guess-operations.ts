@@ -64,8 +64,6 @@ export function nameOperations(
   });
   // Codes that fit no write have been misread.
   const hasWrite = [...kinds.values()].some((f) => WRITES.includes(f) && f !== 'cas');
-  // An amount beside a sum looks like the two values of a cas.
-  entries.mayBeCounter = !hasWrite && unknown.some((word) => kinds.get(word) === 'cas');
   if (!hasWrite && unclear.length === 0) unclear.push(...unknown.filter(isCode));
   if (unknown.length === 2 && kinds.size === 2 && isQueue(facts, kinds, chosen))
     for (const [word, f] of kinds) kinds.set(word, f === 'read' ? 'dequeue' : 'enqueue');

@@ -18,7 +18,7 @@ import {
 import type { Json } from '../../../../checker/history/event.ts';
 import { isConfirmation } from '../../../../checker/models/objections.ts';
 import type { Entries } from './entries.ts';
-import { findValueFields, OUTPUT, type ValueFields } from './find-value-fields.ts';
+import { findCounter, findValueFields, OUTPUT, type ValueFields } from './find-value-fields.ts';
 import { type Kinds, nameOperations, type Variant } from './guess-operations.ts';
 import { guessOutcomes, hasTrouble, isEnding } from './guess-outcomes.ts';
 import {
@@ -74,15 +74,16 @@ export function guessValues(
     const named = reading.operations.get(word);
     kinds.set(word, named ?? toRegisterOperation(word) ?? word.toLowerCase());
   }
-  const found = findValueFields(
-    all,
-    answered,
-    free.slice(0, MAX_COLUMNS),
-    entries.paths.get('key'),
-    kinds,
-    reading,
-    model,
-  );
+  const key = entries.paths.get('key');
+  const isOpen = (model ?? 'counter') === 'counter' && !reading.paths.has('value');
+  const counter = isOpen ? findCounter(answered, free.slice(0, MAX_COLUMNS), key, kinds) : null;
+  for (const word of counter === null ? [] : kinds.keys()) {
+    kinds.set(word, counter?.reads.has(word) ? 'read' : 'add');
+    entries.assumed.push(`${word} is ${kinds.get(word)}`);
+  }
+  const found =
+    counter ??
+    findValueFields(all, answered, free.slice(0, MAX_COLUMNS), key, kinds, reading, model);
   // The element of a set may be called its key.
   const isSet = [...kinds.values()].includes('contains') && entries.paths.has('key');
   const hasElements = all.some(
@@ -90,7 +91,9 @@ export function guessValues(
   );
   const fields = isSet && !hasElements ? { ...found, input: entries.paths.get('key') } : found;
   const { input, output } = fields;
-  if (input === output && input !== undefined) entries.paths.set('value', input);
+  const isOne =
+    input === output || (output === undefined && /^value$/i.test(getLastName(input ?? '')));
+  if (isOne && input !== undefined) entries.paths.set('value', input);
   else {
     if (input !== undefined) entries.paths.set('input', input);
     if (output !== undefined) entries.paths.set('output', output);
