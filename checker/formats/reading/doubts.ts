@@ -121,7 +121,10 @@ export async function settleDoubts(doubted: DoubtfulVerdict): Promise<string[]> 
       : `the verdict depends on whether ${claim}: ${other} if so, ${verdict} if not`;
   const fix = `pass ${flag(ifSo)} if so, or ${flag(ifNot)} if not`;
   const likelier = joinDistinct(parts.map((one) => (one.isUnlikely ? one.otherwise : one.fields)));
-  const assumed = parts.flatMap((one) => (one.isUnlikely ? [] : one.claim));
+  const assumed = parts.flatMap(({ isUnlikely, claim, otherwise = '' }) => {
+    const ignored = /^ignore=([^,]+)$/.exec(otherwise)?.[1];
+    return isUnlikely ? (ignored ? `${ignored} does not matter` : []) : claim;
+  });
   const facts = { kind: 'ambiguous', likelier: addFields(fields, likelier), assumed } as const;
   throw new FileFormatError(file, null, `${problem}; ${fix}`, { facts });
 }
