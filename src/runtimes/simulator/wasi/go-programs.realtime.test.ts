@@ -135,7 +135,7 @@ describe.skipIf(skipsGo('Go programs as simulated nodes'))('a Go program', () =>
   test.each([
     ['panic help', 'exited with code 2', 'panic: help'],
     ['exit', 'exited with code 3', ''],
-    ['allocate', 'exited with code 2', 'out of memory'],
+    ['allocate', expect.stringMatching(/^exited with code 2: .* limit of 1 GiB/), 'out of memory'],
     ['recurse', expect.stringContaining('stack overflow'), ''],
     ['loop', expect.stringMatching(/^worked for 10 s of CPU time at 1.0 s of simulated time/), ''],
   ])('that does "%s" ends, and can start again', async (command, how, log) => {
