@@ -1,0 +1,156 @@
+import type { Json } from '../history/event.ts';
+import { sameJson } from '../history/json.ts';
+import { isConfirmation } from './objections.ts';
+import type { AnswerKind, OperationTable } from './operation-table.ts';
+
+/** The sorts of answers, as bits of a set. */
+export const SORT = {
+  nothing: 1,
+  /** The argument again, or a word like "OK". */
+  echo: 2,
+  /** The argument again, which could also be a yes or a no: `add(1)` answers 1. */
+  echoOrBit: 4,
+  true: 8,
+  false: 16,
+  one: 32,
+  zero: 64,
+  emptyText: 128,
+  /** "0" or "1", as some clients return counts. */
+  bitAsText: 256,
+  number: 512,
+  text: 1_024,
+  object: 2_048,
+} as const;
+
+/** The answers that say more than "it worked", and no more than yes or no. */
+const YES_OR_NO = SORT.false | SORT.one | SORT.zero | SORT.bitAsText;
+const VALUES = SORT.number | SORT.text | SORT.object;
+const EMPTY = SORT.nothing | SORT.zero | SORT.emptyText;
+/** A stream must not remember every value. */
+const RECENT_VALUES = 1_024;
+
+/** Reads `true`, 1 and "1" as yes, and `false`, 0 and "0" as no. */
+export function parseYesNo(answer: unknown): boolean | undefined {
+  if (answer === true || answer === 1 || answer === '1') return true;
+  return answer === false || answer === 0 || answer === '0' ? false : undefined;
+}
+
+/**
+ * Says what the answers of writes mean in one history. That depends on which sorts of answers occur
+ * anywhere in it, and never on how often: one delete that answers `false` makes every `true` a yes.
+ */
+export class AnswerSummary {
+  /** The values that were written last, in no order. */
+  readonly recentValues: unknown[] = [];
+  readonly #table: OperationTable;
+  readonly #sorts = new Map<string, number>();
+  /** The operations that have answered with a value that another one wrote. */
+  readonly #returningWritten = new Set<string>();
+  #writes = 0;
+
+  constructor(table: OperationTable) {
+    this.#table = table;
+  }
+
+  addCall(f: string, input: unknown): void {
+    if (input === undefined || input === null) return;
+    const isPair = Array.isArray(input) && this.#table.get(f)?.arguments === 2;
+    this.recentValues[this.#writes++ % RECENT_VALUES] = isPair ? input[1] : input;
+  }
+
+  /** Adds the answer of an operation that completed with `ok`. */
+  addAnswer(f: string, input: unknown, output: unknown): void {
+    // Go writes 0 as the argument of a read.
+    const isUnset = input === output && !input && this.#table.get(f)?.answer === 'value';
+    const sort = classifyAnswer(isUnset ? null : input, output);
+    const sorts = this.#sorts.get(f) ?? 0;
+    if ((sorts & sort) === 0) this.#sorts.set(f, sorts | sort);
+    const mayBeValue = sort & (VALUES | YES_OR_NO) && !this.#returningWritten.has(f);
+    if (!mayBeValue) return;
+    const kind = this.#table.get(f)?.answer;
+    const needsProof = (kind === 'none' || kind === 'changed') && !this.#isSum(f);
+    if (!needsProof || (sort & (VALUES | SORT.one) && this.isWritten(output)))
+      this.#returningWritten.add(f);
+  }
+
+  /** Adds another file of the same history. */
+  merge(other: AnswerSummary): void {
+    for (const [f, sorts] of other.#sorts) this.#sorts.set(f, sorts | (this.#sorts.get(f) ?? 0));
+    for (const f of other.#returningWritten) this.#returningWritten.add(f);
+    for (const value of other.recentValues) this.recentValues.push(value);
+  }
+
+  /** Whether one of the recent writes had this value. A no proves nothing. */
+  isWritten(value: unknown): boolean {
+    if (typeof value !== 'object') return this.recentValues.includes(value);
+    return this.recentValues.some((one) => sameJson(one as Json, value as Json));
+  }
+
+  /** Whether the operation ever gave an answer of one of these sorts. */
+  has(f: string, sorts: number): boolean {
+    return ((this.#sorts.get(f) ?? 0) & sorts) !== 0;
+  }
+
+  /**
+   * Lists what the answers of a write can mean: `acknowledgement`, `yes or no`, or the names of
+   * operations that answer so, such as `add-and-get`. The list is empty if nothing fits.
+   */
+  listMeanings(f: string): string[] {
+    const kind = this.#table.get(f)?.answer;
+    if (kind !== 'none' && kind !== 'changed' && kind !== 'swapped') return [f];
+    if (this.#isSum(f)) {
+      if (this.has(f, SORT.text | SORT.object | SORT.false)) return [];
+      const isFirstSum = this.has(f, SORT.zero) && this.has(f, SORT.echo | SORT.echoOrBit);
+      const hasSums = isFirstSum || this.has(f, SORT.one | SORT.number);
+      return hasSums ? this.listForms(f) : ['acknowledgement'];
+    }
+    if (this.has(f, kind === 'none' ? VALUES | (YES_OR_NO & ~SORT.zero) : VALUES)) {
+      // The first put has nothing to replace, but it does get a revision.
+      const beginsEmpty = kind === 'changed' || this.has(f, EMPTY);
+      return beginsEmpty && this.#returningWritten.has(f) ? this.listForms(f) : [];
+    }
+    return kind !== 'none' && this.#saysYesOrNo(f, kind) ? ['yes or no'] : ['acknowledgement'];
+  }
+
+  /** Lists the operations that do the same as `f`, and answer with the object's value. */
+  listForms(f: string): string[] {
+    return [...this.#table].flatMap(([name, { formOf, answer }]) =>
+      formOf === f && (answer === 'before' || answer === 'after') ? name : [],
+    );
+  }
+
+  #isSum(f: string): boolean {
+    for (const { formOf, answer } of this.#table.values())
+      if (formOf === f && answer === 'after') return true;
+    return false;
+  }
+
+  #saysYesOrNo(f: string, kind: AnswerKind): boolean {
+    // Go writes 0 where there is no answer. If it does so for a put, it does so for a delete.
+    const isZeroUnset = this.#someHas('none', SORT.zero) && !this.has(f, SORT.one);
+    const bits = isZeroUnset ? YES_OR_NO & ~SORT.zero : YES_OR_NO;
+    if (this.has(f, bits)) return true;
+    const mayBeYes = this.has(f, SORT.true | SORT.echoOrBit) && !this.has(f, SORT.echo);
+    return mayBeYes && this.#someHas(kind, bits);
+  }
+
+  #someHas(kind: AnswerKind, sorts: number): boolean {
+    return [...this.#table].some(([f, { answer }]) => answer === kind && this.has(f, sorts));
+  }
+}
+
+function classifyAnswer(input: unknown, output: unknown): number {
+  if (output === undefined || output === null) return SORT.nothing;
+  if (output === input) return parseYesNo(output) === undefined ? SORT.echo : SORT.echoOrBit;
+  if (typeof output === 'number')
+    return output === 0 ? SORT.zero : output === 1 ? SORT.one : SORT.number;
+  if (typeof output === 'boolean') return output ? SORT.true : SORT.false;
+  if (typeof output !== 'string') {
+    // Comparing lists would be slow. The model refuses one that is no echo.
+    const isEcho = Array.isArray(output) || sameJson(output as Json, (input ?? null) as Json);
+    return isEcho ? SORT.echo : SORT.object;
+  }
+  if (output === '') return SORT.emptyText;
+  if (isConfirmation(output)) return SORT.echo;
+  return parseYesNo(output) === undefined ? SORT.text : SORT.bitAsText;
+}
