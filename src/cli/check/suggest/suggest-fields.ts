@@ -15,12 +15,12 @@ import { expandPath } from '../../../../checker/formats/files/find-history.ts';
 import { previewFile } from '../../../../checker/formats/files/join-logs.ts';
 import type { CheckSettings } from '../../../../checker/formats/files/options.ts';
 import type { Failure } from '../../../../checker/formats/files/result.ts';
+import { type Guess, guessFields } from '../../../../checker/formats/layout/guess-fields.ts';
+import { readSample } from '../../../../checker/formats/layout/sample.ts';
 import { isJepsenFormat } from '../../../../checker/formats/records/format.ts';
 import { isList } from '../../../../checker/history/json.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
 import { checkFiles } from '../check-files.ts';
-import { type Guess, guessFields } from './guess-fields.ts';
-import { readSample } from './sample.ts';
 
 /** The arguments that a suggestion changes. */
 interface ChangedArguments {

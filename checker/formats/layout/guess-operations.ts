@@ -1,8 +1,8 @@
-import { DEFAULT_MODEL } from '../../../../checker/criteria.ts';
-import { toText } from '../../../../checker/formats/reading/ending.ts';
-import type { Reading } from '../../../../checker/formats/reading/reading.ts';
-import { ALL_OPERATIONS, WRITES } from '../../../../checker/formats/reading/vocabulary.ts';
-import { namedModels } from '../../../../checker/models/index.ts';
+import { DEFAULT_MODEL } from '../../criteria.ts';
+import { namedModels } from '../../models/index.ts';
+import { toText } from '../reading/ending.ts';
+import type { Reading } from '../reading/reading.ts';
+import { ALL_OPERATIONS, WRITES } from '../reading/vocabulary.ts';
 import type { Entries } from './entries.ts';
 import { isCode, type SampledOperation } from './sample.ts';
 

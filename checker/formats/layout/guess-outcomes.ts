@@ -1,16 +1,12 @@
-import { classifyStatus, toText } from '../../../../checker/formats/reading/ending.ts';
-import {
-  getLastName,
-  isObject,
-  type Reading,
-} from '../../../../checker/formats/reading/reading.ts';
+import { classifyStatus, toText } from '../reading/ending.ts';
+import { getLastName, isObject, type Reading } from '../reading/reading.ts';
 import {
   classifyField,
   classifyFlag,
   findErrorWord,
   isNoError,
   READS,
-} from '../../../../checker/formats/reading/vocabulary.ts';
+} from '../reading/vocabulary.ts';
 import type { Entries } from './entries.ts';
 import { OUTPUT } from './find-value-fields.ts';
 import type { Kinds } from './guess-operations.ts';

@@ -1,22 +1,14 @@
-import {
-  classifyStatus,
-  isAboutPresence,
-  toText,
-} from '../../../../checker/formats/reading/ending.ts';
-import {
-  getLastName,
-  isObject,
-  type Reading,
-} from '../../../../checker/formats/reading/reading.ts';
+import type { Json } from '../../history/event.ts';
+import { isConfirmation } from '../../models/objections.ts';
+import { classifyStatus, isAboutPresence, toText } from '../reading/ending.ts';
+import { getLastName, isObject, type Reading } from '../reading/reading.ts';
 import {
   CAS_NAMES,
   classifyField,
   LOCKS,
   toRegisterOperation,
   WRITES,
-} from '../../../../checker/formats/reading/vocabulary.ts';
-import type { Json } from '../../../../checker/history/event.ts';
-import { isConfirmation } from '../../../../checker/models/objections.ts';
+} from '../reading/vocabulary.ts';
 import type { Entries } from './entries.ts';
 import { findCounter, findValueFields, OUTPUT, type ValueFields } from './find-value-fields.ts';
 import { type Kinds, nameOperations, type Variant } from './guess-operations.ts';

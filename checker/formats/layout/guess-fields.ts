@@ -1,17 +1,8 @@
-import { toText } from '../../../../checker/formats/reading/ending.ts';
-import { spellField } from '../../../../checker/formats/reading/fields.ts';
-import {
-  addFields,
-  getLastName,
-  isObject,
-  parseFields,
-  type Reading,
-} from '../../../../checker/formats/reading/reading.ts';
-import {
-  parseUnitSuffix,
-  toSortableTime,
-} from '../../../../checker/formats/reading/time-fields.ts';
-import { classifyWord, TIME_NAME } from '../../../../checker/formats/reading/vocabulary.ts';
+import { toText } from '../reading/ending.ts';
+import { spellField } from '../reading/fields.ts';
+import { addFields, getLastName, isObject, parseFields, type Reading } from '../reading/reading.ts';
+import { parseUnitSuffix, toSortableTime } from '../reading/time-fields.ts';
+import { classifyWord, TIME_NAME } from '../reading/vocabulary.ts';
 import { Entries } from './entries.ts';
 import { guessValues } from './guess-values.ts';
 import {

@@ -1,15 +1,9 @@
-import { readLines, splitLines } from '../../../../checker/formats/bytes/lines.ts';
-import { getLastName, isObject } from '../../../../checker/formats/reading/reading.ts';
-import { findDate } from '../../../../checker/formats/reading/time-fields.ts';
-import {
-  ALL_OPERATIONS,
-  toRegisterOperation,
-} from '../../../../checker/formats/reading/vocabulary.ts';
-import { findFirstObject } from '../../../../checker/formats/records/log/json-in-text.ts';
-import {
-  findListedObjects,
-  LogRecords,
-} from '../../../../checker/formats/records/log/log-records.ts';
+import { readLines, splitLines } from '../bytes/lines.ts';
+import { getLastName, isObject } from '../reading/reading.ts';
+import { findDate } from '../reading/time-fields.ts';
+import { ALL_OPERATIONS, toRegisterOperation } from '../reading/vocabulary.ts';
+import { findFirstObject } from '../records/log/json-in-text.ts';
+import { findListedObjects, LogRecords } from '../records/log/log-records.ts';
 
 /** All properties of a record by path, also those of nested objects and of JSON inside strings. */
 export type Row = ReadonlyMap<string, unknown>;

@@ -1,6 +1,6 @@
-import { toText } from '../../../../checker/formats/reading/ending.ts';
-import type { Reading } from '../../../../checker/formats/reading/reading.ts';
-import { ALL_OPERATIONS, READS, WRITES } from '../../../../checker/formats/reading/vocabulary.ts';
+import { toText } from '../reading/ending.ts';
+import type { Reading } from '../reading/reading.ts';
+import { ALL_OPERATIONS, READS, WRITES } from '../reading/vocabulary.ts';
 import type { Kinds } from './guess-operations.ts';
 import { hasName, isCode, type SampledOperation } from './sample.ts';
 
