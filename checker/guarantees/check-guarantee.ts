@@ -63,8 +63,9 @@ export function checkGuarantee(
     },
   };
   const byKey = new Map<string | null, Operation[]>();
+  const names = new Set(model.operationNames);
   for (const operation of table.list) {
-    const problem = rejectUnknownOperation(operation, model.operationNames);
+    const problem = rejectUnknownOperation(operation, names);
     if (problem !== null) circumstances.refuse(operation, problem);
     ensureEntry(byKey, operation.key, () => []).push(operation);
   }

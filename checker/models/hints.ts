@@ -1,6 +1,7 @@
 import type { Json } from '../history/event.ts';
 import type { JsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
+import type { OperationTable } from './operation-table.ts';
 import type { StateOperations } from './state-operations.ts';
 
 /**
@@ -14,7 +15,10 @@ import type { StateOperations } from './state-operations.ts';
 export interface ModelHints<S = Json> {
   // Reading a history
 
-  /** The values of `f` that the model supports. Used to suggest other models in error messages. */
+  /** The operations of a built-in model. Readers, `Recorder` and pages have no lists of their own. */
+  readonly operations?: OperationTable;
+
+  /** The keys of `operations`. */
   readonly operationNames?: readonly string[];
 
   /**

@@ -1,12 +1,18 @@
 import type { Json } from '../history/event.ts';
 import { isList, sameJson } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
+import { isChanged, type OperationTable } from './operation-table.ts';
 
 // Building blocks for `Model.objection`. Each `reject…` function returns a message, or null.
 
 /** Rejects an operation that the model does not support. */
-export function rejectUnknownOperation({ f }: Operation, known: readonly string[]): string | null {
-  return known.includes(f) ? null : `expected f to be one of ${known.join(', ')}, got '${f}'`;
+export function rejectUnknownOperation(
+  { f }: Operation,
+  known: OperationTable | ReadonlySet<string>,
+): string | null {
+  return known.has(f)
+    ? null
+    : `expected f to be one of ${[...known.keys()].join(', ')}, got '${f}'`;
 }
 
 /** Rejects an `ok` that lacks its result. */
@@ -82,14 +88,14 @@ export function isConfirmation(answer: Json): boolean {
  * Rejects an unexpected answer to an operation that has no result, such as a write. The answer must
  * be absent, repeat the argument, or be an acknowledgement such as "OK".
  *
- * @param isCounted true if the answer may also be 1, the number of elements changed
+ * @param isCounted true if the answer may also be `CHANGED` or 1, the number of elements changed
  */
 export function rejectDifferentAnswer(
   { f, input, output }: Operation,
   isCounted = false,
 ): string | null {
   if (output === undefined || output === null || sameJson(output, input ?? null)) return null;
-  if (isConfirmation(output) || (isCounted && output === 1)) return null;
+  if (isConfirmation(output) || (isCounted && (output === 1 || isChanged(output)))) return null;
   const got = JSON.stringify(output);
   const sent = JSON.stringify(input ?? null);
   return `expected the ok of ${f} to carry what its invoke carried, ${sent}, got ${got}; ${adviseOnAnswer(output)}`;

@@ -1,4 +1,6 @@
 import type { Json } from '../history/event.ts';
+import { isMap, sameJson } from '../history/json.ts';
+import type { Operation } from '../history/operation.ts';
 
 /**
  * What an operation answers if it completes:
@@ -31,6 +33,8 @@ export interface OperationSpec {
   readonly formOf?: string;
   /** Whether the new value is computed from the old one, as a sum is, and is not the argument. */
   readonly accumulates?: boolean;
+  /** The operation that this is another name for: `acquire` for `lock`. */
+  readonly aliasOf?: string;
 }
 
 /** The operations of a model, by name. */
@@ -38,3 +42,28 @@ export type OperationTable = ReadonlyMap<string, OperationSpec>;
 
 /** The answer "it changed something", in a form that is no count, echo or acknowledgement. */
 export const CHANGED: Json = Object.freeze({ changed: true });
+
+/** Whether the answer is `CHANGED`, or a copy of it from a file or another thread. */
+export function isChanged(answer: Json | undefined): boolean {
+  return isMap(answer) && sameJson(answer, CHANGED);
+}
+
+/**
+ * Whether an operation with the answer `changed` says that it did. Checks pass `CHANGED`. A program
+ * that calls a model's `step` itself may pass the count that was recorded.
+ */
+export function reportsChange(operation: Operation): boolean {
+  const { output } = operation;
+  return isChanged(output) || (output === 1 && operation.input !== 1);
+}
+
+/** An operation that returns the object's value, such as `get`. */
+export const READ: OperationSpec = { arguments: 0, isReadOnly: true, answer: 'value' };
+
+/** An operation that stores its argument and only acknowledges it, such as `put`. */
+export const WRITE: OperationSpec = { arguments: 1, isReadOnly: false, answer: 'none' };
+
+/** Builds a model's table. Messages list the operations in this order. */
+export function declareOperations(specs: Readonly<Record<string, OperationSpec>>): OperationTable {
+  return new Map(Object.entries(specs));
+}

@@ -1,5 +1,5 @@
 import type { Operation } from '../history/operation.ts';
-import { models } from './index.ts';
+import { isBuiltIn, models } from './index.ts';
 import { interpret } from './interpret.ts';
 import type { Model } from './model.ts';
 
@@ -11,7 +11,8 @@ import type { Model } from './model.ts';
  * @param problem the result of `model.objection`
  */
 export function describeRefusal(model: Model, operation: Operation, problem: string): string {
-  const isUnknown = model.operationNames?.includes(interpret(model, operation).f) === false;
+  const isUnknown =
+    isBuiltIn(model) && model.operations?.has(interpret(model, operation).f) === false;
   const others = isUnknown
     ? models.filter((one) => one.objection(interpret(one, operation)) === null)
     : [];

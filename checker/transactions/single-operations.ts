@@ -13,7 +13,7 @@ export function hasSingleOperations(table: OperationTable): boolean {
   const length = Math.min(MAX_SEARCHED_OPERATIONS, table.length);
   const first = Array.from({ length }, (_, row) => table.at(row));
   return (
-    first.some(({ f }) => casRegister.operationNames?.includes(f)) &&
+    first.some(({ f }) => casRegister.operations?.has(f)) &&
     !first.some(({ f, input, output }) => isTransaction(f) || areSteps(output ?? input))
   );
 }

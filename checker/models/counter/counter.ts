@@ -9,13 +9,31 @@ import {
   rejectMissingArgument,
   rejectUnknownOperation,
 } from '../objections.ts';
+import { declareOperations, READ } from '../operation-table.ts';
 import { createSingleValueStates } from '../state-operations.ts';
 import { explainCounter } from './explain.ts';
 import { getAmount, getSumAfter, getSumBefore, isAdd, showsSum, startAtZero } from './facts.ts';
 import { findImpossibleRead } from './possible-sums.ts';
 import { findHardShortage } from './shortage.ts';
 
-const OPERATIONS = ['add', 'read', 'add-and-get', 'get-and-add'];
+const OPERATIONS = declareOperations({
+  add: { arguments: 1, isReadOnly: false, answer: 'none', accumulates: true },
+  read: READ,
+  'add-and-get': {
+    arguments: 1,
+    isReadOnly: false,
+    answer: 'after',
+    formOf: 'add',
+    accumulates: true,
+  },
+  'get-and-add': {
+    arguments: 1,
+    isReadOnly: false,
+    answer: 'before',
+    formOf: 'add',
+    accumulates: true,
+  },
+});
 
 const MAX_AMOUNT = 2 ** 32;
 
@@ -50,7 +68,8 @@ export const counter: Model<Json> = {
       ? { outcome: 'ok', output: 0 }
       : operation,
   interpretsOnlyErrors: true,
-  operationNames: OPERATIONS,
+  operations: OPERATIONS,
+  operationNames: [...OPERATIONS.keys()],
   objection: validateCounterOperation,
   relevant: dropLateInfoAdds,
   firstWrong: verifyCounterOrder,

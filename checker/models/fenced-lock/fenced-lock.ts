@@ -1,11 +1,20 @@
 import type { Json } from '../../history/event.ts';
 import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { validateLockOperation } from '../lock/interpret.ts';
+import { LOCK_OPERATIONS, validateLockOperation } from '../lock/interpret.ts';
 import { LOCK_PARTS, listPossibleHolders, verifyLockOrder } from '../lock/lock.ts';
 import { type Model, REFUSED } from '../model.ts';
+import type { OperationTable } from '../operation-table.ts';
 import { explainFencedLock } from './explain.ts';
 import { readToken } from './token.ts';
+
+/** Those of `lock`, but every kind of acquire answers with its token. */
+const OPERATIONS: OperationTable = new Map(
+  [...LOCK_OPERATIONS].map(([f, spec]) => [
+    f,
+    (spec.aliasOf ?? f) === 'release' ? spec : { ...spec, answer: 'value' },
+  ]),
+);
 
 /**
  * A lock per key whose acquires return a fencing token: a number larger than all earlier tokens. A
@@ -21,6 +30,7 @@ export const fencedLock: Model<Json> = {
   name: 'fenced-lock',
   describe: 'a lock per key whose acquires return a growing fencing token, initially free',
   init: () => [null, null],
+  operations: OPERATIONS,
   step: stepFencedLock,
   startsFor: (operations) => listPossibleHolders(operations).map((holder) => [holder, null]),
   objection: validateFencedLockOperation,

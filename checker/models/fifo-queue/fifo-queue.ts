@@ -12,11 +12,16 @@ import {
   rejectMissingArgument,
   rejectUnknownOperation,
 } from '../objections.ts';
+import { declareOperations, WRITE } from '../operation-table.ts';
 import { operation } from '../state-operations.ts';
 import { foundEmpty } from './facts.ts';
 import { createQueueOutlook } from './outlook.ts';
 
-const OPERATIONS = ['enqueue', 'dequeue', 'drain'];
+const OPERATIONS = declareOperations({
+  enqueue: WRITE,
+  dequeue: { arguments: 0, isReadOnly: false, answer: 'value' },
+  drain: { arguments: 0, isReadOnly: false, answer: 'value' },
+});
 
 /**
  * A FIFO queue per key, initially empty. A dequeue returns the value that it took, or `null` if the
@@ -46,7 +51,8 @@ export const fifoQueue: Model<Json> = {
       : operation,
   interpretsOnlyErrors: true,
   expand: expandDrain,
-  operationNames: OPERATIONS,
+  operations: OPERATIONS,
+  operationNames: [...OPERATIONS.keys()],
   objection: (operation) =>
     operation.f === 'drain' && operation.outcome === 'info'
       ? 'expected drain to be answered, because it may have taken any number of values; record each of its dequeues instead'

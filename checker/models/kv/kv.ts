@@ -15,6 +15,7 @@ import {
   rejectTransaction,
   rejectUnknownOperation,
 } from '../objections.ts';
+import { declareOperations, READ, reportsChange, WRITE } from '../operation-table.ts';
 import {
   isCountedDelete,
   isExchange,
@@ -32,7 +33,15 @@ import {
 } from './appends.ts';
 import { explainKv } from './explain.ts';
 
-const OPERATIONS = ['get', 'put', 'cas', 'delete', 'append', 'get-and-put', 'get-and-delete'];
+const OPERATIONS = declareOperations({
+  get: READ,
+  put: WRITE,
+  cas: { arguments: 2, isReadOnly: false, answer: 'swapped' },
+  delete: { arguments: 0, isReadOnly: false, answer: 'changed' },
+  append: { arguments: 1, isReadOnly: false, answer: 'none', accumulates: true },
+  'get-and-put': { arguments: 1, isReadOnly: false, answer: 'before', formOf: 'put' },
+  'get-and-delete': { arguments: 0, isReadOnly: false, answer: 'before', formOf: 'delete' },
+});
 
 /**
  * A key of a key-value store with get, put, cas, delete and append. A key without a value is
@@ -61,7 +70,8 @@ export const kv: Model<Json> = {
   isPure: neverChangesRegister,
   interpret: createRegisterInterpreter('get', true),
   interpretsOnlyErrors: true,
-  operationNames: OPERATIONS,
+  operations: OPERATIONS,
+  operationNames: [...OPERATIONS.keys()],
   objection: validateKvOperation,
   relevant: dropUnobservedKvWrites,
   simplify: rewriteAppendsAsCas,
@@ -89,14 +99,15 @@ function chooseHolding(operations: readonly Operation[]): Holding | null {
   return operations.some(isCountedDelete) ? { ...listHolding, isNeeded: () => true } : listHolding;
 }
 
-function stepKv(state: Json, { f, input, output, outcome }: Operation): Json | typeof REFUSED {
+function stepKv(state: Json, operation: Operation): Json | typeof REFUSED {
+  const { f, input, output, outcome } = operation;
   switch (f) {
     case 'get':
       return sameJson(state, output ?? null) ? state : REFUSED;
     case 'put':
       return input ?? null;
     case 'delete':
-      return output === 1 && state === null ? REFUSED : null;
+      return reportsChange(operation) && state === null ? REFUSED : null;
     case 'get-and-put':
       return stepExchange(state, output, input ?? null);
     case 'get-and-delete':
@@ -153,7 +164,7 @@ function verifyKvOrder(order: Iterable<Operation>, initial: unknown = null): Ope
       if (holds(held, from) === (outcome === 'mismatch')) return operation;
       if (outcome !== 'mismatch') held = toJsonText(to);
     } else {
-      if (f === 'delete' && output === 1 && held === 'null') return operation;
+      if (f === 'delete' && reportsChange(operation) && held === 'null') return operation;
       if (isExchange(f) && output !== undefined && !holds(held, output)) return operation;
       held = f === 'delete' || f === 'get-and-delete' ? 'null' : toJsonText(input);
     }

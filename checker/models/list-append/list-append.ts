@@ -13,10 +13,14 @@ import {
   rejectReadArgument,
   rejectUnknownOperation,
 } from '../objections.ts';
+import { declareOperations, READ } from '../operation-table.ts';
 import { restrictToValues } from '../restrict-to-values.ts';
 import { operation } from '../state-operations.ts';
 
-const OPERATIONS = ['append', 'read'];
+const OPERATIONS = declareOperations({
+  append: { arguments: 1, isReadOnly: false, answer: 'none', accumulates: true },
+  read: READ,
+});
 
 /**
  * A list per key, initially empty, with append and read of the whole list. A read that returns
@@ -41,7 +45,8 @@ export const listAppend: Model<Json> = {
       ? { outcome: 'ok', output: null }
       : operation,
   interpretsOnlyErrors: true,
-  operationNames: OPERATIONS,
+  operations: OPERATIONS,
+  operationNames: [...OPERATIONS.keys()],
   objection: validateListOperation,
   relevant: dropUnseenInfos,
   restrict: restrictToValues,

@@ -13,7 +13,8 @@ export const LOCK_PARTS: Omit<Model<Json>, 'name' | 'describe' | 'step'> = {
   keyOf: jsonKey,
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretLock,
-  operationNames: LOCK_OPERATIONS,
+  operations: LOCK_OPERATIONS,
+  operationNames: ['acquire', 'release'],
   objection: validateLockOperation,
   relevant: dropUnreleasedInfoAcquires,
 };

@@ -11,12 +11,17 @@ import {
   rejectMissingAnswer,
   rejectUnknownOperation,
 } from '../objections.ts';
+import { declareOperations, READ, WRITE } from '../operation-table.ts';
 import { registerHolding } from '../register/facts.ts';
 import { createSingleValueStates } from '../state-operations.ts';
 import { explainLostText } from './explain.ts';
 import { rewriteTextsAsRegister, toTextKey } from './texts.ts';
 
-const OPERATIONS = ['get', 'put', 'append'];
+const OPERATIONS = declareOperations({
+  get: READ,
+  put: WRITE,
+  append: { arguments: 1, isReadOnly: false, answer: 'none', accumulates: true },
+});
 
 /** Between puts the string only grows, so it must be a prefix of the next get's result. */
 const growth: Growth = {
@@ -49,7 +54,8 @@ export const porcupineKv: Model = {
   step: stepText,
   keyOf: toTextKey,
   isPure: ({ f }) => f === 'get',
-  operationNames: OPERATIONS,
+  operations: OPERATIONS,
+  operationNames: [...OPERATIONS.keys()],
   objection: validateTextOperation,
   growth,
   simplify: rewriteTextsAsRegister,

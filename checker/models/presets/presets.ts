@@ -58,7 +58,8 @@ const knossosMutex: Model = {
     reach: (isHeld) => (isHeld === true ? [operation('acquire')] : []),
     confirm: (isHeld) => [operation(isHeld === true ? 'release' : 'acquire')],
   },
-  operationNames: LOCK_OPERATIONS,
+  operations: LOCK_OPERATIONS,
+  operationNames: ['acquire', 'release'],
   objection: validateLockOperation,
   firstWrong: (order) => {
     let expected = 'acquire';

@@ -2,6 +2,7 @@ import type { Json } from '../../history/event.ts';
 import { isList, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Holding } from '../hints.ts';
+import { reportsChange } from '../operation-table.ts';
 
 /** Whether the operation is a `read` of a register or a `get` of a key-value store. */
 export function isRead(f: string): boolean {
@@ -16,9 +17,9 @@ export function isExchange(f: string): boolean {
   return f === 'get-and-put' || f === 'get-and-delete';
 }
 
-/** True for a delete that answered 1, the number of keys that it removed. So the key had a value. */
-export function isCountedDelete({ f, output }: Operation): boolean {
-  return output === 1 && f === 'delete';
+/** True for a delete that says that it removed a value. */
+export function isCountedDelete(operation: Operation): boolean {
+  return reportsChange(operation) && operation.f === 'delete';
 }
 
 /** True if the operation is read-only: a read, a cas whose comparison failed, or `cas(x, x)`. */

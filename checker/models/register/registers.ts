@@ -13,13 +13,19 @@ import {
   rejectTransaction,
   rejectUnknownOperation,
 } from '../objections.ts';
+import { declareOperations, type OperationTable, READ, WRITE } from '../operation-table.ts';
 import { createSingleValueStates } from '../state-operations.ts';
 import { explainRegister } from './explain.ts';
 import { isRead, neverChangesRegister, registerHolding, writtenValue } from './facts.ts';
 import { dropUnobservedWrites } from './relevance.ts';
 
-const WITHOUT_CAS = ['read', 'write', 'get-and-put'];
-const WITH_CAS = ['read', 'write', 'cas', 'get-and-put'];
+const WITH_CAS = declareOperations({
+  read: READ,
+  write: WRITE,
+  cas: { arguments: 2, isReadOnly: false, answer: 'swapped' },
+  'get-and-put': { arguments: 1, isReadOnly: false, answer: 'before', formOf: 'write' },
+});
+const WITHOUT_CAS = new Map([...WITH_CAS].filter(([f]) => f !== 'cas'));
 
 const common: Omit<Model<Json>, 'name' | 'describe' | 'objection'> = {
   perKey: true,
@@ -44,7 +50,8 @@ export const register: Model<Json> = {
   name: 'register',
   describe: 'a register per key with read and write, initially null',
   interpret: createRegisterInterpreter('read', false),
-  operationNames: WITHOUT_CAS,
+  operations: WITHOUT_CAS,
+  operationNames: [...WITHOUT_CAS.keys()],
   objection: (operation) => validateRegisterOperation(operation, WITHOUT_CAS),
 };
 
@@ -54,7 +61,8 @@ export const casRegister: Model<Json> = {
   name: 'cas-register',
   describe: 'a register per key with read, write and cas, initially null',
   interpret: createRegisterInterpreter('read', true),
-  operationNames: WITH_CAS,
+  operations: WITH_CAS,
+  operationNames: [...WITH_CAS.keys()],
   objection: (operation) => validateRegisterOperation(operation, WITH_CAS),
 };
 
@@ -80,7 +88,7 @@ export function stepExchange(
   return answer === undefined || sameJson(state, answer) ? next : REFUSED;
 }
 
-function validateRegisterOperation(operation: Operation, known: readonly string[]): string | null {
+function validateRegisterOperation(operation: Operation, known: OperationTable): string | null {
   const { f, input, output, outcome } = operation;
   // This runs for every operation, and comparing names is faster than searching `known`.
   const isKnown = f === 'read' || f === 'write' || (f === 'cas' && known === WITH_CAS);

@@ -4,11 +4,16 @@ import type { Operation } from '../../history/operation.ts';
 import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { describeWrongType, rejectUnknownOperation } from '../objections.ts';
+import { declareOperations, READ, reportsChange } from '../operation-table.ts';
 import { isCountedDelete } from '../register/facts.ts';
 import { interpretVersions, validateVersionOperation } from '../versioned-kv/versioned-kv.ts';
 import { explainRevision } from './explain.ts';
 
-const OPERATIONS = ['get', 'put', 'delete'];
+const OPERATIONS = declareOperations({
+  get: READ,
+  put: { arguments: 2, isReadOnly: false, answer: 'value' },
+  delete: { arguments: 0, isReadOnly: false, answer: 'changed' },
+});
 
 /**
  * A key in a store such as etcd, where every change to any key gets the next global revision. A get
@@ -34,7 +39,8 @@ export const revisionKv: Model<Json> = {
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
-  operationNames: OPERATIONS,
+  operations: OPERATIONS,
+  operationNames: [...OPERATIONS.keys()],
   objection: validateRevisionOperation,
   relevant: dropUnseenInfos,
   firstWrong: verifyRevisionOrder,
@@ -60,13 +66,11 @@ export const revisionKv: Model<Json> = {
  * - a number: the key was deleted, and its last revision was at least this number
  * - null: the key never existed
  */
-function stepRevisionKv(
-  state: Json,
-  { f, input, output, outcome }: Operation,
-): Json | typeof REFUSED {
+function stepRevisionKv(state: Json, operation: Operation): Json | typeof REFUSED {
+  const { f, input, output, outcome } = operation;
   const [held = null, revision = 0, isKnown = true] = isList(state) ? state : [];
   const last = isList(state) ? Number(revision) : Number(state ?? 0);
-  if (f === 'delete') return isList(state) ? last : output === 1 ? REFUSED : state;
+  if (f === 'delete') return isList(state) ? last : reportsChange(operation) ? REFUSED : state;
   const fits = (other: Json) =>
     isKnown === true ? other === revision : Number(other) >= Number(revision);
   if (f === 'get') {
@@ -135,7 +139,7 @@ function verifyRevisionOrder(order: Iterable<Operation>): Operation | null {
   for (const operation of order) {
     const { f, input, output, outcome } = operation;
     if (f === 'delete') {
-      if (output === 1 && max === 0) return operation;
+      if (reportsChange(operation) && max === 0) return operation;
       held = 'null';
       min = 0;
       max = 0;

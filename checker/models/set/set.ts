@@ -12,12 +12,18 @@ import {
   rejectReadArgument,
   rejectUnknownOperation,
 } from '../objections.ts';
+import { declareOperations, READ } from '../operation-table.ts';
 import { restrictToValues } from '../restrict-to-values.ts';
 import { operation } from '../state-operations.ts';
 import { explainCountedChange } from './counted-change.ts';
 import { isCountedChange } from './facts.ts';
 
-const OPERATIONS = ['add', 'remove', 'contains', 'read'];
+const OPERATIONS = declareOperations({
+  add: { arguments: 1, isReadOnly: false, answer: 'changed' },
+  remove: { arguments: 1, isReadOnly: false, answer: 'changed' },
+  contains: { arguments: 1, isReadOnly: true, answer: 'present' },
+  read: READ,
+});
 
 /**
  * A set per key, initially empty. `add` and `remove` always succeed, whether or not the set
@@ -44,7 +50,8 @@ export const set: Model<Json> = {
   isPure: ({ f }) => f === 'read' || f === 'contains',
   interpret: interpretSet,
   interpretsOnlyErrors: true,
-  operationNames: OPERATIONS,
+  operations: OPERATIONS,
+  operationNames: [...OPERATIONS.keys()],
   objection: validateSetOperation,
   relevant: dropUnseenAdds,
   restrict: restrictToValues,

@@ -13,9 +13,14 @@ import {
   rejectReadArgument,
   rejectUnknownOperation,
 } from '../objections.ts';
+import { declareOperations, READ, reportsChange } from '../operation-table.ts';
 import { explainVersion } from './explain.ts';
 
-const OPERATIONS = ['get', 'put', 'delete'];
+const OPERATIONS = declareOperations({
+  get: READ,
+  put: { arguments: 2, isReadOnly: false, answer: 'none' },
+  delete: { arguments: 0, isReadOnly: false, answer: 'changed' },
+});
 
 /**
  * A key with a version, as in the key-value store of MIT's distributed systems labs, or etcd's
@@ -43,7 +48,8 @@ export const versionedKv: Model<Json> = {
   isPure: ({ f, outcome }) => f === 'get' || outcome === 'mismatch',
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
-  operationNames: OPERATIONS,
+  operations: OPERATIONS,
+  operationNames: [...OPERATIONS.keys()],
   objection: (operation) => validateVersionOperation(operation) ?? rejectAbsentValue(operation),
   firstWrong: verifyVersionOrder,
   explain: explainVersion,
@@ -60,11 +66,9 @@ export function interpretVersions(operation: Operation): Meaning {
 }
 
 /** The state is `[value, version]`, or null. */
-function stepVersionedKv(
-  state: Json,
-  { f, input, output, outcome }: Operation,
-): Json | typeof REFUSED {
-  if (f === 'delete') return output === 1 && state === null ? REFUSED : null;
+function stepVersionedKv(state: Json, operation: Operation): Json | typeof REFUSED {
+  const { f, input, output, outcome } = operation;
+  if (f === 'delete') return reportsChange(operation) && state === null ? REFUSED : null;
   if (f === 'get')
     return sameJson(state, isAbsent(output) ? null : (output ?? null)) ? state : REFUSED;
   const [value = null, expected] = isList(input) ? input : [];
@@ -126,7 +130,7 @@ function verifyVersionOrder(order: Iterable<Operation>): Operation | null {
     const { f, input, output, outcome } = operation;
     const [value, at] = (f === 'get' ? (output ?? [null, 0]) : (input ?? [])) as unknown[];
     if (f === 'delete') {
-      if (output === 1 && version === 0) return operation;
+      if (reportsChange(operation) && version === 0) return operation;
       version = 0;
     } else if (f === 'get') {
       if (at !== version || (version > 0 && toJsonText(value) !== held)) return operation;
