@@ -1,6 +1,5 @@
 import type { ViolationDecision } from '../engines/engine.ts';
 import { askEngines } from '../engines/index.ts';
-import type { Json } from '../history/event.ts';
 import { fromJsonKey, isList, type JsonKey, sameJson } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 import { recordedId } from '../history/sub-operations.ts';
@@ -8,6 +7,7 @@ import { callText, isLongValue, valueText } from '../history/text.ts';
 import { isBuiltIn } from '../models/index.ts';
 import type { Model, Violation } from '../models/model.ts';
 import {
+  answerText,
   collectNamed,
   createWording,
   describeCall,
@@ -201,13 +201,15 @@ function describeCulprit(operation: Operation, say: Wording, relevant: readonly 
   // Omit an output that only repeats the input.
   const hasValue = output !== undefined && (input === undefined || !sameJson(output, input));
   const bare = outcome === 'ok' ? undefined : outcome;
-  const answer = hasValue ? `${outcome} ${describeOutput(output, relevant)}` : bare;
+  const answer = hasValue ? `${outcome} ${describeOutput(operation, relevant)}` : bare;
   return `${describeCall(operation)} ${say.when(operation, answer)}`;
 }
 
 /** Formats an output. A long list is summarized, as in `600 values without 7`. */
-function describeOutput(output: Json, relevant: readonly JsonKey[]): string {
-  if (relevant.length === 0 || !isList(output) || !isLongValue(output)) return valueText(output);
+function describeOutput(operation: Operation, relevant: readonly JsonKey[]): string {
+  const { output } = operation;
+  if (relevant.length === 0 || !isList(output) || !isLongValue(output))
+    return answerText(operation);
   return summarizeList(output, relevant.map(fromJsonKey));
 }
 
@@ -252,7 +254,7 @@ export function explainSearch(violation: Violation, prefix: readonly number[]): 
 /** Returns a text such as `no order explains process 1's read on x, answered 'ok 7' (…)`. */
 export function describeUnexplained(operation: Operation, say: Wording): string {
   const { outcome, output, error } = operation;
-  const value = output === undefined ? '' : ` ${valueText(output)}`;
+  const value = output === undefined ? '' : ` ${answerText(operation)}`;
   const answer = error === undefined ? `${outcome}${value}` : `fail ${valueText(error)}`;
   return `no order explains ${nameProcess(operation)}'s ${callText(operation)} on ${say.where}, answered '${answer}' ${say.when(operation)}`;
 }

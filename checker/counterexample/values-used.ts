@@ -1,21 +1,19 @@
-import { isList, type JsonKey, jsonKey } from '../history/json.ts';
+import { type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 import { isBuiltIn } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
-import { isCountedDelete, isExchange, writtenValue } from '../models/register/facts.ts';
+import { isCountedDelete, registerHolding } from '../models/register/facts.ts';
 import { isCountedChange } from '../models/set/facts.ts';
 
 /** The values that an operation depends on and changes. */
 interface UsedValues {
   /** The value that the operation read, compared or removed. */
-  readonly requires?: JsonKey;
+  readonly requires?: JsonKey | undefined;
   /** The value that the operation wrote or added. */
-  readonly writes?: JsonKey;
+  readonly writes?: JsonKey | undefined;
 }
 
 export type ValueLookup = (operation: Operation) => UsedValues;
-
-const REGISTERS = ['register', 'cas-register', 'kv', 'etcd-log', 'knossos-cas-register'];
 
 /**
  * Returns a function that tells which value an operation reads and which it writes. Minimizing uses
@@ -30,8 +28,8 @@ export function createValueLookup(
 ): ValueLookup | null {
   if (!isBuiltIn(model)) return null;
   const some = (f: string) => operations.some((operation) => operation.f === f);
-  if (REGISTERS.includes(model.name)) {
-    // A delete that answered 1 depends on some value, but does not say on which.
+  if (model.isRegister === true) {
+    // A delete that found a value does not say which one.
     return some('append') || operations.some(isCountedDelete) ? null : onRegister;
   }
   if (model.name === 'fifo-queue') return onQueue;
@@ -40,16 +38,12 @@ export function createValueLookup(
 }
 
 function onRegister(operation: Operation): UsedValues {
-  const { f, input, output, outcome } = operation;
-  if (isExchange(f)) {
-    const writes = jsonKey(writtenValue(operation));
-    return output === undefined ? { writes } : { requires: jsonKey(output), writes };
-  }
-  if (f === 'read' || f === 'get') return { requires: jsonKey(output ?? null) };
-  if (f === 'delete') return { writes: jsonKey(null) };
-  if (f !== 'cas') return { writes: jsonKey(input ?? null) };
-  if (outcome === 'mismatch' || !isList(input)) return {};
-  return { requires: jsonKey(input[0] ?? null), writes: jsonKey(input[1] ?? null) };
+  const required = registerHolding.asksFor(operation);
+  const written = registerHolding.sets(operation);
+  return {
+    requires: required === undefined ? undefined : jsonKey(required),
+    writes: written === undefined ? undefined : jsonKey(written),
+  };
 }
 
 function onQueue({ f, input, output }: Operation): UsedValues {

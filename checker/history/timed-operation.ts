@@ -1,4 +1,5 @@
 import { findingIn } from '../models/failures.ts';
+import { KNOWN_OPERATIONS } from '../models/known-operations.ts';
 import type { Json, RecordedEvent } from './event.ts';
 import { isNanoseconds } from './event-shape.ts';
 import { HistoryError } from './history-error.ts';
@@ -80,9 +81,6 @@ function findOperationProblem(operation: TimedOperation): string | null {
   return `expected returnAt to be callAt, ${callAt}, or later, got ${returnAt}`;
 }
 
-/** The names of read-only operations. */
-const READS: readonly string[] = ['read', 'get', 'contains'];
-
 /** Derives the outcome of a returned operation from its error. */
 export function inferOutcome(f: string, error: string | undefined): Outcome {
   if (error === undefined || error === '') return 'ok';
@@ -91,7 +89,7 @@ export function inferOutcome(f: string, error: string | undefined): Outcome {
   if (finding === 'maybe') return 'info';
   // An HTTP status may come from a proxy, so it does not prove what the server did.
   const isCertain = finding !== null && !/^\d+$/.test(error);
-  return isCertain || READS.includes(f) ? 'fail' : 'info';
+  return isCertain || KNOWN_OPERATIONS.get(f)?.isReadOnly ? 'fail' : 'info';
 }
 
 type Fields = { -readonly [K in keyof RecordedEvent]: RecordedEvent[K] };

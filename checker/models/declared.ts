@@ -1,18 +1,14 @@
 import { namedModels } from './index.ts';
-import type { OperationSpec, OperationTable } from './operation-table.ts';
+import type { OperationTable } from './operation-table.ts';
+
+export { KNOWN_OPERATIONS } from './known-operations.ts';
 
 /** Returns the operations of the built-in model with this name. */
 export function findOperations(modelName: string | undefined): OperationTable | undefined {
   return namedModels.find(({ name }) => name === modelName)?.operations;
 }
 
-/** The operations of all built-in models, for when no model is known. The first model wins. */
-export const KNOWN_OPERATIONS: OperationTable = mergeTables();
-
-function mergeTables(): OperationTable {
-  const merged = new Map<string, OperationSpec>();
-  for (const { operations = [] } of namedModels) {
-    for (const [f, spec] of operations) if (!merged.has(f)) merged.set(f, spec);
-  }
-  return merged;
+/** Whether the built-in model with this name holds one value, which each write replaces. */
+export function isRegisterModel(modelName: string): boolean {
+  return namedModels.some(({ name, isRegister }) => name === modelName && isRegister === true);
 }

@@ -35,6 +35,8 @@ export interface OperationSpec {
   readonly accumulates?: boolean;
   /** The operation that this is another name for: `acquire` for `lock`. */
   readonly aliasOf?: string;
+  /** Whether the model may check it as other operations, as a `drain` becomes dequeues. */
+  readonly isTranslated?: boolean;
 }
 
 /** The operations of a model, by name. */

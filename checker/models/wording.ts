@@ -2,11 +2,14 @@
  * Shared phrases for the explainers, which are in each model's `explain.ts`. An explainer returns a
  * sentence without the final period, so that `counterexample/explain.ts` can extend it.
  */
+
 import type { Json } from '../history/event.ts';
 import { isList, jsonKey } from '../history/json.ts';
 import type { ClockKind, Operation } from '../history/operation.ts';
 import { callText, keyText, momentText, valueText } from '../history/text.ts';
+import { KNOWN_OPERATIONS } from './known-operations.ts';
 import type { Violation } from './model.ts';
+import { isChanged } from './operation-table.ts';
 
 /** The object that an explanation is about. */
 export interface ObjectHistory {
@@ -143,4 +146,10 @@ export function describeUnwritten(
 
 function toElements(value: Json): readonly Json[] {
   return isList(value) ? value : [value];
+}
+
+/** Formats an operation's answer: its value, or `changed` if it only says that. */
+export function answerText({ f, output }: Pick<Operation, 'f' | 'output'>): string {
+  const isYes = KNOWN_OPERATIONS.get(f)?.answer === 'changed' && isChanged(output);
+  return isYes ? 'changed' : valueText(output);
 }

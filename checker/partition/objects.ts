@@ -140,7 +140,8 @@ function interpretAll(model: Model, table: OperationTable): Rows {
     return new ListRows(table.list.map((one) => interpret(model, one)));
   }
   if (model.interpret === undefined) return table;
-  return table.interpret(model.interpret, model.interpretsOnlyErrors);
+  const translates = table.operationNames.some((f) => model.operations?.get(f)?.isTranslated);
+  return table.interpret(model.interpret, model.interpretsOnlyErrors === true && !translates);
 }
 
 /** Returns each index `i` for which `marks[i]` is 1. */

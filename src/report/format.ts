@@ -3,6 +3,8 @@ import { nameOf } from '../../checker/history/json.ts';
 import { APPEND, areSteps, isTransaction, kindOf, READ } from '../../checker/history/steps.ts';
 import { keyText } from '../../checker/history/text.ts';
 import { partOf } from '../../checker/history/visible.ts';
+import { KNOWN_OPERATIONS } from '../../checker/models/known-operations.ts';
+import { isChanged, type OperationSpec } from '../../checker/models/operation-table.ts';
 import { inflect } from '../../checker/plural.ts';
 import { formatSeconds, NS_PER_S } from '../base/time.ts';
 import type { PhaseName } from '../run/records/results.ts';
@@ -84,17 +86,18 @@ export function operationText(op: ReportedOperation): string {
   if (f === 'cas' && Array.isArray(input) && input.length === 2) {
     return `cas ${valueText(input[0])}→${valueText(input[1])}`;
   }
-  const question =
-    input === undefined ||
-    ((isRead(f) || f === 'delete' || f === 'get-and-delete') && input === null)
-      ? ''
-      : valueText(input);
-  const isEmpty = output === undefined || (f === 'delete' && output === null);
-  const answer = op.outcome === 'ok' && !isEmpty ? valueText(output) : '';
+  const spec = KNOWN_OPERATIONS.get(f);
+  const question = input === null && (isRead(f) || spec?.arguments === 0) ? '' : valueText(input);
+  const answer = op.outcome === 'ok' ? formatAnswer(output, spec) : '';
   const call = question === '' ? f : `${f} ${question}`;
   // The answer of an `add-and-get` is no echo, even if it equals the argument.
-  const isEcho = answer === question && !/^get-and-|-and-get$/.test(f);
+  const isEcho = answer === question && spec?.answer !== 'before' && spec?.answer !== 'after';
   return answer === '' || isEcho ? call : `${call} → ${answer}`;
+}
+
+function formatAnswer(output: Json | undefined, spec: OperationSpec | undefined): string {
+  if (spec?.answer !== 'changed') return valueText(output);
+  return isChanged(output) ? 'changed' : valueText(output ?? undefined);
 }
 
 /** A date in UTC: `2026-11-23 14:28:01 UTC`. */

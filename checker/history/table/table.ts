@@ -56,6 +56,11 @@ export class OperationTable implements Rows {
     return new TableRow(this.#columns, this.#names, this.#row(position));
   }
 
+  /** The names of the operations in the whole history. */
+  get operationNames(): readonly string[] {
+    return this.#names.fs;
+  }
+
   /** The number of keys in the whole history. */
   get keyCount(): number {
     return this.#names.keys.length;

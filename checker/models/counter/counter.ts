@@ -9,31 +9,12 @@ import {
   rejectMissingArgument,
   rejectUnknownOperation,
 } from '../objections.ts';
-import { declareOperations, READ } from '../operation-table.ts';
 import { createSingleValueStates } from '../state-operations.ts';
 import { explainCounter } from './explain.ts';
 import { getAmount, getSumAfter, getSumBefore, isAdd, showsSum, startAtZero } from './facts.ts';
+import { COUNTER_OPERATIONS } from './operations.ts';
 import { findImpossibleRead } from './possible-sums.ts';
 import { findHardShortage } from './shortage.ts';
-
-const OPERATIONS = declareOperations({
-  add: { arguments: 1, isReadOnly: false, answer: 'none', accumulates: true },
-  read: READ,
-  'add-and-get': {
-    arguments: 1,
-    isReadOnly: false,
-    answer: 'after',
-    formOf: 'add',
-    accumulates: true,
-  },
-  'get-and-add': {
-    arguments: 1,
-    isReadOnly: false,
-    answer: 'before',
-    formOf: 'add',
-    accumulates: true,
-  },
-});
 
 const MAX_AMOUNT = 2 ** 32;
 
@@ -68,8 +49,8 @@ export const counter: Model<Json> = {
       ? { outcome: 'ok', output: 0 }
       : operation,
   interpretsOnlyErrors: true,
-  operations: OPERATIONS,
-  operationNames: [...OPERATIONS.keys()],
+  operations: COUNTER_OPERATIONS,
+  operationNames: [...COUNTER_OPERATIONS.keys()],
   objection: validateCounterOperation,
   relevant: dropLateInfoAdds,
   firstWrong: verifyCounterOrder,
@@ -119,7 +100,7 @@ function listInitialSums(operations: readonly Operation[], max: number): number[
 
 function validateCounterOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
-  const unknown = rejectUnknownOperation(operation, OPERATIONS);
+  const unknown = rejectUnknownOperation(operation, COUNTER_OPERATIONS);
   if (unknown !== null) return unknown;
   if (f === 'read') {
     if (outcome !== 'ok' || output === null || Number.isSafeInteger(output)) return null;

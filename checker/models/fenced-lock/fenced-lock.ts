@@ -1,8 +1,9 @@
 import type { Json } from '../../history/event.ts';
 import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { LOCK_OPERATIONS, validateLockOperation } from '../lock/interpret.ts';
+import { validateLockOperation } from '../lock/interpret.ts';
 import { LOCK_PARTS, listPossibleHolders, verifyLockOrder } from '../lock/lock.ts';
+import { LOCK_OPERATIONS } from '../lock/operations.ts';
 import { type Model, REFUSED } from '../model.ts';
 import type { OperationTable } from '../operation-table.ts';
 import { explainFencedLock } from './explain.ts';

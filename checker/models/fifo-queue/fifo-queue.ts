@@ -12,16 +12,10 @@ import {
   rejectMissingArgument,
   rejectUnknownOperation,
 } from '../objections.ts';
-import { declareOperations, WRITE } from '../operation-table.ts';
 import { operation } from '../state-operations.ts';
 import { foundEmpty } from './facts.ts';
+import { QUEUE_OPERATIONS } from './operations.ts';
 import { createQueueOutlook } from './outlook.ts';
-
-const OPERATIONS = declareOperations({
-  enqueue: WRITE,
-  dequeue: { arguments: 0, isReadOnly: false, answer: 'value' },
-  drain: { arguments: 0, isReadOnly: false, answer: 'value' },
-});
 
 /**
  * A FIFO queue per key, initially empty. A dequeue returns the value that it took, or `null` if the
@@ -51,8 +45,8 @@ export const fifoQueue: Model<Json> = {
       : operation,
   interpretsOnlyErrors: true,
   expand: expandDrain,
-  operations: OPERATIONS,
-  operationNames: [...OPERATIONS.keys()],
+  operations: QUEUE_OPERATIONS,
+  operationNames: [...QUEUE_OPERATIONS.keys()],
   objection: (operation) =>
     operation.f === 'drain' && operation.outcome === 'info'
       ? 'expected drain to be answered, because it may have taken any number of values; record each of its dequeues instead'
@@ -99,7 +93,7 @@ export function validateQueueOperation(operation: Operation): string | null {
     return 'expected the value of an enqueue not to be null, which is how an empty queue answers';
   if (f === 'enqueue') return rejectMissingArgument(operation) ?? rejectDifferentAnswer(operation);
   if (f === 'dequeue') return rejectArgument(operation) ?? rejectMissingAnswer(operation);
-  if (f !== 'drain') return rejectUnknownOperation(operation, OPERATIONS);
+  if (f !== 'drain') return rejectUnknownOperation(operation, QUEUE_OPERATIONS);
   if (output === null || isList(output)) return rejectArgument(operation);
   return describeWrongType(
     'the value of an ok drain',

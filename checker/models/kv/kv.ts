@@ -15,7 +15,7 @@ import {
   rejectTransaction,
   rejectUnknownOperation,
 } from '../objections.ts';
-import { declareOperations, READ, reportsChange, WRITE } from '../operation-table.ts';
+import { reportsChange } from '../operation-table.ts';
 import {
   isCountedDelete,
   isExchange,
@@ -32,16 +32,7 @@ import {
   UNREAD_APPEND,
 } from './appends.ts';
 import { explainKv } from './explain.ts';
-
-const OPERATIONS = declareOperations({
-  get: READ,
-  put: WRITE,
-  cas: { arguments: 2, isReadOnly: false, answer: 'swapped' },
-  delete: { arguments: 0, isReadOnly: false, answer: 'changed' },
-  append: { arguments: 1, isReadOnly: false, answer: 'none', accumulates: true },
-  'get-and-put': { arguments: 1, isReadOnly: false, answer: 'before', formOf: 'put' },
-  'get-and-delete': { arguments: 0, isReadOnly: false, answer: 'before', formOf: 'delete' },
-});
+import { KV_OPERATIONS } from './operations.ts';
 
 /**
  * A key of a key-value store with get, put, cas, delete and append. A key without a value is
@@ -61,6 +52,7 @@ export const kv: Model<Json> = {
   name: 'kv',
   describe: 'a value per key with get, put, cas, delete and append, initially null',
   perKey: true,
+  isRegister: true,
   onlyValuesCount: true,
   init: (value = null) => value,
   objectionToInitial: () => null,
@@ -70,8 +62,8 @@ export const kv: Model<Json> = {
   isPure: neverChangesRegister,
   interpret: createRegisterInterpreter('get', true),
   interpretsOnlyErrors: true,
-  operations: OPERATIONS,
-  operationNames: [...OPERATIONS.keys()],
+  operations: KV_OPERATIONS,
+  operationNames: [...KV_OPERATIONS.keys()],
   objection: validateKvOperation,
   relevant: dropUnobservedKvWrites,
   simplify: rewriteAppendsAsCas,
@@ -127,7 +119,7 @@ function stepKv(state: Json, operation: Operation): Json | typeof REFUSED {
 }
 
 function validateKvOperation(operation: Operation): string | null {
-  const unknown = rejectUnknownOperation(operation, OPERATIONS);
+  const unknown = rejectUnknownOperation(operation, KV_OPERATIONS);
   if (unknown !== null) return unknown;
   const { f, input } = operation;
   if (f === 'get') return rejectMissingAnswer(operation) ?? rejectReadArgument(operation);

@@ -13,14 +13,9 @@ import {
   rejectReadArgument,
   rejectUnknownOperation,
 } from '../objections.ts';
-import { declareOperations, READ } from '../operation-table.ts';
 import { restrictToValues } from '../restrict-to-values.ts';
 import { operation } from '../state-operations.ts';
-
-const OPERATIONS = declareOperations({
-  append: { arguments: 1, isReadOnly: false, answer: 'none', accumulates: true },
-  read: READ,
-});
+import { LIST_OPERATIONS } from './operations.ts';
 
 /**
  * A list per key, initially empty, with append and read of the whole list. A read that returns
@@ -45,8 +40,8 @@ export const listAppend: Model<Json> = {
       ? { outcome: 'ok', output: null }
       : operation,
   interpretsOnlyErrors: true,
-  operations: OPERATIONS,
-  operationNames: [...OPERATIONS.keys()],
+  operations: LIST_OPERATIONS,
+  operationNames: [...LIST_OPERATIONS.keys()],
   objection: validateListOperation,
   relevant: dropUnseenInfos,
   restrict: restrictToValues,
@@ -87,7 +82,7 @@ function stepList(state: Json, operation: Operation): Json | typeof REFUSED {
 
 function validateListOperation(operation: Operation): string | null {
   const { f, output } = operation;
-  const unknown = rejectUnknownOperation(operation, OPERATIONS);
+  const unknown = rejectUnknownOperation(operation, LIST_OPERATIONS);
   if (unknown !== null) return unknown;
   if (f === 'append') return rejectMissingArgument(operation) ?? rejectDifferentAnswer(operation);
   if (output === undefined || output === null || isList(output)) {

@@ -3,14 +3,7 @@ import { isMap } from '../../history/json.ts';
 import type { Meaning, Operation } from '../../history/operation.ts';
 import { findingIn, interpretFailure } from '../failures.ts';
 import { isZeroValue, rejectUnknownOperation } from '../objections.ts';
-import { declareOperations, type OperationTable } from '../operation-table.ts';
-
-export const LOCK_OPERATIONS: OperationTable = declareOperations({
-  acquire: { arguments: 0, isReadOnly: false, answer: 'granted' },
-  release: { arguments: 0, isReadOnly: false, answer: 'granted' },
-  lock: { arguments: 0, isReadOnly: false, answer: 'granted', aliasOf: 'acquire' },
-  unlock: { arguments: 0, isReadOnly: false, answer: 'granted', aliasOf: 'release' },
-});
+import { LOCK_OPERATIONS } from './operations.ts';
 
 /** `lock` and `unlock` are other names for `acquire` and `release`. */
 export function nameLockOperation(operation: Operation): Meaning {

@@ -4,7 +4,8 @@ import type { Operation } from '../../history/operation.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { operation } from '../state-operations.ts';
 import { explainLock } from './explain.ts';
-import { interpretLock, LOCK_OPERATIONS, validateLockOperation } from './interpret.ts';
+import { interpretLock, validateLockOperation } from './interpret.ts';
+import { LOCK_OPERATIONS } from './operations.ts';
 
 /** What all locks and the semaphore have in common. */
 export const LOCK_PARTS: Omit<Model<Json>, 'name' | 'describe' | 'step'> = {

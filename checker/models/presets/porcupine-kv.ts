@@ -11,17 +11,11 @@ import {
   rejectMissingAnswer,
   rejectUnknownOperation,
 } from '../objections.ts';
-import { declareOperations, READ, WRITE } from '../operation-table.ts';
 import { registerHolding } from '../register/facts.ts';
 import { createSingleValueStates } from '../state-operations.ts';
 import { explainLostText } from './explain.ts';
+import { TEXT_OPERATIONS } from './operations.ts';
 import { rewriteTextsAsRegister, toTextKey } from './texts.ts';
-
-const OPERATIONS = declareOperations({
-  get: READ,
-  put: WRITE,
-  append: { arguments: 1, isReadOnly: false, answer: 'none', accumulates: true },
-});
 
 /** Between puts the string only grows, so it must be a prefix of the next get's result. */
 const growth: Growth = {
@@ -54,8 +48,8 @@ export const porcupineKv: Model = {
   step: stepText,
   keyOf: toTextKey,
   isPure: ({ f }) => f === 'get',
-  operations: OPERATIONS,
-  operationNames: [...OPERATIONS.keys()],
+  operations: TEXT_OPERATIONS,
+  operationNames: [...TEXT_OPERATIONS.keys()],
   objection: validateTextOperation,
   growth,
   simplify: rewriteTextsAsRegister,
@@ -85,7 +79,7 @@ function stepText(state: Json, { f, input = '', output }: Operation): Json | typ
 }
 
 function validateTextOperation(operation: Operation): string | null {
-  const unknown = rejectUnknownOperation(operation, OPERATIONS);
+  const unknown = rejectUnknownOperation(operation, TEXT_OPERATIONS);
   if (unknown !== null) return unknown;
   const { f, input, output, outcome } = operation;
   if (f !== 'get') {

@@ -1,5 +1,6 @@
 import { jsonKey } from '../../history/json.ts';
-import { LOCK_OPERATIONS, nameLockOperation, validateLockOperation } from '../lock/interpret.ts';
+import { nameLockOperation, validateLockOperation } from '../lock/interpret.ts';
+import { LOCK_OPERATIONS } from '../lock/operations.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { explainRegister } from '../register/explain.ts';
 import { casRegister, verifyRegisterOrder } from '../register/registers.ts';

@@ -13,22 +13,16 @@ import {
   rejectTransaction,
   rejectUnknownOperation,
 } from '../objections.ts';
-import { declareOperations, type OperationTable, READ, WRITE } from '../operation-table.ts';
+import type { OperationTable } from '../operation-table.ts';
 import { createSingleValueStates } from '../state-operations.ts';
 import { explainRegister } from './explain.ts';
 import { isRead, neverChangesRegister, registerHolding, writtenValue } from './facts.ts';
+import { CAS_REGISTER_OPERATIONS, REGISTER_OPERATIONS } from './operations.ts';
 import { dropUnobservedWrites } from './relevance.ts';
-
-const WITH_CAS = declareOperations({
-  read: READ,
-  write: WRITE,
-  cas: { arguments: 2, isReadOnly: false, answer: 'swapped' },
-  'get-and-put': { arguments: 1, isReadOnly: false, answer: 'before', formOf: 'write' },
-});
-const WITHOUT_CAS = new Map([...WITH_CAS].filter(([f]) => f !== 'cas'));
 
 const common: Omit<Model<Json>, 'name' | 'describe' | 'objection'> = {
   perKey: true,
+  isRegister: true,
   onlyValuesCount: true,
   init: (value = null) => value,
   objectionToInitial: () => null,
@@ -50,9 +44,9 @@ export const register: Model<Json> = {
   name: 'register',
   describe: 'a register per key with read and write, initially null',
   interpret: createRegisterInterpreter('read', false),
-  operations: WITHOUT_CAS,
-  operationNames: [...WITHOUT_CAS.keys()],
-  objection: (operation) => validateRegisterOperation(operation, WITHOUT_CAS),
+  operations: REGISTER_OPERATIONS,
+  operationNames: [...REGISTER_OPERATIONS.keys()],
+  objection: (operation) => validateRegisterOperation(operation, REGISTER_OPERATIONS),
 };
 
 /** A register with read, write and compare-and-set; initially null. */
@@ -61,9 +55,9 @@ export const casRegister: Model<Json> = {
   name: 'cas-register',
   describe: 'a register per key with read, write and cas, initially null',
   interpret: createRegisterInterpreter('read', true),
-  operations: WITH_CAS,
-  operationNames: [...WITH_CAS.keys()],
-  objection: (operation) => validateRegisterOperation(operation, WITH_CAS),
+  operations: CAS_REGISTER_OPERATIONS,
+  operationNames: [...CAS_REGISTER_OPERATIONS.keys()],
+  objection: (operation) => validateRegisterOperation(operation, CAS_REGISTER_OPERATIONS),
 };
 
 function stepRegister(
@@ -91,7 +85,8 @@ export function stepExchange(
 function validateRegisterOperation(operation: Operation, known: OperationTable): string | null {
   const { f, input, output, outcome } = operation;
   // This runs for every operation, and comparing names is faster than searching `known`.
-  const isKnown = f === 'read' || f === 'write' || (f === 'cas' && known === WITH_CAS);
+  const isKnown =
+    f === 'read' || f === 'write' || (f === 'cas' && known === CAS_REGISTER_OPERATIONS);
   if (!isKnown && f !== 'get-and-put') return rejectUnknownOperation(operation, known);
   if (f === 'read') {
     if (outcome === 'ok' && output === undefined) return rejectMissingAnswer(operation);

@@ -4,16 +4,11 @@ import type { Operation } from '../../history/operation.ts';
 import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { describeWrongType, rejectUnknownOperation } from '../objections.ts';
-import { declareOperations, READ, reportsChange } from '../operation-table.ts';
+import { reportsChange } from '../operation-table.ts';
 import { isCountedDelete } from '../register/facts.ts';
 import { interpretVersions, validateVersionOperation } from '../versioned-kv/versioned-kv.ts';
 import { explainRevision } from './explain.ts';
-
-const OPERATIONS = declareOperations({
-  get: READ,
-  put: { arguments: 2, isReadOnly: false, answer: 'value' },
-  delete: { arguments: 0, isReadOnly: false, answer: 'changed' },
-});
+import { REVISION_OPERATIONS } from './operations.ts';
 
 /**
  * A key in a store such as etcd, where every change to any key gets the next global revision. A get
@@ -39,8 +34,8 @@ export const revisionKv: Model<Json> = {
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
-  operations: OPERATIONS,
-  operationNames: [...OPERATIONS.keys()],
+  operations: REVISION_OPERATIONS,
+  operationNames: [...REVISION_OPERATIONS.keys()],
   objection: validateRevisionOperation,
   relevant: dropUnseenInfos,
   firstWrong: verifyRevisionOrder,
@@ -112,7 +107,9 @@ function dropUnseenInfos(operations: readonly Operation[]): readonly Operation[]
 function validateRevisionOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
   if (f !== 'put')
-    return rejectUnknownOperation(operation, OPERATIONS) ?? validateVersionOperation(operation);
+    return (
+      rejectUnknownOperation(operation, REVISION_OPERATIONS) ?? validateVersionOperation(operation)
+    );
   const expected = isList(input) && input.length === 2 ? input[1] : undefined;
   if (expected !== null && !Number.isSafeInteger(expected)) {
     return describeWrongType('the value of a put', '[value, revision], or [value, null]', input);

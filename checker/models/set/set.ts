@@ -12,18 +12,11 @@ import {
   rejectReadArgument,
   rejectUnknownOperation,
 } from '../objections.ts';
-import { declareOperations, READ } from '../operation-table.ts';
 import { restrictToValues } from '../restrict-to-values.ts';
 import { operation } from '../state-operations.ts';
 import { explainCountedChange } from './counted-change.ts';
 import { isCountedChange } from './facts.ts';
-
-const OPERATIONS = declareOperations({
-  add: { arguments: 1, isReadOnly: false, answer: 'changed' },
-  remove: { arguments: 1, isReadOnly: false, answer: 'changed' },
-  contains: { arguments: 1, isReadOnly: true, answer: 'present' },
-  read: READ,
-});
+import { SET_OPERATIONS } from './operations.ts';
 
 /**
  * A set per key, initially empty. `add` and `remove` always succeed, whether or not the set
@@ -50,8 +43,8 @@ export const set: Model<Json> = {
   isPure: ({ f }) => f === 'read' || f === 'contains',
   interpret: interpretSet,
   interpretsOnlyErrors: true,
-  operations: OPERATIONS,
-  operationNames: [...OPERATIONS.keys()],
+  operations: SET_OPERATIONS,
+  operationNames: [...SET_OPERATIONS.keys()],
   objection: validateSetOperation,
   relevant: dropUnseenAdds,
   restrict: restrictToValues,
@@ -110,7 +103,7 @@ export function decodeElements(state: Json): Json[] {
 
 function validateSetOperation(operation: Operation): string | null {
   const { f, output, outcome } = operation;
-  const unknown = rejectUnknownOperation(operation, OPERATIONS);
+  const unknown = rejectUnknownOperation(operation, SET_OPERATIONS);
   if (unknown !== null) return unknown;
   if (f === 'read') {
     if (output === undefined || output === null || isList(output)) {

@@ -13,14 +13,9 @@ import {
   rejectReadArgument,
   rejectUnknownOperation,
 } from '../objections.ts';
-import { declareOperations, READ, reportsChange } from '../operation-table.ts';
+import { reportsChange } from '../operation-table.ts';
 import { explainVersion } from './explain.ts';
-
-const OPERATIONS = declareOperations({
-  get: READ,
-  put: { arguments: 2, isReadOnly: false, answer: 'none' },
-  delete: { arguments: 0, isReadOnly: false, answer: 'changed' },
-});
+import { VERSIONED_OPERATIONS } from './operations.ts';
 
 /**
  * A key with a version, as in the key-value store of MIT's distributed systems labs, or etcd's
@@ -48,8 +43,8 @@ export const versionedKv: Model<Json> = {
   isPure: ({ f, outcome }) => f === 'get' || outcome === 'mismatch',
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
-  operations: OPERATIONS,
-  operationNames: [...OPERATIONS.keys()],
+  operations: VERSIONED_OPERATIONS,
+  operationNames: [...VERSIONED_OPERATIONS.keys()],
   objection: (operation) => validateVersionOperation(operation) ?? rejectAbsentValue(operation),
   firstWrong: verifyVersionOrder,
   explain: explainVersion,
@@ -97,7 +92,7 @@ function rejectAbsentValue({ f, output }: Operation): string | null {
 /** Returns what is wrong with an operation on a versioned key, or null. */
 export function validateVersionOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
-  const unknown = rejectUnknownOperation(operation, OPERATIONS);
+  const unknown = rejectUnknownOperation(operation, VERSIONED_OPERATIONS);
   if (unknown !== null) return unknown;
   if (f === 'delete') return rejectArgument(operation) ?? rejectDifferentAnswer(operation, true);
   if (f === 'put') {

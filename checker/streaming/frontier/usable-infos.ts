@@ -11,14 +11,6 @@ import type { Model } from '../../models/model.ts';
 import { isCountedDelete, registerHolding } from '../../models/register/facts.ts';
 import type { PendingOperations } from './pending-operations.ts';
 
-const REGISTERS: ReadonlySet<string> = new Set([
-  'register',
-  'cas-register',
-  'kv',
-  'etcd-log',
-  'knossos-cas-register',
-]);
-
 /** Info operations, in groups of identical ones. */
 type Classes = readonly (readonly Operation[])[];
 
@@ -35,7 +27,7 @@ export function createInfoFinder(
   if (all.length === 0 || !isBuiltIn(model)) return () => all;
   const answered = pending.slots.filter((one) => one !== null);
   if (model.name === 'counter') return findForCounter(all, answered, returning);
-  return REGISTERS.has(model.name) ? findForRegister(all, answered) : () => all;
+  return model.isRegister === true ? findForRegister(all, answered) : () => all;
 }
 
 /**

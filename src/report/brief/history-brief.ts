@@ -1,5 +1,6 @@
 import type { HistoryEvent } from '../../../checker/history/event.ts';
 import type { CheckResult } from '../../../checker/index.ts';
+import { READ_NAMES } from '../../../checker/models/known-operations.ts';
 import { adviceFor } from '../../run/findings/advice.ts';
 import type { CheckSummary } from '../../run/findings/check-summary.ts';
 import { describePromise, listLevelFacts } from '../../run/findings/promise.ts';
@@ -87,8 +88,6 @@ function wordResult({ result, check, scene, operations, drawn }: HistoryEvidence
   };
 }
 
-const READS = ['read', 'get'];
-
 /** What the violation of a history points at. */
 function adviseOnViolation({ scene, operations, drawn }: HistoryEvidence): VerdictFile['advice'] {
   const { focus, areEvents } = scene.data;
@@ -104,7 +103,7 @@ function adviseOnViolation({ scene, operations, drawn }: HistoryEvidence): Verdi
   const answerTo = (one: ReportedOperation) => answers.filter(({ index }) => index === one.index);
   const contradicting = [...others, wrong].flatMap(answerTo);
   const at = (ns: number) => moment(ns, areEvents);
-  return adviceFor(answers, contradicting, READS, { momentOf: at }) ?? undefined;
+  return adviceFor(answers, contradicting, READ_NAMES, { momentOf: at }) ?? undefined;
 }
 
 function toAnswerEvent(operation: ReportedOperation): HistoryEvent {

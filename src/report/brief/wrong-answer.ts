@@ -1,3 +1,4 @@
+import { isRegisterModel } from '../../../checker/models/declared.ts';
 import type { CheckSummary, CounterexampleSummary } from '../../run/findings/check-summary.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { hasReason, isSource } from '../data/focus/answers.ts';
@@ -6,9 +7,6 @@ import type { ReportedOperation } from '../data/operations.ts';
 import type { Scene } from '../explorer/scene.ts';
 import { countNoun, joinWords, shorten, valueText } from '../format.ts';
 import { condense, endSentence, splitHeadline } from './sentence.ts';
-
-/** The models whose reads return the last value that was written. */
-const REGISTERS: readonly string[] = ['register', 'cas-register', 'kv'];
 
 /** A counterexample in the words of the first screen. */
 export interface AnswerWords {
@@ -114,7 +112,7 @@ function nameAnomaly(
 ): string {
   const read = operations[findWrongOperation(scene) ?? -1];
   const { violation } = describePromise(check);
-  if (read === undefined || !isRead(read.f) || !REGISTERS.includes(check.model)) return violation;
+  if (read === undefined || !isRead(read.f) || !isRegisterModel(check.model)) return violation;
   const writes = operations.filter(
     ({ key, f, outcome, endNs }) =>
       key === read.key && !isRead(f) && outcome === 'ok' && (endNs ?? Infinity) < read.startNs,

@@ -1,4 +1,6 @@
+import { READ_NAMES } from '../../../checker/models/known-operations.ts';
+
 /** Whether an operation only reads, by its name in any workload. */
 export function isRead(f: string | undefined): boolean {
-  return f === 'read' || f === 'get' || f === 'poll' || f === 'list_committed_offsets';
+  return READ_NAMES.includes(f ?? '') || f === 'poll' || f === 'list_committed_offsets';
 }

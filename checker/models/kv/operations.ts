@@ -1,0 +1,11 @@
+import { declareOperations, type OperationTable, READ, WRITE } from '../operation-table.ts';
+
+export const KV_OPERATIONS: OperationTable = declareOperations({
+  get: READ,
+  put: WRITE,
+  cas: { arguments: 2, isReadOnly: false, answer: 'swapped' },
+  delete: { arguments: 0, isReadOnly: false, answer: 'changed' },
+  append: { arguments: 1, isReadOnly: false, answer: 'none', accumulates: true },
+  'get-and-put': { arguments: 1, isReadOnly: false, answer: 'before', formOf: 'put' },
+  'get-and-delete': { arguments: 0, isReadOnly: false, answer: 'before', formOf: 'delete' },
+});

@@ -1,0 +1,8 @@
+import { declareOperations, type OperationTable } from '../operation-table.ts';
+
+export const LOCK_OPERATIONS: OperationTable = declareOperations({
+  acquire: { arguments: 0, isReadOnly: false, answer: 'granted' },
+  release: { arguments: 0, isReadOnly: false, answer: 'granted' },
+  lock: { arguments: 0, isReadOnly: false, answer: 'granted', aliasOf: 'acquire' },
+  unlock: { arguments: 0, isReadOnly: false, answer: 'granted', aliasOf: 'release' },
+});

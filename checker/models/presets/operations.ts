@@ -1,0 +1,7 @@
+import { declareOperations, type OperationTable, READ, WRITE } from '../operation-table.ts';
+
+export const TEXT_OPERATIONS: OperationTable = declareOperations({
+  get: READ,
+  put: WRITE,
+  append: { arguments: 1, isReadOnly: false, answer: 'none', accumulates: true },
+});

@@ -1,0 +1,7 @@
+import { declareOperations, type OperationTable, READ } from '../operation-table.ts';
+
+export const VERSIONED_OPERATIONS: OperationTable = declareOperations({
+  get: READ,
+  put: { arguments: 2, isReadOnly: false, answer: 'none' },
+  delete: { arguments: 0, isReadOnly: false, answer: 'changed' },
+});
