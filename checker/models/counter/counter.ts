@@ -12,10 +12,9 @@ import {
 import { createSingleValueStates } from '../state-operations.ts';
 import { explainCounter } from './explain.ts';
 import { getAmount, getSumAfter, getSumBefore, isAdd, showsSum, startAtZero } from './facts.ts';
+import { COUNTER_OPERATIONS } from './operations.ts';
 import { findImpossibleRead } from './possible-sums.ts';
 import { findHardShortage } from './shortage.ts';
-
-const OPERATIONS = ['add', 'read', 'add-and-get', 'get-and-add'];
 
 const MAX_AMOUNT = 2 ** 32;
 
@@ -50,7 +49,8 @@ export const counter: Model<Json> = {
       ? { outcome: 'ok', output: 0 }
       : operation,
   interpretsOnlyErrors: true,
-  operationNames: OPERATIONS,
+  operations: COUNTER_OPERATIONS,
+  operationNames: [...COUNTER_OPERATIONS.keys()],
   objection: validateCounterOperation,
   relevant: dropLateInfoAdds,
   firstWrong: verifyCounterOrder,
@@ -100,7 +100,7 @@ function listInitialSums(operations: readonly Operation[], max: number): number[
 
 function validateCounterOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
-  const unknown = rejectUnknownOperation(operation, OPERATIONS);
+  const unknown = rejectUnknownOperation(operation, COUNTER_OPERATIONS);
   if (unknown !== null) return unknown;
   if (f === 'read') {
     if (outcome !== 'ok' || output === null || Number.isSafeInteger(output)) return null;

@@ -14,9 +14,8 @@ import {
 } from '../objections.ts';
 import { operation } from '../state-operations.ts';
 import { foundEmpty } from './facts.ts';
+import { QUEUE_OPERATIONS } from './operations.ts';
 import { createQueueOutlook } from './outlook.ts';
-
-const OPERATIONS = ['enqueue', 'dequeue', 'drain'];
 
 /**
  * A FIFO queue per key, initially empty. A dequeue returns the value that it took, or `null` if the
@@ -46,7 +45,8 @@ export const fifoQueue: Model<Json> = {
       : operation,
   interpretsOnlyErrors: true,
   expand: expandDrain,
-  operationNames: OPERATIONS,
+  operations: QUEUE_OPERATIONS,
+  operationNames: [...QUEUE_OPERATIONS.keys()],
   objection: (operation) =>
     operation.f === 'drain' && operation.outcome === 'info'
       ? 'expected drain to be answered, because it may have taken any number of values; record each of its dequeues instead'
@@ -93,7 +93,7 @@ export function validateQueueOperation(operation: Operation): string | null {
     return 'expected the value of an enqueue not to be null, which is how an empty queue answers';
   if (f === 'enqueue') return rejectMissingArgument(operation) ?? rejectDifferentAnswer(operation);
   if (f === 'dequeue') return rejectArgument(operation) ?? rejectMissingAnswer(operation);
-  if (f !== 'drain') return rejectUnknownOperation(operation, OPERATIONS);
+  if (f !== 'drain') return rejectUnknownOperation(operation, QUEUE_OPERATIONS);
   if (output === null || isList(output)) return rejectArgument(operation);
   return describeWrongType(
     'the value of an ok drain',

@@ -15,6 +15,7 @@ import {
   rejectTransaction,
   rejectUnknownOperation,
 } from '../objections.ts';
+import { reportsChange } from '../operation-table.ts';
 import {
   isCountedDelete,
   isExchange,
@@ -31,8 +32,7 @@ import {
   UNREAD_APPEND,
 } from './appends.ts';
 import { explainKv } from './explain.ts';
-
-const OPERATIONS = ['get', 'put', 'cas', 'delete', 'append', 'get-and-put', 'get-and-delete'];
+import { KV_OPERATIONS } from './operations.ts';
 
 /**
  * A key of a key-value store with get, put, cas, delete and append. A key without a value is
@@ -52,6 +52,7 @@ export const kv: Model<Json> = {
   name: 'kv',
   describe: 'a value per key with get, put, cas, delete and append, initially null',
   perKey: true,
+  isRegister: true,
   onlyValuesCount: true,
   init: (value = null) => value,
   objectionToInitial: () => null,
@@ -61,7 +62,8 @@ export const kv: Model<Json> = {
   isPure: neverChangesRegister,
   interpret: createRegisterInterpreter('get', true),
   interpretsOnlyErrors: true,
-  operationNames: OPERATIONS,
+  operations: KV_OPERATIONS,
+  operationNames: [...KV_OPERATIONS.keys()],
   objection: validateKvOperation,
   relevant: dropUnobservedKvWrites,
   simplify: rewriteAppendsAsCas,
@@ -89,14 +91,15 @@ function chooseHolding(operations: readonly Operation[]): Holding | null {
   return operations.some(isCountedDelete) ? { ...listHolding, isNeeded: () => true } : listHolding;
 }
 
-function stepKv(state: Json, { f, input, output, outcome }: Operation): Json | typeof REFUSED {
+function stepKv(state: Json, operation: Operation): Json | typeof REFUSED {
+  const { f, input, output, outcome } = operation;
   switch (f) {
     case 'get':
       return sameJson(state, output ?? null) ? state : REFUSED;
     case 'put':
       return input ?? null;
     case 'delete':
-      return output === 1 && state === null ? REFUSED : null;
+      return reportsChange(operation) && state === null ? REFUSED : null;
     case 'get-and-put':
       return stepExchange(state, output, input ?? null);
     case 'get-and-delete':
@@ -116,7 +119,7 @@ function stepKv(state: Json, { f, input, output, outcome }: Operation): Json | t
 }
 
 function validateKvOperation(operation: Operation): string | null {
-  const unknown = rejectUnknownOperation(operation, OPERATIONS);
+  const unknown = rejectUnknownOperation(operation, KV_OPERATIONS);
   if (unknown !== null) return unknown;
   const { f, input } = operation;
   if (f === 'get') return rejectMissingAnswer(operation) ?? rejectReadArgument(operation);
@@ -153,7 +156,7 @@ function verifyKvOrder(order: Iterable<Operation>, initial: unknown = null): Ope
       if (holds(held, from) === (outcome === 'mismatch')) return operation;
       if (outcome !== 'mismatch') held = toJsonText(to);
     } else {
-      if (f === 'delete' && output === 1 && held === 'null') return operation;
+      if (f === 'delete' && reportsChange(operation) && held === 'null') return operation;
       if (isExchange(f) && output !== undefined && !holds(held, output)) return operation;
       held = f === 'delete' || f === 'get-and-delete' ? 'null' : toJsonText(input);
     }

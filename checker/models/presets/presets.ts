@@ -1,5 +1,6 @@
 import { jsonKey } from '../../history/json.ts';
-import { LOCK_OPERATIONS, nameLockOperation, validateLockOperation } from '../lock/interpret.ts';
+import { nameLockOperation, validateLockOperation } from '../lock/interpret.ts';
+import { LOCK_OPERATIONS } from '../lock/operations.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { explainRegister } from '../register/explain.ts';
 import { casRegister, verifyRegisterOrder } from '../register/registers.ts';
@@ -58,7 +59,8 @@ const knossosMutex: Model = {
     reach: (isHeld) => (isHeld === true ? [operation('acquire')] : []),
     confirm: (isHeld) => [operation(isHeld === true ? 'release' : 'acquire')],
   },
-  operationNames: LOCK_OPERATIONS,
+  operations: LOCK_OPERATIONS,
+  operationNames: ['acquire', 'release'],
   objection: validateLockOperation,
   firstWrong: (order) => {
     let expected = 'acquire';

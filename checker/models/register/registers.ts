@@ -13,16 +13,16 @@ import {
   rejectTransaction,
   rejectUnknownOperation,
 } from '../objections.ts';
+import type { OperationTable } from '../operation-table.ts';
 import { createSingleValueStates } from '../state-operations.ts';
 import { explainRegister } from './explain.ts';
 import { isRead, neverChangesRegister, registerHolding, writtenValue } from './facts.ts';
+import { CAS_REGISTER_OPERATIONS, REGISTER_OPERATIONS } from './operations.ts';
 import { dropUnobservedWrites } from './relevance.ts';
-
-const WITHOUT_CAS = ['read', 'write', 'get-and-put'];
-const WITH_CAS = ['read', 'write', 'cas', 'get-and-put'];
 
 const common: Omit<Model<Json>, 'name' | 'describe' | 'objection'> = {
   perKey: true,
+  isRegister: true,
   onlyValuesCount: true,
   init: (value = null) => value,
   objectionToInitial: () => null,
@@ -44,8 +44,9 @@ export const register: Model<Json> = {
   name: 'register',
   describe: 'a register per key with read and write, initially null',
   interpret: createRegisterInterpreter('read', false),
-  operationNames: WITHOUT_CAS,
-  objection: (operation) => validateRegisterOperation(operation, WITHOUT_CAS),
+  operations: REGISTER_OPERATIONS,
+  operationNames: [...REGISTER_OPERATIONS.keys()],
+  objection: (operation) => validateRegisterOperation(operation, REGISTER_OPERATIONS),
 };
 
 /** A register with read, write and compare-and-set; initially null. */
@@ -54,8 +55,9 @@ export const casRegister: Model<Json> = {
   name: 'cas-register',
   describe: 'a register per key with read, write and cas, initially null',
   interpret: createRegisterInterpreter('read', true),
-  operationNames: WITH_CAS,
-  objection: (operation) => validateRegisterOperation(operation, WITH_CAS),
+  operations: CAS_REGISTER_OPERATIONS,
+  operationNames: [...CAS_REGISTER_OPERATIONS.keys()],
+  objection: (operation) => validateRegisterOperation(operation, CAS_REGISTER_OPERATIONS),
 };
 
 function stepRegister(
@@ -80,10 +82,11 @@ export function stepExchange(
   return answer === undefined || sameJson(state, answer) ? next : REFUSED;
 }
 
-function validateRegisterOperation(operation: Operation, known: readonly string[]): string | null {
+function validateRegisterOperation(operation: Operation, known: OperationTable): string | null {
   const { f, input, output, outcome } = operation;
   // This runs for every operation, and comparing names is faster than searching `known`.
-  const isKnown = f === 'read' || f === 'write' || (f === 'cas' && known === WITH_CAS);
+  const isKnown =
+    f === 'read' || f === 'write' || (f === 'cas' && known === CAS_REGISTER_OPERATIONS);
   if (!isKnown && f !== 'get-and-put') return rejectUnknownOperation(operation, known);
   if (f === 'read') {
     if (outcome === 'ok' && output === undefined) return rejectMissingAnswer(operation);

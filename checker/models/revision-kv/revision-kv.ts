@@ -4,11 +4,11 @@ import type { Operation } from '../../history/operation.ts';
 import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { describeWrongType, rejectUnknownOperation } from '../objections.ts';
+import { reportsChange } from '../operation-table.ts';
 import { isCountedDelete } from '../register/facts.ts';
 import { interpretVersions, validateVersionOperation } from '../versioned-kv/versioned-kv.ts';
 import { explainRevision } from './explain.ts';
-
-const OPERATIONS = ['get', 'put', 'delete'];
+import { REVISION_OPERATIONS } from './operations.ts';
 
 /**
  * A key in a store such as etcd, where every change to any key gets the next global revision. A get
@@ -34,7 +34,8 @@ export const revisionKv: Model<Json> = {
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
-  operationNames: OPERATIONS,
+  operations: REVISION_OPERATIONS,
+  operationNames: [...REVISION_OPERATIONS.keys()],
   objection: validateRevisionOperation,
   relevant: dropUnseenInfos,
   firstWrong: verifyRevisionOrder,
@@ -60,13 +61,11 @@ export const revisionKv: Model<Json> = {
  * - a number: the key was deleted, and its last revision was at least this number
  * - null: the key never existed
  */
-function stepRevisionKv(
-  state: Json,
-  { f, input, output, outcome }: Operation,
-): Json | typeof REFUSED {
+function stepRevisionKv(state: Json, operation: Operation): Json | typeof REFUSED {
+  const { f, input, output, outcome } = operation;
   const [held = null, revision = 0, isKnown = true] = isList(state) ? state : [];
   const last = isList(state) ? Number(revision) : Number(state ?? 0);
-  if (f === 'delete') return isList(state) ? last : output === 1 ? REFUSED : state;
+  if (f === 'delete') return isList(state) ? last : reportsChange(operation) ? REFUSED : state;
   const fits = (other: Json) =>
     isKnown === true ? other === revision : Number(other) >= Number(revision);
   if (f === 'get') {
@@ -108,7 +107,9 @@ function dropUnseenInfos(operations: readonly Operation[]): readonly Operation[]
 function validateRevisionOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
   if (f !== 'put')
-    return rejectUnknownOperation(operation, OPERATIONS) ?? validateVersionOperation(operation);
+    return (
+      rejectUnknownOperation(operation, REVISION_OPERATIONS) ?? validateVersionOperation(operation)
+    );
   const expected = isList(input) && input.length === 2 ? input[1] : undefined;
   if (expected !== null && !Number.isSafeInteger(expected)) {
     return describeWrongType('the value of a put', '[value, revision], or [value, null]', input);
@@ -135,7 +136,7 @@ function verifyRevisionOrder(order: Iterable<Operation>): Operation | null {
   for (const operation of order) {
     const { f, input, output, outcome } = operation;
     if (f === 'delete') {
-      if (output === 1 && max === 0) return operation;
+      if (reportsChange(operation) && max === 0) return operation;
       held = 'null';
       min = 0;
       max = 0;

@@ -16,8 +16,7 @@ import { restrictToValues } from '../restrict-to-values.ts';
 import { operation } from '../state-operations.ts';
 import { explainCountedChange } from './counted-change.ts';
 import { isCountedChange } from './facts.ts';
-
-const OPERATIONS = ['add', 'remove', 'contains', 'read'];
+import { SET_OPERATIONS } from './operations.ts';
 
 /**
  * A set per key, initially empty. `add` and `remove` always succeed, whether or not the set
@@ -44,7 +43,8 @@ export const set: Model<Json> = {
   isPure: ({ f }) => f === 'read' || f === 'contains',
   interpret: interpretSet,
   interpretsOnlyErrors: true,
-  operationNames: OPERATIONS,
+  operations: SET_OPERATIONS,
+  operationNames: [...SET_OPERATIONS.keys()],
   objection: validateSetOperation,
   relevant: dropUnseenAdds,
   restrict: restrictToValues,
@@ -103,7 +103,7 @@ export function decodeElements(state: Json): Json[] {
 
 function validateSetOperation(operation: Operation): string | null {
   const { f, output, outcome } = operation;
-  const unknown = rejectUnknownOperation(operation, OPERATIONS);
+  const unknown = rejectUnknownOperation(operation, SET_OPERATIONS);
   if (unknown !== null) return unknown;
   if (f === 'read') {
     if (output === undefined || output === null || isList(output)) {

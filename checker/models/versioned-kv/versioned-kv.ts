@@ -13,9 +13,9 @@ import {
   rejectReadArgument,
   rejectUnknownOperation,
 } from '../objections.ts';
+import { reportsChange } from '../operation-table.ts';
 import { explainVersion } from './explain.ts';
-
-const OPERATIONS = ['get', 'put', 'delete'];
+import { VERSIONED_OPERATIONS } from './operations.ts';
 
 /**
  * A key with a version, as in the key-value store of MIT's distributed systems labs, or etcd's
@@ -43,7 +43,8 @@ export const versionedKv: Model<Json> = {
   isPure: ({ f, outcome }) => f === 'get' || outcome === 'mismatch',
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
-  operationNames: OPERATIONS,
+  operations: VERSIONED_OPERATIONS,
+  operationNames: [...VERSIONED_OPERATIONS.keys()],
   objection: (operation) => validateVersionOperation(operation) ?? rejectAbsentValue(operation),
   firstWrong: verifyVersionOrder,
   explain: explainVersion,
@@ -60,11 +61,9 @@ export function interpretVersions(operation: Operation): Meaning {
 }
 
 /** The state is `[value, version]`, or null. */
-function stepVersionedKv(
-  state: Json,
-  { f, input, output, outcome }: Operation,
-): Json | typeof REFUSED {
-  if (f === 'delete') return output === 1 && state === null ? REFUSED : null;
+function stepVersionedKv(state: Json, operation: Operation): Json | typeof REFUSED {
+  const { f, input, output, outcome } = operation;
+  if (f === 'delete') return reportsChange(operation) && state === null ? REFUSED : null;
   if (f === 'get')
     return sameJson(state, isAbsent(output) ? null : (output ?? null)) ? state : REFUSED;
   const [value = null, expected] = isList(input) ? input : [];
@@ -93,7 +92,7 @@ function rejectAbsentValue({ f, output }: Operation): string | null {
 /** Returns what is wrong with an operation on a versioned key, or null. */
 export function validateVersionOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
-  const unknown = rejectUnknownOperation(operation, OPERATIONS);
+  const unknown = rejectUnknownOperation(operation, VERSIONED_OPERATIONS);
   if (unknown !== null) return unknown;
   if (f === 'delete') return rejectArgument(operation) ?? rejectDifferentAnswer(operation, true);
   if (f === 'put') {
@@ -126,7 +125,7 @@ function verifyVersionOrder(order: Iterable<Operation>): Operation | null {
     const { f, input, output, outcome } = operation;
     const [value, at] = (f === 'get' ? (output ?? [null, 0]) : (input ?? [])) as unknown[];
     if (f === 'delete') {
-      if (output === 1 && version === 0) return operation;
+      if (reportsChange(operation) && version === 0) return operation;
       version = 0;
     } else if (f === 'get') {
       if (at !== version || (version > 0 && toJsonText(value) !== held)) return operation;
