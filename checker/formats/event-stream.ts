@@ -16,12 +16,12 @@ import {
   locateErrors,
   locateSyntaxError,
 } from './file-format-error.ts';
-import type { AnswerStats } from './reading/answers/answer-stats.ts';
-import type { Doubt } from './reading/doubts.ts';
+import type { Profile } from './profile/profile.ts';
 import { EventList } from './reading/event-list.ts';
 import { IndependentKeys } from './reading/independent.ts';
 import { Interpreter } from './reading/interpreter.ts';
 import type { ReadingNotes } from './reading/notes.ts';
+import type { Question } from './reading/question.ts';
 import { DEFAULT_READING, parseFields, type Reading } from './reading/reading.ts';
 import { createRecords, detectFormat, type FormatName, isJepsenFormat } from './records/format.ts';
 import { CellParser } from './records/log/cell.ts';
@@ -61,7 +61,11 @@ export interface HistoryFileOptions {
 }
 
 /** Internal options, for a file that is one of several or that is read a second time. */
-export interface EventStreamOptions extends HistoryFileOptions {
+export interface EventStreamOptions extends Omit<HistoryFileOptions, 'fields'> {
+  /** The parsed `fields`. */
+  readonly reading?: Reading;
+  /** Whether an `info` without a call is kept, because its call may be elsewhere. */
+  readonly keepsLoneInfos?: boolean;
   /**
    * The start times of all files that may belong to this history. A file with few events may not
    * reveal its time unit. The reader then prefers a unit that puts the file's start near these
@@ -78,6 +82,18 @@ export interface EventStreamOptions extends HistoryFileOptions {
   readonly copy?: PipeCopy;
   /** Called before each block of lines is parsed. It may throw to stop reading. */
   readonly beforeParse?: (file: string, bytes: number) => void;
+}
+
+/**
+ * Replaces the option `fields` with its parsed form.
+ *
+ * @throws RangeError if `fields` is invalid
+ */
+export function parseOptions<Options extends HistoryFileOptions>({
+  fields,
+  ...options
+}: Options): Omit<Options, 'fields'> & { readonly reading: Reading } {
+  return { ...options, reading: parseFields(fields) };
 }
 
 /** What is known about a file after it has been read to the end. */
@@ -100,8 +116,13 @@ export interface FileFacts {
    */
   readonly hasFloats: boolean;
   readonly notes: ReadingNotes;
-  readonly doubts: readonly Doubt[];
-  readonly answers: AnswerStats;
+  /** Whether the file's operations have no process names. */
+  readonly isUnnamed: boolean;
+  /** The first line of each operation that was skipped as an `info` without a call. */
+  readonly loneInfos: ReadonlyMap<string, number>;
+  /** The questions about the file's times and words. The others are asked from `profile`. */
+  readonly questions: readonly Question[];
+  readonly profile: Profile;
 }
 
 /**
@@ -135,18 +156,18 @@ export class EventStream {
   #linesRead = 0;
 
   constructor(file: string, options: EventStreamOptions = {}) {
-    const { format, fields } = options;
+    const { format, reading = DEFAULT_READING } = options;
     this.#file = file;
     this.#files = [file, ...(options.continuedBy ?? [])];
     this.#options = options;
-    this.#reading = fields === undefined ? DEFAULT_READING : parseFields(fields);
+    this.#reading = reading;
     this.#cells = new CellParser(this.#reading, options.model, options.hasFloats);
     this.#list = new EventList(file, options.clockStarts);
     this.#independent = new IndependentKeys(options.independent);
     this.#records = createRecords('jsonl', file, this.#reading);
     this.#interpreter = new Interpreter(this.#list, this.#reading, 'jsonl');
     if (format !== undefined)
-      this.#begin(fields === undefined || isJepsenFormat(format) ? format : 'log');
+      this.#begin(reading === DEFAULT_READING || isJepsenFormat(format) ? format : 'log');
   }
 
   /** The unit and origin of the file's times. Available once the first events have been yielded. */
@@ -162,6 +183,7 @@ export class EventStream {
   /** What is known about the file. This is complete only after the whole file has been read. */
   get facts(): FileFacts {
     const interpreter = this.#interpreter;
+    interpreter.profile.paths = interpreter.finder.valuePaths;
     return {
       file: this.#file,
       format: this.format ?? 'jsonl',
@@ -170,12 +192,11 @@ export class EventStream {
       skipped: interpreter.skipped,
       missing: [...interpreter.finder.missing],
       hasFloats: this.#cells.hasFloats,
-      answers: interpreter.answers.stats,
+      isUnnamed: this.isUnnamed,
+      loneInfos: interpreter.loneInfos,
+      profile: interpreter.profile,
       notes: interpreter.notes([...this.#cells.remarks, ...(this.#records.remarks ?? [])]),
-      // Drop guesses like "the unused field `id` is the key" if `[key value]` tuples gave the keys.
-      doubts: interpreter
-        .doubts(this.#options.clockStarts !== undefined)
-        .filter(({ role }) => role !== 'key' || this.#independent.isOn !== true),
+      questions: interpreter.listQuestions(),
     };
   }
 
@@ -210,7 +231,7 @@ export class EventStream {
       error.beginning = this.#beginning;
       // If no event was read, the file may be in an unsupported format, such as YAML. Try to name
       // that format in the error, unless the caller passed `format` or `fields`.
-      const isChosen = (this.#options.format ?? this.#options.fields) !== undefined;
+      const isChosen = this.#options.format !== undefined || this.#reading !== DEFAULT_READING;
       const isOther = this.#list.count === 0 && !isChosen && !hasKind(error, 'over limit');
       const form = isOther ? describeUnsupportedForm(this.#beginning) : null;
       if (form !== null) throw new FileFormatError(this.#file, 1, form, { cause: error });
@@ -329,15 +350,16 @@ export class EventStream {
    */
   #detect(isLast: boolean): void {
     const lines = this.#firstLines.map(({ text }) => text);
-    const format = detectFormat(lines, isLast, this.#options.fields !== undefined);
+    const format = detectFormat(lines, isLast, this.#reading !== DEFAULT_READING);
     if (format !== null) this.#begin(format);
   }
 
   #begin(format: FormatName): void {
     this.format = format;
-    const { model } = this.#options;
+    const { model, allowTruncated = false, keepsLoneInfos = allowTruncated } = this.#options;
     this.#records = createRecords(format, this.#file, this.#reading, this.#cells, model);
     this.#interpreter = new Interpreter(this.#list, this.#reading, format, model);
+    this.#interpreter.keepsLoneInfos = keepsLoneInfos;
     for (const line of this.#firstLines.splice(0)) this.#addLine(line);
   }
 

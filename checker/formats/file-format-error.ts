@@ -1,7 +1,18 @@
 import { HistoryError } from '../history/history-error.ts';
+import type { Reading } from './reading/reading.ts';
 
 /** The command that checks a file, as it is shown in error messages. */
 export const CHECK_COMMAND = 'npx splitbrain check';
+
+/** One of the readings between which the user must choose. @internal */
+export interface PossibleReading {
+  /** What sets it apart from the others: `id is the key`. */
+  readonly claim: string;
+  readonly reading: Reading;
+  readonly verdict: 'valid' | 'violation';
+  /** Whether it explains more answers than all others, and drops none to do so. */
+  readonly isLikelier: boolean;
+}
 
 /** Why a file was refused. Code must look at these facts, never at the message. @internal */
 type ErrorFacts =
@@ -19,11 +30,10 @@ type ErrorFacts =
   | { readonly kind: 'corrupted' }
   /** The events are not in time order, which a streaming check requires. */
   | { readonly kind: 'unsorted' }
-  /**
-   * The verdict depends on a guess, such as whether the field `id` is the key. `likelier` is the
-   * `--fields` value of the likelier reading, and `assumed` says in words what that reading is.
-   */
-  | { readonly kind: 'ambiguous'; readonly likelier: string; readonly assumed: readonly string[] }
+  /** The verdict depends on the reading, such as whether the field `id` is the key. */
+  | { readonly kind: 'ambiguous'; readonly readings: readonly PossibleReading[] }
+  /** A stream needs another reading, and cannot be read again. */
+  | { readonly kind: 'misread' }
   /** Reading the file would exhaust the heap. */
   | { readonly kind: 'out of memory' }
   /** Another program must convert the file first. `converter` is its shell command. */

@@ -6,6 +6,7 @@ import { isRegularFile } from './bytes/standard-input.ts';
 import { EventStream, type EventStreamOptions, type FileFacts } from './event-stream.ts';
 import { type FileLocation, locateErrors } from './file-format-error.ts';
 import { completeExcerpt, type RepairedEvents } from './reading/excerpt.ts';
+import type { Reading } from './reading/reading.ts';
 import type { EventTimes } from './values/event-times.ts';
 
 const EXCERPT =
@@ -21,8 +22,6 @@ export interface FilePart extends FileFacts {
   /** The moment that the file's times count from, in nanoseconds. */
   readonly origin: bigint;
   readonly times: EventTimes;
-  /** Whether the file's operations have no process names. */
-  readonly isUnnamed: boolean;
   /** The number of events. */
   readonly events: number;
   /** Whether the events appear in time order. */
@@ -30,8 +29,8 @@ export interface FilePart extends FileFacts {
   readonly lineOf: (event: number) => number;
   readonly locate: (event: number) => FileLocation;
   readonly readMs: number;
-  /** Reads the file again with a different `fields` option. */
-  readonly readAgain: (fields: string) => Promise<FilePart>;
+  /** Reads the file again in another way. */
+  readonly readAgain: (reading: Reading) => Promise<FilePart>;
 }
 
 /**
@@ -47,9 +46,8 @@ export function addPipeCopy(file: string, options: EventStreamOptions): EventStr
 /**
  * Reads a file and pairs its events into operations.
  *
- * The reader may have guessed wrong, for example by ignoring a field `id` that is really the key.
- * The result lists these possibilities in `doubts`. Before trusting a verdict, the caller must pass
- * them to `settleDoubts`, which checks the history again for each.
+ * The file may allow other readings, such as one in which a field `id` is the key. So a verdict
+ * must come from `chooseReading`.
  */
 export async function readPart(file: string, given: EventStreamOptions = {}): Promise<FilePart> {
   const options = addPipeCopy(file, given);
@@ -74,6 +72,9 @@ export async function readPart(file: string, given: EventStreamOptions = {}): Pr
     } catch (error) {
       const isReversed = count === 0 && isNewestFirst(events);
       const all = isReversed || options.allowTruncated ? await readRest(events, batches) : [];
+      // In this order, each `info` comes before its call.
+      if (isReversed && stream.facts.loneInfos.size > 0 && !options.keepsLoneInfos)
+        return readPart(file, { ...options, keepsLoneInfos: true });
       // The events that were paired are gone, so read them again.
       const earlier = count > 0 && all.length > 0 ? await readFirst(file, options, count) : [];
       const repaired = isReversed ? reverse(all) : completeExcerpt([...earlier, ...all]);
@@ -85,7 +86,7 @@ export async function readPart(file: string, given: EventStreamOptions = {}): Pr
       await add(repaired.events);
     }
   }
-  const { facts, times, isUnnamed } = stream;
+  const { facts, times } = stream;
   if (facts.hasFloats) return readPart(file, { ...options, hasFloats: true });
   const history = await locateErrors(locate, () => pairing.paired);
   return {
@@ -94,11 +95,10 @@ export async function readPart(file: string, given: EventStreamOptions = {}): Pr
     history,
     lineOf,
     locate,
-    isUnnamed,
     events: count,
     origin: times.origin ?? 0n,
     times,
-    readAgain: (fields) => readPart(file, { ...options, format: facts.format, fields }),
+    readAgain: (reading) => readPart(file, { ...options, format: facts.format, reading }),
     isSorted: !pairing.isUnsorted,
     readMs: performance.now() - startMs,
   };

@@ -1,15 +1,17 @@
 import type { HistoryEvent } from '../history/event.ts';
 import type { Paired } from '../history/paired.ts';
 import { namedModels } from '../models/index.ts';
+import { chooseReading, readAsUsual } from './choice/choose-reading.ts';
+import { listQuestions } from './choice/list-questions.ts';
+import { describeUntried } from './choice/messages.ts';
 import type { EventStreamOptions, FileFacts, HistoryFileOptions } from './event-stream.ts';
-import { EventStream, refuseMissingFields } from './event-stream.ts';
+import { EventStream, parseOptions, refuseMissingFields } from './event-stream.ts';
 import { FileFormatError, hasKind } from './file-format-error.ts';
 import { addPipeCopy, type FilePart, readPart } from './file-part.ts';
+import { collectNotes } from './files/check-source.ts';
 import { keptFiles } from './files/kept-files.ts';
-import { checkSource } from './files/source.ts';
-import { type RevisedReading, reviseReading, startReading } from './reading/answers/revise.ts';
-import { settleDoubts } from './reading/doubts.ts';
-import { addRevision, type ReadingNotes } from './reading/notes.ts';
+import type { ReadingNotes } from './reading/notes.ts';
+import { DEFAULT_READING, type Reading } from './reading/reading.ts';
 import type { FormatName } from './records/format.ts';
 
 /** What is known about a file after it has been read. */
@@ -47,12 +49,15 @@ export async function readHistoryFile(
   file: string,
   given: HistoryFileOptions = {},
 ): Promise<HistoryFile> {
-  const { read, options, reading } = await readRevised(file, given, async (options) => {
-    const { events, stream } = await readEvents(file, options);
-    return { ...stream.facts, events, lineOf: (event: number) => stream.lineOf(event) };
-  });
-  const getPart = () => readPart(file, options);
-  return { events: read.events, ...(await finishReading(read, getPart, options, reading)) };
+  const options = addPipeCopy(file, parseOptions(given));
+  const first = await readEvents(file, options);
+  const { facts } = first.stream;
+  const { reading, notes } = await settleReading(facts, options, () => readPart(file, options));
+  const { format } = facts;
+  const { events, stream } =
+    reading === options.reading ? first : await readEvents(file, { ...options, format, reading });
+  const { truncated, independent } = stream.facts;
+  return { events, lineOf: (event) => stream.lineOf(event), format, truncated, independent, notes };
 }
 
 /**
@@ -65,23 +70,12 @@ export async function readOperations(
   file: string,
   given: HistoryFileOptions = {},
 ): Promise<OperationsFile> {
-  const { read, options, reading } = await readRevised(file, given, (all) => readPart(file, all));
-  return { history: read.history, ...(await finishReading(read, () => read, options, reading)) };
-}
-
-/** Reads a file, and again if its contents show that its flags or answers mean something else. */
-async function readRevised<Read extends FileFacts>(
-  file: string,
-  given: HistoryFileOptions,
-  readFile: (options: EventStreamOptions) => Promise<Read>,
-): Promise<{ read: Read; options: EventStreamOptions; reading: RevisedReading }> {
-  const first = addPipeCopy(file, given);
-  const read = await readFile(first);
-  const { format } = read;
-  const reading = reviseReading([read], startReading(given.fields, given.model));
-  if (reading.entries.length === 0 || !reading.fields) return { read, options: first, reading };
-  const options = { ...first, format, fields: reading.fields };
-  return { read: { ...(await readFile(options)), format }, options, reading };
+  const options = parseOptions(given);
+  const first = await readPart(file, options);
+  const { reading, notes } = await settleReading(first, options, async () => first);
+  const { history, lineOf, truncated, independent } =
+    reading === options.reading ? first : await first.readAgain(reading);
+  return { history, lineOf, format: first.format, truncated, independent, notes };
 }
 
 /** Reads the `history.jsonl` of a run. This package wrote the file, so nothing is guessed. */
@@ -105,38 +99,40 @@ async function readEvents(file: string, options: EventStreamOptions): Promise<Ev
 type EventsWithStream = { readonly events: HistoryEvent[]; readonly stream: EventStream };
 
 /**
- * Returns the file's format and notes, after testing the reader's guesses. For example, if an
- * unused field `id` may be the key, the history is checked both with and without that key. These
- * checks use `options.model`, or else the first built-in model that accepts the operations.
+ * Finds the reading of a file that the caller will check. If the file allows several, they are
+ * checked here: with `options.model`, or else the first built-in model that accepts the operations.
  *
- * @throws FileFormatError if the verdict depends on a guess
+ * @throws FileFormatError if the verdict depends on the reading
  */
-async function finishReading(
-  facts: FileFacts & ReadFile,
-  getPart: () => FilePart | Promise<FilePart>,
+async function settleReading(
+  facts: FileFacts,
   options: EventStreamOptions,
-  reading: RevisedReading,
-): Promise<ReadFile> {
+  getPart: () => Promise<FilePart>,
+): Promise<{ readonly reading: Reading; readonly notes: ReadingNotes }> {
   refuseMissingFields([facts]);
-  const { file, format, truncated, independent, lineOf } = facts;
-  const notes = addRevision(facts.notes, reading);
-  const doubts = [...reading.doubts, ...facts.doubts];
-  const known = { lineOf, format, truncated, independent };
-  const part = doubts.some(({ otherwise }) => otherwise) ? await getPart() : null;
-  for (const { name: model } of namedModels) {
-    if (part === null || model !== (options.model ?? model)) continue;
-    const settings = { ...options, model, minimizingMs: 0 };
+  const { model, reading: given = DEFAULT_READING } = options;
+  const finish = (files: readonly FileFacts[], reading: Reading, remarks: readonly string[]) => {
+    const notes = collectNotes(files, reading, given, model);
+    return { reading, notes: { ...notes, remarks: [...notes.remarks, ...remarks] } };
+  };
+  const questions = listQuestions([facts], given, model);
+  if (questions.every(({ usual, alternatives }) => !usual.effect && alternatives.length === 0))
+    return finish([facts], given, describeUntried(questions, given));
+  const part = await getPart();
+  const usual = await readAsUsual(keptFiles([part], options), model);
+  const asked = usual.choices.map(({ question }) => question);
+  const isOpen = asked.some(({ alternatives }) => alternatives.length > 0);
+  for (const { name } of isOpen ? namedModels : []) {
+    if (name !== (model ?? name)) continue;
+    const settings = { ...options, model: name, minimizingMs: 0 };
     try {
-      const checked = await checkSource(keptFiles([part], settings), settings, reading);
-      return { ...known, notes: checked.notes };
+      const { source, remarks } = await chooseReading(keptFiles([part], settings), model);
+      return finish(source.listFiles(), source.reading, remarks);
     } catch (error) {
       const isOtherModel = error instanceof FileFormatError && !hasKind(error, 'ambiguous');
-      if (!isOtherModel || options.model !== undefined) throw error;
+      if (!isOtherModel || model !== undefined) throw error;
     }
   }
-  // Without a check, only the fields that were not used are worth a remark.
-  const open = doubts.filter(({ fields }) => !fields.startsWith('ignore='));
-  const untested = { file, fields: options.fields, doubts: open, operations: 0, recheck: null };
-  const remarks = await settleDoubts({ ...untested, verdict: 'inconclusive' });
-  return { ...known, notes: { ...notes, remarks: [...notes.remarks, ...remarks] } };
+  const { reading } = usual.source;
+  return finish(usual.source.listFiles(), reading, describeUntried(asked, reading));
 }

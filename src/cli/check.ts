@@ -7,7 +7,7 @@ import {
   MODEL_NAMES,
 } from '../../checker/formats/files/options.ts';
 import { type Failure, type HistorySource, toFailure } from '../../checker/formats/files/result.ts';
-import { parseFields } from '../../checker/formats/reading/reading.ts';
+import { parseFields, type Reading } from '../../checker/formats/reading/reading.ts';
 import { formatNames } from '../../checker/formats/records/format.ts';
 import { parseExactJson } from '../../checker/formats/values/exact-json.ts';
 import { isList } from '../../checker/history/json.ts';
@@ -258,7 +258,7 @@ function parseSettings(args: CheckArguments): CheckSettings {
     ...(consistency !== undefined && { consistency: oneOf('--consistency', consistency, LEVELS) }),
     ...parseInitialValues(args['initial-value'], args['initial-values']),
     ...(format !== undefined && { format: oneOf('--format', format, formatNames) }),
-    ...(fields !== undefined && { fields: validateFields(fields) }),
+    ...(fields !== undefined && { reading: parseReading(fields) }),
     ...(independent !== undefined && { independent }),
     ...(merge !== undefined && { merge }),
     ...(lateness !== undefined && { maxLatenessMs: parseDurationMs(lateness, '--max-lateness') }),
@@ -300,10 +300,9 @@ function parseJsonOrText(text: string): Json {
   }
 }
 
-function validateFields(fields: string): string {
+function parseReading(fields: string): Reading {
   try {
-    parseFields(fields);
-    return fields;
+    return parseFields(fields);
   } catch (error) {
     throw new UsageError(`--fields: ${messageOf(error)}`);
   }

@@ -2,11 +2,11 @@ import { appendArgument, isRegularFile, STANDARD_INPUT } from '../bytes/standard
 import { EventStream } from '../event-stream.ts';
 import { CHECK_COMMAND, extendError, FileFormatError, hasKind } from '../file-format-error.ts';
 import { readPart } from '../file-part.ts';
+import { checkSource } from './check-source.ts';
 import { findHistory, findOlderLogs } from './find-history.ts';
 import { keptFiles } from './kept-files.ts';
 import type { CheckSettings } from './options.ts';
 import { type FileResult, toFailure } from './result.ts';
-import { checkSource } from './source.ts';
 
 const UNSORTED =
   'its events are not in the order of their times, as in joined files, so only the times count';

@@ -1,6 +1,7 @@
 import { ArgumentError } from '../../criteria.ts';
-import { parseFields } from '../reading/reading.ts';
+import { parseOptions } from '../event-stream.ts';
 import { checkFile } from './check-file.ts';
+import { checkSource } from './check-source.ts';
 import { canReadAgain, expandPath } from './find-history.ts';
 import type { FileGroup } from './group-files.ts';
 import { keptFiles } from './kept-files.ts';
@@ -11,7 +12,6 @@ import {
   MODEL_NAMES,
 } from './options.ts';
 import { type FileResult, type HistorySource, toFailure } from './result.ts';
-import { checkSource } from './source.ts';
 
 const NOT_MERGED = 'checked alone, as --no-merge says';
 const PIPED =
@@ -34,13 +34,11 @@ export async function checkHistoryFiles(
   paths: readonly string[],
   options: CheckFilesOptions = {},
 ): Promise<FileResult[]> {
-  const { model, fields } = options;
+  const { model } = options;
   if (model !== undefined && !MODEL_NAMES.includes(model) && !(await findOwnModel(model))) {
     throw new ArgumentError(`no model is called '${model}'; choose from ${MODEL_NAMES.join(', ')}`);
   }
-  // Parse `fields` here, so that an invalid value is reported once and not for every file.
-  parseFields(fields);
-  const files = await checkEachFile(paths, options, checkFile);
+  const files = await checkEachFile(paths, parseOptions(options), checkFile);
   return [...new Set(files.map(({ result }) => result))];
 }
 

@@ -4,8 +4,10 @@ import { isList, sameJson } from '../../history/json.ts';
 import { areSteps, kindOf, READ } from '../../history/steps.ts';
 import type { HistoryEvent, Json, Operation } from '../../index.ts';
 import { findingInFailure } from '../../models/failures.ts';
+import { namedModels } from '../../models/index.ts';
+import { isChanged } from '../../models/operation-table.ts';
 import { countError } from '../reading/notes.ts';
-import { ACQUIRES, READS, REMOVALS, WITH_ANSWER } from '../reading/vocabulary.ts';
+import { ACQUIRES, findAnswerKind, READS } from '../reading/vocabulary.ts';
 import type { CheckFilesOptions } from './options.ts';
 
 /**
@@ -36,12 +38,6 @@ export interface Evidence {
   readonly ignoredCas?: Readonly<Record<string, number>>;
 }
 
-/** The initial values of the models that do not start with null. */
-const INITIAL_VALUES: Readonly<Record<string, Json>> = {
-  counter: 0,
-  'knossos-cas-register': 0,
-  'porcupine-kv': '',
-};
 /** Only this many operations are searched for a tie: a call and a return with the same time. */
 const MAX_SAMPLED_OPERATIONS = 10_000;
 
@@ -72,7 +68,8 @@ export class EvidenceCounter {
   constructor(model: string, options: CheckFilesOptions) {
     this.#model = model;
     this.#options = options;
-    this.#defaultValue = INITIAL_VALUES[model] ?? null;
+    const known = namedModels.find(({ name }) => name === model);
+    this.#defaultValue = known?.objectionToInitial === undefined ? null : known.init();
   }
 
   add(operation: Counted): void {
@@ -157,13 +154,16 @@ export class EvidenceCounter {
       return output.some((step) => kindOf(step) === READ && this.#isWritten(null, step[2] ?? null));
     }
     if (this.#model === 'kafka') return isList(output) && output.some(hasMessages);
-    if (f === 'contains') return output === true;
-    if (f === 'cas')
-      return output !== false && isList(input) && this.#isWritten(key, input[0] ?? null);
     if (READS.includes(f)) return this.#isWritten(key, output);
-    if (REMOVALS.includes(f)) return output === 1 && input !== 1;
-    if (f === 'add-and-get') return output !== input;
-    return WITH_ANSWER.has(f) && this.#isWritten(key, output);
+    const kind = findAnswerKind(f);
+    if (kind === 'present') return output === true;
+    if (kind === 'swapped')
+      return output !== false && isList(input) && this.#isWritten(key, input[0] ?? null);
+    // An add that changed a set has found nothing in it.
+    if (kind === 'changed')
+      return f !== 'add' && (isChanged(output) || (output === 1 && input !== 1));
+    if (kind === 'after') return output !== input;
+    return kind === 'before' && this.#isWritten(key, output);
   }
 
   #isWritten(key: string | null, value: Json): boolean {

@@ -2,7 +2,6 @@ import type { HistoryEvent } from '../../index.ts';
 import { EventStream, type EventStreamOptions } from '../event-stream.ts';
 import { FileFormatError } from '../file-format-error.ts';
 import { type FilePart, readPart } from '../file-part.ts';
-import { parseFields } from '../reading/reading.ts';
 import type { FormatName } from '../records/format.ts';
 import { isRotated, sortOldestFirst, stripRotation } from './find-history.ts';
 
@@ -63,14 +62,14 @@ export async function findSplitLog(
 
 /** Reads the first events of a file. Errors are ignored here, and reported by the full read. */
 export async function previewFile(file: string, options: EventStreamOptions): Promise<Preview> {
-  const stream = new EventStream(file, options);
+  const stream = new EventStream(file, { ...options, keepsLoneInfos: true });
   const empty = { file, events: [], format: null, isCut: false, startsAt: null, stream };
   try {
     for await (const events of stream.batches()) {
       const [first] = events;
       if (first === undefined) continue;
       // A file of Jepsen holds a whole test or a whole key, so its times tie it to no other file.
-      const isWhole = stream.format === 'edn' && !parseFields(options.fields).paths.has('time');
+      const isWhole = stream.format === 'edn' && !options.reading?.paths.has('time');
       const startsAt =
         first.time === undefined || isWhole ? null : addTime(stream.times.origin, first.time);
       return { ...empty, events, format: stream.format, startsAt };

@@ -5,8 +5,10 @@ import { checkWithWorkers } from '../../workers/check-with-workers.ts';
 import { refuseMissingFields } from '../event-stream.ts';
 import { FileFormatError, type FileLocation, locateErrors } from '../file-format-error.ts';
 import type { FilePart } from '../file-part.ts';
+import { DEFAULT_READING } from '../reading/reading.ts';
 import { EvidenceCounter } from './evidence.ts';
 import { type CheckSettings, findCriterion, SAMPLED_OPERATIONS } from './options.ts';
+import { findViolation } from './result.ts';
 import type { Source, SourceCheck } from './source.ts';
 
 /** Later than any real timestamp. */
@@ -24,13 +26,14 @@ export function keptFiles(parts: readonly FilePart[], settings: CheckSettings): 
   const [first, ...others] = parts;
   if (first === undefined) throw new Error('internal error: a history without files');
   return {
+    reading: settings.reading ?? DEFAULT_READING,
     isRead: true,
     listFiles: () => [first, ...others],
-    check: () => checkParts([first, ...others], settings),
-    reread: async (fields) => {
+    check: (timeLimitMs) => checkParts([first, ...others], { ...settings, timeLimitMs }),
+    reread: async (reading) => {
       const again: FilePart[] = [];
-      for (const part of parts) again.push(await part.readAgain(fields));
-      return keptFiles(again, settings);
+      for (const part of parts) again.push(await part.readAgain(reading));
+      return keptFiles(again, { ...settings, reading });
     },
   };
 }
@@ -57,6 +60,15 @@ async function checkParts(
       ? criterion.check(history, options)
       : { result: await checkWithWorkers(history, objectModel, options) },
   );
+  const count = (before?: number) => {
+    const counter = new EvidenceCounter(checked.result.model, settings);
+    for (let row = 0; row < table.length; row++) {
+      const operation = table.at(row);
+      if (before === undefined || operation.returnAt < before) counter.add(operation);
+    }
+    return counter;
+  };
+  let explained: number | undefined;
   return {
     ...checked,
     criterion,
@@ -64,10 +76,13 @@ async function checkParts(
     locate,
     lastNs: clock === 'time' ? (table.callsAt[table.length - 1] ?? 0) : null,
     readMs: parts.reduce((sum, { readMs }) => sum + readMs, 0),
-    countEvidence: () => {
-      const counter = new EvidenceCounter(checked.result.model, settings);
-      for (let row = 0; row < table.length; row++) counter.add(table.at(row));
-      return counter;
+    countEvidence: count,
+    countExplained: () => {
+      const { result } = checked;
+      const row = table.ids.indexOf(findViolation(result)?.violatingOperation ?? Number.NaN);
+      if (row < 0 && result.verdict !== 'valid') return 0;
+      explained ??= count(row < 0 ? undefined : table.at(row).returnAt).answers;
+      return explained;
     },
   };
 }

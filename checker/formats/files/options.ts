@@ -58,8 +58,10 @@ export interface CheckFilesOptions extends HistoryFileOptions {
   readonly memoryLimitBytes?: number;
 }
 
-/** The public options, plus the callbacks that `splitbrain check` passes. */
-export interface CheckSettings extends CheckFilesOptions, Pick<EventStreamOptions, 'beforeParse'> {
+/** The public options with `fields` parsed, plus the callbacks that `splitbrain check` passes. */
+export interface CheckSettings
+  extends Omit<CheckFilesOptions, 'fields'>,
+    Pick<EventStreamOptions, 'beforeParse' | 'reading'> {
   /** Looks up the model of a file if the `model` option is not set. Transactions need none. */
   readonly findModel?: (file: string, hasTransactions: boolean) => Promise<string | undefined>;
   /** Looks up the consistency of a file if the `consistency` option is not set. */

@@ -17,7 +17,7 @@ test('a violation that depends on a later answer has a counterexample', async ()
   const limits = { timeLimitMs: 60_000, memoryLimitBytes: 2 ** 30 };
   // `keptOperations: 0` simulates a history so long that the checker has dropped its start.
   const options = { ...limits, allowTruncated: false, stream: true, keptOperations: 0 };
-  const { result } = await streamedFile(file, options).check();
+  const { result } = await streamedFile(file, options).check(60_000);
   expect(result).toMatchObject({
     verdict: 'violation',
     violation: { violatingOperation: 1, counterexample: { culprits: [1], minimal: true } },
@@ -34,7 +34,7 @@ test.each([
   writeFileSync(file, joined.map((event) => `${JSON.stringify(event)}\n`).join(''));
   const limits = { timeLimitMs: 60_000, memoryLimitBytes: 2 ** 30 };
   const options = { ...limits, allowTruncated: false, stream: true };
-  await expect(streamedFile(file, { ...options, model: 'register' }).check()).rejects.toThrow(
+  await expect(streamedFile(file, { ...options, model: 'register' }).check(60_000)).rejects.toThrow(
     'leave out --stream',
   );
 });

@@ -11,6 +11,7 @@ import { isRegularFile, STANDARD_INPUT } from '../bytes/standard-input.ts';
 import { EventStream, refuseMissingFields } from '../event-stream.ts';
 import { FileFormatError, hasKind, locateErrors } from '../file-format-error.ts';
 import { readPart } from '../file-part.ts';
+import { DEFAULT_READING, type Reading } from '../reading/reading.ts';
 import { EvidenceCounter } from './evidence.ts';
 import { keptFiles } from './kept-files.ts';
 import { type CheckSettings, findCriterion, SAMPLED_OPERATIONS } from './options.ts';
@@ -34,20 +35,22 @@ const MAX_LIVE_SPEED = 2;
  */
 export function streamedFile(file: string, settings: CheckSettings): Source {
   const stream = new EventStream(file, settings);
-  const reread = async (fields: string): Promise<Source> => {
-    const changed = { ...settings, format: stream.facts.format, fields };
+  const reread = async (reading: Reading): Promise<Source> => {
+    const changed = { ...settings, format: stream.facts.format, reading };
     const again = streamedFile(file, changed);
     // With other fields, the events may be out of time order. Only a whole file can be sorted.
-    const checkWhole = async (error: unknown) => {
-      if (!hasKind(error, 'unsorted')) throw error;
-      return keptFiles([await readPart(file, changed)], changed).check();
-    };
-    return { ...again, check: () => again.check().catch(checkWhole) };
+    const check = (timeLimitMs: number) =>
+      again.check(timeLimitMs).catch(async (error: unknown) => {
+        if (!hasKind(error, 'unsorted')) throw error;
+        return keptFiles([await readPart(file, changed)], changed).check(timeLimitMs);
+      });
+    return { ...again, check };
   };
   return {
+    reading: settings.reading ?? DEFAULT_READING,
     isRead: false,
     listFiles: () => [{ ...stream.facts, times: stream.times }],
-    check: () => checkStream(file, stream, settings),
+    check: (timeLimitMs) => checkStream(file, stream, { ...settings, timeLimitMs }),
     reread: isRegularFile(file) ? reread : null,
   };
 }
@@ -55,7 +58,7 @@ export function streamedFile(file: string, settings: CheckSettings): Source {
 async function checkStream(
   file: string,
   stream: EventStream,
-  settings: CheckSettings,
+  settings: CheckSettings & { readonly timeLimitMs: number },
 ): Promise<SourceCheck> {
   const startMs = performance.now();
   const criterion = await findCriterion(file, settings, []);
@@ -99,6 +102,11 @@ async function checkStream(
       if (await hasEarlierEvent(violating, later)) throw createUnsortedError(file);
       break;
     }
+  } catch (error) {
+    // The rest of the file may show that it needs another reading.
+    if (hasKind(error, 'invalid event') && isRegularFile(file))
+      await skipRest(batches).catch(() => {});
+    throw error;
   } finally {
     await batches.return(undefined);
     process.off('SIGINT', endInput);
@@ -111,9 +119,23 @@ async function checkStream(
   }
   const streamed = await locateErrors(locate, () => checker.verdict());
   refuseMissingFields([facts]);
-  const result = await addCounterexample(file, streamed, model, settings);
+  const timeLimitMs = Math.max(0, settings.timeLimitMs - streamed.durationMs);
+  const result = await addCounterexample(file, streamed, model, { ...settings, timeLimitMs });
   const readMs = performance.now() - startMs - streamed.durationMs;
-  return { result, criterion, history: null, lastNs, readMs, locate, countEvidence: () => counter };
+  return {
+    result,
+    criterion,
+    history: null,
+    lastNs,
+    readMs,
+    locate,
+    countEvidence: () => counter,
+    countExplained: () => counter.answers - Number(result.verdict === 'violation'),
+  };
+}
+
+async function skipRest(batches: AsyncIterator<unknown>): Promise<void> {
+  while ((await batches.next()).done !== true);
 }
 
 /** Whether any event is older than the one before it. The first is compared to `previousNs`. */

@@ -1,7 +1,9 @@
+import type { FieldEntry } from '../reading/reading.ts';
+
 /** The paths of the event fields, and the `--fields` entries that are no paths. */
 export class Entries {
   readonly paths: Map<string, string> = new Map();
-  readonly others: string[] = [];
+  readonly others: FieldEntry[] = [];
   readonly assumed: string[] = [];
   readonly unclear: string[] = [];
 

@@ -1,6 +1,6 @@
 import { toText } from '../reading/ending.ts';
 import { spellField } from '../reading/fields.ts';
-import { addFields, getLastName, isObject, parseFields, type Reading } from '../reading/reading.ts';
+import { entry, extendReading, getLastName, isObject, type Reading } from '../reading/reading.ts';
 import { parseUnitSuffix, toSortableTime } from '../reading/time-fields.ts';
 import { classifyWord, TIME_NAME } from '../reading/vocabulary.ts';
 import { Entries } from './entries.ts';
@@ -22,13 +22,12 @@ import {
  * Flags that may make a refused file readable. They are only suggested, and never affect a verdict.
  */
 export interface Guess {
-  /** The value for `--fields`. */
-  readonly fields: string;
+  readonly reading: Reading;
   /** The model that the operations need. Undefined for the default, or if the user chose one. */
   readonly model: string | undefined;
   /** What the file does not show, and the guess takes for granted: `2 is append`. */
   readonly assumed: readonly string[];
-  /** Descriptions of the entries that could not be guessed, which the user must add to `fields`. */
+  /** Descriptions of the entries that could not be guessed, which the user must add to `--fields`. */
   readonly unclear: readonly string[];
 }
 
@@ -43,15 +42,10 @@ const MAX_KINDS = 10;
 /**
  * Guesses the role of each field from what it holds. Names only decide between fields that fit.
  *
- * @param given the `--fields` of the user, which stay as they are
+ * @param reading the `--fields` of the user, which stay as they are
  * @returns the guesses to try, best first. None if the records do not describe operations.
  */
-export function guessFields(
-  sample: Sample,
-  given: string | undefined,
-  model: string | undefined,
-): Guess[] {
-  const reading = parseFields(given);
+export function guessFields(sample: Sample, reading: Reading, model: string | undefined): Guess[] {
   const f = reading.paths.get('f') ?? findName(sample.rows);
   if (f === undefined) return [];
   const entries = new Entries();
@@ -68,8 +62,8 @@ export function guessFields(
   const layout = { ...sample, typical, columns, f, entries };
   const operations = findEvents(layout, reading) ?? findWholeOperations(layout, reading);
   if (key !== undefined && operations.some(({ call }) => !call.has(key)))
-    entries.others.push('optional=key');
-  if (operations.some(({ call }) => !call.has(f))) entries.others.push('optional=f');
+    entries.others.push(entry('optional', 'key'));
+  if (operations.some(({ call }) => !call.has(f))) entries.others.push(entry('optional', 'f'));
   const variants = guessValues(operations, entries, reading, model);
   return variants.map((variant) => {
     const paths = [...entries.paths].filter(([field, path]) => {
@@ -79,11 +73,13 @@ export function guessFields(
         (!isUsual || field === 'expected' || (field === 'f' && parent !== ''))
       );
     });
-    const all = [...paths.map((pair) => pair.join('=')), ...entries.others, ...variant.entries];
-    // With any `--fields`, records that are no events are skipped.
-    const fields = all.length === 0 ? (given ?? 'f=f') : addFields(given, all.join(','));
+    const all = [
+      ...paths.map(([field, path]) => entry(field, path)),
+      ...entries.others,
+      ...variant.entries,
+    ];
     return {
-      fields,
+      reading: extendReading(reading, all),
       model: variant.model,
       assumed: [...entries.assumed, ...variant.assumed],
       unclear: entries.unclear,
@@ -138,9 +134,9 @@ function findEvents(layout: Layout, { paths, outcomes }: Reading): SampledOperat
   const type = paths.get('type') ?? worded ?? coded;
   if (type === undefined || paths.has('callAt')) return null;
   entries.paths.set('type', type);
-  const [first, second] = listValues(rows, type).map(toText);
+  const [first = '', second = ''] = listValues(rows, type).map(toText);
   const isCoded = type === coded && worded === undefined && classify(first) === null;
-  if (isCoded) entries.others.push(`invoke=${first}`, `ok=${second}`);
+  if (isCoded) entries.others.push(entry('invoke', first), entry('ok', second));
   const events = rows.filter((row) => (isCoded ? row.has(type) : classify(row.get(type)) !== null));
   const isCall = (row: Row) =>
     isCoded ? toText(row.get(type)) === first : classify(row.get(type)) === 'invoke';
@@ -152,7 +148,7 @@ function findEvents(layout: Layout, { paths, outcomes }: Reading): SampledOperat
   if (process === undefined) entries.unclear.push('the place of process');
   else entries.paths.set('process', process);
   if (process !== undefined && events.some((row) => !row.has(process)))
-    entries.others.push('optional=process');
+    entries.others.push(entry('optional', 'process'));
   const times = free.filter((path) => areTimes(events, path));
   const isFound = (path: string) =>
     TIME_NAME.test(getLastName(path)) && f.startsWith(path.slice(0, -getLastName(path).length));
@@ -192,7 +188,7 @@ function findWholeOperations(layout: Layout, { paths }: Reading): SampledOperati
   const [callAt, returnAt] = findInterval(layout) ?? [];
   if (callAt !== undefined && returnAt !== undefined) {
     entries.paths.set('callAt', callAt).set('returnAt', returnAt);
-    if (typical.some((row) => !row.has(callAt))) entries.others.push('optional=callAt');
+    if (typical.some((row) => !row.has(callAt))) entries.others.push(entry('optional', 'callAt'));
   } else if (!paths.has('callAt')) guessDuration(layout);
   const isOperationRow = (row: Row) =>
     callAt === undefined ? row.has(f) : row.has(callAt) || row.has(returnAt ?? '');
@@ -205,8 +201,9 @@ function findWholeOperations(layout: Layout, { paths }: Reading): SampledOperati
     // The times alone order whole operations, so a client that seems to overlap is left out.
     if (isSequential(records, process, callAt ?? '', returnAt ?? '')) {
       entries.paths.set('process', process);
-      if (records.some((row) => !row.has(process))) entries.others.push('optional=process');
-    } else entries.others.push(`ignore=${process}`);
+      if (records.some((row) => !row.has(process)))
+        entries.others.push(entry('optional', 'process'));
+    } else entries.others.push(entry('ignore', process));
   }
   return records.map((row) => ({ word: toText(row.get(f) ?? 0), call: row, end: row }));
 }

@@ -2,6 +2,7 @@ import { DEFAULT_MODEL } from '../../criteria.ts';
 import { namedModels } from '../../models/index.ts';
 import { toText } from '../reading/ending.ts';
 import type { Reading } from '../reading/reading.ts';
+import { entry, type FieldEntry } from '../reading/reading.ts';
 import { ALL_OPERATIONS, WRITES } from '../reading/vocabulary.ts';
 import type { Entries } from './entries.ts';
 import { isCode, type SampledOperation } from './sample.ts';
@@ -15,7 +16,7 @@ export interface Variant {
   readonly model: string | undefined;
   /** The name of each word in that model. */
   readonly names: ReadonlyMap<string, string>;
-  readonly entries: readonly string[];
+  readonly entries: readonly FieldEntry[];
   readonly assumed: readonly string[];
 }
 
@@ -56,7 +57,7 @@ export function nameOperations(
   if (chosen !== undefined && !namedModels.some(({ name }) => name === chosen)) return [plain];
   const unknown = [...kinds].filter(([, f]) => !ALL_OPERATIONS.includes(f)).map(([word]) => word);
   const isIncrement = guessIncrement(facts, kinds, chosen);
-  if (isIncrement) entries.others.push('add.input=1');
+  if (isIncrement) entries.others.push(entry('add.input', '1'));
   const unclear = unknown.filter((word) => {
     const f = isIncrement ? 'add' : guessOperation(word, facts, chosen);
     if (f !== null) kinds.set(word, f);
@@ -84,11 +85,11 @@ export function nameOperations(
   const candidates = chosen === 'register' ? namedModels.slice(0, 1) : models;
   const variants = candidates
     .toSorted((a, b) => rate(b.name) - rate(a.name))
-    .flatMap(({ name, operationNames }) => {
-      if (operationNames === undefined && chosen === undefined) return [];
+    .flatMap(({ name, operations }) => {
+      if (operations === undefined && chosen === undefined) return [];
       const toName = (word: string, f: string) =>
         [word.toLowerCase(), f, KV_NAMES[f] ?? f, (name === 'set' && SET_NAMES[f]) || f].find(
-          (one) => operationNames?.includes(one) ?? true,
+          (one) => operations?.has(one) ?? true,
         );
       const names = new Map(
         [...kinds].map(([word, f]) => [
@@ -96,10 +97,10 @@ export function nameOperations(
           reading.operations.get(word) ?? toName(word, f) ?? '',
         ]),
       );
-      if ([...names.values()].some((f) => !(operationNames?.includes(f) ?? true))) return [];
+      if ([...names.values()].some((f) => !(operations?.has(f) ?? true))) return [];
       const renamed = [...names].filter(([word, f]) => f !== word && !reading.operations.has(word));
       const model = chosen === undefined && name !== DEFAULT_MODEL ? name : undefined;
-      return { model, names, entries: renamed.map(([word, f]) => `${f}=${word}`), assumed };
+      return { model, names, entries: renamed.map(([word, f]) => entry(f, word)), assumed };
     });
   return variants.length > 0 ? variants : [plain];
 }

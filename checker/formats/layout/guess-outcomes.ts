@@ -1,5 +1,5 @@
 import { classifyStatus, toText } from '../reading/ending.ts';
-import { getLastName, isObject, type Reading } from '../reading/reading.ts';
+import { entry, getLastName, isObject, type Reading } from '../reading/reading.ts';
 import {
   classifyField,
   classifyFlag,
@@ -116,7 +116,7 @@ export function guessOutcomes(
       });
       const isAnswer = isOwn && !hasFlag && !(answer === 'not-found' && hasEmptyReads);
       const meaning = isOk ? 'ok' : isAnswer ? answer : 'info';
-      entries.others.push(`${meaning}=${toText(value).replaceAll(',', '*')}`);
+      entries.others.push(entry(meaning, toText(value).replaceAll(',', '*')));
       entries.assumed.push(
         `${path} ${toText(value)} is ${meaning === 'info' ? 'a timeout' : meaning}`,
       );

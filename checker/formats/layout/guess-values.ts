@@ -1,7 +1,7 @@
 import type { Json } from '../../history/event.ts';
 import { isConfirmation } from '../../models/objections.ts';
 import { classifyStatus, isAboutPresence, toText } from '../reading/ending.ts';
-import { getLastName, isObject, type Reading } from '../reading/reading.ts';
+import { entry, type FieldEntry, getLastName, isObject, type Reading } from '../reading/reading.ts';
 import {
   CAS_NAMES,
   classifyField,
@@ -129,7 +129,7 @@ export function guessValues(
       {
         ...first,
         assumed,
-        entries: [...first.entries, ...own.unchecked.map((f) => `${f}.output=`)],
+        entries: [...first.entries, ...own.unchecked.map((f) => entry(`${f}.output`, ''))],
       },
     ];
   });
@@ -174,7 +174,7 @@ function guessCas(
   if (expected === undefined)
     entries.unclear.push('the place of expected, the value that a cas compares with');
   else entries.paths.set('expected', expected);
-  if (next !== undefined && next !== input) entries.others.push(`cas.input=${next}`);
+  if (next !== undefined && next !== input) entries.others.push(entry('cas.input', next));
   return expected;
 }
 
@@ -186,10 +186,8 @@ function guessZeros(
   { input, output, reads, expected }: ValueFields & { readonly expected: string | undefined },
   model: string | undefined,
   entries: Entries,
-): string[] {
-  const own = entries.others
-    .find((entry) => entry.startsWith('cas.input='))
-    ?.slice('cas.input='.length);
+): FieldEntry[] {
+  const own = entries.others.find(({ name }) => name === 'cas.input')?.word;
   const sent = all.flatMap(({ word, call }) => {
     const f = kinds.get(word);
     return WRITES.includes(f) ? [call.get((f === 'cas' ? own : undefined) ?? input ?? '')] : [];
@@ -218,7 +216,7 @@ function guessZeros(
     );
   });
   const isZeroValue = model === 'counter' || model === 'porcupine-kv' || (hasFlag && areNumbers);
-  if (isZeroValue) return isMissing ? [`omitted=${JSON.stringify(zero)}`] : [];
+  if (isZeroValue) return isMissing ? [entry('omitted', JSON.stringify(zero))] : [];
   const marker = findMarker(all, answered, kinds, { input, output, reads }, entries);
   const claim = `${marker} stands for no value`;
   if (marker !== undefined && !entries.assumed.includes(claim)) entries.assumed.push(claim);
@@ -230,9 +228,9 @@ function guessZeros(
   const isNone = [...seen, ...compared].includes(zero) || (isMissing && sent.includes(zero));
   const isNull = isNone && !hasNulls && !(hasFlag && sent.includes(zero));
   return [
-    ...[...new Set(optional)].map((field) => `optional=${field}`),
-    ...(marker === undefined ? [] : [`null=${marker}`]),
-    ...(isNull ? [`null=${JSON.stringify(zero)}`] : []),
+    ...[...new Set(optional)].map((field) => entry('optional', field)),
+    ...(marker === undefined ? [] : [entry('null', marker)]),
+    ...(isNull ? [entry('null', JSON.stringify(zero))] : []),
   ];
 }
 
@@ -265,8 +263,8 @@ function guessOwnAnswers(
   { input, output, reads }: ValueFields,
   findOwn: (word: string) => string[],
   written: ReadonlySet<string>,
-): { entries: string[]; unchecked: string[] } {
-  const entries: string[] = [];
+): { entries: FieldEntry[]; unchecked: string[] } {
+  const entries: FieldEntry[] = [];
   const unchecked: string[] = [];
   for (const [word, f] of names) {
     const ends = answered.filter((one) => one.word === word && !reads.has(word));
@@ -287,7 +285,7 @@ function guessOwnAnswers(
       );
     });
     if (ends.some(isMore)) unchecked.push(f);
-    else if (own !== undefined) entries.push(`${f}.output=${own}`);
+    else if (own !== undefined) entries.push(entry(`${f}.output`, own));
   }
   return { entries, unchecked };
 }

@@ -124,6 +124,30 @@ export function isFlag({ kind, value }: EndingField): boolean {
   return typeof value === 'boolean' && kind !== 'error' && kind !== 'status';
 }
 
+/** Lists the flags of a record whose meaning `--fields` does not state. */
+export function listOpenFlags(
+  endingFields: readonly EndingField[],
+  { outcomes }: Reading,
+): readonly EndingField[] {
+  if (endingFields.length === 0) return endingFields;
+  const areDeclared =
+    outcomes.get('false') !== 'invoke' && (outcomes.has('false') || outcomes.has('true'));
+  return areDeclared ? [] : endingFields.filter((one) => isFlag(one) && one.role === undefined);
+}
+
+/** Whether nothing but a flag that may be an answer keeps an operation from being `ok`. */
+export function isDeniedByFlag(
+  f: string,
+  endingFields: readonly EndingField[],
+  reading: Reading,
+): boolean {
+  const rest = endingFields.filter((field) => !isFlag(field) || field.role === 'acked');
+  if (rest.length === endingFields.length) return false;
+  if (readDeclaredEnding(f, endingFields, reading) !== null) return false;
+  const { outcome = 'ok', error } = readEnding(f, rest, reading);
+  return outcome === 'ok' && error === undefined;
+}
+
 /** What the name of a flag suggests that it says about an operation. */
 export function guessFlagRole(
   { name, kind }: Pick<EndingField, 'name' | 'kind'>,
@@ -146,7 +170,7 @@ function interpretFalse(field: EndingField, f: string): Ending {
   if (role === 'acked') return { outcome: undefined, error: `${name}=false` };
   if (LOCKS.includes(f)) return { outcome: 'fail', error: undefined };
   if (f === 'dequeue' || f === 'drain') return { outcome: undefined, error: 'empty' };
-  if (isAboutPresence(name) || !WRITES.includes(f))
+  if (isAboutPresence(name) || !WRITES.includes(f) || f === 'remove')
     return { outcome: undefined, error: 'not-found' };
   if (f === 'add') return { outcome: undefined, error: 'exists' };
   return { outcome: f === 'cas' ? 'mismatch' : 'fail', error: undefined };

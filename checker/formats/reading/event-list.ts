@@ -1,7 +1,8 @@
 import type { HistoryEvent } from '../../history/event.ts';
 import { FileFormatError } from '../file-format-error.ts';
 import { type ClockStart, EventTimes } from '../values/event-times.ts';
-import type { Doubt } from './doubts.ts';
+import { mentionAside, type Question } from './question.ts';
+import { entry } from './reading.ts';
 
 type Timed = { time?: number };
 
@@ -79,7 +80,7 @@ export class EventList {
   }
 
   /**
-   * Returns an alternative order of the events that may change the verdict, or [] if there is none:
+   * Asks whether the events have another order:
    *
    * - If times go backwards, the order of the lines may be the real one. A clock may have been set
    *   back, or the time field may be a counter.
@@ -90,19 +91,21 @@ export class EventList {
    * @param isOneRecorder whether the file has an `index` or `recorder` field. Either field settles
    *   the order of events with equal times.
    */
-  doubts(guessed: string | null, isOneRecorder: boolean): Doubt[] {
+  askAboutOrder(guessed: string | null, isOneRecorder: boolean): Question[] {
     if (this.#fellFrom === null) {
       const claim = 'several recorders wrote it, so that events with the same time have no order';
-      const doubt = { role: 'time', fields: 'recorder=process', claim, only: 'violation' } as const;
-      return this.#hasTies && !isOneRecorder ? [doubt] : [];
+      const aside = { claim, entries: [entry('recorder', 'process')], isWeaker: true };
+      return this.#hasTies && !isOneRecorder ? [mentionAside(aside)] : [];
     }
-    const doubt = { role: 'time', fields: 'time=' };
+    const entries = [entry('time', '')];
     if (guessed === null || this.times.origin !== null || this.#fellFrom >= MAX_COUNTER_VALUE) {
-      return [{ ...doubt, claim: 'a clock was set back, and the lines are in the true order' }];
+      const claim = 'a clock was set back, and the lines are in the true order';
+      return [mentionAside({ claim, entries })];
     }
-    return [
-      { ...doubt, claim: `${guessed} is a counter, not a time`, otherwise: `time=${guessed}` },
-    ];
+    const usual = { claim: `${guessed} is the time`, entries: [entry('time', guessed)] };
+    const claim = `${guessed} is a counter, not a time`;
+    const alternatives = [{ claim, entries, standing: 'stricter', role: 'time' } as const];
+    return [{ subject: `field ${guessed}`, usual, alternatives }];
   }
 
   #emit(event: HistoryEvent, position: number): void {

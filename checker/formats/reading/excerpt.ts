@@ -1,6 +1,6 @@
 import type { HistoryEvent } from '../../history/event.ts';
 import { areSteps } from '../../history/steps.ts';
-import { READS } from './vocabulary.ts';
+import { KNOWN_OPERATIONS } from '../../models/known-operations.ts';
 
 /** Events that can be paired, made from those of a file that cannot. */
 export interface RepairedEvents {
@@ -44,9 +44,17 @@ export function completeExcerpt(given: readonly HistoryEvent[]): RepairedEvents 
     const time = given[Math.max(0, at)]?.time;
     for (const position of callsAfter.get(at) ?? []) {
       const { error: _, ...end } = given[position] as HistoryEvent;
-      const value = READS.includes(end.f) && !areSteps(end.value) ? null : end.value;
-      add({ ...end, type: 'invoke', value, time }, position);
+      add({ ...end, type: 'invoke', value: findArgument(end), time }, position);
     }
   }
   return { events, positions };
+}
+
+/** Only a completion that repeats the argument shows it. Without one, the model refuses the call. */
+function findArgument({ f, type, value }: Omit<HistoryEvent, 'error'>): HistoryEvent['value'] {
+  const spec = KNOWN_OPERATIONS.get(f);
+  if (spec === undefined || areSteps(value) || spec.answer === 'granted') return value;
+  if (spec.arguments === 0) return null;
+  const isAnswer = ['before', 'after', 'present'].includes(spec.answer);
+  return isAnswer && type === 'ok' ? undefined : value;
 }

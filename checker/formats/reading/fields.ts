@@ -215,9 +215,13 @@ export class FieldFinder {
     return { record, draft, endingFields, others };
   }
 
-  /** Returns the path of an event field in this file, or undefined if no record had the field. */
-  findPath(field: string): string | undefined {
-    return this.#reading.paths.get(field) ?? this.#names.get(field);
+  /** Where the file has its arguments and its answers. */
+  get valuePaths(): { readonly input: string; readonly output: string } {
+    const find = (field: string) => this.#reading.paths.get(field) ?? this.#names.get(field);
+    return {
+      input: find('input') ?? find('value') ?? 'input',
+      output: find('output') ?? find('value') ?? 'output',
+    };
   }
 
   /** Layouts are cached, because classifying the property names is slow. */

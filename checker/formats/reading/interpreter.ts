@@ -1,20 +1,24 @@
+import { DEFAULT_MODEL } from '../../criteria.ts';
 import type { HistoryEvent } from '../../history/event.ts';
 import { findShapeProblem, TOO_DEEP } from '../../history/event-shape.ts';
 import { EXTRA_FIELDS } from '../../history/paired.ts';
+import { isTransaction } from '../../history/steps.ts';
 import { inferOutcome, type TimedOperation, toEvents } from '../../history/timed-operation.ts';
+import { findOperations, KNOWN_OPERATIONS } from '../../models/declared.ts';
 import { findingIn } from '../../models/failures.ts';
 import { LimitError } from '../file-format-error.ts';
+import { Profile, type RecordDetails } from '../profile/profile.ts';
 import { type FormatName, isJepsenFormat } from '../records/format.ts';
 import { findListedObjects } from '../records/log/log-records.ts';
 import type { FileRecord } from '../records/records.ts';
 import { isTimeText } from '../values/time-units.ts';
-import { AnswerCounter } from './answers/answer-counter.ts';
 import { ClientRenamer } from './clients.ts';
-import type { Doubt } from './doubts.ts';
 import {
   classifyStatus,
   type Ending,
+  isDeniedByFlag,
   isFlag,
+  listOpenFlags,
   readDeclaredEnding,
   readEnding,
   toText,
@@ -28,23 +32,23 @@ import {
   type UnusedValues,
 } from './fields.ts';
 import { JepsenClock } from './jepsen-clock.ts';
-import { countError, describeUnchecked, type ReadingNotes } from './notes.ts';
-import { DEFAULT_READING, isObject, type Reading } from './reading.ts';
-import { parseUnitSuffix } from './time-fields.ts';
-import { UnusedFields } from './unused-fields.ts';
+import { countError, describeLoneInfos, describeUnchecked, type ReadingNotes } from './notes.ts';
+import { OpenCalls } from './open-calls.ts';
+import { mentionAside, type Question } from './question.ts';
+import { DEFAULT_READING, entry, type Reading } from './reading.ts';
+import { askAboutUnit, parseUnitSuffix } from './time-fields.ts';
 import { ValueReader } from './values.ts';
-import { classifyWord, PLACEHOLDERS } from './vocabulary.ts';
+import { classifyWord } from './vocabulary.ts';
 
 /** How deep in nested lists to look for events in a log record. */
 const MAX_LIST_DEPTH = 5;
 const TYPES: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'];
 /** Values that mean "never returned": empty, -1, Go's zero time, and the largest 64-bit integer. */
 const NO_RETURN_TIME = /^(?:|-1|0001-01-01T00:00:00(?:\.0+)?Z?|92233720368547(?:75807|76000))$/;
-const BY_JEPSEN_TIME = {
-  role: 'time',
-  fields: 'time=time',
+const BY_JEPSEN_TIME = mentionAside({
   claim: 'time gives the order of events',
-};
+  entries: [entry('time', 'time')],
+});
 
 /**
  * Turns records into standard events. A record is one parsed JSON object, EDN map, log entry or
@@ -60,13 +64,19 @@ export class Interpreter {
    */
   isUnnamed: boolean | null = null;
   readonly finder: FieldFinder;
-  readonly answers: AnswerCounter;
+  readonly profile: Profile;
+  /** Whether an `info` without a call is kept, because its call may be elsewhere. */
+  keepsLoneInfos = false;
+  /** The first line of each operation that was skipped as an `info` without a call. */
+  readonly loneInfos: Map<string, number> = new Map();
+  readonly #calls = new OpenCalls();
+  /** The fields with well-known names whose errors have decided an outcome. */
+  readonly #decisive = new Set<string>();
   readonly #list: EventList;
   readonly #reading: Reading;
   readonly #format: FormatName;
   readonly #clients: ClientRenamer;
   readonly #values: ValueReader;
-  readonly #unusedFields: UnusedFields = new UnusedFields();
   /** The guesses made so far, as `--fields` entries. */
   readonly #guesses = new Set<string>();
   readonly #timeouts = new Map<string, number>();
@@ -80,7 +90,7 @@ export class Interpreter {
     this.#reading = reading;
     this.#format = format;
     this.finder = new FieldFinder(reading, isJepsenFormat(format));
-    this.answers = new AnswerCounter(reading, this.finder);
+    this.profile = new Profile(findOperations(model ?? DEFAULT_MODEL) ?? KNOWN_OPERATIONS);
     this.#jepsenClock = format === 'edn' && !reading.paths.has('time') ? new JepsenClock() : null;
     this.#values = new ValueReader(reading, format === 'log', this.#guesses, model);
     this.#clients = new ClientRenamer(model !== 'knossos-mutex');
@@ -110,8 +120,6 @@ export class Interpreter {
     this.#jepsenClock?.adjust(record);
     if (this.#isPlain(record, text)) {
       // Fast path, taken by nearly every record.
-      this.#unusedFields.count(record as unknown as HistoryEvent);
-      this.answers.addEvent(record);
       this.#addEvent(record, line);
       return true;
     }
@@ -119,7 +127,7 @@ export class Interpreter {
     this.#fillZeros(found.draft);
     const word = this.#classifyType(found.draft);
     const isCompletion = word !== null && word !== 'invoke' && word !== 'operation';
-    const call = isCompletion ? this.answers.findCall(found.draft.process) : undefined;
+    const call = isCompletion ? this.#calls.find(found.draft.process) : undefined;
     this.#fillFromCall(found.draft, call);
     if (this.#format === 'log' && !this.#isEvent(found.draft, call)) {
       const listed = depth === MAX_LIST_DEPTH ? [] : findListedObjects(record);
@@ -148,7 +156,7 @@ export class Interpreter {
   /** Some recorders write the key only in the call. Go also leaves out a key or a code that is 0. */
   #fillFromCall(draft: Draft, call: Draft | undefined): void {
     const { optional } = this.#reading;
-    if (call !== undefined && this.answers.hasKeys) draft.key ??= call.key;
+    if (call !== undefined && this.#calls.hasKeys) draft.key ??= call.key;
     if (optional.includes('key')) draft.key ??= 'null';
     if (optional.includes('f') && call === undefined && (draft.callAt ?? draft.type) !== undefined)
       draft.f ??= 0;
@@ -171,55 +179,50 @@ export class Interpreter {
     const more = [
       assumedUnit && `${assumedUnit.time} and ${assumedUnit.duration} are taken to have one unit`,
       ...describeUnchecked([...this.#values.unchecked]),
+      describeLoneInfos([...this.loneInfos.keys()]),
       renamed && `a client that goes on after a timeout gets another name, such as ${renamed}`,
     ];
     return {
       fields: guessedTime || this.#guesses.size > 0 ? [...fields, ...this.#guesses] : [],
-      unused: this.#unusedFields.names.filter((name) => name !== 'time' || this.#format !== 'edn'),
+      unused: this.profile.unused.filter((name) => name !== 'time' || this.#format !== 'edn'),
       remarks: [...remarks, ...more.filter((remark) => remark !== null)],
       timeouts: Object.fromEntries(this.#timeouts),
     };
   }
 
-  /**
-   * Lists how the file may have been misread, such as "the unused field `id` is the key". Call this
-   * after the last record.
-   *
-   * @param isPart whether the file may be one of several files of a history
-   */
-  doubts(isPart: boolean): Doubt[] {
+  /** Lists the questions about times and words that came up. Call this after the last record. */
+  listQuestions(): Question[] {
     const { guessedTime = null, assumedUnit } = this.finder;
-    const { time, doubted } = assumedUnit ?? {};
-    const inSeconds = { role: 'time', fields: 'unit=s', claim: `${time} is in seconds` };
+    const decisive = [...this.#decisive].filter((path) => !path.includes(','));
     return [
-      ...this.#unusedFields.doubts(this.#reading, !!this.isUnnamed, isPart),
       ...(this.#jepsenClock?.hasFallen ? [BY_JEPSEN_TIME] : []),
-      ...this.#values.doubts,
-      ...this.answers.doubts,
-      ...this.#list.doubts(guessedTime, this.#isOneRecorder || this.#jepsenClock !== null),
-      ...(doubted === undefined ? [] : [{ ...inSeconds, otherwise: `unit=${doubted}` }]),
+      ...this.#values.questions,
+      ...decisive.map((path) =>
+        mentionAside({ claim: `${path} means something else`, entries: [entry('ignore', path)] }),
+      ),
+      ...this.#list.askAboutOrder(guessedTime, this.#isOneRecorder || this.#jepsenClock !== null),
+      ...(assumedUnit === null ? [] : askAboutUnit(assumedUnit)),
     ];
   }
 
   /** Whether the record is already a standard event. Fills in a missing `index`. */
   #isPlain(record: Draft, text: string | undefined): boolean {
-    if (text !== undefined || this.#reading !== DEFAULT_READING || this.#unusedFields.isActive)
-      return false;
+    if (text !== undefined || this.#reading !== DEFAULT_READING) return false;
     if (record.error === null) record.error = undefined;
-    const { type, error, value, node, time } = record;
+    const { type, f, error, value, node, time } = record;
+    // A cas may echo its new value.
+    if (f === 'cas' && value && value !== true && !Array.isArray(value)) return false;
     if (error !== undefined && type === 'ok') return false;
-    if (this.answers.hasKeys && record.key === undefined && type !== 'invoke') return false;
+    if (this.#calls.hasKeys && record.key === undefined && type !== 'invoke') return false;
     if (
       (node !== undefined && !(this.#isOneRecorder && typeof node === 'number')) ||
-      (isObject(value) && !Array.isArray(value))
+      !this.#values.isPlain(value)
     )
       return false;
     const { isEvent, details } = this.finder.findLayout(record);
     if (!isEvent || typeof time === 'string') return false;
-    // In a table, `NA` may mean null, `index` anything, and an error another outcome.
-    const isOpen =
-      this.#format === 'log' &&
-      (details.length > 0 || PLACEHOLDERS.has(value) || error !== undefined);
+    // In a table, `index` may mean anything, and an error another outcome.
+    const isOpen = this.#format === 'log' && (details.length > 0 || error !== undefined);
     if (isOpen) return false;
     const { index } = record;
     record.index = index ?? this.#list.count;
@@ -274,15 +277,17 @@ export class Interpreter {
       ? this.#readOperation(draft, endingFields, others)
       : [this.#readEvent(draft, word, endingFields, others)];
     const hasReturned = isOperation ? !hasNoReturn(draft) : word === 'ok' || word === 'return';
+    const flags = listOpenFlags(endingFields, this.#reading);
     for (const event of events) {
       if (extras !== undefined) event.extras = extras;
       this.#checkShape(event);
-      const isAnswered = this.answers.addRecord(event, parsed, hasReturned, isOperation);
-      // An unused field may show that an operation with `found=false` has in fact timed out.
-      const seen =
-        isAnswered && event.type !== 'ok' ? { ...event, type: 'ok', value: null } : event;
-      this.#unusedFields.add(seen as unknown as HistoryEvent, others, isOperation);
-      this.#addEvent(event, line);
+      const hasFailed = event.type !== 'ok' && event.type !== 'invoke';
+      const isDenied =
+        hasFailed && hasReturned && isDeniedByFlag(event.f as string, endingFields, this.#reading);
+      for (const field of hasFailed && !isDenied ? endingFields : [])
+        if (field.guess && !isFlag(field) && field.value !== false) this.#decisive.add(field.name);
+      const isAnswered = isDenied || event.type === 'ok';
+      this.#addEvent(event, line, { unused: others, flags, isAnswered, isWhole: isOperation });
     }
   }
 
@@ -396,8 +401,24 @@ export class Interpreter {
     throw new SyntaxError(`expected time ${expected}, got ${JSON.stringify(time)}`);
   }
 
-  #addEvent(draft: Draft, line: number): void {
+  /** Jepsen's clients log notes as `info` events that complete nothing. */
+  #isNote(f: string, call: Draft | undefined): boolean {
+    const isOperation = KNOWN_OPERATIONS.has(f) || isTransaction(f);
+    return !isOperation || (call === undefined && !this.keepsLoneInfos);
+  }
+
+  #addEvent(draft: Draft, line: number, details?: RecordDetails): void {
     const event = draft as unknown as HistoryEvent;
+    const { process, type, f } = event;
+    if (process !== 'nemesis') {
+      const call = this.#calls.find(process);
+      if (type === 'info' && call?.f !== f && this.#isNote(f, call)) {
+        if (!this.loneInfos.has(f)) this.loneInfos.set(f, line);
+        return;
+      }
+      this.#calls.follow(draft);
+      this.profile.add(draft, call, details);
+    }
     this.#clients.rename(event);
     const isGuessed = typeof this.finder.guessedTime === 'string';
     // `add` returns false if one of the first events lacks the guessed time field. Drop the guess.

@@ -24,17 +24,13 @@ export function countError(counts: Map<string, number>, text: string, count = 1)
   counts.set(word, (counts.get(word) ?? 0) + count);
 }
 
-/** Adds the `--fields` entries that the reader found by itself, and the answers left unchecked. */
-export function addRevision(
-  notes: ReadingNotes,
-  {
-    entries,
-    unchecked,
-  }: { readonly entries: readonly string[]; readonly unchecked: readonly string[] },
-): ReadingNotes {
-  const added = entries.flatMap((text) => text.split(',')).filter((one) => one !== 'outcome=');
-  const remarks = [...notes.remarks, ...describeUnchecked(unchecked)];
-  return { ...notes, fields: [...notes.fields, ...added], remarks };
+/** Returns the remark that names the `info` events which were skipped, or null if none were. */
+export function describeLoneInfos(names: readonly string[]): string | null {
+  const shown = [
+    ...names.slice(0, MAX_DISTINCT_ERRORS),
+    ...(names[MAX_DISTINCT_ERRORS] ? '…' : ''),
+  ];
+  return names.length === 0 ? null : `info events without a call are skipped: ${shown.join(', ')}`;
 }
 
 /** Returns the remark that names operations whose answers are not checked, if there are any. */

@@ -2,8 +2,16 @@ import type { Json } from '../../history/event.ts';
 import { findFirstObject } from '../records/log/json-in-text.ts';
 import { ALL_OPERATIONS, ERRORS } from './vocabulary.ts';
 
+/** One entry of `--fields`, such as `key=id`. */
+export interface FieldEntry {
+  readonly name: string;
+  readonly word: string;
+}
+
 /** The parsed `--fields` option, which says how to turn a file's objects or rows into events. */
 export interface Reading {
+  /** What the other properties are made from. */
+  readonly entries: readonly FieldEntry[];
   /**
    * Maps an event field to its path in a record, such as `value` to `args.new`. An empty path means
    * that the file has no such field.
@@ -58,7 +66,11 @@ const ROLES: readonly OperationField['role'][] = ['input', 'output', 'answer', '
 const UNITS: readonly Unit[] = ['s', 'ms', 'us', 'ns'];
 const OUTCOMES = ['invoke', 'ok', 'fail', 'info', ...Object.values(ERRORS)];
 
-export const DEFAULT_READING: Reading = parseFields(undefined);
+export const DEFAULT_READING: Reading = createReading([]);
+
+export function entry(name: string, word: string): FieldEntry {
+  return { name, word };
+}
 
 /**
  * Parses the value of `--fields`, such as `f=op,value=args.new,write=SET`.
@@ -66,6 +78,22 @@ export const DEFAULT_READING: Reading = parseFields(undefined);
  * @throws RangeError if an entry is malformed or has an unknown name
  */
 export function parseFields(text: string | undefined): Reading {
+  if (text === undefined) return DEFAULT_READING;
+  return createReading(
+    text.split(',').map((part) => {
+      const [, name = '', word = ''] = /^\s*([^=\s]*)\s*=\s*(.*?)\s*$/.exec(part) ?? [];
+      if (name === '') throw new RangeError(`expected fields like f=op,value=arg, got '${part}'`);
+      return entry(name, word);
+    }),
+  );
+}
+
+/** Returns the value of `--fields` that has these entries. */
+export function formatFields(entries: readonly FieldEntry[]): string {
+  return entries.map(({ name, word }) => `${name}=${word}`).join(',');
+}
+
+function createReading(entries: readonly FieldEntry[]): Reading {
   const paths = new Map<string, string>();
   const byOperation = new Map<string, OperationField[]>();
   const operations = new Map();
@@ -75,9 +103,7 @@ export function parseFields(text: string | undefined): Reading {
   let nulls: string[] | null = null;
   let omitted: Json | undefined;
   let unit: Unit | undefined;
-  for (const part of text?.split(',') ?? []) {
-    const [, name = '', word = ''] = /^\s*([^=\s]*)\s*=\s*(.*?)\s*$/.exec(part) ?? [];
-    if (name === '') throw new RangeError(`expected fields like f=op,value=arg, got '${part}'`);
+  for (const { name, word } of entries) {
     // The user may write an EDN keyword with its colon.
     const given = word.replace(/^:(?=\w)/, '');
     if (paths.has(name)) throw new RangeError(`the field ${name} has two places`);
@@ -100,7 +126,18 @@ export function parseFields(text: string | undefined): Reading {
       throw new RangeError(`expected ${known} before the =, got '${name}'`);
     }
   }
-  return { paths, byOperation, operations, outcomes, ignored, optional, omitted, nulls, unit };
+  return {
+    entries,
+    paths,
+    byOperation,
+    operations,
+    outcomes,
+    ignored,
+    optional,
+    omitted,
+    nulls,
+    unit,
+  };
 }
 
 function parseChoice<T extends string>(choices: readonly T[], name: string, word: string): T {
@@ -110,20 +147,26 @@ function parseChoice<T extends string>(choices: readonly T[], name: string, word
 }
 
 /**
- * Appends entries to a `--fields` value. A new path for a field replaces the old one, and so does
+ * Adds entries to a reading. A new path for a field replaces the old one, and so does
  * a new meaning for a flag or an operation.
  */
-export function addFields(text: string | undefined, more: string): string {
-  const { paths, byOperation, operations, ignored } = parseFields(more);
+export function extendReading(reading: Reading, more: readonly FieldEntry[]): Reading {
+  if (more.length === 0) return reading;
+  const { paths, byOperation, operations, ignored } = createReading(more);
+  const isAboutFlag = ({ name }: FieldEntry) => /^ignore$|\.(?:answer|acked)$/.test(name);
   const flags = [...ignored, ...[...byOperation.values()].flat().map(({ path }) => path)];
-  const added = more.split(',');
-  const kept = text?.split(',').filter((part) => {
-    const [name = '', path = ''] = part.split('=').map((word) => word.trim());
-    const isOfFlag = /^ignore$|\.(?:answer|acked)$/.test(name) && flags.includes(path);
-    const isRenamed = ALL_OPERATIONS.includes(name) && operations.has(path);
-    return !paths.has(name) && !isRenamed && !isOfFlag && !added.includes(part);
+  const kept = reading.entries.filter((old) => {
+    const { name, word } = old;
+    const isRenamed = ALL_OPERATIONS.includes(name) && operations.has(word);
+    const isRepeated = more.some((one) => one.name === name && one.word === word);
+    return !(
+      paths.has(name) ||
+      isRenamed ||
+      isRepeated ||
+      (isAboutFlag(old) && flags.includes(word))
+    );
   });
-  return [...(kept ?? []), more].join(',');
+  return createReading([...kept, ...more]);
 }
 
 /**

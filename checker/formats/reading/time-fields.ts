@@ -5,7 +5,8 @@ import {
   toNanoseconds,
   toTime,
 } from '../values/time-units.ts';
-import { findByPath, type Properties, splitExpression, type Unit } from './reading.ts';
+import type { Question } from './question.ts';
+import { entry, findByPath, type Properties, splitExpression, type Unit } from './reading.ts';
 
 /** Matches the unit at the end of a field name: `start_ms`, `startMs` or `Start (ms)`. */
 const UNIT_IN_NAME = /[_ (]([mnuµμ]?s|millis|micros|nanos?|secs?|seconds)\)?$/;
@@ -141,4 +142,12 @@ export function normalizeTime(time: unknown, unit: Unit | undefined): unknown {
   if (unit === undefined || !isNumber || detectEpochUnit(time as number, unit) !== null)
     return time;
   return Number(toNanoseconds(time as number, unit));
+}
+
+/** Asks whether a time is in seconds, although the duration that is added to it is not. */
+export function askAboutUnit({ time, doubted }: AssumedUnit): Question[] {
+  if (doubted === undefined) return [];
+  const usual = { claim: `${time} is in ${doubted}`, entries: [entry('unit', doubted)] };
+  const seconds = { claim: `${time} is in seconds`, entries: [entry('unit', 's')] };
+  return [{ subject: 'unit', usual, alternatives: [{ ...seconds, standing: 'stricter' }] }];
 }

@@ -1,19 +1,22 @@
 import type { Json } from '../../history/event.ts';
 import { sameJson } from '../../history/json.ts';
 import { areSteps, TXN } from '../../history/steps.ts';
+import { parseYesNo } from '../../models/answer-meanings.ts';
+import { findOperations } from '../../models/declared.ts';
 import { isZeroValue } from '../../models/objections.ts';
+import { CHANGED, type OperationTable } from '../../models/operation-table.ts';
 import { memoize } from '../values/memoize.ts';
-import type { Doubt } from './doubts.ts';
 import { toText } from './ending.ts';
 import type { Draft, ParsedRecord, UnusedValues } from './fields.ts';
-import { findByPath, getLastName, isObject, type Reading } from './reading.ts';
+import type { Question } from './question.ts';
+import { entry, findByPath, getLastName, isObject, type Reading } from './reading.ts';
 import {
   CAS_NAMES,
-  LOCKS,
+  findAnswerKind,
+  isConditional,
   PLACEHOLDERS,
   parseBoolean,
   READS,
-  REMOVALS,
   toRegisterOperation,
   WITH_ANSWER,
   WRITES,
@@ -22,32 +25,38 @@ import {
 /** What a record holds: a call, a completion, or both. */
 export type RecordKind = 'call' | 'completion' | 'operation';
 
-/** The operations whose yes is the number of elements that they changed. */
-const COUNTED: readonly unknown[] = [...REMOVALS, 'add'];
-
 const isInCapitals = memoize((word) => /^[A-Z_-]+$/.test(word));
 
 /** Extracts an operation's name, key, argument and result from the fields of a record. */
 export class ValueReader {
   /**
-   * For each placeholder like `NA` that was read as null, the guess that it is a real value. A
+   * For each placeholder like `NA` that was read as null, whether it is a real value. A
    * client in another file may have written the string `NA`.
    */
-  readonly doubts: Doubt[] = [];
+  readonly questions: Question[] = [];
   /** The operations that had an answer which `--fields` leaves unchecked. */
   readonly unchecked: Set<string> = new Set();
   readonly #reading: Reading;
   readonly #isLog: boolean;
   readonly #isCounter: boolean;
+  readonly #table: OperationTable | undefined;
   readonly #guesses: Set<string>;
   /** For each placeholder such as `NA`: true if it is a real value, false if it stands for null. */
   readonly #placeholders = new Map<unknown, boolean>();
 
   constructor(reading: Reading, isLog: boolean, guesses: Set<string>, model?: string) {
     this.#isCounter = model === 'counter';
+    this.#table = findOperations(model);
     this.#reading = reading;
     this.#isLog = isLog;
     this.#guesses = guesses;
+  }
+
+  /** Whether `read` would leave this value of a standard event as it is. */
+  isPlain(value: unknown): boolean {
+    if (typeof value === 'string')
+      return !this.#isCounter && !(this.#isLog && PLACEHOLDERS.has(value));
+    return !mayBeWrapped(value);
   }
 
   /**
@@ -64,14 +73,17 @@ export class ValueReader {
     // With `add=incr,add-and-get=add`, both entries apply.
     const answering = this.#reading.operations.get(name);
     const f = WITH_ANSWER.get(answering)?.includes(name) ? answering : name;
-    const plain = WITH_ANSWER.get(name)?.[0] ?? name;
+    // An entry for `put` also applies to `get-and-put=SWAP`, but not to the file's own `get-and-put`.
+    const isRenamed = name !== draft.f && !this.#reading.byOperation.has(name);
+    const forms = isRenamed ? WITH_ANSWER.get(name) : undefined;
+    const plain = forms?.find((one) => this.#reading.byOperation.has(one)) ?? name;
     draft.f = f;
     if (mayBeWrapped(draft.value)) this.#unwrap(draft, 'value', isOperation, isCall);
     if (mayBeWrapped(draft.input)) this.#unwrap(draft, 'input', isOperation, isCall);
     if (mayBeWrapped(draft.output)) this.#unwrap(draft, 'output', isOperation, isCall);
     // PostgreSQL writes booleans as `t` and `f`.
     const isTruth = this.#isLog && (draft.output === 't' || draft.output === 'f');
-    if (isTruth && ['contains', 'cas', ...LOCKS].includes(plain))
+    if (isTruth && (isConditional(name) || findAnswerKind(name) === 'present'))
       draft.output = draft.output === 't';
     // Beside a field for answers, `value` is the argument of an operation that has both.
     const { paths, byOperation } = this.#reading;
@@ -141,9 +153,11 @@ export class ValueReader {
       } else {
         const isYes = parseBoolean(value ?? false) ?? (value !== '' && value !== 0);
         const isAnswer = role === 'answer';
-        if (isAnswer && f === 'contains') draft[output] ??= isYes;
-        else if (isAnswer && isYes && COUNTED.includes(f) && !WITH_ANSWER.has(draft.f))
-          draft[output] = 1;
+        const kind = findAnswerKind(f, this.#table);
+        if (isAnswer && kind === 'present') draft[output] ??= isYes;
+        // A model of one's own knows the count of changes, and not our marker.
+        else if (isAnswer && isYes && kind === 'changed' && !WITH_ANSWER.has(draft.f))
+          draft[output] = this.#table === undefined ? 1 : CHANGED;
         else endingFields.push({ name: path, kind: 'answer', value: isYes, role });
       }
     }
@@ -178,11 +192,16 @@ export class ValueReader {
     if (!this.#isLog || !PLACEHOLDERS.has(text)) return false;
     const isValue = this.#placeholders.get(text) ?? isWritten;
     this.#placeholders.set(text, isValue);
-    const otherwise = `null=${text}`;
-    if (!isValue && !this.#guesses.has(otherwise)) {
-      this.#guesses.add(otherwise);
-      const claim = `${text} is a value`;
-      this.doubts.push({ role: 'null', fields: 'null=', claim, otherwise, only: 'violation' });
+    const guess = `null=${text}`;
+    if (!isValue && !this.#guesses.has(guess)) {
+      this.#guesses.add(guess);
+      this.questions.push({
+        subject: 'null',
+        usual: { claim: `${text} stands for no value`, entries: [entry('null', text)] },
+        alternatives: [
+          { claim: `${text} is a value`, entries: [entry('null', '')], standing: 'weaker' },
+        ],
+      });
     }
     if (isValue || !isWritten) return !isValue;
     const problem = `${text} is written here, but earlier it seemed to stand for no value`;
@@ -210,7 +229,11 @@ export class ValueReader {
     const sent = input === null ? call?.value : pair;
     // Drop an output that merely echoes the new value: it does not show whether the cas succeeded.
     const isEcho = Array.isArray(sent) && sameJson((draft[output ?? ''] ?? null) as Json, sent[1]);
-    if (output !== null && isEcho) draft[output] = undefined;
+    // A `false` or a 0 is the store's no, unless its field is the one that holds the new value.
+    const isShared =
+      pair !== null && (input === null ? draft.output === undefined : draft.value === draft.output);
+    if (output !== null && isEcho && (isShared || parseYesNo(draft[output]) === undefined))
+      draft[output] = undefined;
   }
 
   #guessPair(value: unknown, others: UnusedValues, field: string): unknown[] | null {

@@ -1,10 +1,13 @@
 import { type FailureMeaning, findingIn } from '../../models/failures.ts';
+import { namedModels } from '../../models/index.ts';
+import { KNOWN_OPERATIONS } from '../../models/known-operations.ts';
+import type { AnswerKind, OperationSpec, OperationTable } from '../../models/operation-table.ts';
 import { memoize } from '../values/memoize.ts';
 
 /**
  * The words and field names that the reader understands in every format without `--fields`. Each
  * guess based on these lists is reported to the user. The lists need not be complete: for a field
- * with an unknown name, `suspect.ts` guesses the role from the field's values.
+ * with an unknown name, `choice/unused-fields.ts` offers the roles that its values allow.
  */
 
 /**
@@ -51,25 +54,39 @@ export const ERRORS: Readonly<Record<FailureMeaning, string>> = {
 };
 
 /** The operations that take no argument and return a value. */
-export const READS: readonly unknown[] = ['read', 'get', 'dequeue', 'drain'];
-/** The operations that store a value in the object. */
-export const WRITES: readonly unknown[] = [
-  ...['write', 'put', 'cas', 'append', 'add', 'enqueue'],
-  ...['add-and-get', 'get-and-add', 'get-and-put'],
-];
-export const REMOVALS: readonly unknown[] = ['delete', 'remove'];
+export const READS: readonly unknown[] = selectOperations(
+  (spec) => spec.answer === 'value' && spec.arguments === 0,
+);
+/** The operations that change the object, and need an argument for that. */
+export const WRITES: readonly unknown[] = selectOperations(
+  (spec) => !spec.isReadOnly && spec.arguments > 0,
+);
 /** The operations that change the object and answer with its value, and their plain forms. */
-export const WITH_ANSWER: ReadonlyMap<unknown, readonly string[]> = new Map([
-  ['add-and-get', ['add']],
-  ['get-and-add', ['add']],
-  ['get-and-put', ['put', 'write']],
-  ['get-and-delete', ['delete']],
-]);
-export const ACQUIRES: readonly unknown[] = ['acquire', 'lock'];
-export const LOCKS: readonly unknown[] = [...ACQUIRES, 'release', 'unlock'];
-export const ALL_OPERATIONS: readonly unknown[] = [
-  ...[...READS, ...WRITES, ...LOCKS, ...REMOVALS, 'get-and-delete', 'contains'],
-];
+export const WITH_ANSWER: ReadonlyMap<unknown, readonly string[]> = new Map(
+  selectOperations(({ answer }) => answer === 'before' || answer === 'after').map((f) => [
+    f,
+    namedModels.flatMap(({ operations }) => operations?.get(f)?.formOf ?? []),
+  ]),
+);
+export const LOCKS: readonly unknown[] = selectOperations(({ answer }) => answer === 'granted');
+export const ACQUIRES: readonly unknown[] = selectOperations(
+  ({ answer, aliasOf }, f) => answer === 'granted' && (aliasOf ?? f) !== 'release',
+);
+export const ALL_OPERATIONS: readonly unknown[] = [...KNOWN_OPERATIONS.keys()];
+
+function selectOperations(matches: (spec: OperationSpec, f: string) => boolean): string[] {
+  return [...KNOWN_OPERATIONS].flatMap(([f, spec]) => (matches(spec, f) ? f : []));
+}
+
+/** What an operation answers in a model, or else in the first built-in model that has it. */
+export function findAnswerKind(f: string, table?: OperationTable): AnswerKind | undefined {
+  return (table?.get(f) ?? KNOWN_OPERATIONS.get(f))?.answer;
+}
+
+/** Whether the store may refuse the operation, as it may a cas or an acquire. */
+export function isConditional(f: string): boolean {
+  return findAnswerKind(f) === 'swapped' || LOCKS.includes(f);
+}
 
 /** Strings that usually mean "no value" in tables from R, pandas or spreadsheets. */
 export const PLACEHOLDERS: ReadonlySet<unknown> = new Set(

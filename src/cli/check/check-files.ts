@@ -28,10 +28,15 @@ export async function checkFiles(
   settings: CheckSettings,
 ): Promise<{ readonly file: string; readonly result: PathResult }[]> {
   try {
-    return await checkEachFile(paths, { ...settings, findModel, findConsistency }, checkPath);
+    return await checkEachFile(paths, addLookups(settings), checkPath);
   } catch (error) {
     throw toUsageError(error);
   }
+}
+
+/** Lets the checker look up a file's model and consistency in the folder of its run or test. */
+export function addLookups(settings: CheckSettings): CheckSettings {
+  return { ...settings, findModel, findConsistency };
 }
 
 /** The run that a path means: its folder, or one that holds nothing else. Null if it is no run. */

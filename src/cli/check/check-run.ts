@@ -22,7 +22,7 @@ const NOT_STREAMED = 'a run is judged as a whole, so --stream has no effect';
  * @throws UsageError if the folder is damaged, or only the user's own model can judge it
  */
 export async function checkRun(folder: string, settings: CheckSettings): Promise<PathResult> {
-  const { format, fields, independent, stream, ...options } = settings;
+  const { format, reading, independent, stream, ...options } = settings;
   const source = { file: folder, ...(stream === true && { reading: NOT_STREAMED }) };
   if (!choosesCheck(options)) {
     const run = await judgeAsRecorded(folder, options);

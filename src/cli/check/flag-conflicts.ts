@@ -18,7 +18,7 @@ export async function refuseConflicts(
   settings: CheckSettings,
   report: string | undefined,
 ): Promise<void> {
-  const { stream, merge, fields } = settings;
+  const { stream, merge, reading } = settings;
   const runs = paths.filter((path) => findRunFolder(path) !== null);
   const areAllRuns = runs.length === paths.length;
   const areSeveral = new Set(paths).size > 1;
@@ -28,7 +28,7 @@ export async function refuseConflicts(
     refuseIf(areSeveral && (runs.length > 0 || merge === false), ONE_HISTORY);
   }
   refuseIf(
-    fields !== undefined && areAllRuns,
+    reading !== undefined && areAllRuns,
     '--fields is for the histories of other programs; leave it out',
   );
   refuseIf(

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseOptions } from '../../../checker/formats/event-stream.ts';
 import { checkFile } from '../../../checker/formats/files/check-file.ts';
 import type { CheckFilesOptions } from '../../../checker/formats/index.ts';
 import { folder } from '../../../checker/formats/testing/history-files.ts';
@@ -24,6 +25,6 @@ export async function checkText(
 ): Promise<{ verdict: string; output: string; json: ReturnType<typeof toJson> }> {
   const file = join(folder, 'reading');
   writeFileSync(file, text);
-  const result = await checkFile(file, options);
+  const result = await checkFile(file, parseOptions(options));
   return { verdict: result.verdict, output: formatResult(result).join('\n'), json: toJson(result) };
 }

@@ -1,3 +1,4 @@
+import { parseOptions } from '../../../checker/formats/event-stream.ts';
 import type { CheckSettings } from '../../../checker/formats/files/options.ts';
 import { messageOf } from '../../base/errors.ts';
 import { checkFiles } from '../check/check-files.ts';
@@ -5,26 +6,38 @@ import { formatResult } from '../check/show.ts';
 import { addSuggestion } from '../check/suggest/suggest-fields.ts';
 
 /**
- * Checks a file as a user would: if it is refused, once more with the command that the message
- * ends with. `output` has both answers.
+ * Checks a file as a user would: if it is refused, once more with the last command in the
+ * message. `output` has both answers.
+ *
+ * @param untrue matches the readings that the user, who knows the file, would pass over
+ * @throws Error if a reading's command does not give the verdict that the message states
  */
 export async function followAdvice(
   file: string,
   settings: CheckSettings = {},
+  untrue?: RegExp,
 ): Promise<{ verdict: string; output: string }> {
   const [first] = await checkFiles([file], settings);
   if (first === undefined) throw new Error('no result');
   const { result } = first;
   if (!('problem' in result))
     return { verdict: result.verdict, output: formatResult(result).join('\n') };
-  const formatCommand = (changes: object) => `\n${JSON.stringify(changes)}`;
+  const formatCommand = (changes: object) => `\t${JSON.stringify(changes)}`;
   const refusal = messageOf(
     await addSuggestion(result, { paths: [file], settings, formatCommand }),
   );
-  const [, command] = refusal.split('\n');
-  if (command === undefined) return { verdict: result.verdict, output: refusal };
-  const { 'allow-truncated': allowTruncated, ...changes } = JSON.parse(command);
-  const [second = first] = await checkFiles([file], { ...settings, allowTruncated, ...changes });
-  const output = [refusal, ...formatResult(second.result)].join('\n');
-  return { verdict: second.result.verdict, output };
+  let followed = { verdict: result.verdict as string, output: refusal };
+  for (const line of refusal.split('\n')) {
+    const [claim = '', command] = line.split('\t');
+    if (command === undefined) continue;
+    const { 'allow-truncated': allowTruncated, ...changes } = JSON.parse(command);
+    const changed = { ...settings, allowTruncated, ...parseOptions(changes) };
+    const [{ result: second } = first] = await checkFiles([file], changed);
+    const output = [refusal, ...formatResult(second)].join('\n');
+    const stated = /^ {2}(valid|violation) if/.exec(claim)?.[1];
+    if ((stated ?? second.verdict) !== second.verdict) throw new Error(`not ${line}:\n${output}`);
+    if (stated === undefined || !untrue?.test(claim))
+      followed = { verdict: second.verdict, output };
+  }
+  return followed;
 }

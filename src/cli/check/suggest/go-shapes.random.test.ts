@@ -11,22 +11,20 @@ import { recordInGo } from '../../testing/go-recorder.ts';
 useFolder();
 
 const { seed: SEED, runs: SEEDS, title } = randomCases(600, 20_261_229);
+/** What the author of the recorder knows to be wrong. */
+const UNTRUE =
+  /(?:retried|node|id) (?:is|says)|(?:gave_?up|existed|present|hit) does not matter|has timed out unless/i;
 
-test(`a history in the shape of any Go struct gets its true verdict, at the latest from the command that its refusal ends with (${title})`, async () => {
+test(`a history in the shape of any Go struct gets its true verdict, at the latest from the command that its refusal gives for the true reading (${title})`, async () => {
   const file = join(folder, 'history.json');
   const verdicts = new Set<string>();
-  let misjudged = 0;
   for (let seed = SEED; seed < SEED + SEEDS; seed++) {
     const { text, operations, model } = recordInGo(new Chance(seed));
     const expected = check(operations, model).verdict;
     writeFileSync(file, text);
-    const { verdict, output } = await followAdvice(file);
-    // By chance, a rare flag that means nothing can look like one for timeouts, and the reverse.
-    // The message must then have said what it assumes about that flag.
-    if (verdict !== expected && /assuming [^\n]*(?:retried|gave_?up)/i.test(output)) misjudged += 1;
-    else expect(verdict, `seed ${seed}:\n${output}\n${text.slice(0, 2_000)}`).toBe(expected);
+    const { verdict, output } = await followAdvice(file, {}, UNTRUE);
+    expect(verdict, `seed ${seed}:\n${output}\n${text.slice(0, 2_000)}`).toBe(expected);
     verdicts.add(`${model} ${verdict}`);
   }
-  expect(misjudged).toBeLessThanOrEqual(1 + SEEDS / 100);
   expect([...verdicts]).toEqual(expect.arrayContaining(['kv valid', 'kv violation']));
 });

@@ -1,0 +1,133 @@
+import { guaranteeModels } from '../../guarantees/index.ts';
+import { SORT } from '../../models/answer-meanings.ts';
+import type { Profile } from '../profile/profile.ts';
+import { type Claim, mentionAside, type Question } from '../reading/question.ts';
+import { entry, type FieldEntry, isObject } from '../reading/reading.ts';
+import { ACQUIRES, READS, WRITES } from '../reading/vocabulary.ts';
+import type { ReadHistory } from './read-history.ts';
+
+const VALUES = SORT.number | SORT.text | SORT.object;
+
+/** Asks what the answers of each operation mean. Those for a model of one's own stay as they are. */
+export function askAboutAnswers(history: ReadHistory): Question[] {
+  const { profile, reading, table } = history;
+  if (table === undefined) return [];
+  const open = [...profile.answered.keys()].filter((f) => {
+    const own = reading.byOperation.get(f) ?? [];
+    const isSettled = own.some(({ role, path }) =>
+      role === 'answer' ? path === profile.paths.output : role === 'output' && path === '',
+    );
+    return !isSettled && reading.operations.get(f) !== f;
+  });
+  return [
+    ...askAboutStructs(history),
+    ...open.flatMap((f) =>
+      ACQUIRES.includes(f) ? askAboutGrants(f, profile) : askAboutWrite(f, history),
+    ),
+    ...askAboutNull(history),
+  ];
+}
+
+/** Lists the operations that answer with values which the model passes over. */
+export function listUnchecked({ profile, model, table }: ReadHistory): string[] {
+  const isGuarantee = guaranteeModels.some(({ name }) => name === model);
+  const passedOver = [...profile.answered.keys()].filter((f) =>
+    isGuarantee
+      ? WRITES.includes(f) && profile.summary.has(f, SORT.one | SORT.number | SORT.text)
+      : table?.get(f)?.answer === 'granted' && profile.summary.has(f, SORT.one | VALUES),
+  );
+  return [...passedOver, ...(table === undefined ? [] : profile.refusedWithValue)];
+}
+
+function askAboutWrite(f: string, { profile, table }: ReadHistory): Question[] {
+  const { summary, paths } = profile;
+  const subject = `answers of ${f}`;
+  const unchecked = leaveUnchecked(f);
+  const toClaim = (form: string): Claim => ({
+    claim: `${f} answers with the value ${table?.get(form)?.answer} it`,
+    entries: [entry(form, f)],
+  });
+  const yesOrNo = {
+    claim: `true says that ${f} changed something`,
+    entries: [entry(`${f}.answer`, paths.output)],
+  };
+  const [meaning] = summary.listMeanings(f);
+  const [form, ...otherForms] = summary.listForms(f).map(toClaim);
+  if (meaning === f) return [];
+  if (meaning === 'yes or no') return [];
+  if (meaning === 'acknowledgement') {
+    if (summary.has(f, SORT.zero))
+      return [{ subject, usual: { ...unchecked, effect: 'corrects' }, alternatives: [] }];
+    if (table?.get(f)?.answer === 'changed' && summary.has(f, SORT.true))
+      return [mentionAside(yesOrNo)];
+    // Two adds of 1 that both answer 1 may be echoes, or a lost update.
+    const mayBeSums = otherForms.length > 0 && summary.has(f, SORT.echo | SORT.echoOrBit);
+    return form && mayBeSums && paths.input !== paths.output ? [mentionAside(form)] : [];
+  }
+  // The model refuses what is left.
+  if (form === undefined || (meaning === undefined && !summary.has(f, VALUES | SORT.one)))
+    return [];
+  const usual = { ...form, effect: 'corrects' } as const;
+  // Revisions and counts are small numbers too, so they can look like old values.
+  const isCertain = meaning && (otherForms.length > 0 || !summary.has(f, SORT.number | SORT.one));
+  if (!isCertain) return [{ subject, usual, alternatives: [{ ...unchecked, standing: 'weaker' }] }];
+  const alternatives = otherForms.map((one) => ({ ...one, standing: 'equal' }) as const);
+  const aside = { ...unchecked, entries: [entry(f, f), ...unchecked.entries], isWeaker: true };
+  return [{ subject, usual, alternatives, asides: [aside] }];
+}
+
+function leaveUnchecked(f: string): Claim {
+  return { claim: `the answer of ${f} means something else`, entries: [entry(`${f}.output`, '')] };
+}
+
+/** Redis answers 0 if it did not grant a lock. Other stores count holds or free permits. */
+function askAboutGrants(f: string, { summary, paths }: Profile): Question[] {
+  if (!summary.has(f, SORT.zero) || summary.has(f, VALUES)) return [];
+  const claim = `0 says that ${f} did not get the lock`;
+  const entries = [entry(`${f}.answer`, paths.output)];
+  const alternatives = [{ claim, entries, standing: 'weaker' } as const];
+  return [{ subject: `answers of ${f}`, usual: leaveUnchecked(f), alternatives }];
+}
+
+/** Go has 0 or "" for no value. A recorder that can write null has no need for another word. */
+function askAboutNull({ profile, reading, table }: ReadHistory): Question[] {
+  const { summary, traits, answered } = profile;
+  const returning = [...answered.keys()].filter((f) =>
+    READS.includes(f) ? traits.has('whole operations') : table?.get(f)?.answer === 'before',
+  );
+  const has = (sort: number) =>
+    returning.some((f) => summary.has(f, sort) && !summary.has(f, SORT.nothing));
+  const zero = has(SORT.zero) ? '0' : has(SORT.emptyText) ? '""' : null;
+  if (zero === null || traits.has('zero written') || reading.nulls !== null) return [];
+  const usual = { claim: `${zero} is a value`, entries: [entry('null', '')] };
+  const other = { claim: `${zero} stands for no value`, entries: [entry('null', zero)] };
+  return [{ subject: 'null', usual, alternatives: [{ ...other, standing: 'weaker' }] }];
+}
+
+/** Recognizes a write of 7 or `{"value":7}`, and an answer like `{"value":7,"found":true}`. */
+function askAboutStructs({ profile, reading }: ReadHistory): Question[] {
+  const entries = reading.paths.has('output') ? null : findInnerValue(profile);
+  if (entries === null) return [];
+  const whole = [entry('output', profile.paths.output)];
+  const usual = { claim: 'the whole answer is the value', entries: whole };
+  const claim = 'only a property of the answer is the value';
+  return [{ subject: 'structs', usual, alternatives: [{ claim, entries, standing: 'weaker' }] }];
+}
+
+function findInnerValue({ readObjects, summary, paths }: Profile): FieldEntry[] | null {
+  const getShape = (one: object) => Object.keys(one).sort().join();
+  const written = summary.recentValues.filter(isObject);
+  const shapes = new Set(written.map(getShape));
+  if (readObjects.every((one) => shapes.has(getShape(one)))) return null;
+  const properties = written.flatMap(Object.entries).toReversed();
+  const innerNames = new Map(properties.map(([name, value]) => [value, name]));
+  for (const [name, value] of readObjects.flatMap(Object.entries)) {
+    if (!value || value === true || isObject(value) || name.includes(',')) continue;
+    const output = [entry('output', `${paths.output}.${name}`), entry('optional', 'output')];
+    if (summary.isWritten(value)) return output;
+    const inner = innerNames.get(value);
+    if (inner !== undefined && !inner.includes(','))
+      return [entry('input', `${paths.input}.${inner}`), ...output];
+  }
+  return null;
+}

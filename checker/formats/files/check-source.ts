@@ -1,0 +1,113 @@
+import { DEFAULT_MODEL } from '../../criteria.ts';
+import { isTransaction } from '../../history/steps.ts';
+import { KNOWN_OPERATIONS } from '../../models/known-operations.ts';
+import { listUnchecked } from '../choice/answers.ts';
+import { chooseReading } from '../choice/choose-reading.ts';
+import { describeHistory } from '../choice/list-questions.ts';
+import type { FileFacts } from '../event-stream.ts';
+import { FileFormatError } from '../file-format-error.ts';
+import { describeUnchecked, mergeNotes, type ReadingNotes } from '../reading/notes.ts';
+import { formatFields, type Reading } from '../reading/reading.ts';
+import type { CheckSettings } from './options.ts';
+import { type CheckedHistory, findViolation, type HistorySource } from './result.ts';
+import type { ReadFile, Source, SourceCheck } from './source.ts';
+
+/** If a history averages less time per operation, its times are probably not nanoseconds. */
+const MIN_OPERATION_NS = 1_000;
+
+/**
+ * The way from every source to its verdict. `valid` becomes `inconclusive` if no operation was
+ * answered or all events have the same time, because the history then proves nothing.
+ *
+ * @throws FileFormatError if the files are malformed or do not fit together, an operation does not
+ *   fit the model, or the verdict depends on a guess, such as whether `id` is the key
+ */
+export async function checkSource(
+  given: Source,
+  { model = DEFAULT_MODEL, timeLimitMs }: CheckSettings,
+): Promise<HistorySource & CheckedHistory> {
+  const { source, checked, remarks: onOthers } = await chooseReading(given, model, timeLimitMs);
+  const { result, history, criterion, lastNs, readMs, remarks = [], anomalyLines = [] } = checked;
+  const { verdict } = result;
+  const files = source.listFiles();
+  const [{ file, format }] = given.listFiles();
+  const violation = findViolation(result);
+  if (verdict === 'violation') refuseLostCalls(files);
+  const notes = collectNotes(files, source.reading, given.reading, model);
+  const counter = checked.countEvidence();
+  const evidence = counter.finish(criterion.needsRealTime(result));
+  const provesNothing = evidence.answers === 0 || evidence.order === 'one time';
+  return {
+    file,
+    verdict: verdict === 'valid' && provesNothing ? 'inconclusive' : verdict,
+    result,
+    history,
+    format,
+    truncated: files.some(({ truncated }) => truncated),
+    independent: files.some(({ independent }) => independent),
+    skipped: files.reduce((sum, { skipped }) => sum + skipped, 0),
+    timeUnit: describeTimeUnit(files, checked),
+    notes: { ...notes, remarks: [...remarks, ...notes.remarks, ...onOthers] },
+    evidence,
+    readMs,
+    ...(violation && locateCall(files, checked, violation.violatingOperation)),
+    details: {
+      hasTimes: lastNs !== null,
+      readsAppendedStrings: counter.readsAppendedStrings(violation),
+      anomalyLines,
+    },
+  };
+}
+
+/** Returns the files' notes, with the entries that the reader added and the unchecked answers. */
+export function collectNotes(
+  files: readonly FileFacts[],
+  reading: Reading,
+  given: Reading,
+  model: string | undefined,
+): ReadingNotes {
+  const notes = mergeNotes(files.map((one) => one.notes));
+  const added = reading.entries
+    .filter((one) => !given.entries.includes(one) && !(one.name === 'outcome' && one.word === ''))
+    .map((one) => formatFields([one]));
+  const unchecked = listUnchecked(describeHistory(files, reading, model));
+  return {
+    ...notes,
+    fields: [...new Set([...notes.fields, ...added])],
+    remarks: [...notes.remarks, ...describeUnchecked(unchecked)],
+  };
+}
+
+/** An `info` that was skipped may be a write whose call is cut off, and explain the violation. */
+function refuseLostCalls(files: readonly ReadFile[]): void {
+  for (const { file, loneInfos } of files) {
+    for (const [f, line] of loneInfos) {
+      if (KNOWN_OPERATIONS.get(f)?.isReadOnly ?? !isTransaction(f)) continue;
+      const problem = `this ${f} has no call, and the history is a violation without it`;
+      throw new FileFormatError(file, line, problem, { facts: { kind: 'no call' } });
+    }
+  }
+}
+
+function locateCall(files: readonly ReadFile[], { locate }: SourceCheck, id: number) {
+  const { file, line } = locate(id);
+  return {
+    ...(files.length > 1 && { calledAt: `${file}:${line}` }),
+    ...((files[0]?.format === 'log' || line !== id + 1) && { calledInLine: line }),
+  };
+}
+
+/**
+ * Returns the time unit that the user should verify: any that the reader guessed, or the default
+ * if there is a violation and the test seems impossibly short, such as 1,000 operations in 5,000 ns.
+ */
+function describeTimeUnit(
+  files: readonly ReadFile[],
+  { result, lastNs }: SourceCheck,
+): string | null {
+  const detected = files.find(({ times }) => times.detected !== null)?.times.detected ?? null;
+  if (detected !== null || result.verdict !== 'violation' || lastNs === null) return detected;
+  const isShort = lastNs < MIN_OPERATION_NS * result.operations;
+  const isSinceStart = files.every(({ times }) => (times.origin ?? 0n) === 0n);
+  return isShort && isSinceStart ? 'nanoseconds since the start of the test' : null;
+}

@@ -1,0 +1,100 @@
+import { DEFAULT_TIME_LIMIT_MS } from '../../check.ts';
+import { isRegularFile } from '../bytes/standard-input.ts';
+import { FileFormatError, type PossibleReading } from '../file-format-error.ts';
+import { checkFile } from '../files/check-file.ts';
+import { checkEachFile } from '../files/check-files.ts';
+import { expandPath } from '../files/find-history.ts';
+import type { CheckSettings } from '../files/options.ts';
+import { type Failure, toFailure } from '../files/result.ts';
+import { DEFAULT_READING, entry, extendReading, formatFields } from '../reading/reading.ts';
+import { type Guess, guessFields } from './guess-fields.ts';
+import { readSample } from './sample.ts';
+
+/** A layout is tried to see whether the files can be read, so its readings get little time. */
+const TRIAL_TIME_LIMIT_MS = 5_000;
+const MAX_GUESSES = 6;
+/** With any `--fields`, records that are no events are skipped. */
+const SKIPPING = extendReading(DEFAULT_READING, [entry('f', 'f')]);
+
+/** Where a refused file seems to have its fields, and what came of reading it so. */
+export interface Layout extends Guess {
+  /** Whether it names a field or a word that the user did not. */
+  readonly isNews: boolean;
+  readonly trial:
+    | { readonly kind: 'untried' | 'readable' }
+    | { readonly kind: 'ambiguous'; readonly readings: readonly PossibleReading[] }
+    | { readonly kind: 'refused'; readonly problem: string };
+}
+
+/**
+ * Guesses the layout of files that were refused, and passes it to the usual choice of a reading. The
+ * result is only offered to the user, and never becomes a verdict.
+ *
+ * @param beginning the first lines of the input, for a pipe that cannot be read again
+ * @returns null if the records do not describe operations
+ */
+export async function findLayout(
+  paths: readonly string[],
+  settings: CheckSettings,
+  beginning?: string,
+): Promise<Layout | null> {
+  const files = paths.flatMap(expandPath);
+  const canReadAgain = files.every(isRegularFile);
+  const layouts = await listLayouts(canReadAgain ? files : beginning, settings);
+  const [best = null] = layouts;
+  if (best === null || best.unclear.length > 0 || !canReadAgain) return best;
+  const limitMs = Math.min(TRIAL_TIME_LIMIT_MS, settings.timeLimitMs ?? DEFAULT_TIME_LIMIT_MS);
+  const deadlineMs = performance.now() + limitMs;
+  const problems: string[] = [];
+  for (const layout of layouts) {
+    const { reading, model } = layout;
+    const timeLimitMs = Math.max(0, Math.ceil(deadlineMs - performance.now()));
+    const failure = await findFailure(paths, {
+      ...settings,
+      reading,
+      timeLimitMs,
+      ...(model && { model }),
+    });
+    if (failure === null) return { ...layout, trial: { kind: 'readable' } };
+    const { error, problem } = failure;
+    if (error instanceof FileFormatError && error.facts.kind === 'ambiguous')
+      return { ...layout, trial: error.facts };
+    problems.push(problem);
+  }
+  return { ...best, trial: { kind: 'refused', problem: problems[0] ?? '' } };
+}
+
+/** Lists layouts that keep the user's `--fields`, and then those without, in case it is wrong. */
+async function listLayouts(
+  source: readonly string[] | string | undefined,
+  { reading: given = DEFAULT_READING, model }: CheckSettings,
+): Promise<Layout[]> {
+  try {
+    const sample = await readSample(source ?? []);
+    return [...new Set([given, DEFAULT_READING])]
+      .flatMap((reading) => guessFields(sample, reading, model).slice(0, MAX_GUESSES))
+      .map((guess) => ({
+        ...guess,
+        reading: guess.reading === DEFAULT_READING ? SKIPPING : guess.reading,
+        isNews: formatFields(guess.reading.entries) !== formatFields(given.entries),
+        trial: { kind: 'untried' },
+      }));
+  } catch (error) {
+    // The files are binary or malformed, which the original error already says.
+    if (error instanceof FileFormatError || error instanceof SyntaxError) return [];
+    throw error;
+  }
+}
+
+async function findFailure(
+  paths: readonly string[],
+  settings: CheckSettings,
+): Promise<Failure | null> {
+  try {
+    const files = await checkEachFile(paths, settings, checkFile);
+    for (const { result } of files) if ('problem' in result) return result;
+    return null;
+  } catch (error) {
+    return toFailure('', error);
+  }
+}

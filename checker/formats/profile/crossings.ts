@@ -1,0 +1,42 @@
+import { toText } from '../reading/ending.ts';
+import type { UnusedValues } from '../reading/fields.ts';
+import { MAX_REMEMBERED } from './column.ts';
+
+/** A value that is written more often than this is no longer followed. */
+const MAX_USES = 32;
+
+/** The unused fields of the operations that wrote one value to one key, and of those that read it. */
+type Uses = Record<'writes' | 'reads', UnusedValues[]>;
+
+/**
+ * Proves that a field is no part of the key: 7 is written only with `host=a`, but a read with
+ * `host=b` returns it. That saves a check which would end in a violation.
+ */
+export class Crossings {
+  readonly #byKey = new Map<unknown, Map<unknown, Uses>>();
+  #size = 0;
+
+  add(use: keyof Uses, key: unknown, value: unknown, fields: UnusedValues): void {
+    if (!value || typeof value === 'object') return;
+    let uses = this.#byKey.get(key)?.get(value);
+    if (uses === undefined) {
+      if (this.#size === MAX_REMEMBERED) return;
+      this.#size += 1;
+      uses = { writes: [], reads: [] };
+      this.#byKey.set(key, (this.#byKey.get(key) ?? new Map()).set(value, uses));
+    }
+    if (uses[use].length <= MAX_USES) uses[use].push(fields);
+  }
+
+  /** Whether some read found a value that was written only under other values of the field. */
+  has(path: string): boolean {
+    const getWord = (fields: UnusedValues) => toText(fields.get(path) ?? '');
+    return [...this.#byKey.values()].some((byValue) =>
+      [...byValue.values()].some(({ writes, reads }) => {
+        const words = new Set(writes.map(getWord));
+        const areAllKnown = writes.length > 0 && writes.length <= MAX_USES;
+        return areAllKnown && reads.some((read) => !words.has(getWord(read)));
+      }),
+    );
+  }
+}

@@ -1,0 +1,203 @@
+import { areSteps } from '../../history/steps.ts';
+import { AnswerSummary } from '../../models/answer-meanings.ts';
+import { isConfirmation } from '../../models/objections.ts';
+import type { OperationTable } from '../../models/operation-table.ts';
+import { toText } from '../reading/ending.ts';
+import type { Draft, EndingField, UnusedValues } from '../reading/fields.ts';
+import { isObject } from '../reading/reading.ts';
+import { READS, WRITES } from '../reading/vocabulary.ts';
+import { Column, MAX_REMEMBERED, Tallies } from './column.ts';
+import { Crossings } from './crossings.ts';
+
+/** A file with more fields than this probably uses ids as their names. */
+const MAX_COLUMNS = 200;
+const NO_FIELDS: UnusedValues = new Map();
+
+/** What a record holds beside its standard event. */
+export interface RecordDetails {
+  readonly unused: UnusedValues;
+  /** The flags whose meaning `--fields` leaves open. */
+  readonly flags: readonly EndingField[];
+  /** Whether it is a completion without an error, whatever those flags say. */
+  readonly isAnswered: boolean;
+  /** Whether the record holds both a call and its completion. */
+  readonly isWhole: boolean;
+}
+
+/** Something that at least one operation shows about a history. */
+type Trait =
+  | 'keys'
+  | 'whole operations'
+  | 'transactions'
+  | 'arguments'
+  | 'read values'
+  /** A client wrote 0, "" or false. */
+  | 'zero written'
+  /** An operation has an unknown outcome, and needs no flag to say so. */
+  | 'timeouts'
+  /** A cas has found another value, and needs no flag to say so. */
+  | 'mismatches';
+
+/**
+ * What all records of a history show about its answers, flags and unused fields. The questions
+ * about its reading are asked from this. Its size does not grow with the history.
+ */
+export class Profile {
+  readonly traits: Set<Trait> = new Set();
+  readonly summary: AnswerSummary;
+  readonly answered: Tallies = new Tallies();
+  readonly columns: Map<string, Column> = new Map();
+  /** This stays empty for several files, of which each knows only its own writes. */
+  readonly crossings: Crossings = new Crossings();
+  /** The writes that were refused, and returned a value. */
+  readonly refusedWithValue: Set<string> = new Set();
+  /** The last answers of reads that are objects. */
+  readonly readObjects: object[] = [];
+  /** Where the file has its arguments and its answers. */
+  paths: { readonly input: string; readonly output: string } = { input: 'value', output: 'value' };
+  events = 0;
+  calls = 0;
+  writes = 0;
+  readonly #callFields = new WeakMap<Draft, UnusedValues>();
+  #objects = 0;
+
+  constructor(table: OperationTable) {
+    this.summary = new AnswerSummary(table);
+  }
+
+  /** The paths of the fields that the reader does not use. */
+  get unused(): string[] {
+    return [...this.columns].flatMap(([path, { kind }]) => (kind === undefined ? path : []));
+  }
+
+  /**
+   * @param call the call of a completion
+   * @param details undefined if the record is a standard event
+   */
+  add(event: Draft, call: Draft | undefined, details?: RecordDetails): void {
+    this.events += 1;
+    if (event.type === 'invoke') this.#addCall(event, details);
+    else this.#addCompletion(event, call, details);
+  }
+
+  #addCall(event: Draft, details: RecordDetails | undefined): void {
+    const { f, key, value = null } = event as Draft & { f: string };
+    const isWrite = WRITES.includes(f);
+    const written = f === 'cas' && Array.isArray(value) ? value[1] : value;
+    if (this.calls++ === 0 && key !== undefined) this.traits.add('keys');
+    if (isWrite) this.writes += 1;
+    if (isWrite && value !== null) {
+      this.summary.addCall(f, value);
+      this.traits.add('arguments');
+      if (!written && written !== null) this.traits.add('zero written');
+    }
+    if (details === undefined) return;
+    const { unused, isWhole } = details;
+    if (isWhole) this.traits.add('whole operations');
+    if (areSteps(value)) this.traits.add('transactions');
+    if (isWrite) for (const { unwritten } of this.columns.values()) unwritten.delete(written);
+    if (unused.size === 0) return;
+    if (!isWhole) this.#callFields.set(event, unused);
+    if (isWrite) this.crossings.add('writes', key, written, unused);
+    this.#visit(event, unused, (column, word) => {
+      column.calls += 1;
+      if (isWrite) column.writes += 1;
+      if (column.callWords.size < MAX_REMEMBERED) column.callWords.add(word);
+    });
+  }
+
+  #addCompletion(event: Draft, call: Draft | undefined, details: RecordDetails | undefined): void {
+    const { type, f, key, error, value = null } = event as Draft & { f: string };
+    const isAnswered = details?.isAnswered ?? type === 'ok';
+    const isRead = type === 'ok' && value !== null && READS.includes(f);
+    if (type === 'ok') this.summary.addAnswer(f, call?.value, value);
+    if (isRead) this.traits.add('read values');
+    if (isAnswered) this.answered.add(f, 1, value ? 1 : 0);
+    else if (type === 'info') this.traits.add('timeouts');
+    else if (error === 'mismatch') this.traits.add('mismatches');
+    if (details === undefined) return;
+    if (error === 'mismatch' && value && !isObject(value) && !isConfirmation(value as string))
+      this.refusedWithValue.add(f);
+    if (isRead && isObject(value) && !Array.isArray(value))
+      this.readObjects[this.#objects++ % MAX_REMEMBERED] = value;
+    for (const { name, kind, value: truth } of details.flags) {
+      const column = this.#findColumn(name);
+      if (column === undefined) continue;
+      column.kind = kind;
+      column.addValue(truth);
+      if (isAnswered) column.addAnswer(truth, f, Boolean(value));
+    }
+    const { unused, isWhole } = details;
+    const atCall = isWhole ? unused : ((call && this.#callFields.get(call)) ?? NO_FIELDS);
+    if (isRead && atCall.size > 0) this.crossings.add('reads', key, value, atCall);
+    this.#visit(event, unused, (column, word, path) => {
+      const isSame = isWhole || toWord(atCall.get(path)) === word;
+      if (!isSame) column.traits.add('changes');
+      if (!isAnswered) return;
+      column.addAnswer(word, f, Boolean(value));
+      if (isWhole || !isSame) this.#addResult(column, word, f, call?.value);
+    });
+  }
+
+  /** Compares a value that may be an operation's answer with what clients have written. */
+  #addResult({ traits, filledIn, unwritten }: Column, word: unknown, f: string, input: unknown) {
+    traits.add('is result');
+    if (word !== 0) filledIn.add(f);
+    if (READS.includes(f)) {
+      const isOpen = !this.traits.has('read values') && !traits.has('shows written');
+      if (isOpen && this.summary.isWritten(word)) traits.add('shows written');
+    } else if (word !== 0) {
+      traits.add(word === input ? 'equals argument' : 'differs from argument');
+      if (typeof word !== 'number') traits.add('is no number');
+      const isOpen = unwritten.size < MAX_REMEMBERED && !unwritten.has(word);
+      if (isOpen && !this.summary.isWritten(word)) unwritten.add(word);
+    }
+  }
+
+  /** Adds each unused field of an event to its column, and passes both to `visit`. */
+  #visit(
+    { process, type, time }: Draft,
+    unused: UnusedValues,
+    visit: (column: Column, word: unknown, path: string) => void,
+  ): void {
+    unused.forEach((value, path) => {
+      const word = toWord(value);
+      const column = word === '' ? undefined : this.#findColumn(path);
+      if (column === undefined) return;
+      column.addValue(word);
+      if (time === undefined) column.addTime(word, process, type === 'invoke');
+      visit(column, word, path);
+    });
+  }
+
+  #findColumn(path: string): Column | undefined {
+    const { columns } = this;
+    const column = columns.get(path);
+    if (column !== undefined || columns.size === MAX_COLUMNS) return column;
+    return columns.set(path, new Column()).get(path);
+  }
+
+  /** Adds up the files of one history. One client may never see a flag that the others do. */
+  static merge(all: readonly Profile[], table: OperationTable): Profile {
+    if (all.length === 1 && all[0] !== undefined) return all[0];
+    const sum = new Profile(table);
+    for (const one of all) {
+      if (one.answered.size > 0 && sum.paths.output === 'value') sum.paths = one.paths;
+      sum.events += one.events;
+      sum.calls += one.calls;
+      sum.writes += one.writes;
+      sum.summary.merge(one.summary);
+      sum.answered.merge(one.answered);
+      for (const answer of one.readObjects) sum.readObjects.push(answer);
+      for (const trait of one.traits) sum.traits.add(trait);
+      for (const f of one.refusedWithValue) sum.refusedWithValue.add(f);
+      for (const [path, column] of one.columns) sum.#findColumn(path)?.merge(column);
+    }
+    return sum;
+  }
+}
+
+/** Returns a value that `===` can compare. A missing one is "". */
+function toWord(value: unknown): unknown {
+  return isObject(value) ? toText(value) : (value ?? '');
+}
