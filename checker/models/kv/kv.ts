@@ -33,6 +33,9 @@ import {
 } from './appends.ts';
 import { explainKv } from './explain.ts';
 import { KV_OPERATIONS } from './operations.ts';
+import { translatePutIfAbsent } from './put-if-absent.ts';
+
+const interpretErrors = createRegisterInterpreter('get', true);
 
 /**
  * A key of a key-value store with get, put, cas, delete and append. A key without a value is
@@ -46,7 +49,8 @@ import { KV_OPERATIONS } from './operations.ts';
  *
  * A cas carries `[from, to]`; one whose comparison failed is `fail` with the error `mismatch`. The
  * errors `not-found` and `exists` say whether there was a value, and so does a delete that answers
- * 0 or 1. `get-and-put` and `get-and-delete` return the value that they replaced.
+ * 0 or 1. `get-and-put` and `get-and-delete` return the value that they replaced. `put-if-absent`
+ * returns the value that it found, or null if it stored its own.
  */
 export const kv: Model<Json> = {
   name: 'kv',
@@ -60,7 +64,8 @@ export const kv: Model<Json> = {
   step: stepKv,
   keyOf: jsonKey,
   isPure: neverChangesRegister,
-  interpret: createRegisterInterpreter('get', true),
+  interpret: (operation) =>
+    operation.f === 'put-if-absent' ? translatePutIfAbsent(operation) : interpretErrors(operation),
   interpretsOnlyErrors: true,
   operations: KV_OPERATIONS,
   operationNames: [...KV_OPERATIONS.keys()],
@@ -127,7 +132,8 @@ function validateKvOperation(operation: Operation): string | null {
   if (f === 'get-and-delete') return rejectArgument(operation) ?? rejectMissingAnswer(operation);
   const missing = rejectMissingArgument(operation);
   if (missing !== null) return missing;
-  if (f === 'get-and-put') return rejectTransaction(operation) ?? rejectMissingAnswer(operation);
+  if (f === 'get-and-put' || f === 'put-if-absent')
+    return rejectTransaction(operation) ?? rejectMissingAnswer(operation);
   if (f === 'cas' && !(isList(input) && input.length === 2)) {
     return describeWrongType('the value of a cas', '[from, to]', input);
   }

@@ -22,6 +22,7 @@ export function keyValue(state: string, request: Request): Answer {
   if (f === 'delete') return withCount(changeTo(null), held !== null, request);
   if (f === 'get-and-put') return exchange(input, held);
   if (f === 'get-and-delete') return exchange(null, held);
+  if (f === 'put-if-absent') return exchange(held ?? input, held);
   if (f === 'append') {
     if (held === null) return changeTo([input]);
     return Array.isArray(held) ? changeTo(held.concat([input])) : refuse(state);
@@ -38,7 +39,11 @@ export const tests: TestingModule['tests'] = {
       const f = context.chance.pick(['get', 'get', 'get', 'put', 'put', 'cas', 'append', 'delete']);
       if (f === 'cas') return cas(context);
       if (context.style.answers === true && context.chance.percent(70)) {
-        if (f === 'put') return { f: 'get-and-put', input: newValue(context) };
+        if (f === 'put')
+          return {
+            f: context.chance.pick(['get-and-put', 'put-if-absent']),
+            input: newValue(context),
+          };
         if (f === 'delete') return { f: 'get-and-delete' };
         if (f === 'get' && context.chance.percent(40)) return { f: 'delete', counts: true };
       }
