@@ -1,22 +1,28 @@
+import { valueText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
 import { describeAnswer } from '../register/explain.ts';
 import { canProve, describeCall, wordViolation } from '../wording.ts';
+import { isAppend, showsText } from './facts.ts';
 
 /**
- * Explains a get whose result lacks a string that was appended before the get began.
+ * Explains an answer that lacks a string which was appended before the call.
  *
  * @returns null if nothing is missing, or if a put may have replaced the text
  */
 export function explainLostText(violation: Violation): string | null {
   const { operations, violatingOperation } = violation;
   const { f, outcome, output, callAt } = violatingOperation;
-  if (f !== 'get' || outcome !== 'ok' || typeof output !== 'string') return null;
+  if (!showsText(violatingOperation) || outcome !== 'ok' || typeof output !== 'string') return null;
   if (operations.some((one) => one.f === 'put' && one.outcome !== 'fail')) return null;
   const lost = operations.find((one) => {
-    const isBefore = one.f === 'append' && one.outcome === 'ok' && one.returnAt < callAt;
+    const isBefore = isAppend(one.f) && one.outcome === 'ok' && one.returnAt < callAt;
     return isBefore && canProve(violation, one) && !output.includes(String(one.input));
   });
   if (lost === undefined) return null;
   const say = wordViolation(violation, 'the register', lost.returnAt);
-  return `${describeAnswer(violatingOperation, say)}, but ${describeCall(lost)} had finished at ${say.at(lost.returnAt)}, and nothing replaced the text`;
+  const answer =
+    f === 'get'
+      ? describeAnswer(violatingOperation, say)
+      : `${describeCall(violatingOperation)} found ${valueText(output)} in ${say.where} ${say.when(violatingOperation)}`;
+  return `${answer}, but ${describeCall(lost)} had finished at ${say.at(lost.returnAt)}, and nothing replaced the text`;
 }

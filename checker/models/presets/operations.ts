@@ -4,4 +4,12 @@ export const TEXT_OPERATIONS: OperationTable = declareOperations({
   get: READ,
   put: WRITE,
   append: { arguments: 1, isReadOnly: false, answer: 'none', accumulates: true },
+  'get-and-append': {
+    arguments: 1,
+    isReadOnly: false,
+    answer: 'before',
+    formOf: 'append',
+    accumulates: true,
+    isTranslated: true,
+  },
 });

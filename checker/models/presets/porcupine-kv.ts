@@ -1,6 +1,6 @@
 import type { Json } from '../../history/event.ts';
 import { isList, sameJson } from '../../history/json.ts';
-import type { Operation } from '../../history/operation.ts';
+import type { Meaning, Operation } from '../../history/operation.ts';
 import { listTextPrefixStates, takeUntilValueIsKnown } from '../growing-states.ts';
 import type { Growth } from '../hints.ts';
 import { UNREAD_APPEND } from '../kv/appends.ts';
@@ -12,21 +12,23 @@ import {
   rejectUnknownOperation,
 } from '../objections.ts';
 import { registerHolding } from '../register/facts.ts';
+import { stepExchange } from '../register/registers.ts';
 import { createSingleValueStates } from '../state-operations.ts';
 import { explainLostText } from './explain.ts';
+import { isAppend, showsText } from './facts.ts';
 import { TEXT_OPERATIONS } from './operations.ts';
 import { rewriteTextsAsRegister, toTextKey } from './texts.ts';
 
 /** Between puts the string only grows, so it must be a prefix of the next get's result. */
 const growth: Growth = {
-  replaces: ({ f }) => f !== 'append' && f !== 'get',
+  replaces: ({ f }) => !isAppend(f) && f !== 'get',
   becomes: (operation) => registerHolding.sets(operation) ?? '',
   leadsTo: (state, { output }) => text(output).startsWith(text(state)),
   staysOn: (state, { input }, { output }) =>
     text(output).startsWith(text(input), text(state).length),
   startsFor(operations) {
-    const gets = operations.filter(({ f }) => f === 'get');
-    const appends = operations.filter(({ f }) => f === 'append');
+    const gets = operations.filter(showsText);
+    const appends = operations.filter(({ f }) => isAppend(f));
     const appended = appends.reduce((sum, { input }) => sum + text(input).length, 0);
     return listTextPrefixStates(
       gets.map(({ output }) => text(output)),
@@ -35,7 +37,10 @@ const growth: Growth = {
   },
 };
 
-/** The model for Porcupine's kv histories: each key holds a string, initially empty. */
+/**
+ * The model for Porcupine's kv histories: each key holds a string, initially empty.
+ * `get-and-append` is an append that returns the old string.
+ */
 export const porcupineKv: Model = {
   name: 'porcupine-kv',
   describe: 'a text per key with get, put and append, as in Porcupine’s kv files',
@@ -50,17 +55,19 @@ export const porcupineKv: Model = {
   isPure: ({ f }) => f === 'get',
   operations: TEXT_OPERATIONS,
   operationNames: [...TEXT_OPERATIONS.keys()],
+  interpret: interpretText,
+  interpretsOnlyErrors: true,
   objection: validateTextOperation,
   growth,
   simplify: rewriteTextsAsRegister,
-  holding: (operations) => (operations.some(({ f }) => f === 'append') ? null : registerHolding),
+  holding: (operations) => (operations.some(({ f }) => isAppend(f)) ? null : registerHolding),
   states: createSingleValueStates('put', 'get'),
   explain: explainLostText,
   firstWrong: (order, initial) => {
     let parts: string[] = [text(initial)];
     for (const operation of order) {
       const { f, input, output } = operation;
-      if (f === 'get' && parts.join('') !== output) return operation;
+      if (showsText(operation) && parts.join('') !== output) return operation;
       if (f === 'put') parts = [];
       if (f !== 'get') parts.push(text(input));
     }
@@ -68,9 +75,18 @@ export const porcupineKv: Model = {
   },
 };
 
+/** Without an answer, a `get-and-append` is a plain append. */
+function interpretText(operation: Operation): Meaning {
+  const { f, outcome } = operation;
+  return f === 'get-and-append' && outcome !== 'ok'
+    ? { f: 'append', outcome, output: undefined }
+    : operation;
+}
+
 function stepText(state: Json, { f, input = '', output }: Operation): Json | typeof REFUSED {
   if (f === 'get') return output === state || sameJson(output ?? '', state) ? state : REFUSED;
   if (f === 'append') return text(state) + text(input);
+  if (f === 'get-and-append') return stepExchange(state, output, text(state) + text(input));
   // The other operations come from `rewriteTextsAsRegister`. It turns an append into a `cas` if a
   // get saw the appended string, and otherwise into an `UNREAD_APPEND`.
   if (f === 'put' || f === UNREAD_APPEND) return input;
@@ -84,10 +100,10 @@ function validateTextOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
   if (f !== 'get') {
     if (typeof input !== 'string') return describeWrongType(`the value of ${f}`, 'a text', input);
-    return rejectDifferentAnswer(operation);
+    if (f !== 'get-and-append') return rejectDifferentAnswer(operation);
   }
   if (outcome !== 'ok' || typeof output === 'string') return rejectMissingAnswer(operation);
-  return describeWrongType('the answer of get', 'a text', output);
+  return describeWrongType(`the answer of ${f}`, 'a text', output);
 }
 
 function text(value: Json | undefined): string {

@@ -1,6 +1,6 @@
 import { newValue } from '../../testing/histories/invocation.ts';
 import type { ModelTest, TestingModule } from '../../testing/histories/model-tests.ts';
-import { answer, changeTo, refuse } from '../../testing/histories/spec.ts';
+import { answer, changeTo, exchange, refuse } from '../../testing/histories/spec.ts';
 import { drawLockOperation } from '../lock/testing.ts';
 import { casRegister } from '../register/testing.ts';
 
@@ -18,10 +18,12 @@ const texts: ModelTest = {
   spec: (state, { f, input }) => {
     const held = String(JSON.parse(state) ?? '');
     if (f === 'get') return answer(state, held);
+    if (f === 'get-and-append') return exchange(held + String(input), held);
     return changeTo(f === 'put' ? input : held + String(input));
   },
   draw: (context) => {
-    const f = context.chance.pick(['get', 'get', 'append', 'append', 'put']);
+    const append = context.style.answers === true ? 'get-and-append' : 'append';
+    const f = context.chance.pick(['get', 'get', 'append', append, 'put']);
     return f === 'get' ? { f } : { f, input: `${newValue(context)}.` };
   },
   states: ['', 'abc', 'ab'],

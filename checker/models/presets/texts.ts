@@ -15,13 +15,14 @@ const LIST_KEY_PREFIX = '\0';
  * of `["a", "b"]`. Then `rewriteAppendsAsCas` rewrites the history of lists.
  *
  * @param initial the string before the first operation
- * @returns null if an answer can be split in several ways
+ * @returns null if an answer can be split in several ways, or if an append has an answer
  */
 export function rewriteTextsAsRegister(
   operations: readonly Operation[],
   initial: Json,
 ): Simplified | null {
   if (!operations.some(({ f }) => f === 'append')) return null;
+  if (operations.some(({ f }) => f === 'get-and-append')) return null;
   const texts = [initial, ...operations.map(({ input }) => input)];
   if (texts.some((text) => typeof text === 'string' && text.startsWith(LIST_KEY_PREFIX)))
     return null;
