@@ -5,21 +5,28 @@ import { findingIn, interpretFailure } from '../failures.ts';
 import { isZeroValue, rejectUnknownOperation } from '../objections.ts';
 import { LOCK_OPERATIONS } from './operations.ts';
 
-/** `lock` and `unlock` are other names for `acquire` and `release`. */
+/** Turns every operation into an `acquire` or a `release`. A try that answered no has failed. */
 export function nameLockOperation(operation: Operation): Meaning {
-  const f = LOCK_OPERATIONS.get(operation.f)?.aliasOf;
-  return f === undefined ? operation : { f, outcome: operation.outcome, output: operation.output };
+  const { outcome, output } = operation;
+  const f = LOCK_OPERATIONS.get(operation.f)?.aliasOf ?? operation.f;
+  if (f !== 'try-acquire') return f === operation.f ? operation : { f, outcome, output };
+  return output === false || output === 0
+    ? { f: 'acquire', outcome: 'fail', output: undefined }
+    : { f: 'acquire', outcome, output };
 }
 
 /**
  * Interprets lock errors. An acquire that failed with `locked`, or a release that failed with
  * `not-held`, reveals the lock's state. The operation gets the outcome `mismatch`, like a failed
- * cas: it changed nothing, but the checker must explain its answer.
+ * cas: it changed nothing, but the checker must explain its answer. So does a `try-acquire` that
+ * answered no.
  */
 export function interpretLock(operation: Operation): Meaning {
   const meaning = nameLockOperation(operation);
   const f = meaning.f ?? operation.f;
-  const isRefused = interpretFailure(operation) === (f === 'acquire' ? 'locked' : 'not held');
+  const answeredNo = meaning.outcome !== operation.outcome;
+  const isRefused =
+    answeredNo || interpretFailure(operation) === (f === 'acquire' ? 'locked' : 'not held');
   return isRefused ? { f, outcome: 'mismatch', output: undefined } : meaning;
 }
 

@@ -23,7 +23,8 @@ export const LOCK_PARTS: Omit<Model<Json>, 'name' | 'describe' | 'step'> = {
 /**
  * A lock per key, initially free. Only the process that acquired the lock can release it, and it
  * must do so before acquiring it again. Record a refused acquire or release as `fail`. If the error
- * is `locked` or `not-held`, the checker also verifies that the refusal was justified.
+ * is `locked` or `not-held`, the checker also verifies that the refusal was justified. It does the
+ * same for a `try-acquire` that answers `false`.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"acquire","key":"x"}
  *     {"index":1,"process":1,"type":"ok","f":"acquire","key":"x"}

@@ -5,4 +5,12 @@ export const LOCK_OPERATIONS: OperationTable = declareOperations({
   release: { arguments: 0, isReadOnly: false, answer: 'granted' },
   lock: { arguments: 0, isReadOnly: false, answer: 'granted', aliasOf: 'acquire' },
   unlock: { arguments: 0, isReadOnly: false, answer: 'granted', aliasOf: 'release' },
+  'try-acquire': { arguments: 0, isReadOnly: false, answer: 'granted', isTranslated: true },
+  'try-lock': {
+    arguments: 0,
+    isReadOnly: false,
+    answer: 'granted',
+    aliasOf: 'try-acquire',
+    isTranslated: true,
+  },
 });
