@@ -11,7 +11,17 @@ import { type Trial, tryTogether } from '../testing/trials/try-many.ts';
 
 const SEED = 14_000_000;
 const RUNS = 1_500;
-const MODELS = ['register', 'cas-register', 'kv', 'versioned-kv', 'revision-kv', 'set', 'counter'];
+const MODELS = [
+  'register',
+  'cas-register',
+  'kv',
+  'versioned-kv',
+  'revision-kv',
+  'set',
+  'counter',
+  'porcupine-kv',
+  'lock',
+];
 
 /** An explainer is a proof, so it must find nothing in a linearizable history. */
 const silenceTrial: Trial = ({ model, operations, subject, answer }) => {
