@@ -1,13 +1,17 @@
 import type { Engine } from './engines/engine.ts';
 import { engines } from './engines/index.ts';
+import type { ClockKind } from './history/operation.ts';
 import { type History, paired } from './history/operations.ts';
 import type { Paired } from './history/paired.ts';
 import { Memory } from './memory.ts';
 import { rememberModel } from './model-states/checked-model.ts';
+import { listReadings } from './models/answer-readings.ts';
 import { modelOf } from './models/index.ts';
 import type { Model } from './models/model.ts';
 import { ObjectChecks, type WorkerResults } from './partition/object-checks.ts';
 import { indexPartitions } from './partition/partition.ts';
+import { Recorder } from './recorder/recorder.ts';
+import type { Omissions } from './recorder/recording.ts';
 import type { CheckResult, CheckVerdict, Counterexample, PartitionResult } from './result.ts';
 import type { Timeouts } from './timeouts/schedule.ts';
 
@@ -83,9 +87,12 @@ export function check(
   model: string | Model,
   options: CheckOptions = {},
 ): CheckResult {
-  const objects = beginCheck(history, model, options);
-  for (const _ of objects.steps());
-  return combineResults(objects);
+  const readings = new ReadingChecks(history, model, options);
+  for (const objects of readings) {
+    for (const _ of objects.steps());
+    readings.finish(objects);
+  }
+  return readings.result;
 }
 
 /**
@@ -102,27 +109,85 @@ export async function checkAsync(
 ): Promise<CheckResult> {
   const pause = options.pause ?? zeroTimer;
   const nowMs = options.nowMs ?? (() => globalThis.performance.now());
-  const objects = beginCheck(history, model, options);
+  const readings = new ReadingChecks(history, model, options);
   let turnEndMs = nowMs() + TURN_MS;
-  for (const _ of objects.steps()) {
-    if (nowMs() < turnEndMs) continue;
-    await pause();
-    turnEndMs = nowMs() + TURN_MS;
+  for (const objects of readings) {
+    for (const _ of objects.steps()) {
+      if (nowMs() < turnEndMs) continue;
+      await pause();
+      turnEndMs = nowMs() + TURN_MS;
+    }
+    readings.finish(objects);
   }
-  return combineResults(objects);
+  return readings.result;
+}
+
+/**
+ * Checks each way to read the answers of a history, under one deadline, until one is valid. Most
+ * histories have only one. The caller iterates, runs the `steps()` of each item, and passes the item
+ * to `finish`. Throws the same errors as `check`.
+ * @internal
+ */
+export class ReadingChecks {
+  readonly clock: ClockKind;
+  readonly #model: Model;
+  readonly #options: CheckOptions;
+  readonly #startMs: number;
+  readonly #history: Paired;
+  readonly #omissions: Omissions;
+  readonly #results: CheckResult[] = [];
+
+  constructor(history: History, model: string | Model, options: CheckOptions) {
+    this.#startMs = readClock(options);
+    this.#options = options;
+    this.#model = typeof model === 'string' ? modelOf(model) : model;
+    const recording = history instanceof Recorder ? history.selectFor(this.#model) : undefined;
+    this.#history = paired(recording?.events ?? history);
+    this.#omissions = recording?.omissions ?? {};
+    this.clock = this.#history.clock;
+  }
+
+  *[Symbol.iterator](): Generator<ObjectChecks> {
+    for (const reading of listReadings(this.#history, this.#model)) {
+      if (this.#results.at(-1)?.verdict === 'valid') return;
+      yield beginCheck(reading, this.#model, this.#options, this.#startMs);
+    }
+  }
+
+  /** @param elsewhere the results of the objects that were checked in worker threads */
+  finish(objects: ObjectChecks, elsewhere?: WorkerResults): void {
+    this.#results.push(combineResults(objects, elsewhere));
+  }
+
+  /** The best result. If every reading has a violation, that is the one which fails last. */
+  get result(): CheckResult {
+    const best = this.#results.reduce((a, b) =>
+      b.verdict === 'valid' || this.#failsAt(b) > this.#failsAt(a) ? b : a,
+    );
+    const { durationMs } = this.#results.at(-1) ?? best;
+    return { ...best, ...this.#omissions, durationMs };
+  }
+
+  #failsAt({ counterexample }: CheckResult): number {
+    if (counterexample === null) return Number.POSITIVE_INFINITY;
+    const { ids, returnsAt } = this.#history.table;
+    return returnsAt[ids.indexOf(counterexample.violatingOperation)] as number;
+  }
 }
 
 /**
  * Splits a history into objects (usually one per key), without checking them yet. The caller then
  * runs `steps()` on the result, and calls `combineResults`. Throws the same errors as `check`.
+ *
+ * @param startMs when the time limit began
  */
 export function beginCheck(
   history: History,
   model: string | Model,
   options: CheckOptions,
+  startMs: number = readClock(options),
 ): ObjectChecks {
   const nowMs = options.nowMs ?? (() => globalThis.performance.now());
-  const startMs = nowMs();
   const known = modelOf(model);
   const memory = new Memory(options.memoryLimitBytes ?? DEFAULT_MEMORY_LIMIT_BYTES);
   const operations = paired(history);
@@ -136,6 +201,10 @@ export function beginCheck(
     minimizingMs: options.minimizingMs ?? DEFAULT_MINIMIZING_MS,
     stopAtViolation: options.stopAtViolation ?? true,
   });
+}
+
+function readClock({ nowMs }: CheckOptions): number {
+  return nowMs?.() ?? globalThis.performance.now();
 }
 
 /** @throws RangeError if the limit is no duration, or the history has no times */

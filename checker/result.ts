@@ -105,4 +105,8 @@ export interface CheckResult {
   /** The result of every object, in the order of their first operations. */
   readonly results: readonly PartitionResult[];
   readonly durationMs: number;
+  /** For a `Recorder`: the methods that were called but not recorded, if there are any. */
+  readonly unrecordedMethods?: readonly string[];
+  /** For a `Recorder`: the methods whose answers mean nothing in the model, if there are any. */
+  readonly uncheckedAnswers?: readonly string[];
 }

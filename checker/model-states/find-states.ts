@@ -1,4 +1,5 @@
 import type { Paired } from '../history/paired.ts';
+import { listReadings } from '../models/answer-readings.ts';
 import { modelOfKey } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 import { splitIntoObjects } from '../partition/objects.ts';
@@ -64,7 +65,10 @@ export function findStoredStates(
 }
 
 function listObjects(history: Paired, model: Model): ModelObject[] {
-  return splitIntoObjects(history, model).map(({ key, candidates }) => {
+  const [reading, other] = listReadings(history, model);
+  // A result does not say which of several readings it is about.
+  if (reading === undefined || other !== undefined) return [];
+  return splitIntoObjects(reading, model).map(({ key, candidates }) => {
     return { key, clock: history.clock, model: modelOfKey(model, key), candidates };
   });
 }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { check } from '../check.ts';
 import type { HistoryEvent, Json } from '../history/event.ts';
 import { toOperations } from '../history/operations.ts';
+import { Checker } from '../streaming/checker.ts';
 import { Chance } from '../testing/histories/chance.ts';
 import { busyRegisterPlan, randomRun } from '../testing/histories/random-run.ts';
 import { checkTransactions } from '../transactions/check-transactions.ts';
@@ -27,12 +28,17 @@ function record(...lines: string[]): HistoryEvent[] {
 }
 
 test.each<[string, string[]]>([
-  ['kv', ['put 5', 'delete → 1', 'delete → 0', 'delete → true', 'delete → "OK"']],
+  ['kv', ['put 5', 'delete → 1', 'delete → 0', 'delete → "OK"']],
   ['kv', ['put 5 → ?', 'put 6 → ?', 'delete → 1', 'delete → 1']],
   ['kv', ['append 5', 'get-and-put 6 → [5]', 'get-and-delete → 6', 'get-and-delete → null']],
   ['kv', ['put 0', 'get-and-delete → 0', 'put false', 'get-and-put 1 → false']],
   ['register', ['get-and-put 5 → ?', 'get-and-put 6 → 5', 'read → 6']],
-  ['set', ['add 7 → 1', 'add 7 → true', 'remove 7 → 1', 'add 7 → 1', 'add 1 → 1', 'add 1 → 1']],
+  ['set', ['add 7 → 1', 'add 7 → false', 'remove 7 → 1', 'add 1 → 1', 'add 1 → 0']],
+  ['set', ['add 7 → true', 'add 7 → true', 'add 1 → 1', 'add 1 → 1', 'add 0 → 0']],
+  ['kv', ['put-if-absent 0 → null', 'put-if-absent 6 → 0', 'put-if-absent 7 → ?', 'get → 0']],
+  ['kv', ['put-if-absent 5 → ?', 'put-if-absent 5 → 5']],
+  ['porcupine-kv', ['get-and-append "a" → ?', 'get-and-append "a" → "a"', 'get → "aa"']],
+  ['lock', ['try-lock → ?', 'try-acquire → false']],
   ['counter', ['get-and-add 2 → null', 'add-and-get 3 → ?', 'add-and-get 1 → 6', 'read → 6']],
   ['counter', ['read → null', 'add 3', '& read → null']],
 ])('%s allows %j', (model, lines) => {
@@ -115,6 +121,23 @@ test.each<[string, string, string]>([
   ['lock', 'release → "NotOwner"', 'the ok of release to mean that it succeeded'],
 ])('%s refuses %s', (model, line, message) => {
   expect(() => check(record(line), model)).toThrow(message);
+});
+
+test.each<[string, string[], string]>([
+  ['kv', ['put-if-absent 5 → null', 'put-if-absent 6 → null'], "process 1's cas(null→6)"],
+  ['kv', ['put 4', 'put-if-absent 5 → ?', 'put-if-absent 6 → 5'], 'process 2'],
+  ['porcupine-kv', ['append "a"', 'get-and-append "b" → ""'], 'by process 1 found "" in k'],
+  ['lock', ['try-lock → false'], 'process 0 could not acquire k'],
+  ['set', ['add 1 → 1', 'add 1 → 1', 'add 1 → 0'], 'process 1 added 1 to k as a new element'],
+  ['kv', ['put 5', 'delete → true', 'delete → true', 'delete → false'], "process 2's delete"],
+  ['counter', ['add 5 → 5', 'add -5 → 0', 'add 2 → 2', 'add 2 → 2'], "process 3's add-and-get"],
+  ['counter', ['add 5 → 0', 'add 2 → 5', 'add 2 → 5'], "process 2's get-and-add"],
+])('%s blames the same answer in %j and in its stream', (model, lines, words) => {
+  const history = record(...lines);
+  expect(check(history, model).counterexample?.explanation).toContain(words);
+  const checker = new Checker(model);
+  for (const event of history) checker.push(event);
+  expect(checker.verdict().violation?.explanation).toContain(words);
 });
 
 test('answers count from the initial value', () => {

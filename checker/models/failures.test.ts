@@ -124,7 +124,7 @@ test.each<[string, readonly Answered[], Answered]>([
 test.each<[string, Answered, string]>([
   ['register', ['write', 1, false], 'got false; write fail if it did not happen'],
   ['kv', ['put', 1, 'old'], 'got "old"; leave out other answers'],
-  ['counter', ['add', 1, 2], 'got 2; leave out other answers, such as the sum, and read the'],
+  ['counter', ['add', 1, 'two'], 'got "two"; leave out other answers'],
 ])('%s: the answer in %j is refused with what to do', (model, line, problem) => {
   expect(() => check(answered(line), model)).toThrow(problem);
 });

@@ -1,9 +1,13 @@
-import type { Operation } from '../history/operation.ts';
+import type { Meaning, Operation } from '../history/operation.ts';
 import type { Model } from './model.ts';
 
 /** Applies the model's `interpret`. Returns the same object if nothing changes. */
 export function interpret(model: Model, operation: Operation): Operation {
-  const meaning = model.interpret?.(operation) ?? operation;
+  return rewrite(operation, model.interpret?.(operation) ?? operation);
+}
+
+/** Returns the operation with the fields of `meaning`. */
+export function rewrite(operation: Operation, meaning: Meaning): Operation {
   if (meaning === operation) return operation;
   const { f, outcome, output } = meaning;
   const input = 'input' in meaning ? meaning.input : operation.input;

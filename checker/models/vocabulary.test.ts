@@ -91,7 +91,7 @@ test.each<[string, HistoryEvent[], string]>([
   [
     'kv',
     oneByOne(['write', 1]),
-    "one of get, put, cas, delete, append, get-and-put, get-and-delete, got 'write'",
+    "one of get, put, cas, delete, append, get-and-put, get-and-delete, put-if-absent, got 'write'",
   ],
   ['kv', oneByOne(['delete', 1]), 'the invoke of delete to carry no value, got 1'],
   ['kv', oneByOne(['cas', 1]), 'to be [from, to], got 1'],

@@ -1,46 +1,58 @@
 import type { Json, RecordedEvent } from '../history/event.ts';
 import { isPlainObject, jsonKey } from '../history/json.ts';
 import { areSteps, TXN } from '../history/steps.ts';
+import { parseYesNo } from '../models/answer-meanings.ts';
+import { KNOWN_OPERATIONS } from '../models/known-operations.ts';
+import type { OperationSpec } from '../models/operation-table.ts';
 
 /** Describes how calls of a client's method are recorded. */
-export interface Method {
+export interface Method extends Pick<OperationSpec, 'answer' | 'isReadOnly'> {
+  /** The name of the operation. */
+  readonly f: string;
   /** How many arguments after the key are recorded as the input. Later arguments are ignored. */
-  readonly values: number;
-  /** What the method returns: nothing of interest, a value to record, or whether a cas swapped. */
-  readonly returns: 'nothing' | 'value' | 'swapped';
-  /** True if the method is read-only, so that a failed call certainly had no effect. */
-  readonly isPure: boolean;
+  readonly arguments: number;
+  /** True if the user named the method, for a custom model. */
+  readonly isOwn?: boolean;
 }
 
-const look = (values: number): Method => ({ values, returns: 'value', isPure: true });
-const change = (values: number): Method => ({ values, returns: 'nothing', isPure: false });
-const transact: Method = { values: 1, returns: 'value', isPure: false };
+const transact: Method = { f: TXN, arguments: 1, answer: 'value', isReadOnly: false };
 
-/** The methods that are recorded by default: those of the built-in models, and transactions. */
-export const builtInMethods: ReadonlyMap<string, Method> = new Map<string, Method>([
-  ['read', look(0)],
-  ['get', look(0)],
-  ['contains', look(1)],
-  ['write', change(1)],
-  ['put', change(1)],
-  ['delete', change(0)],
-  ['cas', { values: 2, returns: 'swapped', isPure: false }],
-  ['append', change(1)],
-  ['add', change(1)],
-  ['remove', change(1)],
-  ['enqueue', change(1)],
-  ['dequeue', { values: 0, returns: 'value', isPure: false }],
-  ['acquire', change(0)],
-  ['release', change(0)],
-  ['transact', transact],
-]);
+/** The operations of the built-in models, also in camel case, and transactions. */
+export const DEFAULT_METHODS: ReadonlyMap<string, Method> = listDefaultMethods();
+
+function listDefaultMethods(): Map<string, Method> {
+  const methods = new Map([['transact', transact]]);
+  for (const [f, spec] of KNOWN_OPERATIONS) {
+    const camelCase = f.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+    for (const name of [f, camelCase]) methods.set(name, { ...spec, f });
+  }
+  return methods;
+}
 
 /** For a custom model's methods, all arguments and the result are recorded. */
-export const ownMethod: Method = {
-  values: Number.POSITIVE_INFINITY,
-  returns: 'value',
-  isPure: false,
-};
+export function describeOwnMethod(f: string): Method {
+  return {
+    f,
+    arguments: Number.POSITIVE_INFINITY,
+    answer: 'value',
+    isReadOnly: false,
+    isOwn: true,
+  };
+}
+
+/**
+ * Whether the operation is another name or form of a basic one, as `lock` and `drain` are. Clients
+ * use such names for other purposes too, so the call counts only if the model has the operation.
+ */
+export function isVariant({ f, isOwn }: Method): boolean {
+  const spec = isOwn === true ? undefined : KNOWN_OPERATIONS.get(f);
+  return (spec?.aliasOf ?? spec?.formOf ?? spec?.isTranslated) !== undefined;
+}
+
+/** Whether the method may return anything, as a `put` may. The whole history decides what that means. */
+export function hasOptionalAnswer({ answer }: Method): boolean {
+  return answer === 'none' || answer === 'changed' || answer === 'granted';
+}
 
 /** The fields that the invocation and the completion of a call share. */
 export type Call = Pick<RecordedEvent, 'f' | 'key' | 'value'>;
@@ -54,11 +66,12 @@ export type Completion = Pick<RecordedEvent, 'type' | 'value' | 'error'>;
  *
  * @returns null if the call is not to be recorded, like a `transact` that takes a function
  */
-export function toCall(f: string, method: Method, args: readonly unknown[]): Call | null {
-  if (method === transact) return areSteps(args[0]) ? { f: TXN, value: copyAsJson(args[0]) } : null;
-  const hasKey = method === ownMethod || args.length > method.values;
+export function toCall(method: Method, args: readonly unknown[]): Call | null {
+  const { f } = method;
+  if (method === transact) return areSteps(args[0]) ? { f, value: copyAsJson(args[0]) } : null;
+  const hasKey = method.isOwn === true || args.length > method.arguments;
   const [key, ...others] = hasKey ? args : [undefined, ...args];
-  const values = others.slice(0, method.values).map(copyAsJson);
+  const values = others.slice(0, method.arguments).map(copyAsJson);
   const [value] = values;
   return {
     f,
@@ -70,27 +83,34 @@ export function toCall(f: string, method: Method, args: readonly unknown[]): Cal
 /**
  * Returns the completion of a call that returned `answer`.
  *
- * @throws TypeError if the answer is not JSON, or if a cas did not return a boolean
+ * @throws TypeError if the answer is not JSON, or if a cas returned neither yes nor no
  */
-export function toCompletion({ returns }: Method, answer: unknown): Completion {
-  if (returns === 'nothing') return { type: 'ok' };
-  if (returns === 'value') return { type: 'ok', value: copyAsJson(answer) };
-  if (typeof answer !== 'boolean') {
+export function toCompletion(method: Method, answer: unknown): Completion {
+  const isPlainLock = method.answer === 'granted' && !KNOWN_OPERATIONS.get(method.f)?.isTranslated;
+  // Unlike a try, an acquire may give up for any reason, so its failure says nothing about the lock.
+  if (isPlainLock && answer === false) return { type: 'fail' };
+  if (hasOptionalAnswer(method)) return { type: 'ok' };
+  if (method.answer !== 'swapped') {
+    const value = isVariant(method) ? tryCopy(answer) : copyAsJson(answer);
+    return value === undefined ? { type: 'info' } : { type: 'ok', value };
+  }
+  const hasSwapped = parseYesNo(answer);
+  if (hasSwapped === undefined) {
     const expected = 'true if the value was swapped, or false if another value was found';
     throw new TypeError(`expected cas to return ${expected}, got ${String(answer)}`);
   }
-  return answer ? { type: 'ok' } : { type: 'fail', error: 'mismatch' };
+  return hasSwapped ? { type: 'ok' } : { type: 'fail', error: 'mismatch' };
 }
 
 /**
  * Returns the completion of a call that threw. The outcome is unknown (`info`), unless the method
  * is read-only or the error has `definite: true`.
  */
-export function toFailure({ isPure }: Method, error: unknown): Completion {
+export function toFailure({ isReadOnly }: Method, error: unknown): Completion {
   const isDefinite =
     (error as { readonly definite?: unknown } | null | undefined)?.definite === true;
   const text = error instanceof Error ? error.message : String(error);
-  return { type: isDefinite || isPure ? 'fail' : 'info', error: text };
+  return { type: isDefinite || isReadOnly ? 'fail' : 'info', error: text };
 }
 
 /** Converts a key to a string. Different lists and objects give different strings. */
@@ -98,6 +118,25 @@ function formatKey(key: unknown): string {
   const hasParts = typeof key === 'object' && key !== null;
   const isJson = hasParts && (Array.isArray(key) || isPlainObject(key));
   return isJson ? String(jsonKey(copyAsJson(key))) : String(key);
+}
+
+/** Copies an optional answer. Returns undefined for what is no plain data, such as a driver's result. */
+export function copyOptionalAnswer(answer: unknown): Json | undefined {
+  const isInstance =
+    typeof answer === 'object' &&
+    answer !== null &&
+    !Array.isArray(answer) &&
+    !isPlainObject(answer);
+  return isInstance ? undefined : tryCopy(answer);
+}
+
+/** Returns undefined if the value is not JSON. */
+function tryCopy(value: unknown): Json | undefined {
+  try {
+    return copyAsJson(value);
+  } catch {
+    return undefined;
+  }
 }
 
 /** Copies a value as JSON, because the client or the store may mutate it later. */

@@ -201,6 +201,37 @@ describe('a recorder', () => {
     expect(new Set([...keys].map(({ key }) => key)).size).toBe(6);
   });
 
+  it.each<[string, (client: object, calls: number) => unknown]>([
+    ['the client', (client) => client],
+    ['a revision', (_, calls) => calls],
+    ['a result object', () => ({ acknowledged: true })],
+    ['a list', () => ['OK']],
+    ['a function', () => () => {}],
+  ])('names writes that return %s, and checks the rest', (_, respond) => {
+    let calls = 0;
+    const change = (..._args: unknown[]): unknown => respond(store, calls++);
+    const store = { put: change, delete: change };
+    const recorder = new Recorder();
+    const client = recorder.wrap(store);
+    for (const value of [2, 1, 4]) client.put('x', value);
+    for (const key of ['x', 'x']) client.delete(key);
+    expect(check(recorder, 'kv')).toMatchObject({
+      verdict: 'valid',
+      uncheckedAnswers: ['put', 'delete'],
+    });
+    expect([...recorder]).toBeLinearizable('kv');
+  });
+
+  it('names the methods that were called but not recorded', () => {
+    const recorder = new Recorder();
+    const client = recorder.wrap({ set() {}, drain() {}, close() {}, get: () => 5 });
+    client.set();
+    client.drain();
+    client.get();
+    expect(check(recorder, 'kv').unrecordedMethods).toEqual(['set', 'drain']);
+    expect(() => expect(recorder).toBeLinearizable('kv')).toThrow('not recorded: set, drain.');
+  });
+
   it('does not pass because an answer could not be recorded', async () => {
     const answer: { self?: object } = {};
     answer.self = answer;

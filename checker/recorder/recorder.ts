@@ -1,16 +1,24 @@
-import type { RecordedEvent } from '../history/event.ts';
+import type { Json, RecordedEvent } from '../history/event.ts';
+import type { Model } from '../models/model.ts';
 import {
-  builtInMethods,
   type Call,
   type Completion,
-  type Method,
-  ownMethod,
+  copyOptionalAnswer,
+  DEFAULT_METHODS,
+  describeOwnMethod,
+  hasOptionalAnswer,
   toCall,
   toCompletion,
   toFailure,
 } from './methods.ts';
+import { type Entry, listFittingModels, type Recording, selectRecording } from './recording.ts';
 
 const NS_PER_MS = 1e6;
+
+/** A method of a client. */
+interface Target extends Pick<Entry, 'name' | 'method'> {
+  readonly client: object;
+}
 
 /**
  * Records the calls of your store's clients as a history that you can pass to any check.
@@ -22,7 +30,9 @@ const NS_PER_MS = 1e6;
  * docs/check-in-typescript.md has an example.
  */
 export class Recorder implements Iterable<RecordedEvent> {
-  readonly #events: RecordedEvent[] = [];
+  readonly #entries: Entry[] = [];
+  /** The methods that were called but not recorded. */
+  readonly #skipped = new Set<string>();
   readonly #nowMs: () => number;
   readonly #startMs: number;
   #processes = 0;
@@ -38,11 +48,13 @@ export class Recorder implements Iterable<RecordedEvent> {
    *
    * @param methods the names of the methods to record. Pass this only for a custom model. Each
    *   method's first argument is then recorded as the key, its other arguments as the input, and
-   *   its result as the output. Default: the methods of the built-in models.
+   *   its result as the output. Default: the operations of the built-in models, also in camel case.
    */
   wrap<Client extends object>(client: Client, methods?: readonly string[]): Client {
     const known =
-      methods === undefined ? builtInMethods : new Map(methods.map((name) => [name, ownMethod]));
+      methods === undefined
+        ? DEFAULT_METHODS
+        : new Map(methods.map((name) => [name, describeOwnMethod(name)]));
     const idle: number[] = [];
     // The proxy's target is an empty object, not the client. The client may be frozen, and a proxy
     // must not replace the methods of a frozen target.
@@ -50,14 +62,17 @@ export class Recorder implements Iterable<RecordedEvent> {
       get: (_, name) => {
         const property: unknown = Reflect.get(client, name);
         if (typeof property !== 'function') return property;
-        const f = String(name);
-        const method = known.get(f);
-        if (method === undefined) return property.bind(client);
-        return (...args: readonly unknown[]) => {
-          const call = toCall(f, method, args);
-          const run = () => Reflect.apply(property, client, args);
-          return call === null ? run() : this.#record(idle, method, call, run);
-        };
+        if (typeof name === 'symbol') return property.bind(client);
+        const method = known.get(name);
+        return new Proxy(property.bind(client), {
+          apply: (bound, _this, args) => {
+            const run = () => Reflect.apply(bound, client, args);
+            const call = method && toCall(method, args);
+            if (call) return this.#record(idle, { client, name, method }, call, run);
+            this.#skipped.add(name);
+            return run();
+          },
+        });
       },
       set: (_, name, value) => Reflect.set(client, name, value),
       has: (_, name) => name in client,
@@ -66,7 +81,13 @@ export class Recorder implements Iterable<RecordedEvent> {
 
   /** The events up to now, in the order in which they happened. */
   [Symbol.iterator](): Iterator<RecordedEvent> {
-    return this.#events[Symbol.iterator]();
+    const models = listFittingModels(this.#entries);
+    return selectRecording(this.#entries, models, this.#skipped).events[Symbol.iterator]();
+  }
+
+  /** Returns the events that this model can check, and names what is left out. @internal */
+  selectFor(model: Model): Recording {
+    return selectRecording(this.#entries, [model], this.#skipped);
   }
 
   /**
@@ -74,10 +95,19 @@ export class Recorder implements Iterable<RecordedEvent> {
    *
    * @param idle the ids of the processes that are free to make a call
    */
-  #record(idle: number[], method: Method, call: Call, run: () => unknown): unknown {
+  #record(
+    idle: number[],
+    { client, name, method }: Target,
+    call: Call,
+    run: () => unknown,
+  ): unknown {
     const process = idle.pop() ?? this.#processes++;
-    const end = (how: Completion) => {
-      this.#add({ process, ...call, ...how });
+    const add = (how: Completion, answer?: Json) => {
+      const time = Math.round((this.#nowMs() - this.#startMs) * NS_PER_MS);
+      this.#entries.push({ name, method, answer, event: { time, process, ...call, ...how } });
+    };
+    const end = (how: Completion, answer?: Json) => {
+      add(how, answer);
       if (how.type !== 'info') idle.push(process);
     };
     let isAnswered = false;
@@ -85,26 +115,22 @@ export class Recorder implements Iterable<RecordedEvent> {
       // If a read returned a value that is not JSON, record an `ok` without a value. The check then
       // reports an error. Recording a `fail` would hide the problem, because the check ignores
       // failed reads.
-      end(isAnswered && method.isPure ? { type: 'ok' } : toFailure(method, error));
+      end(isAnswered && method.isReadOnly ? { type: 'ok' } : toFailure(method, error));
       throw error;
     };
     const onAnswer = (answer: unknown): unknown => {
       isAnswered = true;
-      end(toCompletion(method, answer));
+      const isKept = hasOptionalAnswer(method) && answer !== client;
+      end(toCompletion(method, answer), isKept ? copyOptionalAnswer(answer) : undefined);
       return answer;
     };
-    this.#add({ process, type: 'invoke', ...call });
+    add({ type: 'invoke' });
     try {
       const result = run();
       return isPromise(result) ? result.then(onAnswer).then(undefined, onError) : onAnswer(result);
     } catch (error) {
       return onError(error);
     }
-  }
-
-  #add(event: RecordedEvent): void {
-    const time = Math.round((this.#nowMs() - this.#startMs) * NS_PER_MS);
-    this.#events.push({ time, ...event });
   }
 }
 

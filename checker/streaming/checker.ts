@@ -8,17 +8,15 @@ import {
 import type { Engine } from '../engines/engine.ts';
 import { engines } from '../engines/index.ts';
 import { type RecordedEvent, withIndex } from '../history/event.ts';
-import { HistoryError } from '../history/history-error.ts';
 import { Memory } from '../memory.ts';
 import { modelOf } from '../models/index.ts';
-import { interpret } from '../models/interpret.ts';
 import type { Model } from '../models/model.ts';
-import { describeRefusal } from '../models/refusal.ts';
 import type { CheckVerdict } from '../result.ts';
 import { Allowance } from './frontier/allowance.ts';
 import { type Invocation, Invocations } from './invocations.ts';
 import type { PartitionStatus, PartitionStream } from './partition-stream.ts';
 import { Partitions } from './partitions.ts';
+import { Readings } from './readings.ts';
 import type {
   StreamPartitionResult,
   StreamResult,
@@ -74,7 +72,8 @@ const DEFAULT_CUT_EVERY = 64;
  *
  * `push` reports a wrong answer as soon as two things have happened: every operation that was
  * pending at that answer has completed, and an event with a later time has arrived. Events after
- * that are ignored. See {@link StreamResult} for what `valid` means.
+ * that are ignored. If it depends on later answers what a write's answer means, the report waits for
+ * them, or for `verdict`. See {@link StreamResult} for what `valid` means.
  *
  * @example
  * const checker = new Checker('cas-register');
@@ -91,7 +90,9 @@ export class Checker {
   readonly #invocations: Invocations = new Invocations();
   #eventCount = 0;
   readonly #allowance: Allowance;
+  readonly #readings: Readings;
   readonly #partitions: Partitions;
+  #refuted: PartitionStream | null = null;
   #usedMs = 0;
   #startMs = 0;
   #violation: StreamViolation | null = null;
@@ -123,7 +124,12 @@ export class Checker {
       cutEvery: options.cutEvery ?? DEFAULT_CUT_EVERY,
       usesZones: canUseZones(this.#model, options.engines ?? engines),
     };
-    this.#partitions = new Partitions(context, options.keptOperations ?? DEFAULT_KEPT_OPERATIONS);
+    this.#readings = new Readings(this.#model);
+    this.#partitions = new Partitions(
+      context,
+      this.#readings,
+      options.keptOperations ?? DEFAULT_KEPT_OPERATIONS,
+    );
     this.#limits = {
       model: this.#model,
       timeLimitMs: this.#timeLimitMs,
@@ -156,6 +162,8 @@ export class Checker {
       this.#allowance.refill();
       // Interpret the operation before `advanceTo`, which may already pass it to an engine.
       if (change?.kind === 'completed') this.#interpret(change.invocation);
+      if (change?.kind === 'invoked') this.#readings.addCall(change.invocation.operation);
+      if (this.#readings.open === 0) return this.#updateStatus();
       this.#partitions.advanceTo(this.#invocations.at);
       if (change?.kind === 'invoked') this.#partitions.addCall(change.invocation);
       if (change?.kind === 'completed') this.#partitions.addCompletion(change.invocation);
@@ -181,34 +189,38 @@ export class Checker {
         }
         this.#partitions.advanceTo(Number.POSITIVE_INFINITY);
         this.#partitions.finish();
-        return this.#updateStatus();
+        return this.#updateStatus(true);
       });
     }
     const outcome = { violation: this.#violation, durationMs: this.#usedMs };
-    this.#result = summarize(this.#partitions.all, this.#limits, outcome);
+    this.#result = summarize(this.#selectObjects(), this.#limits, outcome);
     return this.#result;
   }
 
-  /**
-   * Replaces `invocation.operation` with its meaning in the model. For example, a dequeue that
-   * failed with `empty` becomes one that returned null. Throws if the model does not support it.
-   */
   #interpret(invocation: Invocation): void {
-    const { line } = invocation;
-    const recorded = invocation.operation;
-    invocation.operation = interpret(this.#model, recorded);
-    const problem = this.#model.objection(invocation.operation);
-    if (problem === null) return;
-    const { id } = invocation.operation;
-    throw new HistoryError(line, id, describeRefusal(this.#model, recorded, problem));
+    this.#readings.interpret(invocation);
+    if (invocation.variants !== undefined) this.#partitions.fork(invocation, invocation.variants);
+  }
+
+  /** Returns the objects as they are in the reading that decides the verdict. */
+  #selectObjects(): PartitionStream[] {
+    const { chosen, open } = this.#readings;
+    const refuted = this.#refuted;
+    if (refuted === null)
+      return this.#partitions.select(chosen & open & ~this.#partitions.givenUp || chosen & open);
+    return this.#partitions
+      .select(chosen & refuted.readings)
+      .map((one) => (one.key === refuted.key ? refuted : one));
   }
 
   /** Returns the stream's status. If an engine has found a violation, confirms it first. */
-  #updateStatus(): StreamStatus {
-    const { refuted } = this.#partitions;
+  #updateStatus(isOver = false): StreamStatus {
+    const { open } = this.#readings;
+    const refuted = isOver || open === 0 ? this.#readings.findViolation() : null;
+    this.#refuted = refuted;
     if (refuted === null) {
       if (this.#usedMs >= this.#timeLimitMs) this.#partitions.giveUp('time');
-      return this.#partitions.hasGivenUp ? 'inconclusive' : 'undecided';
+      return (open & ~this.#partitions.givenUp) === 0 ? 'inconclusive' : 'undecided';
     }
     const startMs = this.#nowMs();
     const leftMs = this.#timeLimitMs - this.#usedMs;

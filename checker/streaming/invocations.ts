@@ -17,6 +17,16 @@ export interface Invocation {
    * Set after the operation completes.
    */
   expanded?: readonly Operation[];
+  /** What the operation is in each reading, if the open readings differ about its answer. */
+  variants?: readonly Variant[];
+}
+
+/** A bit set of ways to read the answers of writes: see `Readings`. */
+export type ReadingSet = number;
+
+/** A completed operation, as some readings take it. */
+export interface Variant extends Invocation {
+  readings: ReadingSet;
 }
 
 /** What an event did: it invoked or completed an operation. */

@@ -3,7 +3,7 @@ import { isRecordedId, SubOperationIds } from '../history/sub-operations.ts';
 import { Memory } from '../memory.ts';
 import type { StreamContext } from './context.ts';
 import { Frontier } from './frontier/frontier.ts';
-import type { Invocation } from './invocations.ts';
+import type { Invocation, ReadingSet } from './invocations.ts';
 import type { ExhaustedBudget, StreamEngine } from './stream-engine.ts';
 import { ZonesStream } from './zones/zones-stream.ts';
 
@@ -18,6 +18,8 @@ export type PartitionStatus = 'undecided' | 'refuted' | ExhaustedBudget;
 /** Checks the operations on one object while they are recorded. */
 export class PartitionStream {
   readonly key: string | null;
+  /** The readings that this check is for. They agree about every answer on this object so far. */
+  readings: ReadingSet;
   status: PartitionStatus = 'undecided';
   /** How many operations there are, without failed ones. */
   operations = 0;
@@ -36,10 +38,31 @@ export class PartitionStream {
   readonly #subOperationIds: SubOperationIds = new SubOperationIds();
   #bytes = 0;
 
-  constructor(key: string | null, context: StreamContext) {
+  constructor(key: string | null, context: StreamContext, readings: ReadingSet) {
     this.key = key;
+    this.readings = readings;
     this.#context = context;
     this.engine = context.usesZones ? new ZonesStream(context) : new Frontier(context);
+  }
+
+  /** Hands some of the readings over to a copy, which continues independently from here. */
+  fork(readings: ReadingSet): PartitionStream {
+    this.readings &= ~readings;
+    const fork = new PartitionStream(this.key, this.#context, readings);
+    fork.operations = this.operations;
+    fork.explained = this.explained;
+    fork.past = this.past && [...this.past];
+    fork.queue.copyFrom(this.queue);
+    if (this.engine instanceof ZonesStream) fork.#continueFrom(this.engine);
+    else {
+      const copy = (this.engine as Frontier).copy();
+      if (copy === null) fork.giveUp('memory');
+      else {
+        fork.engine.clear();
+        fork.engine = copy;
+      }
+    }
+    return fork;
   }
 
   addCall(invocation: Invocation): void {
@@ -50,7 +73,7 @@ export class PartitionStream {
 
   /** Processes an `ok`, `fail` or `info` event: queues the return, if any, and runs the engine. */
   addCompletion(invocation: Invocation): void {
-    const { outcome, returnAt } = invocation.operation;
+    const { outcome, returnAt } = this.#chooseVariant(invocation).operation;
     if (outcome !== 'fail') this.operations += 1;
     if (this.status !== 'undecided') return;
     if (outcome !== 'fail' && Number.isFinite(returnAt)) this.queue.addReturn(invocation);
@@ -62,7 +85,8 @@ export class PartitionStream {
     while (this.status === 'undecided') {
       const event = this.queue.next();
       if (event === null) return;
-      const { invocation, kind } = event;
+      const { kind } = event;
+      const invocation = this.#chooseVariant(event.invocation);
       // Expand only once: the engine must get the same objects at the call and at the return.
       invocation.expanded ??= this.#expand(invocation.operation);
       for (const one of invocation.expanded) {
@@ -91,6 +115,10 @@ export class PartitionStream {
     this.engine.clear();
     this.#context.memory.giveBack(this.#bytes);
     this.#bytes = 0;
+  }
+
+  #chooseVariant(invocation: Invocation): Invocation {
+    return invocation.variants?.find(({ readings }) => readings & this.readings) ?? invocation;
   }
 
   #expand(operation: Operation): readonly Operation[] {
@@ -145,7 +173,11 @@ export class PartitionStream {
     if (!(this.engine instanceof ZonesStream)) {
       throw new Error('internal error: a frontier can decide every object');
     }
-    const { frontier, explained, end } = continueWithFrontier(this.engine, this.#context);
+    return this.#continueFrom(this.engine);
+  }
+
+  #continueFrom(zones: ZonesStream): boolean {
+    const { frontier, explained, end } = continueWithFrontier(zones, this.#context);
     this.engine.clear();
     this.engine = frontier;
     this.explained += explained;
@@ -225,6 +257,13 @@ class EventQueue {
 
   get size(): number {
     return this.#events.length - this.#head + this.#returns.length;
+  }
+
+  /** Makes this empty queue a copy of another. */
+  copyFrom(other: EventQueue): void {
+    for (const event of other.#events.slice(other.#head)) this.#events.push(event);
+    this.#returns = [...other.#returns];
+    this.#time = other.#time;
   }
 
   /** True if some returns are held back until the clock advances. */

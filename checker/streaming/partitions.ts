@@ -1,33 +1,48 @@
 import { modelOfKey } from '../models/index.ts';
 import type { StreamContext } from './context.ts';
-import type { Invocation } from './invocations.ts';
+import type { Invocation, ReadingSet, Variant } from './invocations.ts';
 import { PartitionStream } from './partition-stream.ts';
+import type { Readings } from './readings.ts';
 import type { ExhaustedBudget } from './stream-engine.ts';
+
+/** The checks of one object: a single one, or several if open readings differ about its answers. */
+type Forks = PartitionStream[];
 
 /** The objects of a stream: one per key, or a single one if the model is not per key. */
 export class Partitions {
-  /** All objects, in the order of their first operations. */
-  readonly all: PartitionStream[] = [];
-  /** The first object that was found to have a violation. */
-  refuted: PartitionStream | null = null;
-  /** Whether an object was given up because a budget ran out. */
-  hasGivenUp = false;
+  /** The readings in which an object was given up because a budget ran out. */
+  givenUp: ReadingSet = 0;
+  readonly #readings: Readings;
   readonly #context: StreamContext;
-  readonly #byKey = new Map<string | null, PartitionStream>();
+  readonly #byKey = new Map<string | null, Forks>();
   /** The objects whose queues hold back a return, because a call with the same time may follow. */
   readonly #withReturns = new Set<PartitionStream>();
-  readonly #kept: KeptOperations<PartitionStream>;
+  readonly #kept: KeptOperations<Forks>;
   #time = Number.NEGATIVE_INFINITY;
 
   /** @param maxKept how many operations all objects together may keep for a counterexample */
-  constructor(context: StreamContext, maxKept: number) {
+  constructor(context: StreamContext, readings: Readings, maxKept: number) {
+    this.#readings = readings;
     this.#context = context;
     this.#kept = new KeptOperations(maxKept);
   }
 
+  /** Returns all objects as the first of these readings has them, in the order of their first operations. */
+  select(readings: ReadingSet): PartitionStream[] {
+    const first = readings & -readings;
+    return Array.from(
+      this.#byKey.values(),
+      (forks) => forks.find((one) => one.readings & first) ?? (forks[0] as PartitionStream),
+    );
+  }
+
+  get #all(): PartitionStream[] {
+    return [...this.#byKey.values()].flat();
+  }
+
   get held(): { operations: number; configurations: number; states: number } {
     const held = { operations: 0, configurations: 0, states: 0 };
-    for (const { queue, engine } of this.all) {
+    for (const { queue, engine } of this.#all) {
       const { size } = engine;
       held.operations += size.operations + queue.size;
       held.configurations += size.configurations;
@@ -54,57 +69,93 @@ export class Partitions {
   }
 
   addCall(invocation: Invocation): void {
-    const one = this.#getPartition(invocation);
-    one.addCall(invocation);
-    this.#noteStatus(one);
-    const forgetting = one.past === null ? null : this.#kept.add(one);
-    if (forgetting !== null) forgetting.past = null;
+    const forks = this.#getForks(invocation);
+    for (const one of forks) {
+      one.addCall(invocation);
+      this.#noteStatus(one);
+    }
+    const forgetting = forks.some(hasPast) ? this.#kept.add(forks) : null;
+    if (forgetting !== null) for (const one of forgetting) one.past = null;
+  }
+
+  /** Forks the checks of the operation's object, so that each gets only one of the variants. */
+  fork(invocation: Invocation, variants: readonly Variant[]): void {
+    const forks = this.#getForks(invocation);
+    for (const one of forks.filter(({ status }) => status === 'undecided')) {
+      one.readings &= this.#readings.open;
+      const parts = variants.map(({ readings }) => readings & one.readings).filter(Boolean);
+      for (const readings of parts.slice(1)) {
+        const fork = one.fork(readings);
+        forks.push(fork);
+        if (fork.queue.hasReturns) this.#withReturns.add(fork);
+        this.#noteStatus(fork);
+      }
+    }
   }
 
   addCompletion(invocation: Invocation): void {
-    const one = this.#getPartition(invocation);
-    one.addCompletion(invocation);
-    if (one.queue.hasReturns) this.#withReturns.add(one);
-    this.#noteStatus(one);
+    for (const one of this.#getForks(invocation)) {
+      one.addCompletion(invocation);
+      if (one.queue.hasReturns) this.#withReturns.add(one);
+      this.#noteStatus(one);
+    }
   }
 
   /** Verifies the part of each order that is still unverified. Call it after the last event. */
   finish(): void {
-    for (const one of this.all) {
+    for (const one of this.#all) {
       one.finish();
       this.#noteStatus(one);
     }
   }
 
   giveUp(reason: ExhaustedBudget): void {
-    for (const one of this.all) one.giveUp(reason);
-    this.hasGivenUp = true;
+    for (const one of this.#all) one.giveUp(reason);
+    this.givenUp |= this.#readings.open;
   }
 
   clear(): void {
-    for (const one of this.all) one.clear();
+    for (const one of this.#all) one.clear();
     this.#withReturns.clear();
   }
 
-  #getPartition({ operation: { key } }: Invocation): PartitionStream {
+  #getForks({ operation: { key } }: Invocation): Forks {
     const name = this.#context.model.perKey ? key : null;
     const known = this.#byKey.get(name);
-    if (known !== undefined) return known;
+    if (known !== undefined) return this.#dropEnded(known);
     const model = modelOfKey(this.#context.model, name);
     const context = model === this.#context.model ? this.#context : { ...this.#context, model };
-    const added = new PartitionStream(name, context);
+    const added = [new PartitionStream(name, context, this.#readings.open)];
     this.#byKey.set(name, added);
-    this.all.push(added);
     return added;
   }
 
+  /** Removes the checks whose readings have all ended, unless the whole stream has. */
+  #dropEnded(forks: Forks): Forks {
+    const { open } = this.#readings;
+    for (let at = forks.length - 1; at >= 0 && open !== 0; at--) {
+      const one = forks[at] as PartitionStream;
+      if ((one.readings & open) !== 0) continue;
+      forks.splice(at, 1);
+      this.#withReturns.delete(one);
+      // A violation may still have to be explained.
+      if (one.status !== 'refuted') one.clear();
+    }
+    return forks;
+  }
+
   #noteStatus(one: PartitionStream): void {
-    if (one.status === 'refuted') this.refuted ??= one;
+    if (one.status === 'refuted') this.#readings.end(one.readings, one);
     else if (one.status !== 'undecided') {
-      this.hasGivenUp = true;
-      this.#kept.remove(one);
+      this.givenUp |= one.readings;
+      const forks = this.#byKey.get(one.key) as Forks;
+      if (!forks.some(hasPast)) this.#kept.remove(forks);
     }
   }
+}
+
+function hasPast({ past }: PartitionStream): boolean {
+  return past !== null;
 }
 
 /**

@@ -52,7 +52,7 @@ export function match<Options extends TimeLimitOption, Result extends CheckResul
       : '';
     return {
       pass: context?.isNot ?? false,
-      message: () => `the check was inconclusive: ${exhausted}${fix}`,
+      message: () => `the check was inconclusive: ${exhausted}${fix}${describeUnrecorded(result)}`,
     };
   }
   return {
@@ -60,8 +60,13 @@ export function match<Options extends TimeLimitOption, Result extends CheckResul
     message: () =>
       verdict === 'valid'
         ? `expected the history not to be ${promise(result)}, but its ${operations} operations are`
-        : `not ${promise(result)}: ${counterexample?.explanation}`,
+        : `not ${promise(result)}: ${counterexample?.explanation}${describeUnrecorded(result)}`,
   };
+}
+
+function describeUnrecorded({ unrecordedMethods }: CheckResult): string {
+  if (unrecordedMethods === undefined) return '';
+  return `\nThese methods were called but not recorded: ${unrecordedMethods.join(', ')}. If one of them changes the store, name it like an operation of the model.`;
 }
 
 /**

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
-import { beginCheck, type CheckOptions, combineResults } from '../check.ts';
+import { type CheckOptions, ReadingChecks } from '../check.ts';
 import { engines } from '../engines/index.ts';
-import { type History, paired } from '../history/operations.ts';
+import type { History } from '../history/operations.ts';
 import { isBuiltIn } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 import type { ObjectChecks } from '../partition/object-checks.ts';
@@ -64,16 +64,18 @@ export async function checkWithWorkers(
   model: string | Model | URL,
   options: WorkersOptions = {},
 ): Promise<CheckResult> {
-  const list = paired(history);
   // Functions cannot be sent to a thread, so always use the default `engines` and `nowMs`.
   const same = { engines, nowMs: () => performance.now() };
   const given = model instanceof URL ? await loadModel(model) : model;
-  const objects = beginCheck(list, given, { ...options, ...same });
+  const readings = new ReadingChecks(history, given, { ...options, ...same });
   const module = typeof given === 'string' ? undefined : findModule(given);
-  const threads = chooseThreads(options, isBuiltIn(objects.model) || module !== undefined);
-  const hard = tryAlone(objects, threads, options.aloneMs ?? DEFAULT_ALONE_MS);
-  const shared = { clock: list.clock, module: module?.href ?? null };
-  return combineResults(objects, await decideInThreads(hard, threads, objects, shared));
+  for (const objects of readings) {
+    const threads = chooseThreads(options, isBuiltIn(objects.model) || module !== undefined);
+    const hard = tryAlone(objects, threads, options.aloneMs ?? DEFAULT_ALONE_MS);
+    const shared = { clock: readings.clock, module: module?.href ?? null };
+    readings.finish(objects, await decideInThreads(hard, threads, objects, shared));
+  }
+  return readings.result;
 }
 
 /**

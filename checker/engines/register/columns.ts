@@ -1,6 +1,7 @@
 import type { Json } from '../../history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Rows } from '../../history/table/rows.ts';
+import { reportsChange } from '../../models/operation-table.ts';
 import { isExchange, writtenValue } from '../../models/register/facts.ts';
 
 /** Stands for "no value" and "no operation". */
@@ -45,7 +46,7 @@ export interface Columns {
 
 /**
  * Converts the operations to columns. Returns null if they are not in call order, or include
- * anything other than reads, writes, exchanges and cas. A delete that answered 1 does not fit,
+ * anything other than reads, writes, exchanges and cas. A delete that answered yes does not fit,
  * because it does not say which value it found.
  */
 export function buildColumns(operations: Rows, initialValue: Json): Columns | null {
@@ -60,7 +61,7 @@ export function buildColumns(operations: Rows, initialValue: Json): Columns | nu
     answers[at] = outcome === 'ok' ? OK : outcome === 'mismatch' ? MISMATCH : 0;
     if (f === 'read' || f === 'get') valueRead[at] = ids.getId(operation.output ?? null);
     else if (f === 'write' || f === 'put') valueWritten[at] = ids.getId(input ?? null);
-    else if (f === 'delete' && operation.output !== 1) valueWritten[at] = ids.getId(null);
+    else if (f === 'delete' && !reportsChange(operation)) valueWritten[at] = ids.getId(null);
     else if (f === 'cas' && isList(input)) {
       valueRead[at] = ids.getId(input[0] ?? null);
       if (outcome !== 'mismatch') valueWritten[at] = ids.getId(input[1] ?? null);

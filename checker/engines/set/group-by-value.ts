@@ -6,7 +6,7 @@ import { isCountedChange } from '../../models/set/facts.ts';
 export interface ValueOperations {
   readonly add: Operation | null;
   readonly remove: Operation | null;
-  /** The `contains` operations that returned true, and the remove if it answered 1. */
+  /** The `contains` operations that returned true, and the remove if it answered yes. */
   readonly found: readonly Operation[];
   /** The `contains` operations that returned false. */
   readonly missed: readonly Operation[];

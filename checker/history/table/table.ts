@@ -84,6 +84,21 @@ export class OperationTable implements Rows {
     return this.#columns.inputs[this.#row(position)] === IN_OUTPUT;
   }
 
+  /** Whether an operation with one of these names has an answer that passes the test. */
+  someAnswer(
+    names: readonly string[],
+    test: (input: Json | undefined, output: Json) => boolean,
+  ): boolean {
+    const { fs, outputs } = this.#columns;
+    const isNamed = this.#names.fs.map((f) => names.includes(f));
+    for (let position = 0; position < this.length; position++) {
+      const row = this.#row(position);
+      const output = isNamed[fs[row] as number] ? outputs[row] : undefined;
+      if (output !== undefined && test(readInput(this.#columns, row), output)) return true;
+    }
+    return false;
+  }
+
   pick(positions: Int32Array): OperationTable {
     const own =
       this.#positions === null ? positions : positions.map((position) => this.#row(position));

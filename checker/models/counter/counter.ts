@@ -123,11 +123,7 @@ function validateCounterOperation(operation: Operation): string | null {
     if (outcome !== 'ok' || (isSum && isExact)) return null;
     return describeWrongType(`the answer of ${f}`, 'the sum, a whole number', output);
   }
-  const different = rejectDifferentAnswer(operation);
-  // If an add answers with a number other than its amount, that is probably the counter's value.
-  // The checker cannot use it: some stores return the old value, others the new one.
-  const isSum = different !== null && Number.isSafeInteger(output);
-  return isSum ? `${different}, such as the sum, and read the counter instead` : different;
+  return rejectDifferentAnswer(operation);
 }
 
 /** Drops the info adds that were called after the last answer that shows the sum. */

@@ -14,7 +14,7 @@ import {
 const NOUN = 'the key';
 
 /**
- * Explains why a delete cannot have found a value, although it answered 1. It serves `kv` and the
+ * Explains why a delete cannot have found a value, although it answered yes. It serves `kv` and the
  * models with versions.
  *
  * @returns null if the operations' times and their number do not prove it

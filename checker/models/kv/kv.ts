@@ -92,7 +92,7 @@ export const kv: Model<Json> = {
 
 function chooseHolding(operations: readonly Operation[]): Holding | null {
   if (hasAppend(operations)) return null;
-  // A delete that answered 1 may have removed any value, also one that nobody read.
+  // A delete that answered yes may have removed any value, also one that nobody read.
   return operations.some(isCountedDelete) ? { ...listHolding, isNeeded: () => true } : listHolding;
 }
 

@@ -29,7 +29,7 @@ export function dropUnobservedWrites(
 
 /**
  * Gives all info puts whose values nobody observed the same value. Any of them can explain a delete
- * that answered 1, and the search need not try the subsets of identical operations.
+ * that answered yes, and the search need not try the subsets of identical operations.
  *
  * @param isNeeded returns true for a value that must stay as it is
  */

@@ -7,7 +7,7 @@ import { isCountedChange } from './facts.ts';
 const NOUN = 'the set';
 
 /**
- * Explains why an add or remove cannot have changed the set, although it answered 1.
+ * Explains why an add or remove cannot have changed the set, although it answered yes.
  *
  * @returns null for other violations, or if the operations' times and their number do not prove it
  */

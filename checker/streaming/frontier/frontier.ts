@@ -59,6 +59,27 @@ export class Frontier implements StreamEngine {
     return this.#starts;
   }
 
+  /** Returns a frontier that continues independently from here; null if the memory does not suffice. */
+  copy(): Frontier | null {
+    const copy = new Frontier(this.#context);
+    copy.#pending.copyFrom(this.#pending);
+    copy.#configurations = this.#configurations.map(({ state, mask, used, steps, from }) => {
+      return {
+        state: copy.#states.add(this.#states.at(state)),
+        mask: mask.slice(),
+        used,
+        steps,
+        from,
+      };
+    });
+    copy.#starts = this.#starts;
+    copy.#window = [...this.#window];
+    copy.#returnsSinceCut = this.#returnsSinceCut;
+    if (!copy.#states.isFull) return copy;
+    copy.clear();
+    return null;
+  }
+
   call(operation: Operation): true {
     const { slotWords: oldSlotWords, infoWords: oldInfoWords } = this.#pending;
     this.#window.push(operation);

@@ -28,6 +28,11 @@ export class LiveStates {
     return this.#numbers.size;
   }
 
+  /** Returns the id of a state, which may be new. Check `isFull` afterwards. */
+  add(state: Json): number {
+    return this.#numbers.intern(state);
+  }
+
   at(state: number): Json {
     return this.#numbers.at(state);
   }

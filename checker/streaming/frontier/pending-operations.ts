@@ -47,6 +47,20 @@ export class PendingOperations {
     this.#byProcess = byProcess;
   }
 
+  /** Makes this empty instance a copy of another, in which every operation has the same bit. */
+  copyFrom(other: PendingOperations): void {
+    for (const [slot, operation] of other.slots.entries()) {
+      this.slots[slot] = operation;
+      this.isPure[slot] = other.isPure[slot] === true;
+      this.#previous[slot] = other.#previous[slot] ?? null;
+      if (operation === null) this.#freeSlots.push(slot);
+      else this.#slotOf.set(operation, slot);
+    }
+    for (const operation of other.#infos) this.addInfo(operation);
+    this.hasSequences = other.hasSequences;
+    this.slotWords = other.slotWords;
+  }
+
   /** The info operations that are still tracked, in groups of identical ones. */
   get classes(): Iterable<readonly Operation[]> {
     return this.#classes.values();

@@ -33,7 +33,7 @@ interface HandoverEvent {
  * The engine gives up in three cases:
  * - A value is written again while its earlier write can still be read.
  * - A failed cas does not fit into the linearization built so far.
- * - The history has an append, or a delete that answered 1.
+ * - The history has an append, or a delete that answered yes.
  *
  * The general engine, `Frontier`, then checks the operations that are not verified yet. This is
  * sound, because no unverified operation can precede a verified one.

@@ -27,6 +27,8 @@ export interface RunPlan {
    */
   readonly merged?: boolean;
   readonly style: OperationStyle;
+  /** The store and its operations. Default: those in the model's `testing.ts`. */
+  readonly test?: ModelTest;
 }
 
 /** One object of the simulated store. */
@@ -129,7 +131,7 @@ class Simulation {
   constructor(plan: RunPlan, chance: Chance) {
     this.#plan = plan;
     this.#chance = chance;
-    this.#test = testOf(plan.model);
+    this.#test = plan.test ?? testOf(plan.model);
     this.#processes = plan.clients;
     this.#clients = Array.from({ length: plan.clients }, (_, process) => idle(process));
     this.#objects = Array.from({ length: plan.keys ?? 1 }, (_, key) => {

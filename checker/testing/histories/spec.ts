@@ -1,3 +1,5 @@
+import { CHANGED } from '../../models/operation-table.ts';
+
 /** An operation that a process invokes. */
 export interface Request {
   readonly process: number | string;
@@ -51,6 +53,7 @@ export const exchange = (state: unknown, value: unknown): Answer => ({
 });
 /** Adds the number of changes, 0 or 1, to an answer if the request wants or has it. */
 export function withCount(plain: Answer, isChange: boolean, request: Request): Answer {
+  if (request.output === CHANGED) return { ...plain, seen: JSON.stringify(isChange && CHANGED) };
   const hasCount = request.output === 1 && request.input !== 1;
   return request.counts === true || hasCount ? { ...plain, seen: isChange ? '1' : '0' } : plain;
 }

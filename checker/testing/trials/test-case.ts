@@ -4,6 +4,7 @@ import type { HistoryEvent } from '../../history/event.ts';
 import type { Operation } from '../../history/operation.ts';
 import { paired } from '../../history/operations.ts';
 import type { Paired } from '../../history/paired.ts';
+import { listReadings } from '../../models/answer-readings.ts';
 import { interpret } from '../../models/interpret.ts';
 import type { Model } from '../../models/model.ts';
 import { selectCandidates } from '../../partition/partition.ts';
@@ -35,7 +36,7 @@ export class TestCase {
 
   /** The history with each invoke paired to its completion. Cached, so that pairing runs once. */
   get paired(): Paired {
-    this.#paired ??= paired(this.history);
+    this.#paired ??= listReadings(paired(this.history), this.model)[0] as Paired;
     return this.#paired;
   }
 
