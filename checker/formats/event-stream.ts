@@ -62,7 +62,8 @@ export interface HistoryFileOptions {
 
 /** Internal options, for a file that is one of several or that is read a second time. */
 export interface EventStreamOptions extends Omit<HistoryFileOptions, 'fields'> {
-  /** The parsed `fields`. */
+  readonly fields?: never;
+  /** What `parseOptions` has made of `fields`. */
   readonly reading?: Reading;
   /** Whether an `info` without a call is kept, because its call may be elsewhere. */
   readonly keepsLoneInfos?: boolean;

@@ -12,15 +12,19 @@ const VALUES = SORT.number | SORT.text | SORT.object;
 export function askAboutAnswers(history: ReadHistory): Question[] {
   const { profile, reading, table } = history;
   if (table === undefined) return [];
+  const { summary } = profile;
   const open = [...profile.answered.keys()].filter((f) => {
     const own = reading.byOperation.get(f) ?? [];
     const isSettled = own.some(({ role, path }) =>
-      role === 'answer' ? path === profile.paths.output : role === 'output' && path === '',
+      role === 'answer'
+        ? !summary.has(f, SORT.number | SORT.text)
+        : role === 'output' && path === '',
     );
     return !isSettled && reading.operations.get(f) !== f;
   });
   return [
     ...askAboutStructs(history),
+    ...askAboutZeros([...profile.answered.keys()], profile),
     ...open.flatMap((f) =>
       ACQUIRES.includes(f) ? askAboutGrants(f, profile) : askAboutWrite(f, history),
     ),
@@ -37,6 +41,15 @@ export function listUnchecked({ profile, model, table }: ReadHistory): string[] 
       : table?.get(f)?.answer === 'granted' && profile.summary.has(f, SORT.one | VALUES),
   );
   return [...passedOver, ...(table === undefined ? [] : profile.refusedWithValue)];
+}
+
+/** Go writes 0 where there is no answer. */
+function askAboutZeros(names: readonly string[], { summary }: Profile): Question[] {
+  const entries = names
+    .filter((f) => summary.has(f, SORT.zero) && summary.listMeanings(f)[0] === 'acknowledgement')
+    .flatMap((f) => leaveUnchecked(f).entries);
+  const usual = { claim: '0 is no answer', entries, effect: 'corrects' } as const;
+  return entries.length === 0 ? [] : [{ subject: 'zeros', usual, alternatives: [] }];
 }
 
 function askAboutWrite(f: string, { profile, table }: ReadHistory): Question[] {
@@ -56,8 +69,6 @@ function askAboutWrite(f: string, { profile, table }: ReadHistory): Question[] {
   if (meaning === f) return [];
   if (meaning === 'yes or no') return [];
   if (meaning === 'acknowledgement') {
-    if (summary.has(f, SORT.zero))
-      return [{ subject, usual: { ...unchecked, effect: 'corrects' }, alternatives: [] }];
     if (table?.get(f)?.answer === 'changed' && summary.has(f, SORT.true))
       return [mentionAside(yesOrNo)];
     // Two adds of 1 that both answer 1 may be echoes, or a lost update.

@@ -164,7 +164,10 @@ class ReadingSearch {
       const questions = choices.map(({ question }) => question);
       throw addHints(error, source.listFiles(), questions);
     });
-    return { source, choices, checked, verdict: checked.result.verdict };
+    const { verdict } = checked.result;
+    const isGuess = choices.some(({ alternative }) => alternative !== undefined);
+    const provesNothing = isGuess && verdict === 'valid' && checked.countExplained() === 0;
+    return { source, choices, checked, verdict: provesNothing ? 'inconclusive' : verdict };
   }
 
   #check(source: Source): Promise<SourceCheck> {
@@ -221,7 +224,7 @@ function adds(trial: Trial, other: Trial): boolean {
   return listGuesses(other).every((guess) => listGuesses(trial).includes(guess));
 }
 
-/** Describes the decided readings by the points on which they differ. The best comes last. */
+/** Describes the decided readings by the points on which they differ. The fullest comes last. */
 function describeTrials(trials: readonly Trial[], given: Reading): PossibleReading[] {
   const all = trials.flatMap(({ choices }) => choices);
   const disputed = new Set(all.flatMap((one) => (one.alternative ? one.question.subject : [])));
@@ -235,14 +238,24 @@ function describeTrials(trials: readonly Trial[], given: Reading): PossibleReadi
       if (isDisputed && claim !== '') claims.push(claim);
       reading = extendReading(reading, isDisputed ? entries : listChanges(choice));
     }
-    const isWeaker = choices.some(({ alternative }) => alternative?.standing === 'weaker');
-    return { claim: join(claims), reading, verdict, isWeaker, explained: checked.countExplained() };
+    const standings = choices.map(({ alternative }) => alternative?.standing);
+    return {
+      claim: join(claims),
+      reading,
+      verdict,
+      standings,
+      explained: checked.countExplained(),
+    };
   });
-  described.sort((a, b) => a.explained - b.explained);
-  const runnerUp = described.at(-2)?.explained ?? 0;
-  // Dropping or dividing explains more of any history, so it says nothing about this one.
-  return described.map(({ claim, reading, verdict, isWeaker, explained }) => {
-    return { claim, reading, verdict, isLikelier: explained > runnerUp && !isWeaker };
+  const countStricter = ({ standings }: (typeof described)[number]) =>
+    standings.filter((one) => one === 'stricter').length;
+  described.sort((a, b) => countStricter(a) - countStricter(b) || a.explained - b.explained);
+  return described.map(({ claim, reading, verdict, standings, explained }, at) => {
+    // Dropping answers or dividing explains more of any history, so it says nothing about this one.
+    const keepsMost = at === described.length - 1 && !standings.includes('weaker');
+    const isLikelier =
+      keepsMost && described.slice(0, at).every((one) => one.explained < explained);
+    return { claim, reading, verdict, isLikelier };
   });
 }
 

@@ -35,6 +35,7 @@ interface Use {
 type Roles = (use: Use) => FlagRole | null;
 
 const isDenied = ({ isFalse, isOmitted }: Use) => isFalse || isOmitted;
+const isQuery = (f: string) => READS.includes(f) || findAnswerKind(f) === 'present';
 
 /** Asks what a flag with a well-known name says about each kind of operation. */
 export function askAboutFlag(path: string, column: Column, history: ReadHistory): Question {
@@ -131,7 +132,7 @@ function readSuccessFlag(
   };
   const answers: Roles = (use) => {
     if (!use.mayBeAnswer) return use.isTrue || !isEverywhere ? acked(use) : null;
-    const isAsked = READS.includes(use.f) || use.f === 'cas' || ACQUIRES.includes(use.f);
+    const isAsked = isQuery(use.f) || use.f === 'cas' || ACQUIRES.includes(use.f);
     return isCarried(use) && (use.isTrue || isGeneral || !isEverywhere || isAsked)
       ? 'answer'
       : null;
@@ -139,7 +140,11 @@ function readSuccessFlag(
   // A false in a put cannot be the store's answer.
   const marksTimeouts = isGeneral && plain.some((use) => isCarried(use) && isDenied(use));
   if (name === 'named' || marksTimeouts) return { usual: acked };
-  const isPlain = name === 'success' && plain.some(isCarried);
+  // `ok` is like `success` once it is true in a read that found nothing.
+  const isPlain =
+    name === 'success'
+      ? plain.some(isCarried) || (isEverywhere && uses.every(isCarried))
+      : plain.some(({ f, isTrue }) => isTrue && isQuery(f));
   const usual: Roles = (use) => {
     // A true in every delete may only acknowledge it.
     const isOpen = isPlain ? use.f === 'cas' : isDenied(use);

@@ -61,7 +61,7 @@ export interface CheckFilesOptions extends HistoryFileOptions {
 /** The public options with `fields` parsed, plus the callbacks that `splitbrain check` passes. */
 export interface CheckSettings
   extends Omit<CheckFilesOptions, 'fields'>,
-    Pick<EventStreamOptions, 'beforeParse' | 'reading'> {
+    Pick<EventStreamOptions, 'beforeParse' | 'fields' | 'reading'> {
   /** Looks up the model of a file if the `model` option is not set. Transactions need none. */
   readonly findModel?: (file: string, hasTransactions: boolean) => Promise<string | undefined>;
   /** Looks up the consistency of a file if the `consistency` option is not set. */

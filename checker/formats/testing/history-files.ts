@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { afterAll } from 'vitest';
 import type { HistoryEvent } from '../../index.ts';
 import { historyOf } from '../../testing/histories/history-of.ts';
+import { parseOptions } from '../event-stream.ts';
 import { checkFile } from '../files/check-file.ts';
 import { checkEachFile } from '../files/check-files.ts';
 import type { CheckFilesOptions, FileResult } from '../index.ts';
@@ -41,7 +42,7 @@ export async function getResults(
   paths: readonly string[],
   options: CheckFilesOptions = {},
 ): Promise<FileResult[]> {
-  return (await checkEachFile(paths, options, checkFile)).map(({ result }) => result);
+  return (await checkEachFile(paths, parseOptions(options), checkFile)).map(({ result }) => result);
 }
 
 export async function getVerdicts(

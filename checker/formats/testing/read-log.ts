@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { check } from '../../check.ts';
 import type { CheckVerdict } from '../../result.ts';
 import type { HistoryFileOptions } from '../event-stream.ts';
+import { parseOptions } from '../event-stream.ts';
 import { type FilePart, readPart } from '../file-part.ts';
 
 /** How a log was read, and its verdict. */
@@ -24,7 +25,7 @@ export async function read(
   const file = join(folder, 'a.log');
   writeFileSync(file, lines.map((line) => `${line}\n`).join(''));
   try {
-    const { history, format, skipped, missing } = await readPart(file, options);
+    const { history, format, skipped, missing } = await readPart(file, parseOptions(options));
     const { verdict, counterexample } = check(history, model);
     return { verdict, format, skipped, missing, why: counterexample?.explanation };
   } finally {

@@ -1,5 +1,5 @@
 import { parseOptions } from '../../../checker/formats/event-stream.ts';
-import type { CheckSettings } from '../../../checker/formats/files/options.ts';
+import type { CheckFilesOptions, CheckSettings } from '../../../checker/formats/files/options.ts';
 import { messageOf } from '../../base/errors.ts';
 import { checkFiles } from '../check/check-files.ts';
 import { formatResult } from '../check/show.ts';
@@ -31,7 +31,7 @@ export async function followAdvice(
     const [claim = '', command] = line.split('\t');
     if (command === undefined) continue;
     const { 'allow-truncated': allowTruncated, ...changes } = JSON.parse(command);
-    const changed = { ...settings, allowTruncated, ...parseOptions(changes) };
+    const changed = { ...settings, allowTruncated, ...parseOptions<CheckFilesOptions>(changes) };
     const [{ result: second } = first] = await checkFiles([file], changed);
     const output = [refusal, ...formatResult(second)].join('\n');
     const stated = /^ {2}(valid|violation) if/.exec(claim)?.[1];
