@@ -28,14 +28,19 @@ export function confirm(
   const { operations, minimal } = smallest;
   const by = (refutedBy: string) => ({ operations, minimal, refutedBy });
   if (operations.length <= MAX_FOR_ALL_ORDERS) {
-    if (hasNoOrder(operations, context.model)) return by('brute force');
-    throw contradictionError(operations, 'brute force');
+    if (hasNoOrder(operations, context.model, context.hasTime)) return by('brute force');
+    if (context.hasTime()) throw contradictionError(operations, 'brute force');
   }
   if (foundBy !== 'search' && context.model.findImpossibleAnswer?.(operations))
     return by('numbers');
   // If time ran out before anything was removed, rely on the search that found the violation.
   if (operations.length === among.length && !context.canContinue()) return by('search');
-  const decided = askEngines({ ...context.subject, operations }, context.model, context.engines);
+  const decided = askEngines(
+    { ...context.subject, operations },
+    context.model,
+    context.engines,
+    context.hasTime,
+  );
   if (decided?.decision.verdict === 'valid') throw contradictionError(operations, decided.engine);
   if (decided !== null && foundBy === 'search') return by(decided.engine);
   const { status } = searchSubset(operations, context);

@@ -56,7 +56,14 @@ test('if the time runs out, returns the smallest result so far as not minimal', 
   if (subject === undefined) throw new Error('expected one key');
   let looks = 12;
   const canContinue = () => looks-- > 0;
-  const means = { model: casRegister, engines, subject, memoryLimitBytes: 1e8, canContinue };
+  const means = {
+    model: casRegister,
+    engines,
+    subject,
+    memoryLimitBytes: 1e8,
+    hasTime: () => true,
+    canContinue,
+  };
   const least = minimize(subject.operations, means);
   expect(least.minimal).toBe(false);
   expect(least.operations.length).toBeGreaterThan(3);
@@ -72,6 +79,7 @@ test('throws if the culprits have an order', () => {
     engines,
     subject,
     memoryLimitBytes: 1e8,
+    hasTime: () => true,
     canContinue: () => true,
   };
   const least = { operations: subject.operations, minimal: true };

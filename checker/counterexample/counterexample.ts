@@ -6,6 +6,7 @@ import type { Model } from '../models/model.ts';
 import { isAnswered, type MustContain, replay } from '../replay.ts';
 import type { Counterexample } from '../result.ts';
 import type { Budget } from '../search/budget.ts';
+import { recallDeadline } from '../search/deadline.ts';
 import type { Proof, ProvenRefutation, Refutation, Task } from '../strategies/strategy.ts';
 import { type ConfirmedCulprits, confirm } from './confirm.ts';
 import { type Explanation, explainViolation } from './explain.ts';
@@ -60,6 +61,7 @@ export function buildCounterexample(
       engines,
       subject,
       memoryLimitBytes,
+      hasTime: limits.hasTime,
       canContinue: () => limits.canContinue(share),
     };
   };
@@ -83,7 +85,7 @@ export function buildCounterexample(
 
   const isBlamed = blames(proven.operations, place.violatingOperation, refutation, context);
   if (!isBlamed && known === undefined && place.latestAt === undefined) {
-    const earlier = refuteUntil(task, place.violatingOperation, whole, limits.hasTime);
+    const earlier = refuteUntil(task, place.violatingOperation, whole);
     if (earlier !== null) return buildCounterexample(task, earlier, limits, place);
   }
   const blamed = chooseBlamed(proven.operations, place.violatingOperation);
@@ -256,7 +258,8 @@ class LazyCounterexample implements Counterexample {
 
   explain(): Explanation {
     try {
-      if (typeof this.#explanation === 'function') this.#explanation = this.#explanation();
+      if (typeof this.#explanation === 'function')
+        this.#explanation = recallDeadline(this).spend(this.#explanation);
     } catch (error) {
       this.#explanation = { text: describeFailure(error) };
     }

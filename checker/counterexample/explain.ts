@@ -122,7 +122,7 @@ function findReason(findings: Findings, context: RefuteContext): Reason {
  */
 function chooseEngineExplanation(
   { history, decision, culprits }: Findings,
-  { model, engines, subject }: RefuteContext,
+  { model, engines, subject, hasTime }: RefuteContext,
 ): ViolationDecision['explanation'] {
   if (decision === undefined || decision.explanation === null) return null;
   const { explanation, values } = decision;
@@ -136,6 +136,7 @@ function chooseEngineExplanation(
     { ...subject, operations: culprits.operations },
     model,
     engines,
+    hasTime,
   )?.decision;
   return (again?.verdict === 'violation' ? again.explanation : null) ?? decision.explanation;
 }

@@ -19,6 +19,7 @@ const context = {
   model: casRegister,
   engines: [],
   memoryLimitBytes: 2 ** 24,
+  hasTime: () => true,
   canContinue: () => true,
   subject: { key: null, operations: [], clock: 'time' as const },
 };

@@ -97,10 +97,10 @@ function bisect(
   operations: readonly Operation[],
   answers: readonly Operation[],
   bounds: Bounds,
-  { model, engines, subject, memoryLimitBytes }: RefuteContext,
+  { model, engines, subject, memoryLimitBytes, hasTime }: RefuteContext,
   budget: Budget,
 ): Bounds {
-  const half = limitSteps(countStepsForLongest(operations.length));
+  const half = limitSteps(countStepsForLongest(operations.length), hasTime);
   for (let isFirst = true; bounds.invalid - bounds.valid > 1; isFirst = false) {
     const { valid, invalid } = bounds;
     const middle = Math.min((valid + invalid) >> 1, (valid + 1) * PREFIX_GROWTH);
@@ -110,7 +110,7 @@ function bisect(
     const last = answers[count - 1] as Operation;
     const before = share(count) && takeUntilAnswer(operations, last, model);
     const context = { model, engines, memory: new Memory(memoryLimitBytes) };
-    const outcome = before ? decidePart({ subject, context }, before, share) : null;
+    const outcome = before ? decidePart({ subject, context, hasTime }, before, share) : null;
     if (outcome?.kind === 'order') Object.assign(bounds, { valid: count, prefix: outcome.order });
     else if (outcome?.kind === 'proof') {
       const { refutedAt } = outcome.proof;

@@ -38,16 +38,16 @@ export function blames(
   if ((violation?.decision.explanation ? operations : culprits).some(isLateRead)) return false;
   if (window !== undefined || !culprits.some(isLate)) return true;
   const until = takeUntilAnswer(culprits, wrong, context.model);
-  return isRefuted(until, context, limitSteps(MAX_STEPS)) !== false;
+  return isRefuted(until, context, limitSteps(MAX_STEPS, context.hasTime)) !== false;
 }
 
-/** Proves that the history until this answer has no order. Returns null if the steps run out. */
+/** Proves that the history until this answer has no order. Returns null if steps or time run out. */
 export function refuteUntil(
   task: Task,
   wrong: Operation,
-  { model, engines, memoryLimitBytes }: RefuteContext,
-  hasTime: () => boolean,
+  { model, engines, memoryLimitBytes, hasTime }: RefuteContext,
 ): ProvenRefutation | null {
+  if (!hasTime()) return null;
   const { key, clock } = task.subject;
   const operations = takeUntilAnswer(task.subject.operations, wrong, model);
   const context = { model, engines, memory: new Memory(memoryLimitBytes) };
@@ -56,6 +56,7 @@ export function refuteUntil(
     rows: new ListRows(operations),
     context,
     progress: {},
+    hasTime,
   };
   const outcome = decidePart(part, operations, limitSteps(MAX_STEPS, hasTime));
   const proof = outcome?.kind === 'proof' ? outcome : null;

@@ -12,7 +12,9 @@ export interface RefuteContext {
   readonly engines: readonly Engine[];
   readonly subject: Subject;
   readonly memoryLimitBytes: number;
-  /** Returns true while there is time left. */
+  /** True until the time limit of the check. */
+  readonly hasTime: () => boolean;
+  /** True until the time for minimizing is over, which is no later. */
   readonly canContinue: () => boolean;
 }
 
@@ -43,8 +45,8 @@ export function isRefuted(
   context: RefuteContext,
   budget?: Budget,
 ): boolean | null {
-  const { model, engines, subject } = context;
-  const decision = askEngines({ ...subject, operations }, model, engines)?.decision;
+  const { model, engines, subject, hasTime } = context;
+  const decision = askEngines({ ...subject, operations }, model, engines, hasTime)?.decision;
   if (decision?.verdict === 'valid') return false;
   const culprits = decision && new Set(decision.culprits);
   const few = culprits ? operations.filter(({ id }) => culprits.has(id)) : operations;

@@ -9,17 +9,22 @@ export const MAX_FOR_ALL_ORDERS = 8;
 /**
  * True if no order of the operations explains every answer. This is brute force: it tries all
  * orders, with and without each info operation, and shares no code with the search or the
- * engines.
+ * engines. False if there is an order, or if time runs out.
  */
-export function hasNoOrder(operations: readonly Operation[], model: Model): boolean {
+export function hasNoOrder(
+  operations: readonly Operation[],
+  model: Model,
+  hasTime = (): boolean => true,
+): boolean {
   const starts = possibleStarts(model, operations, Number.POSITIVE_INFINITY) ?? [];
-  return !starts.some((state) => canOrder(state, operations, model));
+  return !starts.some((state) => mayHaveOrder(state, operations, model, hasTime));
 }
 
-function canOrder(
+function mayHaveOrder(
   state: ReturnType<Model['init']>,
   left: readonly Operation[],
   model: Model,
+  hasTime: () => boolean,
 ): boolean {
   if (left.every(({ outcome }) => outcome === 'info')) return true;
   return left.some((one) => {
@@ -27,7 +32,7 @@ function canOrder(
     const next = model.step(state, one);
     if (next === REFUSED) return false;
     const rest = left.filter((other) => other !== one);
-    return canOrder(next, rest, model);
+    return !hasTime() || mayHaveOrder(next, rest, model, hasTime);
   });
 }
 

@@ -50,7 +50,7 @@ export function suggestFailedOperations(
   culprits: readonly Operation[],
   context: RefuteContext,
 ): Doubt | null {
-  const { model } = context;
+  const { model, hasTime } = context;
   const until = findLastReturn(culprits);
   const isLong = operations.length > MAX_OPERATIONS;
   const called = operations.filter(({ callAt }) => callAt <= until).reverse();
@@ -67,12 +67,12 @@ export function suggestFailedOperations(
   const certain = takePrefix(isLong ? culprits : operations, until, model).filter((one) =>
     isCandidate(one, model),
   );
-  const retries = limitSteps(STEPS_FOR_RETRIES);
+  const retries = limitSteps(STEPS_FOR_RETRIES, hasTime);
   const explains: Explains = (some, attempt) => {
-    if (attempt !== undefined && !retries(0)) return false;
+    if (!hasTime() || (attempt !== undefined && !retries(0))) return false;
     const all = [...addFirstAttempt(certain, attempt), ...some.map(toPending)];
     all.sort((a, b) => a.callAt - b.callAt || compareRecorded(a, b));
-    const own = limitSteps(STEPS.each + STEPS.perOperation * all.length);
+    const own = limitSteps(STEPS.each + STEPS.perOperation * all.length, hasTime);
     const budget: Budget = (steps) => own(steps) && (attempt === undefined || retries(steps));
     return isRefuted(all, context, budget) === false;
   };

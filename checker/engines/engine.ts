@@ -74,8 +74,9 @@ export interface Engine {
    * search.
    *
    * @param initialValue the initial value of a register or counter. Default: null
+   * @param hasTime for an engine that searches: true until the time limit. Default: no limit
    */
-  decide(subject: Subject, initialValue?: Json): Decision | null;
+  decide(subject: Subject, initialValue?: Json, hasTime?: () => boolean): Decision | null;
 }
 
 /**

@@ -46,6 +46,7 @@ export function askEngines(
   subject: Subject,
   model: Model,
   among: readonly Engine[],
+  hasTime?: () => boolean,
 ): EngineDecision | null {
   const isUsual = namedModels.includes(model);
   const able = among.filter(
@@ -60,7 +61,7 @@ export function askEngines(
     const decision =
       engine === zones && model.isInitialUnknown === true
         ? decideFromAnyValue(subject, model)
-        : engine.decide(subject, model.init());
+        : engine.decide(subject, model.init(), hasTime);
     if (decision !== null) return { engine: engine.name, decision };
   }
   return null;

@@ -20,7 +20,7 @@ export interface StoredViolation {
 
 /**
  * Finds the states that a page shows. Objects without a known order are checked again, within a
- * fixed number of steps. Never throws: a page can do without states.
+ * fixed number of steps and while there is time. Never throws: a page can do without states.
  *
  * @param model as `modelOf` returns it
  * @param known by key. Null leaves an object out
@@ -31,12 +31,13 @@ export function findStates(
   model: Model,
   known: ReadonlyMap<string | null, KnownOrder | null>,
   first: StoredViolation | undefined,
+  hasTime: () => boolean,
 ): ModelStates {
   const hasOrders = history.table.length <= MAX_ORDERED;
   if (!hasOrders && first === undefined) return NO_STATES;
   const objects = attempt(() => listObjects(history, model)) ?? [];
   const broken = objects.find(({ key }) => key === first?.key);
-  const finder = new OrderFinder();
+  const finder = new OrderFinder(hasTime);
   const findOrder = (object: ModelObject) => {
     const facts = known.get(object.key);
     return hasOrders && facts !== null ? attempt(() => finder.find(object, facts ?? {})) : null;
@@ -46,7 +47,9 @@ export function findStates(
   const orders = objects.flatMap((one) => (one === broken ? leading : findOrder(one)) ?? []);
   if (first === undefined || broken === undefined) return { orders, possibilities: null };
   const { conflictingOperations: culprits = [], violatingOperation } = first;
-  const possibilities = attempt(() => findPossibilities(broken, culprits, violatingOperation));
+  const possibilities = attempt(() =>
+    findPossibilities(broken, culprits, violatingOperation, hasTime),
+  );
   return { orders, possibilities };
 }
 
@@ -55,12 +58,13 @@ export function findStoredStates(
   history: Paired,
   model: Model,
   violations: readonly StoredViolation[],
+  hasTime = (): boolean => true,
 ): ModelStates {
   const known = violations.map(
     ({ key, partialLinearization: order, violatingOperation }) =>
       [key, { order, violatingOperation }] as const,
   );
-  return findStates(history, model, new Map(known), violations[0]);
+  return findStates(history, model, new Map(known), violations[0], hasTime);
 }
 
 function listObjects(history: Paired, model: Model): ModelObject[] {

@@ -46,6 +46,11 @@ export interface KnownOrder {
 export class OrderFinder {
   #steps = STEPS.forAll;
   #elements = MAX_COPIED_ELEMENTS;
+  readonly #hasTime: () => boolean;
+
+  constructor(hasTime: () => boolean) {
+    this.#hasTime = hasTime;
+  }
 
   /** Returns null if no order is found within the budget. */
   find(object: ModelObject, known: KnownOrder): ObjectOrder | null {
@@ -79,16 +84,17 @@ export class OrderFinder {
 
   #search(object: ModelObject, endAt: number, wrong?: number): readonly number[] | null {
     const { key, clock, candidates } = object;
-    if (this.#steps <= 0) return null;
+    const hasTime = this.#hasTime;
+    if (this.#steps <= 0 || !hasTime()) return null;
     const model = acceptPendingAnswers(object.model);
     const others = candidates.list.filter(({ id }) => id !== wrong);
     const operations = takePrefix(others, endAt, model, ({ returnAt }) => returnAt < endAt);
     if (operations.length === 0) return [];
     const extra = wrong === undefined ? STEPS.each : STEPS.forViolation;
-    const hasSteps = limitSteps(extra + STEPS.perOperation * operations.length);
+    const hasSteps = limitSteps(extra + STEPS.perOperation * operations.length, hasTime);
     const context = { model, engines, memory: new Memory(MEMORY_BYTES) };
     const outcome = decidePart(
-      { subject: { key, clock, operations }, context },
+      { subject: { key, clock, operations }, context, hasTime },
       operations,
       (steps) => {
         this.#steps -= steps;

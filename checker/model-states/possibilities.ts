@@ -38,17 +38,19 @@ interface Configuration {
 /**
  * Tries all orders of the culprits.
  *
- * @returns null if they are too many, or do not contradict each other without other operations
+ * @returns null if they are too many, or do not contradict each other without other operations,
+ *   or if time runs out
  */
 export function findPossibilities(
   object: ModelObject,
   culprits: readonly number[],
   violatingOperation: number,
+  hasTime: () => boolean,
 ): Possibilities | null {
   if (culprits.length > MAX_CULPRITS || !culprits.includes(violatingOperation)) return null;
   for (const history of isolateCulprits(object, new Set(culprits), violatingOperation)) {
     if (history.operations.length > MAX_PARTS) return null;
-    const found = new AllOrders(history, object.model, violatingOperation).explore();
+    const found = new AllOrders(history, object.model, violatingOperation, hasTime).explore();
     if (found !== null) return found;
   }
   return null;
@@ -115,9 +117,16 @@ class AllOrders {
   readonly #before: readonly number[];
   /** The results of `#findRefused`. */
   readonly #refused = new Map<string, Operation | null>();
+  readonly #hasTime: () => boolean;
   #steps = 0;
 
-  constructor(history: SmallHistory, model: Model, violatingOperation: number) {
+  constructor(
+    history: SmallHistory,
+    model: Model,
+    violatingOperation: number,
+    hasTime: () => boolean,
+  ) {
+    this.#hasTime = hasTime;
     this.#history = history;
     this.#model = model;
     this.#wrong = violatingOperation;
@@ -146,7 +155,11 @@ class AllOrders {
       if (states.join('\n') !== spans.at(-1)?.states.join('\n')) spans.push({ since, states });
     }
     const candidates = this.#listCandidates([...atViolation]);
-    return candidates && this.#steps <= MAX_STEPS ? { spans, candidates } : null;
+    return candidates && this.#canContinue() ? { spans, candidates } : null;
+  }
+
+  #canContinue(): boolean {
+    return this.#steps <= MAX_STEPS && this.#hasTime();
   }
 
   /** A call and an answer at the same time are concurrent, so the call comes first. */
@@ -218,7 +231,8 @@ class AllOrders {
     return this.#history.operations.flatMap((one, at) => {
       const bit = 1 << at;
       if (!(allowed & bit & ~done) || (this.#before[at] as number) & ~done) return [];
-      const next = this.#steps++ > MAX_STEPS ? REFUSED : this.#model.step(state, one);
+      this.#steps += 1;
+      const next = this.#canContinue() ? this.#model.step(state, one) : REFUSED;
       if (next === REFUSED) return [];
       const id = recordedId(one);
       const longer = [...order.filter((other) => other !== id), id];

@@ -7,6 +7,7 @@ import { namedModels, withInitialValues } from '../models/index.ts';
 import { findInitialValue } from '../models/unknown-start.ts';
 import type { Counterexample } from '../result.ts';
 import { limitSteps } from '../search/budget.ts';
+import { recallDeadline } from '../search/deadline.ts';
 import { decidePart } from '../strategies/searches.ts';
 import { indexObjects } from './objects.ts';
 
@@ -19,15 +20,17 @@ const MEMORY_BYTES = 64 * 1024 ** 2;
  * violating operation's return is checked.
  *
  * @param name the name of the model that found the violation
- * @returns undefined if there is no such value, or if the search runs out of steps
+ * @returns undefined if there is no such value, or if the search runs out of steps or time
  */
 export function findExplainingValue(
   history: Paired,
   name: string,
-  { key, violatingOperation }: Pick<Counterexample, 'key' | 'violatingOperation'>,
+  violation: Pick<Counterexample, 'key' | 'violatingOperation'>,
 ): Json | undefined {
+  const { key, violatingOperation } = violation;
+  const deadline = recallDeadline(violation);
   const known = namedModels.find((one) => one.name === name);
-  if (known?.possibleInitialValues === undefined) return undefined;
+  if (known?.possibleInitialValues === undefined || !deadline.hasTime()) return undefined;
   const model = withInitialValues(known, 'any');
   const { keys, getObject } = indexObjects(history, model);
   const rows = keys.includes(key) ? getObject(keys.indexOf(key)).candidates : undefined;
@@ -37,7 +40,9 @@ export function findExplainingValue(
   const operations = takePrefix(rows.list, rows.at(position).returnAt, model);
   const subject = { key, operations, clock: history.clock };
   const context = { model, engines, memory: new Memory(MEMORY_BYTES) };
-  const outcome = decidePart({ subject, context }, operations, limitSteps(MAX_STEPS));
+  const outcome = deadline.spend((hasTime) =>
+    decidePart({ subject, context, hasTime }, operations, limitSteps(MAX_STEPS, hasTime)),
+  );
   if (outcome?.kind !== 'order') return undefined;
   const byId = new Map(operations.map((one) => [one.id, one]));
   return findInitialValue(

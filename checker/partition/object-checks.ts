@@ -1,5 +1,6 @@
 import type { Model } from '../models/model.ts';
 import type { PartitionResult } from '../result.ts';
+import { Deadline, rememberDeadline } from '../search/deadline.ts';
 import { buildObjectResult, buildValidResult, limitMinimizing } from './object-result.ts';
 import { Partition, type Partitions } from './partition.ts';
 import { RoundRobin } from './round-robin.ts';
@@ -28,6 +29,7 @@ export class ObjectChecks {
   /** The objects that have begun. One that was easy to order has left only its result. */
   readonly #begun: (Partition | PartitionResult | undefined)[];
   readonly #rounds: RoundRobin;
+  readonly #deadline: Deadline;
 
   constructor(partitions: Partitions, model: Model, limits: CheckLimits) {
     const { nowMs, startMs, timeLimitMs, stopAtViolation: atViolation } = limits;
@@ -35,6 +37,7 @@ export class ObjectChecks {
     this.limits = limits;
     this.#partitions = partitions;
     this.#begun = new Array(partitions.length);
+    this.#deadline = new Deadline(startMs + timeLimitMs, nowMs);
     this.#rounds = new RoundRobin(this.#begin(), {
       nowMs,
       endMs: startMs + timeLimitMs,
@@ -63,12 +66,11 @@ export class ObjectChecks {
     for (const { verdict } of elsewhere.values()) this.stopIf(verdict === 'violation');
     const { nowMs, startMs, timeLimitMs, memoryLimitBytes, minimizingMs } = this.limits;
     const canContinue = limitMinimizing(minimizingMs, startMs + timeLimitMs, nowMs);
-    const hasTime = () => nowMs() < startMs + timeLimitMs;
     const limits = {
       timeLimitMs,
       memoryLimitBytes,
       isStopped: this.isStopped,
-      hasTime,
+      hasTime: this.#deadline.hasTime,
       canContinue,
     };
     const results = new Array<PartitionResult>(this.#partitions.length);
@@ -77,6 +79,10 @@ export class ObjectChecks {
       results[object] =
         one instanceof Partition ? (elsewhere.get(one) ?? buildObjectResult(one, limits)) : one;
     }
+    this.#deadline.pause();
+    rememberDeadline(results, this.#deadline);
+    for (const { counterexample } of results)
+      if (counterexample !== null) rememberDeadline(counterexample, this.#deadline);
     return results;
   }
 
@@ -85,6 +91,7 @@ export class ObjectChecks {
     for (let object = 0; object < this.#partitions.length; object++) {
       const partition = this.#partitions.at(object) as Partition;
       this.#begun[object] = partition;
+      partition.hasTime = this.#deadline.hasTime;
       yield partition;
       const { outcome } = partition;
       if (outcome?.kind === 'order') this.#begun[object] = buildValidResult(partition, outcome);

@@ -130,11 +130,13 @@ function explain(
   decided: Refutation,
   limits: ResultLimits,
 ): readonly [Refutation, Counterexample] {
+  const { subject, rows, context, progress } = partition;
+  const task = { subject, rows, context, progress, hasTime: limits.hasTime };
   try {
-    const found = improveRefutation(partition, decided, limits.hasTime);
+    const found = improveRefutation(task, decided);
     return found.kind === 'proof'
-      ? [found, buildCounterexample(partition, found, limits)]
-      : [found, buildTimeoutCounterexample(toHistory(partition), found, partition.context.model)];
+      ? [found, buildCounterexample(task, found, limits)]
+      : [found, buildTimeoutCounterexample(toHistory(partition), found, context.model)];
   } catch (error) {
     if (error instanceof ContradictionError || error instanceof ModelError) throw error;
     return [decided, buildBareCounterexample(partition, decided, error)];
@@ -212,7 +214,9 @@ function describeKey({ key }: Subject): string {
 }
 
 /** Returns a refutation that explains more than the one which decided the object, or else that one. */
-function improveRefutation(task: Task, found: Refutation, hasTime: () => boolean): Refutation {
+function improveRefutation(task: Task, found: Refutation): Refutation {
+  const { hasTime } = task;
+  if (!hasTime()) return found;
   if (found.kind === 'regression') {
     return { ...found, order: findOrderBefore(task, found.lower, hasTime) };
   }
@@ -220,7 +224,7 @@ function improveRefutation(task: Task, found: Refutation, hasTime: () => boolean
     const small = findSmallProof(task, found.operation.id, found.operation.returnAt);
     if (small !== null) return small;
     const outcome = finish(searchAll(task), limitSteps(STEPS_FOR_CULPRITS, hasTime));
-    return outcome?.kind === 'proof' ? improveRefutation(task, outcome, hasTime) : found;
+    return outcome?.kind === 'proof' ? improveRefutation(task, outcome) : found;
   }
   const { operations, proof } = found;
   const { model } = task.context;

@@ -39,6 +39,8 @@ export class Partition implements Task {
   outcome: Outcome | null = null;
   /** True if all strategies have ended without an outcome. */
   hasGivenUp = false;
+  /** The check sets this before the first time slice. */
+  hasTime = (): boolean => true;
   readonly #strategies: readonly Strategy[];
   #runners: Runner[] = [];
 

@@ -6,7 +6,7 @@ const STEPS_PER_SLICE = 200;
 export type Budget = (steps: number) => boolean;
 
 /** A budget that ends after `maxSteps`, or when the time is over. */
-export function limitSteps(maxSteps: number, hasTime = () => true): Budget {
+export function limitSteps(maxSteps: number, hasTime: () => boolean): Budget {
   let left = maxSteps;
   return (steps) => {
     left -= steps;
@@ -17,7 +17,7 @@ export function limitSteps(maxSteps: number, hasTime = () => true): Budget {
 /** Runs work to its end, or until the budget is used up. */
 export function finish<Result>(
   work: Generator<number, Result | null>,
-  budget: Budget = () => true,
+  budget: Budget,
 ): Result | null {
   for (;;) {
     const { done, value } = work.next();

@@ -46,6 +46,7 @@ export function decideByValue(
   operations: readonly Operation[],
   model: Model,
   maxSteps: number,
+  hasTime: () => boolean,
 ): Decision | null {
   const { restrict } = model;
   if (restrict === undefined) return null;
@@ -63,11 +64,12 @@ export function decideByValue(
     const left = mergeByCall(own, about).flatMap((operation) => restrict(operation, only) ?? []);
     const steps = maxSteps / byValue.size + STEPS_PER_OPERATION * left.length;
     const search = beginSearch(left, model, new Memory(MEMORY_BYTES));
-    return { left, search: runSearch(search, limitSteps(steps)) };
+    return { left, search: runSearch(search, limitSteps(steps, hasTime)) };
   };
   const points: Point[] = [];
   let isEveryOrdered = true;
   for (const [value, own] of byValue) {
+    if (!hasTime()) return null;
     const { left, search } = searchValue(value, own);
     if (search.status === 'refuted') {
       const culprits = left.map(({ id }) => id);

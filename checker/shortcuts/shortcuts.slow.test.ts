@@ -21,7 +21,7 @@ test.each(namedModels.map(({ name }) => name))(
 
 test('listing the states of a queue that only grows ends before the memory does', () => {
   const { operations } = toOperations(historyOf('0 1 2 enqueue 1'));
-  const windows = new Windows(modelByName('fifo-queue'), operations);
+  const windows = new Windows(modelByName('fifo-queue'), operations, () => true);
   expect(windows.refuteUntil(Number.POSITIVE_INFINITY, 200_000)).toBeNull();
 });
 

@@ -18,7 +18,7 @@ import {
 import { decideByValue } from './one-value.ts';
 import { type RefutedWindow, Windows } from './windows.ts';
 
-/** Each attempt gets twice the steps of the last. It cannot be interrupted, so it must stay short. */
+/** Each attempt gets twice the steps of the last. It does not yield, so it must stay short. */
 const STEPS = { first: 20_000, max: 200_000 };
 /** The searches count as stuck if they get no further while the windows pause this long. */
 const STEPS_TO_WAIT = 3_000;
@@ -27,7 +27,12 @@ const STEPS_TO_WAIT = 3_000;
 export function* searchEachValue(task: Task): Work {
   const { subject, context, progress } = task;
   for (let steps = STEPS.first; progress.search?.status === 'running'; steps *= 2) {
-    const decision = decideByValue(subject.operations, context.model, Math.min(steps, STEPS.max));
+    const decision = decideByValue(
+      subject.operations,
+      context.model,
+      Math.min(steps, STEPS.max),
+      task.hasTime,
+    );
     if (decision !== null) return yield* followDecision(task, 'one value', decision);
     if (steps >= STEPS.max || context.model.restrict === undefined) break;
     yield steps;
@@ -75,8 +80,13 @@ export function findSmallProof(
   const stuck = task.subject.operations.find(({ id }) => id === stuckId);
   const inWindow = stuck && new WindowFinder(task).refute(stuck.returnAt, refutedAt, STEPS.max);
   if (inWindow) return inWindow;
-  const decision = decideByValue(task.subject.operations, task.context.model, STEPS.max);
-  const outcome = decision && finish(followDecision(task, 'one value', decision));
+  const decision = decideByValue(
+    task.subject.operations,
+    task.context.model,
+    STEPS.max,
+    task.hasTime,
+  );
+  const outcome = decision && finish(followDecision(task, 'one value', decision), task.hasTime);
   return outcome?.kind === 'proof' ? outcome : null;
 }
 
@@ -93,8 +103,8 @@ class WindowFinder {
     this.#task = task;
     this.#simpler = simpler;
     this.#windows = simpler
-      ? new Windows(model, simpler.operations, narrowStates(simpler.states, model))
-      : new Windows(model, operations);
+      ? new Windows(model, simpler.operations, task.hasTime, narrowStates(simpler.states, model))
+      : new Windows(model, operations, task.hasTime);
   }
 
   /** @param refutedAt null if it is not certain yet that there is a violation */

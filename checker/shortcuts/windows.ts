@@ -58,6 +58,7 @@ const ELEMENTS_PER_STEP = 20;
 export class Windows {
   readonly #model: Model;
   readonly #operations: readonly Operation[];
+  readonly #hasTime: () => boolean;
   readonly #picker: WindowPicker;
   readonly #startsFor: Model['startsFor'];
   /** All reachable states, if there is no `#startsFor`. */
@@ -73,9 +74,11 @@ export class Windows {
   constructor(
     model: Model,
     operations: readonly Operation[],
+    hasTime: () => boolean,
     startsFor: Model['startsFor'] = (isBuiltIn(model) && model.startsFor) ||
       model.growth?.startsFor,
   ) {
+    this.#hasTime = hasTime;
     this.#startsFor = startsFor;
     this.#model = acceptPendingAnswers(model);
     this.#operations = operations;
@@ -111,7 +114,7 @@ export class Windows {
       .filter(Number.isFinite)
       .sort((a, b) => a - b);
     this.#stepsLeft = maxSteps;
-    for (; this.#stepsLeft > 0; this.#lookedAt++) {
+    for (; this.#canContinue(); this.#lookedAt++) {
       const until = this.#answers[this.#lookedAt];
       if (until === undefined) break;
       if (until <= moment) continue;
@@ -123,10 +126,14 @@ export class Windows {
     return null;
   }
 
+  #canContinue(): boolean {
+    return this.#stepsLeft > 0 && this.#hasTime();
+  }
+
   #knowsStates(maxSteps: number): boolean {
     if (this.#startsFor !== undefined) return true;
     if (maxSteps > this.#lookedFor) {
-      this.#states ??= findReachableStates(this.#operations, this.#model, maxSteps);
+      this.#states ??= findReachableStates(this.#operations, this.#model, maxSteps, this.#hasTime);
       this.#lookedFor = maxSteps;
     }
     return this.#states !== null;
@@ -148,7 +155,7 @@ export class Windows {
     }
     const { operations, isRough } = found;
     const culprits = operations.filter(({ outcome }) => outcome !== 'info');
-    const minimal = this.#stepsLeft > 0;
+    const minimal = this.#canContinue();
     const model = (isRough ? null : this.#findModelBeforeLast(operations)) ?? found.model;
     return { culprits, operations, model, minimal };
   }
@@ -171,6 +178,7 @@ export class Windows {
     );
     const others = this.#withoutAnswer(operations, last);
     for (const state of this.#listStarts(operations) ?? []) {
+      if (!this.#hasTime()) break;
       if (this.#search(this.#model, others, [state], STEPS_FOR_SHORT).status === 'found') {
         return this.#startModelAt(state);
       }
@@ -188,7 +196,7 @@ export class Windows {
     const operations = this.#model.relevant?.(window) ?? window;
     const infos = countInfos(operations);
     const isRough = mayBeRough && infos >= MIN_INFOS_FOR_ROUGH;
-    const starts = this.#stepsLeft > 0 ? this.#listStarts(operations) : null;
+    const starts = this.#canContinue() ? this.#listStarts(operations) : null;
     if (starts === null) return null;
     this.#stepsLeft -= STEPS_TO_PREPARE + operations.length + starts.length;
     if (isRough) {
@@ -218,7 +226,7 @@ export class Windows {
     const endAt = Math.max(0, this.#stepsLeft - maxSteps);
     return runSearch(search, (steps) => {
       this.#stepsLeft -= steps;
-      return this.#stepsLeft > endAt;
+      return this.#stepsLeft > endAt && this.#hasTime();
     });
   }
 
@@ -235,7 +243,7 @@ export class Windows {
       this.#stepsLeft -= steps;
       return steps > this.#lookedFor
         ? null
-        : pickDistinctStates(this.#states, operations, this.#model);
+        : pickDistinctStates(this.#states, operations, this.#model, this.#hasTime);
     }
     const starts = this.#startsFor?.(operations) ?? null;
     for (const state of starts ?? []) this.#stepsLeft -= measureState(state) / ELEMENTS_PER_STEP;
@@ -265,12 +273,15 @@ function measureState(state: Json): number {
  * - The model refuses the operation in both states.
  * - The operation leaves both states unchanged.
  * - The operation leads from both states to the same new state.
+ *
+ * @returns null if time runs out
  */
 function pickDistinctStates(
   states: readonly Json[],
   operations: readonly Operation[],
   model: Model,
-): readonly Json[] {
+  hasTime: () => boolean,
+): readonly Json[] | null {
   const numbers = new Map<JsonKey, number>();
   const intern = (key: JsonKey) => {
     const number = numbers.get(key) ?? numbers.size;
@@ -279,6 +290,7 @@ function pickDistinctStates(
   };
   const groups = new Map<string, Json>();
   for (const state of states) {
+    if (!hasTime()) return null;
     const own = model.keyOf(state);
     const changes = operations.map((operation) => {
       const next = model.step(state, operation);
@@ -295,12 +307,13 @@ function pickDistinctStates(
 /**
  * Returns every state that is reachable if the operations may run in any order, and repeatedly.
  *
- * @returns null if finding them takes more than `maxSteps` steps
+ * @returns null if finding them takes more than `maxSteps` steps, or time runs out
  */
 function findReachableStates(
   operations: readonly Operation[],
   model: Model,
   maxSteps: number,
+  hasTime: () => boolean,
 ): Json[] | null {
   const kinds = new Kinds(model.onlyValuesCount !== true);
   for (const operation of operations) if (!model.isPure(operation)) kinds.of(operation);
@@ -314,7 +327,7 @@ function findReachableStates(
   for (const state of states) {
     // Long states count more, or a queue that only grows would fill the memory.
     steps += examples.length * (1 + Math.floor(measureState(state) / ELEMENTS_PER_STEP));
-    if (steps > maxSteps) return null;
+    if (steps > maxSteps || !hasTime()) return null;
     for (const operation of examples) {
       const next = model.step(state, operation);
       if (next === REFUSED || known.has(model.keyOf(next))) continue;

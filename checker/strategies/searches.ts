@@ -22,7 +22,7 @@ const STEPS_FOR_ORDER = 10_000_000;
 
 /** Asks the fast engines. A violation counts only when another method has confirmed it. */
 export function* useEngines(task: Task): Work {
-  const decided = askEngines(task.subject, task.context.model, task.context.engines);
+  const decided = askEngines(task.subject, task.context.model, task.context.engines, task.hasTime);
   return decided && (yield* followDecision(task, decided.engine, decided.decision));
 }
 
@@ -38,12 +38,12 @@ export function* searchAll({ subject, context, progress }: Task): Work {
 
 /** Decides some of an object's operations as if they were all, by the engines or else by the search. */
 export function decidePart(
-  { subject: { key, clock }, context }: Pick<Task, 'subject' | 'context'>,
+  { subject: { key, clock }, context, hasTime }: Pick<Task, 'subject' | 'context' | 'hasTime'>,
   operations: readonly Operation[],
   budget: Budget,
 ): Outcome | null {
   const rows = new ListRows(operations);
-  const task = { subject: { key, clock, operations }, rows, context, progress: {} };
+  const task = { subject: { key, clock, operations }, rows, context, progress: {}, hasTime };
   return finish(useEngines(task), budget) ?? finish(searchAll(task), budget);
 }
 
@@ -86,7 +86,7 @@ function proveByArithmetic(task: Task, culprits: readonly Operation[], wrong: Op
     answersExplained: culprits.filter(isBefore).length,
     get longestOrder() {
       const before = takePrefix(culprits, wrong.returnAt, task.context.model, isBefore);
-      const outcome = decidePart(task, before, limitSteps(STEPS_FOR_ORDER));
+      const outcome = decidePart(task, before, limitSteps(STEPS_FOR_ORDER, task.hasTime));
       if (outcome?.kind !== 'order') throw new Error('the answers before it have no known order');
       return outcome.order;
     },

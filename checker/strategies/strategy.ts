@@ -45,6 +45,8 @@ export interface Task {
   readonly rows: Rows;
   readonly context: CheckContext;
   readonly progress: SharedSearches;
+  /** True until the time limit of the check. Work that does not yield must ask it. */
+  readonly hasTime: () => boolean;
 }
 
 /** What the strategies of one object share about their work so far. */

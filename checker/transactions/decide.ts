@@ -4,7 +4,7 @@ import { withInitialValue } from '../models/index.ts';
 import { casRegister } from '../models/register/registers.ts';
 import type { AnomalyEvidence } from './anomalies.ts';
 import { type Consistency, RULES, type Rules, readsAtLeast } from './consistency.ts';
-import { type Decision, judgeReplay, type TransactionCheck } from './decision.ts';
+import { type Decision, hasTime, judgeReplay, type TransactionCheck } from './decision.ts';
 import {
   addBranchEdges,
   addKeyEdges,
@@ -75,7 +75,7 @@ function decideByGraph(task: TransactionCheck, consistency: Consistency): Decisi
   if (rules.order === 'real time')
     addRealTimeEdges(graph, table, byCall, byReturn, (row) => graph.snapshotNode(row));
   const components = findComponents(graph, byReturn);
-  for (const edges of findCycles(graph, components, byReturn, wantsExamples))
+  for (const edges of findCycles(graph, components, byReturn, () => hasTime(task), wantsExamples))
     findings.push({ edges, support: [] });
   if (findings.length > 0) return { verdict: 'violation', findings };
   const dependencies = { graph, byCall, byReturn };

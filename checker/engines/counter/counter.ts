@@ -24,21 +24,26 @@ import { buildWindows, type Windows } from './windows.ts';
 export const counterEngine: Engine = {
   name: 'counter',
   models: ['counter'],
-  decide(subject: Subject, initialValue): Decision | null {
+  decide(subject: Subject, initialValue, hasTime = () => true): Decision | null {
     const operations = startAtZero(subject.operations, initialValue);
     // Beyond 2^53, the sums of this engine would be rounded.
     const total = operations.reduce((sum, one) => sum + Math.abs(getAmount(one)), 0);
     if (!Number.isSafeInteger(total)) return null;
     const hasSums = operations.some((one) => isAdd(one.f) && showsSum(one));
-    const decision = hasSums ? decideAnsweredSums(operations) : decidePlainAdds(operations);
+    const decision = hasSums
+      ? decideAnsweredSums(operations, hasTime)
+      : decidePlainAdds(operations, hasTime);
     if (decision !== null) return decision;
     const shortage = findHardShortage(operations);
     return shortage && blame(shortage.reads, operations);
   },
 };
 
-function decideAnsweredSums(operations: readonly Operation[]): Decision | null {
-  const order = orderByAnswers(operations, decidePlainAdds);
+function decideAnsweredSums(
+  operations: readonly Operation[],
+  hasTime: () => boolean,
+): Decision | null {
+  const order = orderByAnswers(operations, (plain) => decidePlainAdds(plain, hasTime));
   if (order !== null) return { verdict: 'valid', order };
   const wrong = findSuspects(operations);
   return wrong.length === 0 ? null : blame(wrong, operations);
@@ -51,9 +56,9 @@ function blame(wrong: readonly Operation[], operations: readonly Operation[]): D
   return violation(withPossibleAdds(wrong, others));
 }
 
-function decidePlainAdds(all: readonly Operation[]): Decision | null {
+function decidePlainAdds(all: readonly Operation[], hasTime: () => boolean): Decision | null {
   const operations = separateReads(all);
-  if (operations === null) return decideDifferentAmounts(all);
+  if (operations === null) return decideDifferentAmounts(all, hasTime);
   if ('impossible' in operations) return violation([operations.impossible]);
   const { reads, counts, adds } = operations;
   const maxCount = counts.at(-1) ?? 0;
@@ -71,10 +76,13 @@ function decidePlainAdds(all: readonly Operation[]): Decision | null {
   return { verdict: 'valid', order: buildOrder(operations, windows, assigned) };
 }
 
-function decideDifferentAmounts(operations: readonly Operation[]): Decision | null {
+function decideDifferentAmounts(
+  operations: readonly Operation[],
+  hasTime: () => boolean,
+): Decision | null {
   const indivisible = findIndivisible(operations);
   if (indivisible !== null) return violation([indivisible]);
-  const order = orderAmounts(operations);
+  const order = orderAmounts(operations, hasTime);
   return order === null ? refuteRead(operations) : { verdict: 'valid', order };
 }
 

@@ -33,7 +33,10 @@ const MAX_EXTENDED_ORDERS = { perLevel: 20, more: 20_000 };
  *
  * @returns the operations' ids in order; null if it finds no order, which proves nothing
  */
-export function orderAmounts(operations: readonly Operation[]): number[] | null {
+export function orderAmounts(
+  operations: readonly Operation[],
+  hasTime: () => boolean,
+): number[] | null {
   const adds = operations.filter(({ f }) => isAdd(f));
   const reads = operations.filter(({ f }) => f === 'read');
   const numbers = [
@@ -43,14 +46,22 @@ export function orderAmounts(operations: readonly Operation[]): number[] | null 
   if (numbers.some((one) => one > 0) && numbers.some((one) => one < 0)) return null;
   const answered = adds.filter(({ outcome }) => outcome === 'ok');
   const levels = buildLevels(reads, answered);
-  const last = followLevels(levels, new InfoAdds(adds.filter(({ outcome }) => outcome !== 'ok')));
+  const last = followLevels(
+    levels,
+    new InfoAdds(adds.filter(({ outcome }) => outcome !== 'ok')),
+    hasTime,
+  );
   if (last === null) return null;
   const order = listOrderedIds(last, levels, answered);
   // Verify the order, because the beam search may put an add of 0 where real time forbids it.
   return replay(operations, order, counter) === null ? order : null;
 }
 
-function followLevels(levels: readonly Level[], infos: InfoAdds): PrefixOrder | null {
+function followLevels(
+  levels: readonly Level[],
+  infos: InfoAdds,
+  hasTime: () => boolean,
+): PrefixOrder | null {
   const start = { open: [], ahead: [], used: new Map(), usedSum: 0, usedCount: 0 };
   /**
    * Entry n has the partial linearizations that explain the reads of the n lowest values. Old
@@ -62,7 +73,7 @@ function followLevels(levels: readonly Level[], infos: InfoAdds): PrefixOrder | 
   let left = levels.length * MAX_EXTENDED_ORDERS.perLevel + MAX_EXTENDED_ORDERS.more;
   let width = BEAM_WIDTH.first;
   let furthest = 0;
-  for (let number = 0; number < levels.length && left > 0; ) {
+  for (let number = 0; number < levels.length && left > 0 && hasTime(); ) {
     const before = orders[number] ?? [];
     left -= before.length;
     const next = before.flatMap((one) => extendOrder(one, levels, number, infos));

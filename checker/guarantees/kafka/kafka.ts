@@ -199,7 +199,7 @@ function checkCommitOrder(
       if (rows.has(send)) graph.add(rows.get(send) as number, row, WR);
   const roots = Int32Array.from(rows.values());
   const components = findComponents(graph, roots);
-  for (const cycle of findCycles(graph, components, roots)) {
+  for (const cycle of findCycles(graph, components, roots, () => true)) {
     const members = cycle.map(({ to }) => at(to));
     const reads = () => cycle.map(({ from, to }) => describe(at(to), at(from))).join(', and ');
     const explain = () => `${reads()}, so none of these transactions can have committed first`;

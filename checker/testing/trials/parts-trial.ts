@@ -12,18 +12,19 @@ const MAX_STEPS = 300;
  */
 export const partsTrial: Trial = ({ model, spec, subject, answer }) => {
   const { operations } = subject;
-  const decision = decideByValue(operations, model, MAX_STEPS);
+  const decision = decideByValue(operations, model, MAX_STEPS, () => true);
   if (decision !== null && decision.verdict !== answer) {
     throw new Error(`expected ${answer}, but its values say ${decision.verdict}`);
   }
   // Repeat with a tiny budget, which forces `decideByValue` to skip some reads of a set or list.
-  const verdict = decideByValue(operations, model, 2 * operations.length)?.verdict ?? answer;
+  const verdict =
+    decideByValue(operations, model, 2 * operations.length, () => true)?.verdict ?? answer;
   if (verdict !== answer) throw new Error(`expected ${answer}, but few reads say ${verdict}`);
   if (decision?.verdict === 'valid') {
     const problem = replay(operations, decision.order, model);
     if (problem !== null) throw new Error(`the order of its values does not replay: ${problem}`);
   }
-  const windows = new Windows(model, operations);
+  const windows = new Windows(model, operations, () => true);
   let found = decision !== null;
   const ends = operations.map(({ returnAt }) => returnAt).filter(Number.isFinite);
   for (const refuted of ends.flatMap((end) => [

@@ -101,12 +101,14 @@ export class Paths {
  * each node in `roots` in turn. Among equally short cycles, the first one found wins.
  *
  * @param components the result of `findComponents`. This function modifies it.
+ * @param hasTime once it is false, the shortest cycle so far counts
  * @param wantsExamples whether to also return the shortest cycle of each other component
  */
 export function findCycles(
   graph: Graph,
   { componentIds, hasCycle }: Components,
   roots: Int32Array,
+  hasTime: () => boolean,
   wantsExamples = false,
 ): Edge[][] {
   if (!hasCycle) return [];
@@ -127,6 +129,7 @@ export function findCycles(
     );
     if (worst !== undefined) shortest.set(group, graph.describe(worst));
     if (shortest.size === MAX_EXAMPLES || paths.visitedEdges > MAX_VISITED_EDGES) break;
+    if (shortest.size > 0 && !hasTime()) break;
     componentIds[root] = 0;
   }
   return [...shortest.values()].sort((a, b) => a.length - b.length);

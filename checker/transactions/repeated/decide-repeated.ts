@@ -19,6 +19,8 @@ import {
 
 /** Each state of the search has the values of all keys of a group. */
 const MAX_KEYS = 200;
+/** The rest of the time is for a short proof, which can find a violation where the search is stuck. */
+const SEARCH_SHARE = 0.8;
 
 /**
  * Decides whether transactions whose values repeat are strictly serializable. That is the same as
@@ -72,8 +74,13 @@ function searchGroups(task: TransactionCheck, members: readonly Member[], doubt:
       }),
     };
     const part = { table: table.pick(Int32Array.from(group, ({ row }) => row)), clock };
-    const timeLimitMs = Math.max(0, untilMs - nowMs()) / Math.min(2, groups.length - at);
-    const options = { timeLimitMs, memoryLimitBytes, nowMs, minimizingMs: 0 };
+    const groupMs = Math.max(0, untilMs - nowMs()) / Math.min(2, groups.length - at);
+    const options = {
+      timeLimitMs: SEARCH_SHARE * groupMs,
+      memoryLimitBytes,
+      nowMs,
+      minimizingMs: 0,
+    };
     const { counterexample, unexplained, results } = check(part, model, options);
     const [result] = results;
     if (result?.verdict === 'valid') {
@@ -83,7 +90,7 @@ function searchGroups(task: TransactionCheck, members: readonly Member[], doubt:
     const stuckAt = byId.get(counterexample?.violatingOperation ?? unexplained?.operation ?? -1);
     const finding =
       stuckAt &&
-      (findImpossibleRead(history, group, stuckAt.row) ??
+      (findImpossibleRead(history, group, stuckAt.row, () => nowMs() < untilMs) ??
         (counterexample && blameGroup(history, group, stuckAt.row)));
     if (finding) return { verdict: 'violation', findings: [finding] };
     const where = stuckAt === undefined ? '' : ` at ${history.formatName(stuckAt.row)}`;

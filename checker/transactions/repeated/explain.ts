@@ -27,6 +27,7 @@ export function findImpossibleRead(
   history: Transactions,
   group: readonly Member[],
   wrong: number,
+  hasTime: () => boolean,
 ): WrongRead | null {
   const { callsAt, returnsAt, outcomes } = history.table;
   const endAt = returnsAt[wrong] as number;
@@ -40,7 +41,7 @@ export function findImpossibleRead(
     .filter((one) => one.row !== wrong && outcomes[one.row] === OK && one.steps.some(isRead))
     .sort((a, b) => (returnsAt[b.row] as number) - (returnsAt[a.row] as number));
   const hasNoOrder = (readers: readonly Member[]) =>
-    isRefuted(history, selectVisible(history, called, readers), endAt);
+    hasTime() && isRefuted(history, selectVisible(history, called, readers), endAt, hasTime);
   const candidates = own[0]?.steps.some(isRead) ? READER_COUNTS : [];
   const enough = candidates
     .map((count) => [...own, ...others.slice(0, count - 1)])
@@ -111,7 +112,12 @@ function selectVisible(
 }
 
 /** Whether a short search proves that these transactions have no order until the time `endAt`. */
-function isRefuted(history: Transactions, members: readonly Member[], endAt: number): boolean {
+function isRefuted(
+  history: Transactions,
+  members: readonly Member[],
+  endAt: number,
+  hasTime: () => boolean,
+): boolean {
   const model = createStoreModel(history, listKeys(members));
   const operations = members.flatMap(({ row, steps }): Operation | [] => {
     const { callAt, returnAt } = history.table.at(row);
@@ -120,7 +126,7 @@ function isRefuted(history: Transactions, members: readonly Member[], endAt: num
     return model.isPure(one) ? [] : { ...one, outcome: 'info', returnAt: Number.POSITIVE_INFINITY };
   });
   const search = beginSearch(operations, model, new Memory(MEMORY_BYTES));
-  return runSearch(search, limitSteps(MAX_STEPS)).status === 'refuted';
+  return runSearch(search, limitSteps(MAX_STEPS, hasTime)).status === 'refuted';
 }
 
 /** @param readers the first one gave the wrong answer */

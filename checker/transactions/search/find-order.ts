@@ -146,7 +146,7 @@ class Search {
   saturateAndGuess(hasSessions: boolean): Outcome {
     const { graph, byReturn } = this.#dependencies;
     const { saturation, components } = this.#saturate(hasSessions);
-    const [edges] = findCycles(graph, components, byReturn);
+    const [edges] = findCycles(graph, components, byReturn, () => hasTime(this.#task));
     const outcome = edges ? { edges, support: [] } : this.guessFrom(components.order, true);
     return outcome === 'late' || outcome instanceof NodeOrder ? outcome : saturation.prove(outcome);
   }

@@ -4,7 +4,7 @@ import { READ } from '../../history/steps.ts';
 import { OK } from '../../history/table/outcomes.ts';
 import { valueText } from '../../history/text.ts';
 import type { AnomalyEvidence, Edge, WrongRead } from '../anomalies.ts';
-import { type Decision, judgeReplay, type TransactionCheck } from '../decision.ts';
+import { type Decision, hasTime, judgeReplay, type TransactionCheck } from '../decision.ts';
 import { Graph, WW } from '../graph/graph.ts';
 import { findComponents, findCycles } from '../graph/paths.ts';
 import { findRows, sortRows } from '../graph/rows.ts';
@@ -22,10 +22,8 @@ import { Writes } from '../versions/writes.ts';
  *
  * An info transaction counts as aborted, because reading its writes does not prove a commit.
  */
-export function decideReadUncommitted({
-  history,
-  wantsExamples = false,
-}: TransactionCheck): Decision {
+export function decideReadUncommitted(task: TransactionCheck): Decision {
+  const { history, wantsExamples = false } = task;
   const { table } = history;
   const graph = new Graph(table.length, false, 0);
   const proofs: Proof[] = [];
@@ -41,7 +39,7 @@ export function decideReadUncommitted({
   const byReturn = sortRows(committed, table.returnsAt);
   const components = findComponents(graph, byReturn);
   const findings: AnomalyEvidence[] = [...wrongReads.values()];
-  for (const edges of findCycles(graph, components, byReturn, wantsExamples)) {
+  for (const edges of findCycles(graph, components, byReturn, () => hasTime(task), wantsExamples)) {
     const proven = edges.map((edge) => ({ ...edge, ...proofs[edge.index as number] }));
     findings.push({ edges: proven, support: [] });
   }

@@ -38,7 +38,9 @@ export function decideVisibility(
 ): Decision {
   const { history } = task;
   const sessions = reads === 'causal' ? groupByProcess(history.table, dependencies.byCall) : [];
-  const orders = new VisibleOrders(dependencies, new Sources(history, keys, sessions));
+  const orders = new VisibleOrders(dependencies, new Sources(history, keys, sessions), () =>
+    hasTime(task),
+  );
   const order = orders.orderForAll();
   if ('edges' in order) return { verdict: 'violation', findings: [order] };
   const verifier = new VisibilityReplay(history);
@@ -58,6 +60,7 @@ export function decideVisibility(
 class VisibleOrders {
   readonly #dependencies: Dependencies;
   readonly #sources: Sources;
+  readonly #hasTime: () => boolean;
   readonly #firstEdge: number;
   /** For each edge that was added, the row of the reader that demands it. */
   #readers: number[] = [];
@@ -66,7 +69,8 @@ class VisibleOrders {
   /** For each list that the current reader read, the rows of its writers. */
   readonly #appenders = new Map<Version, Set<number>>();
 
-  constructor(dependencies: Dependencies, sources: Sources) {
+  constructor(dependencies: Dependencies, sources: Sources, hasTime: () => boolean) {
+    this.#hasTime = hasTime;
     this.#dependencies = dependencies;
     this.#sources = sources;
     this.#firstEdge = dependencies.graph.beginInferring();
@@ -160,7 +164,7 @@ class VisibleOrders {
     if (missed !== null)
       return { edges: [...findPath(missed.to, missed.from), missed], support: [] };
     const components = findComponents(graph, byReturn);
-    const [cycle] = findCycles(graph, components, byReturn);
+    const [cycle] = findCycles(graph, components, byReturn, this.#hasTime);
     const edges = cycle?.map((edge): Edge => {
       const reader = this.#readers[(edge.index ?? -1) - this.#firstEdge];
       if (reader === undefined) return edge;

@@ -16,6 +16,7 @@ import { modelOf } from '../../../checker/models/index.ts';
 import type { Model } from '../../../checker/models/model.ts';
 import type { ModelWords } from '../../../checker/models/model-words.ts';
 import type { CheckResult, PartitionResult } from '../../../checker/result.ts';
+import { recallDeadline } from '../../../checker/search/deadline.ts';
 import type { ModelStates } from '../../../checker/states.ts';
 import type { CounterexampleSummary } from '../../run/findings/check-summary.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
@@ -42,7 +43,9 @@ export function findHistoryStates(
     return { orders, possibilities: null };
   }
   const known = result.results.map((one) => [one.key, toKnownOrder(one, !!checked)] as const);
-  return findStates(history, used, new Map(known), first);
+  return recallDeadline(result.results).spend((hasTime) =>
+    findStates(history, used, new Map(known), first, hasTime),
+  );
 }
 
 /** The states for the page of a run. No code from its folder runs. */
@@ -57,7 +60,11 @@ export function findRunStates(
   try {
     // `check` can judge a run with another model or initial value than its own.
     const model = recallModel(check) ?? (run.operations ? undefined : modelOf(check.model));
-    if (model !== undefined) return findStoredStates(paired(events), model, violations);
+    if (model !== undefined) {
+      return recallDeadline(check).spend((hasTime) =>
+        findStoredStates(paired(events), model, violations, hasTime),
+      );
+    }
     if (folder === null) return NO_STATES;
     const file = join(folder, 'states.json');
     if (existsSync(file)) return readStates(file);

@@ -5,6 +5,7 @@ import type { HistoryEvent } from '../../../checker/history/event.ts';
 import { paired } from '../../../checker/history/operations.ts';
 import { findStoredStates } from '../../../checker/model-states/find-states.ts';
 import { modelOf } from '../../../checker/models/index.ts';
+import { recallDeadline } from '../../../checker/search/deadline.ts';
 import { MODULE_COPY, type OwnOperations } from '../../../workloads/own/own-operations.ts';
 import { forReader } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
@@ -35,7 +36,9 @@ export function saveStates(
   { model }: OwnOperations,
 ): void {
   if (check === null) return;
-  const states = findStoredStates(paired(history), modelOf(model), check.counterexamples);
+  const states = recallDeadline(check).spend((hasTime) =>
+    findStoredStates(paired(history), modelOf(model), check.counterexamples, hasTime),
+  );
   writeWhole(join(folder, STATES), JSON.stringify(states));
 }
 

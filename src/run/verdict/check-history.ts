@@ -7,6 +7,7 @@ import { HistoryError } from '../../../checker/index.ts';
 import { recallModel, rememberModel } from '../../../checker/model-states/checked-model.ts';
 import { ModelError } from '../../../checker/models/custom-model.ts';
 import { collectModelWords, type ModelWords } from '../../../checker/models/model-words.ts';
+import { recallDeadline, rememberDeadline } from '../../../checker/search/deadline.ts';
 import { pairLeniently } from '../../../workloads/guarantee.ts';
 import type { WorkloadTraits } from '../../../workloads/own/own.ts';
 import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
@@ -51,6 +52,7 @@ export function checkHistory(
   if (checked !== undefined) {
     const check = summarize(checked);
     rememberModel(check, recallModel(checked.results));
+    rememberDeadline(check, recallDeadline(checked.results));
     return { check };
   }
   const { consistency, system } = run.config;
