@@ -1,4 +1,5 @@
 import type { Operation } from '../history/operation.ts';
+import { getOperations } from './answer-readings.ts';
 import { isBuiltIn, models } from './index.ts';
 import { interpret } from './interpret.ts';
 import type { Model } from './model.ts';
@@ -17,5 +18,16 @@ export function describeRefusal(model: Model, operation: Operation, problem: str
     ? models.filter((one) => one.objection(interpret(one, operation)) === null)
     : [];
   const names = others.map((one) => one.name).join(', ');
-  return `${problem} (model ${model.name}${names === '' ? '' : `; models that take it: ${names}`})`;
+  return `${problem}${suggestForms(model, operation)} (model ${model.name}${names === '' ? '' : `; models that take it: ${names}`})`;
+}
+
+/** Names the operations that would accept a write's answer, such as `get-and-put` for `put`. */
+function suggestForms(model: Model, operation: Operation): string {
+  if (operation.output === undefined || operation.output === false) return '';
+  const forms = [...getOperations(model)]
+    .filter(
+      ([f, { formOf }]) => formOf === operation.f && model.objection({ ...operation, f }) === null,
+    )
+    .map(([f]) => f);
+  return forms.length === 0 ? '' : `, or name the operation ${forms.join(' or ')}`;
 }

@@ -1,0 +1,210 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import { check } from './check.ts';
+import { checkFile } from './formats/files/check-file.ts';
+import type { Json, RecordedEvent } from './history/event.ts';
+import { HistoryError } from './history/history-error.ts';
+import { namedModels } from './models/index.ts';
+import { Checker } from './streaming/checker.ts';
+import { Chance } from './testing/histories/chance.ts';
+import {
+  type Declared,
+  drawHistory,
+  renameValues,
+  replayOnRecorder,
+} from './testing/histories/declared-run.ts';
+import { randomCases } from './testing/random-cases.ts';
+
+const { seed, runs, title } = randomCases(120, 69_000_000);
+const HARMLESS_OPERATIONS = 5_000;
+const AWKWARD_VALUES: readonly Json[] = [0, 1, false, '', true];
+/** In these models, a number is no name that could be replaced by another. */
+const COMPUTING = ['counter', 'fenced-lock', 'knossos-cas-register'];
+const OPTIONS = { nowMs: () => 0, minimizingMs: 0 };
+
+const ALL: readonly Declared[] = namedModels.flatMap(({ name, operations = new Map() }) =>
+  [...operations].map(([f, spec]) => ({ model: name, operations, f, spec })),
+);
+
+const folder = mkdtempSync(join(tmpdir(), 'splitbrain-same-verdict-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** A history, and the verdict that it must get. */
+interface Case {
+  readonly change: string;
+  readonly events: readonly RecordedEvent[];
+  readonly verdict: string;
+  /** Whether only the answers show that a write returns old values. A stream may then refuse. */
+  readonly hidesForm?: boolean;
+}
+
+function* listCases(declared: Declared): Generator<Case> {
+  const { model, operations } = declared;
+  const hidesForm = declared.spec.answer === 'before' && declared.spec.formOf !== undefined;
+  let hasLongCase = false;
+  for (let run = 0; run < runs; run++) {
+    const chance = new Chance(seed + run);
+    const isCorrect = run % 3 === 0;
+    const named = endWithNo(drawHistory(declared, isCorrect, chance), declared);
+    const verdict = judge(() => check(named, model, OPTIONS));
+    if (isCorrect) expect(['valid', 'inconclusive'], JSON.stringify(named)).toContain(verdict);
+    yield { change: 'none', events: named, verdict };
+    yield {
+      change: 'field',
+      events: named.map((one) => ({ ...one, cached: chance.percent(50) })),
+      verdict,
+    };
+    if (!COMPUTING.includes(model)) {
+      const start = chance.int(AWKWARD_VALUES.length);
+      const names = [...AWKWARD_VALUES.slice(start), ...AWKWARD_VALUES.slice(0, start)];
+      yield { change: 'values', events: renameValues(named, operations, names), verdict };
+    }
+    const plain = named.map((event) => leaveMeaningOpen(event, declared, run % 2 === 0));
+    const plainVerdict = judge(() => check(plain, model, OPTIONS));
+    // Answers that fit no meaning, such as values that nobody wrote, have no verdict to compare.
+    if (plainVerdict === 'refused') continue;
+    if (declared.spec.formOf === undefined)
+      expect(plainVerdict, JSON.stringify(plain)).toBe(verdict);
+    yield { change: 'none', events: plain, verdict: plainVerdict, hidesForm };
+    // Long histories take most of the time. A lost answer shows in a wrong one.
+    if (hasLongCase || plainVerdict !== 'violation') continue;
+    hasLongCase = true;
+    yield {
+      change: 'prefix',
+      events: [...listHarmless(declared), ...plain],
+      verdict: plainVerdict,
+      hidesForm,
+    };
+  }
+}
+
+/** Shows only in the last line that changes answer yes or no: `add(1)` → 1 alone is an echo. */
+function endWithNo(events: RecordedEvent[], { operations }: Declared): RecordedEvent[] {
+  const [f, spec] = [...operations].findLast(([, { answer }]) => answer === 'changed') ?? [];
+  const hasAnswers = events.some((one) => operations.get(one.f)?.answer === 'changed');
+  if (f === undefined || !hasAnswers) return events;
+  const call = { process: 900, f, key: 'empty' };
+  const invoke: RecordedEvent = { ...call, type: 'invoke' };
+  return [
+    ...events,
+    spec?.arguments === 1 ? { ...invoke, value: 99 } : invoke,
+    { ...call, type: 'ok', value: 0 },
+  ];
+}
+
+/** Records `get-and-put` as `put`, and a yes or no as a boolean or a number. */
+function leaveMeaningOpen(
+  event: RecordedEvent,
+  { f, spec }: Declared,
+  isBoolean: boolean,
+): RecordedEvent {
+  if (event.f !== f) return event;
+  const { error, ...rest } = event;
+  const answer = (isYes: boolean): RecordedEvent => ({
+    ...rest,
+    type: 'ok',
+    value: isBoolean ? isYes : Number(isYes),
+  });
+  if (spec.answer === 'changed' && event.type === 'ok') return answer(event.value === 1);
+  if (spec.answer === 'swapped' && (event.type === 'ok' || error === 'mismatch'))
+    return answer(event.type === 'ok');
+  return { ...event, f: spec.formOf ?? f };
+}
+
+/** Reads of an untouched key, or turns at an unused lock. */
+function listHarmless({ model, operations }: Declared): RecordedEvent[] {
+  const read = ['get', 'read', 'dequeue'].find((f) => operations.has(f));
+  const initial = namedModels.find(({ name }) => name === model)?.init() ?? null;
+  return Array.from({ length: HARMLESS_OPERATIONS }, (_, turn): RecordedEvent[] => {
+    const f = read ?? (turn % 2 === 0 ? 'acquire' : 'release');
+    const call = { process: 901, f, key: 'harmless' };
+    const isToken = f === 'acquire' && operations.get(f)?.answer === 'value';
+    const value = operations.get(f)?.isReadOnly ? initial : isToken ? turn + 1 : null;
+    return [
+      { ...call, type: 'invoke' },
+      { ...call, type: 'ok', value },
+    ];
+  }).flat();
+}
+
+function judge(run: () => { readonly verdict: string }): string {
+  try {
+    return run().verdict;
+  } catch (error) {
+    if (error instanceof HistoryError) return 'refused';
+    throw error;
+  }
+}
+
+function checkStream(events: Iterable<RecordedEvent>, model: string): { verdict: string } {
+  const checker = new Checker(model, { ...OPTIONS, cutEvery: 2, keptOperations: 5 });
+  for (const event of events) checker.push(event);
+  return checker.verdict();
+}
+
+function describeCase({ change, events }: Case): string {
+  const lines = events.filter(({ key }) => key !== 'harmless').map((one) => JSON.stringify(one));
+  return `change: ${change}\n${lines.join('\n')}\n`;
+}
+
+describe.each(ALL)(`$f of $model (${title})`, (declared) => {
+  const { model } = declared;
+
+  test('check, a stream and a Recorder agree', async () => {
+    for (const one of listCases(declared)) {
+      const { events, verdict } = one;
+      const recorder = await replayOnRecorder(events);
+      const recorded = check(recorder, model, OPTIONS);
+      // A recorder takes old values that nobody wrote for revisions, and says so.
+      const isExcused =
+        verdict === 'violation' && recorded.uncheckedAnswers?.includes(declared.spec.formOf ?? '');
+      const streamed = judge(() => checkStream(events, model));
+      const verdicts = {
+        check: judge(() => check(events, model, OPTIONS)),
+        stream: one.hidesForm && streamed === 'refused' ? verdict : streamed,
+        recorder: isExcused ? verdict : recorded.verdict,
+      };
+      expect(verdicts, describeCase(one)).toEqual({
+        check: verdict,
+        stream: verdict,
+        recorder: verdict,
+      });
+    }
+  });
+
+  test('a file agrees, also as a stream', async () => {
+    const file = join(folder, 'history.jsonl');
+    for (const one of listCases(declared)) {
+      writeFileSync(file, one.events.map((event) => `${JSON.stringify(event)}\n`).join(''));
+      for (const stream of [false, true]) {
+        const result = await checkFile(file, { model, stream });
+        const text = JSON.stringify(result);
+        const isOffered =
+          one.change !== 'none' &&
+          result.verdict === 'refused' &&
+          new RegExp(`\\b${one.verdict}\\b`).test(text);
+        if (!isOffered)
+          expect(result.verdict, `stream: ${stream}, ${describeCase(one)}${text}`).toBe(
+            one.verdict,
+          );
+      }
+    }
+  });
+});
+
+test('a correct stream stays valid if its first no comes after thousands of other answers', () => {
+  const checker = new Checker('kv', { ...OPTIONS, keptOperations: 0 });
+  const push = (f: string, input: Json, output: Json) => {
+    checker.push({ process: 0, f, type: 'invoke', value: input });
+    checker.push({ process: 0, f, type: 'ok', value: output });
+  };
+  for (let value = 0; value < HARMLESS_OPERATIONS; value++) {
+    push('put', value, value);
+    push('delete', null, true);
+  }
+  expect(checker.held.operations).toBeLessThan(500);
+  push('delete', null, false);
+  expect(checker.verdict().verdict).toBe('valid');
+});
