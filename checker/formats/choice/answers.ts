@@ -1,5 +1,6 @@
 import { guaranteeModels } from '../../guarantees/index.ts';
 import { SORT } from '../../models/answer-meanings.ts';
+import { modelByName } from '../../models/index.ts';
 import type { Profile } from '../profile/profile.ts';
 import { type Claim, mentionAside, type Question } from '../reading/question.ts';
 import { entry, type FieldEntry, isObject } from '../reading/reading.ts';
@@ -66,8 +67,8 @@ function askAboutWrite(f: string, { profile, table }: ReadHistory): Question[] {
   };
   const [meaning] = summary.listMeanings(f);
   const [form, ...otherForms] = summary.listForms(f).map(toClaim);
-  if (meaning === f) return [];
-  if (meaning === 'yes or no') return [];
+  // The check itself reads a yes or a no.
+  if (meaning === f || meaning === 'yes or no') return [];
   if (meaning === 'acknowledgement') {
     if (table?.get(f)?.answer === 'changed' && summary.has(f, SORT.true))
       return [mentionAside(yesOrNo)];
@@ -101,7 +102,7 @@ function askAboutGrants(f: string, { summary, paths }: Profile): Question[] {
 }
 
 /** Go has 0 or "" for no value. A recorder that can write null has no need for another word. */
-function askAboutNull({ profile, reading, table }: ReadHistory): Question[] {
+function askAboutNull({ profile, reading, model = '', table }: ReadHistory): Question[] {
   const { summary, traits, answered } = profile;
   const returning = [...answered.keys()].filter((f) =>
     READS.includes(f) ? traits.has('whole operations') : table?.get(f)?.answer === 'before',
@@ -110,6 +111,7 @@ function askAboutNull({ profile, reading, table }: ReadHistory): Question[] {
     returning.some((f) => summary.has(f, sort) && !summary.has(f, SORT.nothing));
   const zero = has(SORT.zero) ? '0' : has(SORT.emptyText) ? '""' : null;
   if (zero === null || traits.has('zero written') || reading.nulls !== null) return [];
+  if (JSON.stringify(modelByName(model).init()) === zero) return [];
   const usual = { claim: `${zero} is a value`, entries: [entry('null', '')] };
   const other = { claim: `${zero} stands for no value`, entries: [entry('null', zero)] };
   return [{ subject: 'null', usual, alternatives: [{ ...other, standing: 'weaker' }] }];

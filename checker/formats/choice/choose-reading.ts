@@ -1,5 +1,6 @@
 import { DEFAULT_TIME_LIMIT_MS } from '../../check.ts';
 import type { CheckVerdict } from '../../result.ts';
+import { recallDeadline } from '../../search/deadline.ts';
 import { FileFormatError, type PossibleReading } from '../file-format-error.ts';
 import type { Source, SourceCheck } from '../files/source.ts';
 import type { Alternative, Claim, Question } from '../reading/question.ts';
@@ -62,6 +63,9 @@ export async function chooseReading(
     ...(isBlamed ? [`every reading has a violation; most is explained if ${join(claims)}`] : []),
     ...(await search.compareAsides(chosen)),
   ];
+  const { result } = chosen.checked;
+  // The explanation and the page are computed on demand.
+  if ('results' in result) recallDeadline(result.results).shortenTo(search.leftMs);
   return { ...chosen, remarks };
 }
 
@@ -88,18 +92,18 @@ class ReadingSearch {
     const question = await this.#findQuestion(branch);
     if (question === undefined) return [await this.#try(branch)];
     let trials = await this.explore(await this.#choose(branch, { question }));
-    const hasPassed = arePassing(trials);
+    let hasPassed = arePassing(trials);
     const roles = branch.choices.flatMap(({ alternative }) => alternative?.role ?? []);
     for (const alternative of branch.source.reread === null ? [] : question.alternatives) {
       const { standing, role = '' } = alternative;
-      if (roles.includes(role) || (hasPassed && standing !== 'stricter')) continue;
-      // Readings are left out only once the verdict is known to be open.
-      if (this.#isOverdue && new Set(trials.map(({ verdict }) => verdict)).size > 1) break;
-      if (this.#isOverdue && trials[0]?.verdict === 'inconclusive') break;
+      if (roles.includes(role) || (hasPassed && !mattersAfterPass(alternative))) continue;
+      // Readings are left out only if no verdict can rest on that.
+      if (this.leftMs === 0 && isOpen(trials)) break;
       const others = await this.#choose(branch, { question, alternative })
         .then((next) => this.explore(next))
         .catch(skipUnreadable);
       if (standing === 'equal' && arePassing(others)) return others;
+      hasPassed ||= standing === 'stricter' && arePassing(others);
       trials = dropWorseViolations([...trials, ...others]);
     }
     return trials;
@@ -118,13 +122,13 @@ class ReadingSearch {
       const { usual, alternatives, asides = [] } = question;
       const claims: Claim[] = asides.filter(({ isWeaker }) => !isWeaker || verdict === 'violation');
       for (const one of reread === null ? alternatives : [])
-        if (one.standing === 'stricter' || verdict !== 'valid') claims.push(one);
+        if (mattersAfterPass(one) || verdict !== 'valid') claims.push(one);
       if (reread === null && usual.effect === 'adds')
         claims.push({ claim: 'its flags are answers too', entries: usual.entries });
       for (const { claim, entries } of claims) {
         const reading = extendReading(source.reading, entries);
         const others =
-          reread === null || this.#isOverdue
+          reread === null || this.leftMs === 0
             ? (['inconclusive'] as const)
             : await reread(reading)
                 .then(async (again) => [(await this.#check(again)).result.verdict])
@@ -136,8 +140,9 @@ class ReadingSearch {
     return remarks;
   }
 
-  get #isOverdue(): boolean {
-    return this.#deadlineMs !== null && performance.now() >= this.#deadlineMs;
+  get leftMs(): number {
+    if (this.#deadlineMs === null) return this.#timeLimitMs;
+    return Math.max(0, Math.ceil(this.#deadlineMs - performance.now()));
   }
 
   async #findQuestion({ source, choices }: Branch): Promise<Question | undefined> {
@@ -178,8 +183,7 @@ class ReadingSearch {
 
   async #startCheck(source: Source): Promise<SourceCheck> {
     const startMs = performance.now();
-    if (this.#deadlineMs !== null)
-      return source.check(Math.max(0, Math.ceil(this.#deadlineMs - startMs)));
+    if (this.#deadlineMs !== null) return source.check(this.leftMs);
     const checked = await source.check(this.#timeLimitMs);
     this.#deadlineMs = startMs + this.#timeLimitMs + (source.isRead ? 0 : checked.readMs);
     return checked;
@@ -190,6 +194,14 @@ class ReadingSearch {
 function skipUnreadable(error: unknown): never[] {
   if (error instanceof FileFormatError && error.facts.kind !== 'out of memory') return [];
   throw error;
+}
+
+function mattersAfterPass({ standing }: Alternative): boolean {
+  return standing === 'stricter' || standing === 'rival';
+}
+
+function isOpen(trials: readonly Trial[]): boolean {
+  return trials.some(({ verdict }) => verdict === 'inconclusive' || verdict !== trials[0]?.verdict);
 }
 
 function arePassing(trials: readonly Trial[]): boolean {
@@ -252,7 +264,8 @@ function describeTrials(trials: readonly Trial[], given: Reading): PossibleReadi
   described.sort((a, b) => countStricter(a) - countStricter(b) || a.explained - b.explained);
   return described.map(({ claim, reading, verdict, standings, explained }, at) => {
     // Dropping answers or dividing explains more of any history, so it says nothing about this one.
-    const keepsMost = at === described.length - 1 && !standings.includes('weaker');
+    const keepsMost =
+      at === described.length - 1 && !standings.some((one) => one === 'weaker' || one === 'rival');
     const isLikelier =
       keepsMost && described.slice(0, at).every((one) => one.explained < explained);
     return { claim, reading, verdict, isLikelier };

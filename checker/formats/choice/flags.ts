@@ -91,20 +91,29 @@ function readAnswerFlag(path: string, uses: readonly Use[]): FlagMeanings {
   const isPresence = isAboutPresence(path);
   const isEverywhere = isInEveryKind(uses);
   const isForOthers = uses.some(({ isTrue }) => isTrue);
+  // A true in every delete may only acknowledge it.
+  const saysNo = uses.some((use) => use.mayBeAnswer && isDenied(use));
   const suits = ({ f }: Use) =>
     isPresence ? READS.includes(f) : f === 'cas' || ACQUIRES.includes(f);
   const usual: Roles = (use) => {
     const isMeant = use.isFalse && (!isEverywhere || (suits(use) && use.mayBeAnswer));
     if (use.isUnset || !(use.isTrue || isMeant)) return null;
-    if (use.mayBeAnswer || suits(use)) return 'answer';
+    if (suits(use) || (use.mayBeAnswer && (isPresence || saysNo || LOCKS.includes(use.f))))
+      return 'answer';
     return isPresence ? null : 'acked';
   };
-  // A flag of other operations may be unset in every cas, or may say no to each.
   const weaker: Roles = (use) => {
+    if (!(isPresence && saysNo) && !isConditional(use.f) && !suits(use) && usual(use) === 'answer')
+      return 'acked';
+    // A flag of other operations may be unset in every cas, or may say no to each.
     const isOpen = isForOthers && !isPresence && !use.isTrue && suits(use) && use.mayBeAnswer;
     return isOpen ? (usual(use) ? null : 'answer') : usual(use);
   };
-  return { usual, weaker };
+  return {
+    usual,
+    weaker,
+    aside: (use) => (use.isTrue && use.isYesChecked ? 'answer' : usual(use)),
+  };
 }
 
 /**

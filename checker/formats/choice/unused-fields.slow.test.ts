@@ -184,7 +184,11 @@ test('a flag that says what a cas or a get found is an answer', async () => {
 test('a property that decides the verdict is refused with both verdicts and the ways out', async () => {
   const text = jsonl(lockWith('ours'));
   expect(await getVerdict(text, 'lock')).toBe(
-    " the verdict depends on whether ours is the store's yes or no to acquire: valid if so, violation if not; pass --fields acquire.answer=ours if so, or --fields ignore=ours if not",
+    [
+      ' the verdict depends on how the file is read:',
+      '  violation if ours does not matter; pass --fields ignore=ours',
+      "  valid if ours is the store's yes or no to acquire; pass --fields acquire.answer=ours",
+    ].join('\n'),
   );
   expect(await getVerdict(text, 'lock', 'acquire.answer=ours')).toBe('valid');
   expect(await getVerdict(text, 'lock', 'outcome=ours,fail=false,ok=*')).toBe('valid');
@@ -200,7 +204,9 @@ test('a property that may hold errors is named as such first', async () => {
   const read = operation('read', 5, { output: 1, rpc: 'Success' });
   const text = jsonl([write, late, read]);
   const fields = 'outcome=rpc,info=*Reset*,ok=*';
-  expect(await getVerdict(text, 'register')).toContain(`pass --fields '${fields}' if so`);
+  expect(await getVerdict(text, 'register')).toContain(
+    `valid if rpc says how an operation ended; pass --fields '${fields}'`,
+  );
   expect(await getVerdict(text, 'register', fields)).toBe('valid');
   expect(await getVerdict(text, 'register', 'error=rpc')).toBe('valid');
 });

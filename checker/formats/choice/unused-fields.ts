@@ -7,6 +7,12 @@ import { listFlagRoles } from './flags.ts';
 import type { ReadHistory } from './read-history.ts';
 
 /**
+ * A history that passes as one object shows that it has no key, unless it is so short that it may
+ * pass by chance. Below these numbers the user is asked. They never choose a meaning.
+ */
+const MIN_CONVINCING = { calls: 20, crossings: 4 };
+
+/**
  * Asks whether a field that the reader does not use has a role that the history lacks, such as the
  * key or the time. A role is offered unless some record contradicts it. The field's name is ignored.
  */
@@ -27,9 +33,9 @@ export function askAboutUnusedField(path: string, column: Column, history: ReadH
   const holdsValues = answers.length > 0 && column.calls < profile.calls;
   const isResult = traits.has('is result');
   const all = [
+    ...(isResult && !traits.has('is no flag') ? listFlagRoles(path, column, history) : []),
     ...(holdsValues ? [] : offerAsKey(path, column, history)),
     ...(isResult && !holdsValues ? offerAsOutcome(path, column, history) : []),
-    ...(isResult && !traits.has('is no flag') ? listFlagRoles(path, column, history) : []),
     ...(isTime ? [offer('time', path, 'is the time')] : []),
     ...(isArgument ? [offer('input', path, 'is the argument')] : []),
     ...(isOwner ? [offer('process', path, 'names the client')] : []),
@@ -57,11 +63,16 @@ function offerAsKey(path: string, column: Column, history: ReadHistory): Alterna
   if (!isPossible || isIndependent || profile.traits.has('transactions')) return [];
   const key = { ...offer('key', path, 'is the key'), standing: 'weaker' } as const;
   const isSparse = calls < profile.calls;
-  // Go's `omitempty` drops a key that is 0 or "".
-  if (!profile.traits.has('keys'))
-    return [isSparse ? { ...key, entries: [...key.entries, entry('optional', 'key')] } : key];
+  if (!profile.traits.has('keys')) {
+    // Go's `omitempty` drops a key that is 0 or "".
+    if (isSparse) return [{ ...key, entries: [...key.entries, entry('optional', 'key')] }];
+    const isId = callWords.size === calls && calls > 2;
+    const mayBeChance =
+      calls < MIN_CONVINCING.calls && profile.crossings.count(path) < MIN_CONVINCING.crossings;
+    return [mayBeChance && !isId ? { ...key, standing: 'rival' } : key];
+  }
   const readsArguments = [...profile.answered.keys()].every((f) => !table?.get(f)?.accumulates);
-  if (isSparse || callWords.size === calls || (readsArguments && profile.crossings.has(path)))
+  if (isSparse || callWords.size === calls || (readsArguments && profile.crossings.count(path) > 0))
     return [];
   const entries = [entry('key', `${path}+${reading.paths.get('key') ?? 'key'}`)];
   return [{ ...key, claim: `${path} is a part of the key`, entries }];
@@ -69,10 +80,9 @@ function offerAsKey(path: string, column: Column, history: ReadHistory): Alterna
 
 /** If no read has an answer, it may be in a field that only reads have, or that has written values. */
 function offerAsRead(path: string, column: Column, { profile }: ReadHistory): Alternative[] {
-  const { traits, answers } = column;
+  const { traits } = column;
   if (profile.traits.has('read values') || !traits.has('is result')) return [];
-  const isOnlyInReads =
-    column.calls < profile.calls && [...answers.keys()].every((f) => READS.includes(f));
+  const isOnlyInReads = column.calls < profile.calls && !traits.has('is outside reads');
   const isShared = !profile.traits.has('arguments') && profile.writes > 0;
   const fits = isOnlyInReads || traits.has('shows written') || isShared;
   return fits ? [offer('output', path, 'is the answer')] : [];
@@ -119,7 +129,12 @@ function offerAsOutcome(path: string, column: Column, { profile }: ReadHistory):
     const isRefusal = names.every(isConditional);
     const refusal = declareFailures(path, bad, names.includes('cas') ? 'mismatch' : 'fail');
     if (isRefusal && bad.join() === '409') return [{ ...refusal, standing: 'stricter' as const }];
-    if (isLabel || hasAnswers) return [];
+    // A status has one word for the success of an operation, and not several.
+    const others = words.filter((word) => !bad.includes(word) && !isNoError(word));
+    const hasSuccess = names.some(
+      (f) => others.filter((word) => column.words.get(word)?.has(f)).length <= 1,
+    );
+    if (isLabel || hasAnswers || !hasSuccess) return [];
     return [declareFailures(path, bad, 'info'), ...(isRefusal ? [refusal] : [])];
   });
 }

@@ -51,6 +51,7 @@ type Trait =
   | 'changes'
   /** A completion has a value that its call did not have yet, or there is no separate call. */
   | 'is result'
+  | 'is outside reads'
   | 'is no time'
   /** As a time, it disagrees with the order of the lines. */
   | 'falls'

@@ -28,15 +28,14 @@ export class Crossings {
     if (uses[use].length <= MAX_USES) uses[use].push(fields);
   }
 
-  /** Whether some read found a value that was written only under other values of the field. */
-  has(path: string): boolean {
+  /** Counts the reads of values that were written only under other values of the field. */
+  count(path: string): number {
     const getWord = (fields: UnusedValues) => toText(fields.get(path) ?? '');
-    return [...this.#byKey.values()].some((byValue) =>
-      [...byValue.values()].some(({ writes, reads }) => {
-        const words = new Set(writes.map(getWord));
-        const areAllKnown = writes.length > 0 && writes.length <= MAX_USES;
-        return areAllKnown && reads.some((read) => !words.has(getWord(read)));
-      }),
-    );
+    const all = [...this.#byKey.values()].flatMap((byValue) => [...byValue.values()]);
+    return all.flatMap(({ writes, reads }) => {
+      const words = new Set(writes.map(getWord));
+      const areAllKnown = writes.length > 0 && writes.length <= MAX_USES;
+      return areAllKnown ? reads.filter((read) => !words.has(getWord(read))) : [];
+    }).length;
   }
 }

@@ -110,7 +110,7 @@ export class Profile {
     const { type, f, key, error, value = null } = event as Draft & { f: string };
     const isAnswered = details?.isAnswered ?? type === 'ok';
     const isRead = type === 'ok' && value !== null && READS.includes(f);
-    if (type === 'ok') this.summary.addAnswer(f, call?.value, value);
+    if (type === 'ok' && call !== undefined) this.summary.addAnswer(f, call.value, value);
     if (isRead) this.traits.add('read values');
     if (isAnswered) this.answered.add(f, 1, value ? 1 : 0);
     else if (type === 'info') this.traits.add('timeouts');
@@ -156,7 +156,7 @@ export class Profile {
 
   /** Adds each unused field of an event to its column, and passes both to `visit`. */
   #visit(
-    { process, type, time }: Draft,
+    { process, type, f, time }: Draft,
     unused: UnusedValues,
     visit: (column: Column, word: unknown, path: string) => void,
   ): void {
@@ -165,6 +165,7 @@ export class Profile {
       const column = word === '' ? undefined : this.#findColumn(path);
       if (column === undefined) return;
       column.addValue(word);
+      if (!READS.includes(f)) column.traits.add('is outside reads');
       if (time === undefined) column.addTime(word, process, type === 'invoke');
       visit(column, word, path);
     });

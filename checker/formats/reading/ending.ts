@@ -127,12 +127,14 @@ export function isFlag({ kind, value }: EndingField): boolean {
 /** Lists the flags of a record whose meaning `--fields` does not state. */
 export function listOpenFlags(
   endingFields: readonly EndingField[],
-  { outcomes }: Reading,
+  { outcomes, paths }: Reading,
 ): readonly EndingField[] {
   if (endingFields.length === 0) return endingFields;
   const areDeclared =
     outcomes.get('false') !== 'invoke' && (outcomes.has('false') || outcomes.has('true'));
-  return areDeclared ? [] : endingFields.filter((one) => isFlag(one) && one.role === undefined);
+  const isDeclared = ({ name, role }: EndingField) =>
+    role !== undefined || (areDeclared && name === (paths.get('outcome') ?? name));
+  return endingFields.filter((one) => isFlag(one) && !isDeclared(one));
 }
 
 /** Whether nothing but a flag that may be an answer keeps an operation from being `ok`. */

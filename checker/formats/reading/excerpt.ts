@@ -55,6 +55,7 @@ function findArgument({ f, type, value }: Omit<HistoryEvent, 'error'>): HistoryE
   const spec = KNOWN_OPERATIONS.get(f);
   if (spec === undefined || areSteps(value) || spec.answer === 'granted') return value;
   if (spec.arguments === 0) return null;
-  const isAnswer = ['before', 'after', 'present'].includes(spec.answer);
+  const isYesOrNo = spec.answer === 'changed' && typeof value === 'boolean';
+  const isAnswer = isYesOrNo || ['before', 'after', 'present'].includes(spec.answer);
   return isAnswer && type === 'ok' ? undefined : value;
 }

@@ -15,9 +15,10 @@ export interface Alternative extends Claim {
    * - `stricter`: it checks something that the usual one does not. It is always tried.
    * - `weaker`: it drops or changes answers, or divides the history. It is tried after a violation,
    *   and never makes the verdict `valid`.
+   * - `rival`: like `weaker`, but always tried, because the usual one may pass by chance.
    * - `equal`: it checks the same answers by another convention. If either passes, the history does.
    */
-  readonly standing: 'stricter' | 'weaker' | 'equal';
+  readonly standing: 'stricter' | 'weaker' | 'rival' | 'equal';
   /** A role that only one field can have, such as `key`. */
   readonly role?: string;
 }

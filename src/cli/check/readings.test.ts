@@ -41,23 +41,20 @@ test('the JSON has the evidence, and the fields that were left out', async () =>
   });
 });
 
-test('a second part of the key is mentioned in a short history, and refused in a long one', async () => {
+test('a second part of the key is asked about, however long the history is', async () => {
   const rounds = (count: number) =>
     Array.from({ length: count }, (_, at) => [
       ...pair(0, 'write', `a${at}`, { key: 'x', bucket: 'a' }),
       ...pair(0, 'write', `b${at}`, { key: 'x', bucket: 'b' }),
       ...pair(0, 'read', `a${at}`, { key: 'x', bucket: 'a' }),
     ]).flat();
-  expect(await checkExpecting('violation', jsonl(rounds(1)))).toMatchInlineSnapshot(`
-    "violation: <folder>/reading
-      process 0 read "a0" from x (called at event 4, answered at event 5), but "a0" had already been overwritten: write("b0") by process 0 finished at event 3, and nothing wrote "a0" again.
-      not used: bucket
-      if bucket is a part of the key, the verdict is valid: pass --fields key=bucket+key
-      3 operations on 1 object, model cas-register, … ms"
+  const short = await checkExpecting('refused', jsonl(rounds(1)));
+  expect(short).toMatchInlineSnapshot(`
+    "refused: <folder>/reading: the verdict depends on how the file is read:
+      violation if bucket does not matter; pass --fields ignore=bucket
+      valid if bucket is a part of the key; pass --fields key=bucket+key"
   `);
-  expect(await checkExpecting('refused', jsonl(rounds(9)))).toMatchInlineSnapshot(
-    `"refused: <folder>/reading: the verdict depends on whether bucket is a part of the key: valid if so, violation if not; pass --fields key=bucket+key if so, or --fields ignore=bucket if not"`,
-  );
+  expect(await checkExpecting('refused', jsonl(rounds(9)))).toBe(short);
   expect((await checkText(jsonl(rounds(9)), { fields: 'key=bucket+key' })).verdict).toBe('valid');
 });
 

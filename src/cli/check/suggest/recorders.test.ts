@@ -190,9 +190,7 @@ describe('the output', () => {
 
   test('asks whether a false is a mismatch or a timeout, unless --fields names the flag', async () => {
     const rows = [put(1, { ok: true }), remove({ ok: false }), get(1, { ok: true })];
-    expect(await check(rows)).toContain(
-      'whether delete has timed out unless ok is true: valid if so',
-    );
+    expect(await check(rows)).toContain('valid if delete has timed out unless ok is true');
     expect(await check(rows, 'outcome=ok')).toMatch(/^valid/);
     expect(await check(rows, 'delete.answer=ok')).toMatch(/^violation/);
   });
@@ -211,10 +209,10 @@ describe('the output', () => {
     );
   });
 
-  test('blames no answer while a field that may hold the answers is unused', async () => {
+  test('takes the blame from the reading that explains most', async () => {
     const rows = [put(1), { f: 'get', saw: 1 }, put(2), { f: 'get', saw: 1 }];
-    expect(await check(rows, 'optional=output')).toContain(
-      'which answer is wrong depends on whether saw is the answer',
+    expect(await check(rows, 'optional=output')).toMatch(
+      /called in line 4.*most is explained if saw is the answer/s,
     );
     expect(await check(rows, 'output=saw')).toContain('called in line 4');
   });
