@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { check } from './check.ts';
 import { checkFile } from './formats/files/check-file.ts';
 import type { Json, RecordedEvent } from './history/event.ts';
@@ -175,6 +175,9 @@ describe.each(ALL)(`$f of $model (${title})`, (declared) => {
   });
 
   test('a file agrees, also as a stream', async () => {
+    // After a violation, a streamed file sets a timer in case its writer never closes it.
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
     const file = join(folder, 'history.jsonl');
     for (const one of listCases(declared)) {
       writeFileSync(file, one.events.map((event) => `${JSON.stringify(event)}\n`).join(''));

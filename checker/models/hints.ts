@@ -21,9 +21,6 @@ export interface ModelHints<S = Json> {
   /** True if the object holds one value, which every change except an append replaces. */
   readonly isRegister?: boolean;
 
-  /** The keys of `operations`. */
-  readonly operationNames?: readonly string[];
-
   /**
    * True if `interpret` changes only unsuccessful operations: those that failed, and those that
    * returned `false` or 0. Operations whose spec has `isTranslated` are interpreted in any case.

@@ -232,6 +232,15 @@ describe('a recorder', () => {
     expect(() => expect(recorder).toBeLinearizable('kv')).toThrow('not recorded: set, drain.');
   });
 
+  it('does not save the size of a set as the sum of a counter', () => {
+    const set = new Set<number>();
+    const recorder = new Recorder();
+    const client = recorder.wrap({ add: (value: number) => set.add(value).size, read: () => set });
+    for (const value of [7, 8]) client.add(value);
+    client.read();
+    expect([...recorder]).toBeLinearizable('set');
+  });
+
   it('does not pass because an answer could not be recorded', async () => {
     const answer: { self?: object } = {};
     answer.self = answer;

@@ -9,6 +9,7 @@ import {
 } from '../models/answer-readings.ts';
 import { modelOfKey, namedModels } from '../models/index.ts';
 import { interpret, rewrite } from '../models/interpret.ts';
+import { READ_NAMES } from '../models/known-operations.ts';
 import type { Model } from '../models/model.ts';
 import { writtenValue } from '../models/register/facts.ts';
 import { operation } from '../models/state-operations.ts';
@@ -35,10 +36,17 @@ export interface Recording {
   readonly omissions: Omissions;
 }
 
-/** Lists the built-in models that have all basic operations of the history. */
+/** Lists the built-in models that have all basic operations of the history, and accept its reads. */
 export function listFittingModels(entries: readonly Entry[]): Model[] {
   const basic = [...new Set(entries.map(({ method }) => method))].filter((one) => !isVariant(one));
-  return namedModels.filter(({ operations }) => basic.every(({ f }) => operations?.has(f)));
+  const reads = entries
+    .filter(({ event }) => event.type === 'ok' && READ_NAMES.includes(event.f))
+    .map(({ event }) => operation(event.f, undefined, event.value));
+  return namedModels.filter(
+    (model) =>
+      basic.every(({ f }) => model.operations?.has(f)) &&
+      reads.every((read) => model.objection(read) === null),
+  );
 }
 
 /**

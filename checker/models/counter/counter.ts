@@ -50,7 +50,6 @@ export const counter: Model<Json> = {
       : operation,
   interpretsOnlyErrors: true,
   operations: COUNTER_OPERATIONS,
-  operationNames: [...COUNTER_OPERATIONS.keys()],
   objection: validateCounterOperation,
   relevant: dropLateInfoAdds,
   firstWrong: verifyCounterOrder,

@@ -46,7 +46,6 @@ export const fifoQueue: Model<Json> = {
   interpretsOnlyErrors: true,
   expand: expandDrain,
   operations: QUEUE_OPERATIONS,
-  operationNames: [...QUEUE_OPERATIONS.keys()],
   objection: (operation) =>
     operation.f === 'drain' && operation.outcome === 'info'
       ? 'expected drain to be answered, because it may have taken any number of values; record each of its dequeues instead'

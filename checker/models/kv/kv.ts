@@ -68,7 +68,6 @@ export const kv: Model<Json> = {
     operation.f === 'put-if-absent' ? translatePutIfAbsent(operation) : interpretErrors(operation),
   interpretsOnlyErrors: true,
   operations: KV_OPERATIONS,
-  operationNames: [...KV_OPERATIONS.keys()],
   objection: validateKvOperation,
   relevant: dropUnobservedKvWrites,
   simplify: rewriteAppendsAsCas,

@@ -41,7 +41,6 @@ export const listAppend: Model<Json> = {
       : operation,
   interpretsOnlyErrors: true,
   operations: LIST_OPERATIONS,
-  operationNames: [...LIST_OPERATIONS.keys()],
   objection: validateListOperation,
   relevant: dropUnseenInfos,
   restrict: restrictToValues,

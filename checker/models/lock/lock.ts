@@ -15,7 +15,6 @@ export const LOCK_PARTS: Omit<Model<Json>, 'name' | 'describe' | 'step'> = {
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretLock,
   operations: LOCK_OPERATIONS,
-  operationNames: ['acquire', 'release'],
   objection: validateLockOperation,
   relevant: dropUnreleasedInfoAcquires,
 };

@@ -54,7 +54,6 @@ export const porcupineKv: Model = {
   keyOf: toTextKey,
   isPure: ({ f }) => f === 'get',
   operations: TEXT_OPERATIONS,
-  operationNames: [...TEXT_OPERATIONS.keys()],
   interpret: interpretText,
   interpretsOnlyErrors: true,
   objection: validateTextOperation,

@@ -60,7 +60,6 @@ const knossosMutex: Model = {
     confirm: (isHeld) => [operation(isHeld === true ? 'release' : 'acquire')],
   },
   operations: LOCK_OPERATIONS,
-  operationNames: ['acquire', 'release'],
   objection: validateLockOperation,
   firstWrong: (order) => {
     let expected = 'acquire';

@@ -45,7 +45,6 @@ export const register: Model<Json> = {
   describe: 'a register per key with read and write, initially null',
   interpret: createRegisterInterpreter('read', false),
   operations: REGISTER_OPERATIONS,
-  operationNames: [...REGISTER_OPERATIONS.keys()],
   objection: (operation) => validateRegisterOperation(operation, REGISTER_OPERATIONS),
 };
 
@@ -56,7 +55,6 @@ export const casRegister: Model<Json> = {
   describe: 'a register per key with read, write and cas, initially null',
   interpret: createRegisterInterpreter('read', true),
   operations: CAS_REGISTER_OPERATIONS,
-  operationNames: [...CAS_REGISTER_OPERATIONS.keys()],
   objection: (operation) => validateRegisterOperation(operation, CAS_REGISTER_OPERATIONS),
 };
 

@@ -35,7 +35,6 @@ export const revisionKv: Model<Json> = {
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
   operations: REVISION_OPERATIONS,
-  operationNames: [...REVISION_OPERATIONS.keys()],
   objection: validateRevisionOperation,
   relevant: dropUnseenInfos,
   firstWrong: verifyRevisionOrder,

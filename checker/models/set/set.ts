@@ -44,7 +44,6 @@ export const set: Model<Json> = {
   interpret: interpretSet,
   interpretsOnlyErrors: true,
   operations: SET_OPERATIONS,
-  operationNames: [...SET_OPERATIONS.keys()],
   objection: validateSetOperation,
   relevant: dropUnseenAdds,
   restrict: restrictToValues,

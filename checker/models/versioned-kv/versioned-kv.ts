@@ -44,7 +44,6 @@ export const versionedKv: Model<Json> = {
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
   operations: VERSIONED_OPERATIONS,
-  operationNames: [...VERSIONED_OPERATIONS.keys()],
   objection: (operation) => validateVersionOperation(operation) ?? rejectAbsentValue(operation),
   firstWrong: verifyVersionOrder,
   explain: explainVersion,
