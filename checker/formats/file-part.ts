@@ -72,9 +72,6 @@ export async function readPart(file: string, given: EventStreamOptions = {}): Pr
     } catch (error) {
       const isReversed = count === 0 && isNewestFirst(events);
       const all = isReversed || options.allowTruncated ? await readRest(events, batches) : [];
-      // In this order, each `info` comes before its call.
-      if (isReversed && stream.facts.loneInfos.size > 0 && !options.keepsLoneInfos)
-        return readPart(file, { ...options, keepsLoneInfos: true });
       // The events that were paired are gone, so read them again.
       const earlier = count > 0 && all.length > 0 ? await readFirst(file, options, count) : [];
       const repaired = isReversed ? reverse(all) : completeExcerpt([...earlier, ...all]);

@@ -8,6 +8,16 @@ export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
+/** A mistake with several fixes. Each is printed on a line of its own. */
+export class ChoiceError extends UsageError {
+  readonly lines: readonly string[];
+
+  constructor(lines: readonly string[]) {
+    super(lines.join('\n'));
+    this.lines = lines;
+  }
+}
+
 /** A user's program does not run as a node. The message may end with lines of its log. */
 export class ProgramError extends UsageError {}
 

@@ -184,8 +184,7 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
     const refused = histories.find(({ verdict }) => verdict === 'refused');
     if (refused === undefined || !('problem' in refused)) return;
     const { suggestFields } = await import('./check/suggest/suggest-fields.ts');
-    const suggestion = await suggestFields(refused, invocation);
-    if (suggestion !== null) tell(suggestion);
+    for (const line of await suggestFields(refused, invocation)) tell(line);
   },
 };
 

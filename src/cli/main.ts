@@ -1,7 +1,7 @@
 import { FileFormatError } from '../../checker/formats/file-format-error.ts';
 import { HistoryError } from '../../checker/history/history-error.ts';
 import { forReader } from '../base/command-line.ts';
-import { HarnessError, messageOf, ProgramError, UsageError } from '../base/errors.ts';
+import { ChoiceError, HarnessError, messageOf, ProgramError, UsageError } from '../base/errors.ts';
 import { EXIT_CODES, EXIT_USAGE } from './process/exit-codes.ts';
 import { runLastAction } from './process/last-resort.ts';
 import { surviveLostOutput } from './process/lost-output.ts';
@@ -89,10 +89,11 @@ function fail(error: unknown): void {
     error instanceof UsageError ||
     error instanceof HistoryError ||
     error instanceof FileFormatError;
-  const message = `splitbrain: ${messageOf(error)}`;
+  const [problem, ...choices] = error instanceof ChoiceError ? error.lines : [messageOf(error)];
+  const message = `splitbrain: ${problem}`;
   // A line break in an argument must not look like our own line. Other errors may end with the log of a node.
   const isQuoting = !isUsage || error instanceof ProgramError;
-  for (const line of isQuoting ? quoteLines(message) : [message]) tell(line);
+  for (const line of isQuoting ? quoteLines(message) : [message, ...choices]) tell(line);
   // The first line is wrong, so this is probably another kind of file.
   if (error instanceof FileFormatError && error.line === 1) {
     const help = forReader.command('check', '--help');

@@ -12,7 +12,8 @@ const VALUES = SORT.number | SORT.text | SORT.object;
 /** Asks what the answers of each operation mean. Those for a model of one's own stay as they are. */
 export function askAboutAnswers(history: ReadHistory): Question[] {
   const { profile, reading, table } = history;
-  if (table === undefined) return [];
+  // Without its argument, an answer cannot be told from an echo. The check itself then reads it.
+  if (table === undefined || profile.traits.has('unpaired')) return [];
   const { summary } = profile;
   const open = [...profile.answered.keys()].filter((f) => {
     const own = reading.byOperation.get(f) ?? [];

@@ -105,12 +105,23 @@ describe('an info without a call', () => {
     expect(await check(rows, { allowTruncated: true })).toMatchObject({ verdict: 'valid' });
   });
 
-  test('keeps its call in a log that begins with the newest line', async () => {
+  test('may be a timeout in a log that begins with the newest line', async () => {
     const write = ['invoke', 'info'].map((type) => ({ process: 0, type, f: 'put', value: 5 }));
     const rows = [...write, ...read(5)].map((row, at) => ({ ...row, time: 1e6 * (at + 1) }));
     const result = await check(rows.toReversed());
-    expect(result).toMatchObject({ verdict: 'valid', notes: { remarks: [] } });
+    expect(result).toMatchObject({ verdict: 'valid' });
   });
+});
+
+test.each([
+  ['kv', 'put'],
+  ['counter', 'add'],
+])('%s: echoes stay echoes in a log that begins with the newest line', async (model, f) => {
+  const events = [4, 2, 7].flatMap((value) =>
+    ['invoke', 'ok'].map((type) => ({ process: 0, type, f, value })),
+  );
+  const rows = events.map((row, at) => ({ ...row, time: 1e6 * (at + 1) }));
+  expect(await check(rows.toReversed(), { model })).toMatchObject({ verdict: 'valid' });
 });
 
 test('an excerpt does not take an answer for the argument', async () => {

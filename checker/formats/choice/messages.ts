@@ -6,31 +6,34 @@ import { mergeNotes } from '../reading/notes.ts';
 import type { Question } from '../reading/question.ts';
 import { extendReading, formatFields, type Reading } from '../reading/reading.ts';
 
+/** Comes before the readings between which the user must choose. */
+export const AMBIGUOUS = 'the verdict depends on how the file is read:';
+
 function formatFlag({ entries }: Reading): string {
   return appendArgument('--fields', formatFields(entries));
 }
 
 /**
- * Words the readings between which the user must choose, one on each line.
+ * Words the readings between which the user must choose.
  *
  * @param formatAdvice says how to choose one: by a flag, or by a whole command
  */
 export function describeReadings(
   readings: readonly PossibleReading[],
   formatAdvice: (reading: Reading) => string,
-): string {
-  const lines = readings.map(({ verdict, claim, reading, isLikelier }) => {
+): string[] {
+  return readings.map(({ verdict, claim, reading, isLikelier }) => {
     const rank = isLikelier ? ' (likelier: it explains more answers)' : '';
-    return `\n  ${verdict} if ${claim}${rank}; ${formatAdvice(reading)}`;
+    return `${verdict} if ${claim}${rank}; ${formatAdvice(reading)}`;
   });
-  return `the verdict depends on how the file is read:${lines.join('')}`;
 }
 
 export function refuseReadings(
   file: string,
   readings: readonly PossibleReading[],
 ): FileFormatError {
-  const problem = describeReadings(readings, (reading) => `pass ${formatFlag(reading)}`);
+  const choices = describeReadings(readings, (reading) => `pass ${formatFlag(reading)}`);
+  const problem = `${AMBIGUOUS} ${choices.join('; or ')}`;
   return new FileFormatError(file, null, problem, { facts: { kind: 'ambiguous', readings } });
 }
 

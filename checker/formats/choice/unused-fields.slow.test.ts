@@ -186,9 +186,9 @@ test('a property that decides the verdict is refused with both verdicts and the 
   expect(await getVerdict(text, 'lock')).toBe(
     [
       ' the verdict depends on how the file is read:',
-      '  violation if ours does not matter; pass --fields ignore=ours',
-      "  valid if ours is the store's yes or no to acquire; pass --fields acquire.answer=ours",
-    ].join('\n'),
+      'violation if ours does not matter; pass --fields ignore=ours; or',
+      "valid if ours is the store's yes or no to acquire; pass --fields acquire.answer=ours",
+    ].join(' '),
   );
   expect(await getVerdict(text, 'lock', 'acquire.answer=ours')).toBe('valid');
   expect(await getVerdict(text, 'lock', 'outcome=ours,fail=false,ok=*')).toBe('valid');

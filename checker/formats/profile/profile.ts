@@ -28,6 +28,8 @@ export interface RecordDetails {
 type Trait =
   | 'keys'
   | 'whole operations'
+  /** A completion has no call before it, as in an excerpt or a log with the newest line first. */
+  | 'unpaired'
   | 'transactions'
   | 'arguments'
   | 'read values'
@@ -110,7 +112,8 @@ export class Profile {
     const { type, f, key, error, value = null } = event as Draft & { f: string };
     const isAnswered = details?.isAnswered ?? type === 'ok';
     const isRead = type === 'ok' && value !== null && READS.includes(f);
-    if (type === 'ok' && call !== undefined) this.summary.addAnswer(f, call.value, value);
+    if (call === undefined) this.traits.add('unpaired');
+    else if (type === 'ok') this.summary.addAnswer(f, call.value, value);
     if (isRead) this.traits.add('read values');
     if (isAnswered) this.answered.add(f, 1, value ? 1 : 0);
     else if (type === 'info') this.traits.add('timeouts');

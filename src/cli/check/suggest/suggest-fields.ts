@@ -5,7 +5,7 @@ import {
   formatConverter,
   STANDARD_INPUT,
 } from '../../../../checker/formats/bytes/standard-input.ts';
-import { describeReadings } from '../../../../checker/formats/choice/messages.ts';
+import { AMBIGUOUS, describeReadings } from '../../../../checker/formats/choice/messages.ts';
 import {
   createConversionError,
   FileFormatError,
@@ -17,7 +17,7 @@ import type { Failure } from '../../../../checker/formats/files/result.ts';
 import { findLayout, type Layout } from '../../../../checker/formats/layout/find-layout.ts';
 import { guessJepsenModel } from '../../../../checker/formats/layout/jepsen-model.ts';
 import { formatFields } from '../../../../checker/formats/reading/reading.ts';
-import { UsageError } from '../../../base/errors.ts';
+import { ChoiceError } from '../../../base/errors.ts';
 import { addLookups } from '../check-files.ts';
 
 /** The arguments that a suggestion changes. */
@@ -45,27 +45,30 @@ const HAS_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:|\b(?:time|timestamp|ts|callAt)["']?\s
  * is suggested only after it has been tried.
  *
  * @param beginning the first lines of the input, for a pipe that cannot be read again
- * @returns null if there is nothing to suggest
+ * @returns the lines to print, if there is anything to suggest
  */
 export async function suggestFields(
   failure: Failure,
   invocation: Invocation,
   beginning?: string,
-): Promise<string | null> {
+): Promise<string[]> {
   const { paths, settings, formatCommand } = invocation;
   const withModel = await suggestJepsenModel(failure, invocation);
-  if (withModel !== null) return withModel;
+  if (withModel !== null) return [withModel];
   const facts = failure.error instanceof FileFormatError ? failure.error.facts : null;
   if (facts?.kind === 'no call') {
     const fix = settings.allowTruncated ? 'leave out --stream' : 'pass --allow-truncated';
     const command = formatCommand({ 'allow-truncated': true, stream: false });
-    return `if this is an excerpt of a history, ${fix}: ${command}`;
+    return [`if this is an excerpt of a history, ${fix}: ${command}`];
   }
-  if (facts?.kind === 'ambiguous') return listCommands(facts.readings, undefined, invocation);
+  if (facts?.kind === 'ambiguous')
+    return [AMBIGUOUS, ...listCommands(facts.readings, undefined, invocation)];
   const isKnown = facts?.kind === 'misread' || settings.format === 'edn';
-  if (isKnown || failure.error instanceof ArgumentError) return null;
+  if (isKnown || failure.error instanceof ArgumentError) return [];
   const layout = await findLayout(paths, addLookups(settings), beginning);
-  return layout && describeLayout(layout, failure, invocation);
+  const advice = layout && describeLayout(layout, failure, invocation);
+  const readings = layout?.trial.kind === 'ambiguous' ? layout.trial.readings : [];
+  return advice === null ? [] : [advice, ...listCommands(readings, layout?.model, invocation)];
 }
 
 function describeLayout(layout: Layout, failure: Failure, invocation: Invocation): string | null {
@@ -73,8 +76,7 @@ function describeLayout(layout: Layout, failure: Failure, invocation: Invocation
   const fields = formatFields(reading.entries);
   const flag = appendArgument('--fields', fields);
   const assuming = assumed.length === 0 ? '' : `, assuming that ${assumed.join(', and that ')}`;
-  if (trial.kind === 'ambiguous')
-    return `with the fields below${assuming}, ${listCommands(trial.readings, model, invocation)}`;
+  if (trial.kind === 'ambiguous') return `with the fields below${assuming}, ${AMBIGUOUS}`;
   if (trial.kind === 'refused')
     return isNews && trial.problem !== failure.problem
       ? `with ${flag} the problem is: ${trial.problem}`
@@ -100,10 +102,10 @@ function listCommands(
   readings: readonly PossibleReading[],
   model: string | undefined,
   { formatCommand }: Invocation,
-): string {
+): string[] {
   return describeReadings(readings, ({ entries }) => {
     return `run: ${formatCommand({ fields: formatFields(entries), ...(model && { model }) })}`;
-  });
+  }).map((line) => `  ${line}`);
 }
 
 async function suggestJepsenModel({ error }: Failure, { settings, formatCommand }: Invocation) {
@@ -118,15 +120,15 @@ export async function addSuggestion(failure: Failure, invocation: Invocation): P
   const { error } = failure;
   if (!(error instanceof FileFormatError) || hasKind(error, 'out of memory')) return error;
   const { facts } = error;
-  if (facts.kind === 'ambiguous')
-    return new UsageError(`${error.file}: ${listCommands(facts.readings, undefined, invocation)}`);
   const conversion = facts.kind === 'needs conversion' ? facts : await suggestDeduplication(error);
   if (conversion !== null) {
     return createConversionError(error, conversion, invocation.formatCommand({ file: ['-'] }));
   }
-  const suggestion = await suggestFields(failure, invocation, error.beginning);
-  // As a UsageError, the message ends with the suggestion, and not with a pointer to the help.
-  return suggestion === null ? error : new UsageError(`${error.message}; ${suggestion}`);
+  const [advice, ...choices] = await suggestFields(failure, invocation, error.beginning);
+  if (advice === undefined) return error;
+  const problem = facts.kind === 'ambiguous' ? `${error.file}:` : `${error.message};`;
+  // This error ends with the suggestion, and not with a pointer to the help.
+  return new ChoiceError([`${problem} ${advice}`, ...choices]);
 }
 
 /** Detects that the refused event repeats an earlier line, as in a log that was delivered twice. */
