@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { DEFAULT_TIME_LIMIT_MS } from '../../check.ts';
 import type { CheckVerdict } from '../../result.ts';
 import { recallDeadline } from '../../search/deadline.ts';
@@ -224,16 +225,23 @@ function dropWorseViolations(trials: readonly Trial[]): Trial[] {
   const best = findBestViolation(trials);
   return trials.filter((one, at) => {
     if (one.verdict === 'violation') return at === 0 || one === best;
-    // A reading that passes needs no further guess.
-    return !trials.slice(0, at).some((other) => other.verdict === one.verdict && adds(one, other));
+    // A reading that passes need not be weakened.
+    return !trials
+      .slice(0, at)
+      .some((other) => other.verdict === one.verdict && weakens(one, other));
   });
 }
 
-/** Whether a reading makes all guesses of another. */
-function adds(trial: Trial, other: Trial): boolean {
+/** Whether a reading makes all guesses of another, and no stricter one beside them. */
+function weakens(trial: Trial, other: Trial): boolean {
   const listGuesses = ({ choices }: Trial) =>
-    choices.flatMap(({ alternative }) => (alternative ? JSON.stringify(alternative.entries) : []));
-  return listGuesses(other).every((guess) => listGuesses(trial).includes(guess));
+    choices.flatMap(({ alternative }) => alternative ?? []);
+  const isIn = (some: Trial, { entries }: Alternative) =>
+    listGuesses(some).some((one) => isDeepStrictEqual(one.entries, entries));
+  return (
+    listGuesses(other).every((one) => isIn(trial, one)) &&
+    listGuesses(trial).every((one) => one.standing !== 'stricter' || isIn(other, one))
+  );
 }
 
 /** Describes the decided readings by the points on which they differ. The fullest comes last. */

@@ -49,7 +49,9 @@ test('a second part of the key is asked about, however long the history is', asy
       ...pair(0, 'read', `a${at}`, { key: 'x', bucket: 'a' }),
     ]).flat();
   const short = await checkExpecting('refused', jsonl(rounds(1)));
-  expect(short).toMatchInlineSnapshot(`"refused: <folder>/reading: the verdict depends on how the file is read: violation if bucket does not matter; pass --fields ignore=bucket; or valid if bucket is a part of the key; pass --fields key=bucket+key"`);
+  expect(short).toMatchInlineSnapshot(
+    `"refused: <folder>/reading: the verdict depends on how the file is read: violation if bucket does not matter; pass --fields ignore=bucket; or valid if bucket is a part of the key; pass --fields key=bucket+key"`,
+  );
   expect(await checkExpecting('refused', jsonl(rounds(9)))).toBe(short);
   expect((await checkText(jsonl(rounds(9)), { fields: 'key=bucket+key' })).verdict).toBe('valid');
 });

@@ -13,7 +13,7 @@ useFolder();
 const { seed: SEED, runs: SEEDS, title } = randomCases(600, 20_261_229);
 /** What the author of the recorder knows to be wrong. */
 const UNTRUE =
-  /(?:retried|node|id) (?:is|says)|(?:gave_?up|existed|present|hit) does not matter|has timed out unless/i;
+  /(?:retried|node|id) (?:is|says)|(?:gave_?up|existed|present|hit) does not matter|(?:existed|present|hit) says|has timed out unless/i;
 
 test(`a history in the shape of any Go struct gets its true verdict, at the latest from the command that its refusal gives for the true reading (${title})`, async () => {
   const file = join(folder, 'history.json');
