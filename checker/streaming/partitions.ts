@@ -122,7 +122,7 @@ export class Partitions {
   #getForks({ operation: { key } }: Invocation): Forks {
     const name = this.#context.model.perKey ? key : null;
     const known = this.#byKey.get(name);
-    if (known !== undefined) return this.#dropEnded(known);
+    if (known !== undefined) return known.length === 1 ? known : this.#dropEnded(known);
     const model = modelOfKey(this.#context.model, name);
     const context = model === this.#context.model ? this.#context : { ...this.#context, model };
     const added = [new PartitionStream(name, context, this.#readings.open)];

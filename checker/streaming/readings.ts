@@ -92,7 +92,7 @@ export class Readings {
     const { operation: recorded, line } = invocation;
     const choices = this.#choices.get(recorded.f);
     if (choices !== undefined) summarizeAnswer(this.#summary, recorded);
-    if (choices === undefined || recorded.output === undefined) {
+    if (choices === undefined || this.#isPlain(recorded, choices)) {
       const operation = this.#validate(invocation, recorded);
       if (operation instanceof HistoryError) throw operation;
       invocation.operation = operation;
@@ -141,6 +141,13 @@ export class Readings {
       this.#endings.at(-1);
     if (ending?.cause instanceof HistoryError) throw ending.cause;
     return ending?.cause ?? null;
+  }
+
+  /** Whether all open readings take a write as it was recorded, as they do for most. */
+  #isPlain({ input, output }: Operation, choices: readonly Choice[]): boolean {
+    if (output === undefined) return true;
+    const acknowledging = (choices[0] as Choice).readings;
+    return (this.open & ~acknowledging) === 0 && mayAcknowledge(input, output);
   }
 
   #listPossible(f: string): string[] {

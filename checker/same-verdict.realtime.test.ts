@@ -1,3 +1,4 @@
+// Nothing here waits. It is a real-time test only because a streamed file sets a timer after a violation.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -175,9 +176,6 @@ describe.each(ALL)(`$f of $model (${title})`, (declared) => {
   });
 
   test('a file agrees, also as a stream', async () => {
-    // After a violation, a streamed file sets a timer in case its writer never closes it.
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-    onTestFinished(() => void vi.useRealTimers());
     const file = join(folder, 'history.jsonl');
     for (const one of listCases(declared)) {
       writeFileSync(file, one.events.map((event) => `${JSON.stringify(event)}\n`).join(''));
