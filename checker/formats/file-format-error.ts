@@ -1,4 +1,5 @@
 import { HistoryError } from '../history/history-error.ts';
+import type { CheckVerdict } from '../result.ts';
 import type { Reading } from './reading/reading.ts';
 
 /** The command that checks a file, as it is shown in error messages. */
@@ -9,7 +10,7 @@ export interface PossibleReading {
   /** What sets it apart from the others: `id is the key`. */
   readonly claim: string;
   readonly reading: Reading;
-  readonly verdict: 'valid' | 'violation';
+  readonly verdict: CheckVerdict;
   /** Whether it explains more answers than all others, and drops none to do so. */
   readonly isLikelier: boolean;
 }

@@ -127,15 +127,18 @@ export class AnswerSummary {
 
   #saysYesOrNo(f: string, kind: AnswerKind): boolean {
     // Go writes 0 where there is no answer. If it does so for a put, it does so for a delete.
-    const isZeroUnset = this.#someHas('none', SORT.zero) && !this.has(f, SORT.one);
+    const hasOnlyZeros = (one: string) =>
+      this.has(one, SORT.zero) && !this.has(one, SORT.one | VALUES);
+    const isZeroUnset = hasOnlyZeros(f) && this.#listOfKind('none').some(hasOnlyZeros);
     const bits = isZeroUnset ? YES_OR_NO & ~SORT.zero : YES_OR_NO;
     if (this.has(f, bits)) return true;
-    const mayBeYes = this.has(f, SORT.true | SORT.echoOrBit) && !this.has(f, SORT.echo);
-    return mayBeYes && this.#someHas(kind, bits);
+    // A set's `add` and `remove` answer alike: both with truth values, or both with counts.
+    const proof = this.has(f, SORT.true) ? SORT.false : this.has(f, SORT.echoOrBit) ? bits : 0;
+    return !this.has(f, SORT.echo) && this.#listOfKind(kind).some((one) => this.has(one, proof));
   }
 
-  #someHas(kind: AnswerKind, sorts: number): boolean {
-    return [...this.#table].some(([f, { answer }]) => answer === kind && this.has(f, sorts));
+  #listOfKind(kind: AnswerKind): string[] {
+    return [...this.#table].flatMap(([f, { answer }]) => (answer === kind ? f : []));
   }
 }
 

@@ -33,6 +33,8 @@ export interface OperationSpec {
   readonly formOf?: string;
   /** Whether the new value is computed from the old one, as a sum is, and is not the argument. */
   readonly accumulates?: boolean;
+  /** For an operation that only tries: the error that the store's no stands for. */
+  readonly refusal?: 'exists' | 'locked';
   /** The operation that this is another name for: `acquire` for `lock`. */
   readonly aliasOf?: string;
   /** Whether the model may check it as other operations, as a `drain` becomes dequeues. */

@@ -3,6 +3,7 @@ import { engines } from '../engines/index.ts';
 import type { Json } from '../history/event.ts';
 import type { Paired } from '../history/paired.ts';
 import { Memory } from '../memory.ts';
+import { listReadings } from '../models/answer-readings.ts';
 import { namedModels, withInitialValues } from '../models/index.ts';
 import { findInitialValue } from '../models/unknown-start.ts';
 import type { Counterexample } from '../result.ts';
@@ -32,7 +33,7 @@ export function findExplainingValue(
   const known = namedModels.find((one) => one.name === name);
   if (known?.possibleInitialValues === undefined || !deadline.hasTime()) return undefined;
   const model = withInitialValues(known, 'any');
-  const { keys, getObject } = indexObjects(history, model);
+  const { keys, getObject } = indexObjects(listReadings(history, model)[0] ?? history, model);
   const rows = keys.includes(key) ? getObject(keys.indexOf(key)).candidates : undefined;
   const position = rows?.ids.subarray(0, rows.length).indexOf(violatingOperation) ?? -1;
   // Each operation before the wrong answer takes at least one step.

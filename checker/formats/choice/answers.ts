@@ -4,7 +4,7 @@ import { modelByName } from '../../models/index.ts';
 import type { Profile } from '../profile/profile.ts';
 import { type Claim, mentionAside, type Question } from '../reading/question.ts';
 import { entry, type FieldEntry, isObject } from '../reading/reading.ts';
-import { ACQUIRES, READS, WRITES } from '../reading/vocabulary.ts';
+import { ACQUIRES, isAttempt, READS, WRITES } from '../reading/vocabulary.ts';
 import type { ReadHistory } from './read-history.ts';
 
 const VALUES = SORT.number | SORT.text | SORT.object;
@@ -50,7 +50,7 @@ function askAboutZeros(names: readonly string[], { summary }: Profile): Question
   const entries = names
     .filter((f) => summary.has(f, SORT.zero) && summary.listMeanings(f)[0] === 'acknowledgement')
     .flatMap((f) => leaveUnchecked(f).entries);
-  const usual = { claim: '0 is no answer', entries, effect: 'corrects' } as const;
+  const usual = { claim: '0 is no answer', entries, effect: 'states' } as const;
   return entries.length === 0 ? [] : [{ subject: 'zeros', usual, alternatives: [] }];
 }
 
@@ -69,7 +69,9 @@ function askAboutWrite(f: string, { profile, table }: ReadHistory): Question[] {
   const [meaning] = summary.listMeanings(f);
   const [form, ...otherForms] = summary.listForms(f).map(toClaim);
   // The check itself reads a yes or a no.
-  if (meaning === f || meaning === 'yes or no') return [];
+  if (meaning === 'yes or no')
+    return form && summary.has(f, SORT.nothing) ? [mentionAside(form)] : [];
+  if (meaning === f) return isAttempt(f) ? askAboutFoundValues(f, profile) : [];
   if (meaning === 'acknowledgement') {
     if (table?.get(f)?.answer === 'changed' && summary.has(f, SORT.true))
       return [mentionAside(yesOrNo)];
@@ -80,7 +82,7 @@ function askAboutWrite(f: string, { profile, table }: ReadHistory): Question[] {
   // The model refuses what is left.
   if (form === undefined || (meaning === undefined && !summary.has(f, VALUES | SORT.one)))
     return [];
-  const usual = { ...form, effect: 'corrects' } as const;
+  const usual = { ...form, effect: otherForms.length > 0 ? 'states' : 'corrects' } as const;
   // Revisions and counts are small numbers too, so they can look like old values.
   const isCertain = meaning && (otherForms.length > 0 || !summary.has(f, SORT.number | SORT.one));
   if (!isCertain) return [{ subject, usual, alternatives: [{ ...unchecked, standing: 'weaker' }] }];
@@ -93,10 +95,24 @@ function leaveUnchecked(f: string): Claim {
   return { claim: `the answer of ${f} means something else`, entries: [entry(`${f}.output`, '')] };
 }
 
-/** Redis answers 0 if it did not grant a lock. Other stores count holds or free permits. */
+/** If no `put-if-absent` found the key empty, it may answer yes or no, or repeat its argument. */
+function askAboutFoundValues(f: string, { summary, paths }: Profile): Question[] {
+  if (summary.has(f, SORT.nothing)) return [];
+  const usual = { claim: `${f} answers with the value that it found`, entries: [entry(f, f)] };
+  const yesOrNo = {
+    claim: `${f} answers whether it stored its value`,
+    entries: [entry(`${f}.answer`, paths.output)],
+  };
+  const other = summary.has(f, VALUES | SORT.echo) ? leaveUnchecked(f) : yesOrNo;
+  return [{ subject: `answers of ${f}`, usual, alternatives: [{ ...other, standing: 'weaker' }] }];
+}
+
+/** Redis answers 0 or null if it did not grant a lock. Other stores count holds or free permits. */
 function askAboutGrants(f: string, { summary, paths }: Profile): Question[] {
-  if (!summary.has(f, SORT.zero) || summary.has(f, VALUES)) return [];
-  const claim = `0 says that ${f} did not get the lock`;
+  const hasZero = summary.has(f, SORT.zero) && !isAttempt(f);
+  const hasNull = summary.has(f, SORT.nothing) && summary.has(f, SORT.true);
+  if (!(hasZero || hasNull) || summary.has(f, VALUES | SORT.false)) return [];
+  const claim = `${hasZero ? 0 : null} says that ${f} did not get the lock`;
   const entries = [entry(`${f}.answer`, paths.output)];
   const alternatives = [{ claim, entries, standing: 'weaker' } as const];
   return [{ subject: `answers of ${f}`, usual: leaveUnchecked(f), alternatives }];

@@ -40,6 +40,24 @@ describe.each([1, 30])('`success: false` is a timeout, in %i rounds', (rounds) =
   });
 });
 
+test.each([
+  ['lock', 'try-acquire', { output: 0 }, 'acquired'],
+  ['kv', 'put-if-absent', { input: 5 }, 'won'],
+])('%s: a flag is the yes or no of %s', async (model, f, more, flag) => {
+  const judge = async (...answers: boolean[]) =>
+    (await check(inTurn(answers.map((one) => ({ f, ...more, [flag]: one }))), { model })).verdict;
+  expect(await judge(true, false)).toBe('valid');
+  expect(await judge(false, true)).toBe('violation');
+  expect(await judge(true, true)).toBe('violation');
+});
+
+test('a put-if-absent that answers yes or no is not accused', async () => {
+  const rows = [true, false].map((output) => ({ f: 'put-if-absent', input: 5, output }));
+  expect(await check(inTurn(rows))).toMatchObject({
+    problem: expect.stringContaining('valid if put-if-absent answers whether'),
+  });
+});
+
 test('a sum of 0 does not move the blame', async () => {
   const sums = [5, 7, 0, 3, 7, 9, 9];
   const adds = [5, 2, -7, 3, 4, 2, 2].map((input, at) => ({ f: 'add', input, output: sums[at] }));
@@ -50,7 +68,7 @@ test('a sum of 0 does not move the blame', async () => {
 test('a field that only the last operations have is asked about too', async () => {
   const rows = [...repeat(2_500, [put(1), get(1)]), put(2, { rpc: 'E7' }), get(1)];
   expect(await check(inTurn(rows))).toMatchObject({
-    problem: expect.stringMatching(/violation if rpc does not matter.*valid if rpc says how/s),
+    problem: expect.stringMatching(/violation if rpc does not matter.*valid if rpc says with E7/s),
   });
 });
 

@@ -123,7 +123,8 @@ class ReadingSearch {
       const { usual, alternatives, asides = [] } = question;
       const claims: Claim[] = asides.filter(({ isWeaker }) => !isWeaker || verdict === 'violation');
       for (const one of reread === null ? alternatives : [])
-        if (mattersAfterPass(one) || verdict !== 'valid') claims.push(one);
+        if (mattersAfterPass(one) || (verdict !== 'valid' && one.standing === 'weaker'))
+          claims.push(one);
       if (reread === null && usual.effect === 'adds')
         claims.push({ claim: 'its flags are answers too', entries: usual.entries });
       for (const { claim, entries } of claims) {
@@ -160,8 +161,12 @@ class ReadingSearch {
     if (entries.length === 0) return { source, choices };
     const reading = extendReading(source.reading, entries);
     if (source.reread !== null) return { source: await source.reread(reading), choices };
-    if (choice.question.usual.effect === 'adds') return { source, choices };
-    throw refusePipe(source.listFiles()[0].file, reading);
+    if (choice.question.usual.effect !== 'corrects') return { source, choices };
+    const files = source.listFiles();
+    const corrections = listQuestions(files, source.reading, this.#model).flatMap(({ usual }) =>
+      usual.effect === 'corrects' ? usual.entries : [],
+    );
+    throw refusePipe(files[0].file, extendReading(source.reading, corrections));
   }
 
   async #try(branch: Branch): Promise<Trial> {
@@ -170,10 +175,7 @@ class ReadingSearch {
       const questions = choices.map(({ question }) => question);
       throw addHints(error, source.listFiles(), questions);
     });
-    const { verdict } = checked.result;
-    const isGuess = choices.some(({ alternative }) => alternative !== undefined);
-    const provesNothing = isGuess && verdict === 'valid' && checked.countExplained() === 0;
-    return { source, choices, checked, verdict: provesNothing ? 'inconclusive' : verdict };
+    return { source, choices, checked, verdict: checked.result.verdict };
   }
 
   #check(source: Source): Promise<SourceCheck> {
@@ -232,7 +234,7 @@ function dropWorseViolations(trials: readonly Trial[]): Trial[] {
   });
 }
 
-/** Whether a reading makes all guesses of another, and no stricter one beside them. */
+/** Whether a reading makes all guesses of another, and another that is not stricter. */
 function weakens(trial: Trial, other: Trial): boolean {
   const listGuesses = ({ choices }: Trial) =>
     choices.flatMap(({ alternative }) => alternative ?? []);
@@ -240,7 +242,7 @@ function weakens(trial: Trial, other: Trial): boolean {
     listGuesses(some).some((one) => isDeepStrictEqual(one.entries, entries));
   return (
     listGuesses(other).every((one) => isIn(trial, one)) &&
-    listGuesses(trial).every((one) => one.standing !== 'stricter' || isIn(other, one))
+    listGuesses(trial).some((one) => one.standing !== 'stricter' && !isIn(other, one))
   );
 }
 
@@ -276,7 +278,8 @@ function describeTrials(trials: readonly Trial[], given: Reading): PossibleReadi
       at === described.length - 1 && !standings.some((one) => one === 'weaker' || one === 'rival');
     const isLikelier =
       keepsMost && described.slice(0, at).every((one) => one.explained < explained);
-    return { claim, reading, verdict, isLikelier };
+    const provesNothing = verdict === 'valid' && explained === 0;
+    return { claim, reading, verdict: provesNothing ? 'inconclusive' : verdict, isLikelier };
   });
 }
 

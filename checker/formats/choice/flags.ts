@@ -6,6 +6,7 @@ import { entry, type FlagRole, getLastName } from '../reading/reading.ts';
 import {
   ACQUIRES,
   findAnswerKind,
+  isAttempt,
   isConditional,
   LOCKS,
   parseBoolean,
@@ -61,9 +62,13 @@ export function askAboutFlag(path: string, column: Column, history: ReadHistory)
   };
   const offer = (roles: Roles | undefined) =>
     roles && uses.some((use) => differs(use, roles)) ? [toClaim(roles, roles)] : [];
-  const corrects = uses.some((use) =>
-    use.isFalse ? usual(use) !== asRead(use) : use.isOmitted && usual(use) !== null,
-  );
+  const overrulesZero = (use: Use) =>
+    isAttempt(use.f) && usual(use) === 'answer' && history.profile.summary.has(use.f, SORT.zero);
+  const corrects =
+    uses.some(overrulesZero) ||
+    uses.some((use) =>
+      use.isFalse ? usual(use) !== asRead(use) : use.isOmitted && usual(use) !== null,
+    );
   const adds = uses.some((use) => use.isYesChecked && usual(use) === 'answer');
   const decides = !isNamed && uses.some((use) => isDenied(use) && usual(use) !== null);
   const without = { claim: `${path} means something else`, entries: [entry('ignore', path)] };
@@ -94,10 +99,11 @@ function readAnswerFlag(path: string, uses: readonly Use[]): FlagMeanings {
   // A true in every delete may only acknowledge it.
   const saysNo = uses.some((use) => use.mayBeAnswer && isDenied(use));
   const suits = ({ f }: Use) =>
-    isPresence ? READS.includes(f) : f === 'cas' || ACQUIRES.includes(f);
+    isPresence ? READS.includes(f) : isAttempt(f) || ACQUIRES.includes(f);
   const usual: Roles = (use) => {
     const isMeant = use.isFalse && (!isEverywhere || (suits(use) && use.mayBeAnswer));
     if (use.isUnset || !(use.isTrue || isMeant)) return null;
+    if (!use.mayBeAnswer && findAnswerKind(use.f) === 'before') return null;
     if (suits(use) || (use.mayBeAnswer && (isPresence || saysNo || LOCKS.includes(use.f))))
       return 'answer';
     return isPresence ? null : 'acked';
@@ -137,11 +143,11 @@ function readSuccessFlag(
     use.isTrue || (use.isFalse && !use.isUnset && (!hasZeros || isConditional(use.f)));
   const acked: Roles = (use) => {
     if (!isCarried(use)) return null;
-    return LOCKS.includes(use.f) ? 'answer' : 'acked';
+    return LOCKS.includes(use.f) && !isAttempt(use.f) ? 'answer' : 'acked';
   };
   const answers: Roles = (use) => {
     if (!use.mayBeAnswer) return use.isTrue || !isEverywhere ? acked(use) : null;
-    const isAsked = isQuery(use.f) || use.f === 'cas' || ACQUIRES.includes(use.f);
+    const isAsked = isQuery(use.f) || isAttempt(use.f) || ACQUIRES.includes(use.f);
     return isCarried(use) && (use.isTrue || isGeneral || !isEverywhere || isAsked)
       ? 'answer'
       : null;
@@ -149,6 +155,9 @@ function readSuccessFlag(
   // A false in a put cannot be the store's answer.
   const marksTimeouts = isGeneral && plain.some((use) => isCarried(use) && isDenied(use));
   if (name === 'named' || marksTimeouts) return { usual: acked };
+  const wasDown =
+    plain.length > 0 && uses.every((use) => use.isFalse && !use.isTrue && !use.isUnset);
+  if (wasDown) return { usual: acked, aside: answers };
   // `ok` is like `success` once it is true in a read that found nothing.
   const isPlain =
     name === 'success'
@@ -156,7 +165,7 @@ function readSuccessFlag(
       : plain.some(({ f, isTrue }) => isTrue && isQuery(f));
   const usual: Roles = (use) => {
     // A true in every delete may only acknowledge it.
-    const isOpen = isPlain ? use.f === 'cas' : isDenied(use);
+    const isOpen = isPlain ? isAttempt(use.f) : isDenied(use);
     return isOpen ? answers(use) : acked(use);
   };
   // A file that marks timeouts in another way does not need a flag that is never true for that.
@@ -239,7 +248,9 @@ function listUses(path: string, column: Column, history: ReadHistory): Use[] {
 function hasOtherAnswer(f: string, path: string, column: Column, history: ReadHistory): boolean {
   const { profile, reading } = history;
   const isExplicit = (name: string, { kind }: Column) =>
-    kind === 'answer' && !(f === 'cas' && isAboutPresence(name));
+    kind === 'answer' && !(isAttempt(f) && isAboutPresence(name));
+  const hasValues = profile.summary.has(f, SORT.number | SORT.text | SORT.object);
+  if (findAnswerKind(f) === 'before' && (hasValues || isAboutPresence(path))) return true;
   if (isExplicit(path, column)) return false;
   return (
     (!READS.includes(f) && profile.summary.has(f, SORT.true | SORT.false | SORT.one)) ||

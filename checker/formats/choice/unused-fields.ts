@@ -161,7 +161,9 @@ function declareFailures(path: string, bad: readonly string[], meaning: string):
     const finding = findingIn(word);
     return entry(finding === null ? meaning : ERRORS[finding], word.replaceAll(/[,\n]/g, '*'));
   });
-  const how = meaning === 'info' ? 'how an operation ended' : 'that the store refused';
+  const isError = bad.some((word) => word.includes('*') || findingIn(word));
+  const what = meaning === 'info' ? 'an operation timed out' : 'the store refused';
+  const how = isError ? 'how an operation ended' : `with ${bad.join(' or ')} that ${what}`;
   return {
     role: 'outcome',
     claim: `${path} says ${how}`,

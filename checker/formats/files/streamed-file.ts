@@ -7,11 +7,13 @@ import {
   type StreamResult,
   type StreamViolation,
 } from '../../index.ts';
+import { parseYesNo } from '../../models/answer-meanings.ts';
 import { isRegularFile, STANDARD_INPUT } from '../bytes/standard-input.ts';
 import { EventStream, refuseMissingFields } from '../event-stream.ts';
 import { FileFormatError, hasKind, locateErrors } from '../file-format-error.ts';
 import { readPart } from '../file-part.ts';
 import { DEFAULT_READING, type Reading } from '../reading/reading.ts';
+import { findAnswerKind } from '../reading/vocabulary.ts';
 import { EvidenceCounter } from './evidence.ts';
 import { keptFiles } from './kept-files.ts';
 import { type CheckSettings, findCriterion, SAMPLED_OPERATIONS } from './options.ts';
@@ -220,7 +222,10 @@ async function addCounterexample(
   const events = await readEventsUpTo(violation, new EventStream(file, settings));
   if (events === null) return result;
   const { verdict, counterexample } = check(events, model, settings);
-  if (verdict === 'valid') {
+  // Only the rest of the history may show that these answers are more than acknowledgements.
+  const mayBeYesOrNo = ({ type, f, value }: HistoryEvent) =>
+    type === 'ok' && findAnswerKind(f) === 'changed' && parseYesNo(value) !== undefined;
+  if (verdict === 'valid' && !events.some(mayBeYesOrNo)) {
     const { violatingOperation } = violation;
     throw new Error(
       `internal error: the stream refuted operation ${violatingOperation}, check did not`,

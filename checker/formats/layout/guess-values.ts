@@ -3,6 +3,7 @@ import { isConfirmation } from '../../models/objections.ts';
 import { classifyStatus, isAboutPresence, toText } from '../reading/ending.ts';
 import { entry, type FieldEntry, getLastName, isObject, type Reading } from '../reading/reading.ts';
 import {
+  ALL_OPERATIONS,
   CAS_NAMES,
   classifyField,
   LOCKS,
@@ -64,7 +65,9 @@ export function guessValues(
   const kinds: Kinds = new Map();
   for (const { word } of all) {
     const named = reading.operations.get(word);
-    kinds.set(word, named ?? toRegisterOperation(word) ?? word.toLowerCase());
+    const dashed = word.replaceAll(/(?<=[a-z])(?=[A-Z])|_/g, '-').toLowerCase();
+    const known = ALL_OPERATIONS.includes(dashed) ? dashed : undefined;
+    kinds.set(word, named ?? toRegisterOperation(word) ?? known ?? word.toLowerCase());
   }
   const key = entries.paths.get('key');
   const isOpen = (model ?? 'counter') === 'counter' && !reading.paths.has('value');

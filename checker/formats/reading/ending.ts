@@ -4,6 +4,7 @@ import { jsonKey } from '../../history/json.ts';
 import type { Outcome } from '../../history/operation.ts';
 import { inferOutcome } from '../../history/timed-operation.ts';
 import { findingIn, headOfError } from '../../models/failures.ts';
+import { KNOWN_OPERATIONS } from '../../models/known-operations.ts';
 import { LimitError } from '../file-format-error.ts';
 import type { EndingField } from './fields.ts';
 import { type FlagRole, getLastName, isObject, type Properties, type Reading } from './reading.ts';
@@ -170,6 +171,8 @@ export function isAboutPresence(name: string): boolean {
 function interpretFalse(field: EndingField, f: string): Ending {
   const { name, role = guessFlagRole(field, f) } = field;
   if (role === 'acked') return { outcome: undefined, error: `${name}=false` };
+  const refusal = KNOWN_OPERATIONS.get(f)?.refusal;
+  if (refusal !== undefined) return { outcome: 'fail', error: refusal };
   if (LOCKS.includes(f)) return { outcome: 'fail', error: undefined };
   if (f === 'dequeue' || f === 'drain') return { outcome: undefined, error: 'empty' };
   if (isAboutPresence(name) || !WRITES.includes(f) || f === 'remove')

@@ -35,10 +35,10 @@ export interface Question {
   readonly subject: string;
   readonly usual: Claim & {
     /**
-     * What its entries do to the events as they have been read: they correct them, or only add
-     * answers. Undefined if they change nothing.
+     * What its entries do to the events as they have been read: they correct them, add answers, or
+     * state what the check would find out by itself. Undefined if they change nothing.
      */
-    readonly effect?: 'corrects' | 'adds' | undefined;
+    readonly effect?: 'corrects' | 'adds' | 'states' | undefined;
   };
   readonly alternatives: readonly Alternative[];
   readonly asides?: readonly Aside[];

@@ -13,6 +13,7 @@ import { entry, findByPath, getLastName, isObject, type Reading } from './readin
 import {
   CAS_NAMES,
   findAnswerKind,
+  isAttempt,
   isConditional,
   PLACEHOLDERS,
   parseBoolean,
@@ -158,6 +159,9 @@ export class ValueReader {
         // A model of one's own knows the count of changes, and not our marker.
         else if (isAnswer && isYes && kind === 'changed' && !WITH_ANSWER.has(draft.f))
           draft[output] = this.#table === undefined ? 1 : CHANGED;
+        // The flag is the answer, so a 0 beside it is none. A fenced lock keeps its token.
+        else if (isAnswer && isYes && isAttempt(f) && (kind === 'granted' || kind === 'before'))
+          draft[output] = null;
         else endingFields.push({ name: path, kind: 'answer', value: isYes, role });
       }
     }

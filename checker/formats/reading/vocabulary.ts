@@ -83,9 +83,15 @@ export function findAnswerKind(f: string, table?: OperationTable): AnswerKind | 
   return (table?.get(f) ?? KNOWN_OPERATIONS.get(f))?.answer;
 }
 
+/** Whether the model checks the store's no to this operation, as for a cas or a try-lock. */
+export function isAttempt(f: string): boolean {
+  const spec = KNOWN_OPERATIONS.get(f);
+  return spec?.answer === 'swapped' || spec?.refusal !== undefined;
+}
+
 /** Whether the store may refuse the operation, as it may a cas or an acquire. */
 export function isConditional(f: string): boolean {
-  return findAnswerKind(f) === 'swapped' || LOCKS.includes(f);
+  return isAttempt(f) || LOCKS.includes(f);
 }
 
 /** Strings that usually mean "no value" in tables from R, pandas or spreadsheets. */

@@ -8,5 +8,11 @@ export const KV_OPERATIONS: OperationTable = declareOperations({
   append: { arguments: 1, isReadOnly: false, answer: 'none', accumulates: true },
   'get-and-put': { arguments: 1, isReadOnly: false, answer: 'before', formOf: 'put' },
   'get-and-delete': { arguments: 0, isReadOnly: false, answer: 'before', formOf: 'delete' },
-  'put-if-absent': { arguments: 1, isReadOnly: false, answer: 'before', isTranslated: true },
+  'put-if-absent': {
+    arguments: 1,
+    isReadOnly: false,
+    answer: 'before',
+    isTranslated: true,
+    refusal: 'exists',
+  },
 });
