@@ -106,8 +106,8 @@ export class AnswerSummary {
     }
     if (this.has(f, kind === 'none' ? VALUES | (YES_OR_NO & ~SORT.zero) : VALUES)) {
       // The first put has nothing to replace, but it does get a revision.
-      const beginsEmpty = kind === 'changed' || this.has(f, EMPTY);
-      return beginsEmpty && this.#returningWritten.has(f) ? this.listForms(f) : [];
+      const mayBeOld = kind === 'changed' || this.#table.get(f)?.accumulates || this.has(f, EMPTY);
+      return mayBeOld && this.#returningWritten.has(f) ? this.listForms(f) : [];
     }
     return kind !== 'none' && this.#saysYesOrNo(f, kind) ? ['yes or no'] : ['acknowledgement'];
   }

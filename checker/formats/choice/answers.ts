@@ -96,7 +96,7 @@ function leaveUnchecked(f: string): Claim {
 }
 
 /** If no `put-if-absent` found the key empty, it may answer yes or no, or repeat its argument. */
-function askAboutFoundValues(f: string, { summary, paths }: Profile): Question[] {
+function askAboutFoundValues(f: string, { summary, paths, traits }: Profile): Question[] {
   if (summary.has(f, SORT.nothing)) return [];
   const usual = { claim: `${f} answers with the value that it found`, entries: [entry(f, f)] };
   const yesOrNo = {
@@ -104,6 +104,9 @@ function askAboutFoundValues(f: string, { summary, paths }: Profile): Question[]
     entries: [entry(`${f}.answer`, paths.output)],
   };
   const other = summary.has(f, VALUES | SORT.echo) ? leaveUnchecked(f) : yesOrNo;
+  // In standard events, anything but `true` has its declared meaning, as it has for `check`.
+  if (!traits.has('whole operations') && !summary.has(f, SORT.true))
+    return [mentionAside({ ...other, isWeaker: true })];
   return [{ subject: `answers of ${f}`, usual, alternatives: [{ ...other, standing: 'weaker' }] }];
 }
 

@@ -175,7 +175,13 @@ class ReadingSearch {
       const questions = choices.map(({ question }) => question);
       throw addHints(error, source.listFiles(), questions);
     });
-    return { source, choices, checked, verdict: checked.result.verdict };
+    const { verdict } = checked.result;
+    // A guess that drops every answer is decided: it has no violation.
+    const isEmpty =
+      verdict === 'inconclusive' &&
+      choices.some(({ alternative }) => alternative) &&
+      checked.countEvidence().answers === 0;
+    return { source, choices, checked, verdict: isEmpty ? 'valid' : verdict };
   }
 
   #check(source: Source): Promise<SourceCheck> {
