@@ -34,7 +34,7 @@ type ErrorFacts =
   /** The verdict depends on the reading, such as whether the field `id` is the key. */
   | { readonly kind: 'ambiguous'; readonly readings: readonly PossibleReading[] }
   /** A stream needs another reading, and cannot be read again. */
-  | { readonly kind: 'misread' }
+  | { readonly kind: 'misread'; readonly reading: Reading }
   /** Reading the file would exhaust the heap. */
   | { readonly kind: 'out of memory' }
   /** Another program must convert the file first. `converter` is its shell command. */

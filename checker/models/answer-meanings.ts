@@ -1,12 +1,12 @@
 import type { Json } from '../history/event.ts';
 import { sameJson } from '../history/json.ts';
 import { isConfirmation } from './objections.ts';
-import type { AnswerKind, OperationTable } from './operation-table.ts';
+import { type AnswerKind, isChanged, type OperationTable } from './operation-table.ts';
 
 /** The sorts of answers, as bits of a set. */
 export const SORT = {
   nothing: 1,
-  /** The argument again, or a word like "OK". */
+  /** The argument again, a word like "OK", or `CHANGED`: nothing is left to interpret. */
   echo: 2,
   /** The argument again, which could also be a yes or a no: `add(1)` answers 1. */
   echoOrBit: 4,
@@ -29,6 +29,16 @@ const EMPTY = SORT.nothing | SORT.zero | SORT.emptyText;
 /** A stream must not remember every value. */
 const RECENT_VALUES = 1_024;
 
+/** What the operations of one name have answered. */
+interface Answers {
+  readonly f: string;
+  readonly isPair: boolean;
+  readonly isRead: boolean;
+  sorts: number;
+  /** True for a write until it has answered with a value that another one wrote. */
+  needsProof: boolean;
+}
+
 /** Reads `true`, 1 and "1" as yes, and `false`, 0 and "0" as no. */
 export function parseYesNo(answer: unknown): boolean | undefined {
   if (answer === true || answer === 1 || answer === '1') return true;
@@ -43,40 +53,48 @@ export class AnswerSummary {
   /** The values that were written last, in no order. */
   readonly recentValues: unknown[] = [];
   readonly #table: OperationTable;
-  readonly #sorts = new Map<string, number>();
-  /** The operations that have answered with a value that another one wrote. */
-  readonly #returningWritten = new Set<string>();
+  readonly #answers: Answers[];
   #writes = 0;
 
   constructor(table: OperationTable) {
     this.#table = table;
+    this.#answers = [...table].map(([f, spec]) => {
+      const needsProof = (spec.answer === 'none' || spec.answer === 'changed') && !this.#isSum(f);
+      return {
+        f,
+        isPair: spec.arguments === 2,
+        isRead: spec.answer === 'value',
+        sorts: 0,
+        needsProof,
+      };
+    });
   }
 
   addCall(f: string, input: unknown): void {
     if (input === undefined || input === null) return;
-    const isPair = Array.isArray(input) && this.#table.get(f)?.arguments === 2;
+    const isPair = Array.isArray(input) && this.#find(f)?.isPair;
     this.recentValues[this.#writes++ % RECENT_VALUES] = isPair ? input[1] : input;
   }
 
   /** Adds the answer of an operation that completed with `ok`. */
   addAnswer(f: string, input: unknown, output: unknown): void {
-    // Go writes 0 as the argument of a read.
-    const isUnset = input === output && !input && this.#table.get(f)?.answer === 'value';
-    const sort = classifyAnswer(isUnset ? null : input, output);
-    const sorts = this.#sorts.get(f) ?? 0;
-    if ((sorts & sort) === 0) this.#sorts.set(f, sorts | sort);
-    const mayBeValue = sort & (VALUES | YES_OR_NO) && !this.#returningWritten.has(f);
-    if (!mayBeValue) return;
-    const kind = this.#table.get(f)?.answer;
-    const needsProof = (kind === 'none' || kind === 'changed') && !this.#isSum(f);
-    if (!needsProof || (sort & (VALUES | SORT.one) && this.isWritten(output)))
-      this.#returningWritten.add(f);
+    const answers = this.#find(f);
+    if (answers === undefined) return;
+    // Go writes 0 as the argument of a read, whose answer is never an echo.
+    const sort = classifyAnswer(answers.isRead ? null : input, output);
+    answers.sorts |= sort;
+    if (answers.needsProof && sort & (VALUES | SORT.one) && this.isWritten(output))
+      answers.needsProof = false;
   }
 
   /** Adds another file of the same history. */
   merge(other: AnswerSummary): void {
-    for (const [f, sorts] of other.#sorts) this.#sorts.set(f, sorts | (this.#sorts.get(f) ?? 0));
-    for (const f of other.#returningWritten) this.#returningWritten.add(f);
+    for (const { f, sorts, needsProof } of other.#answers) {
+      const answers = this.#find(f);
+      if (answers === undefined) continue;
+      answers.sorts |= sorts;
+      answers.needsProof &&= needsProof;
+    }
     for (const value of other.recentValues) this.recentValues.push(value);
   }
 
@@ -88,7 +106,7 @@ export class AnswerSummary {
 
   /** Whether the operation ever gave an answer of one of these sorts. */
   has(f: string, sorts: number): boolean {
-    return ((this.#sorts.get(f) ?? 0) & sorts) !== 0;
+    return ((this.#find(f)?.sorts ?? 0) & sorts) !== 0;
   }
 
   /**
@@ -107,7 +125,7 @@ export class AnswerSummary {
     if (this.has(f, kind === 'none' ? VALUES | (YES_OR_NO & ~SORT.zero) : VALUES)) {
       // The first put has nothing to replace, but it does get a revision.
       const mayBeOld = kind === 'changed' || this.#table.get(f)?.accumulates || this.has(f, EMPTY);
-      return mayBeOld && this.#returningWritten.has(f) ? this.listForms(f) : [];
+      return mayBeOld && !this.#find(f)?.needsProof ? this.listForms(f) : [];
     }
     return kind !== 'none' && this.#saysYesOrNo(f, kind) ? ['yes or no'] : ['acknowledgement'];
   }
@@ -117,6 +135,13 @@ export class AnswerSummary {
     return [...this.#table].flatMap(([name, { formOf, answer }]) =>
       formOf === f && (answer === 'before' || answer === 'after') ? name : [],
     );
+  }
+
+  /** Every event needs this, and a short list is faster than a `Map`. */
+  #find(f: string): Answers | undefined {
+    const all = this.#answers;
+    for (let at = 0; at < all.length; at++) if (all[at]?.f === f) return all[at];
+    return undefined;
   }
 
   #isSum(f: string): boolean {
@@ -151,7 +176,7 @@ function classifyAnswer(input: unknown, output: unknown): number {
   if (typeof output !== 'string') {
     // Comparing lists would be slow. The model refuses one that is no echo.
     const isEcho = Array.isArray(output) || sameJson(output as Json, (input ?? null) as Json);
-    return isEcho ? SORT.echo : SORT.object;
+    return isEcho || isChanged(output as Json) ? SORT.echo : SORT.object;
   }
   if (output === '') return SORT.emptyText;
   if (isConfirmation(output)) return SORT.echo;

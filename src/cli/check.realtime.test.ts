@@ -201,12 +201,18 @@ describe('a stream on standard input, which cannot be read twice,', () => {
     expect(stderr).toMatch(/run: .* --fields get.answer=found.*--stream$/);
   });
 
+  it('reads the yes and no of deletes without going back', async () => {
+    const [no, yes] = [false, true].map((output) => ({ f: 'delete', output })) as [object, object];
+    expect((await feed(no, { f: 'put', input: 1 }, yes)).stdout).toMatch(/^valid/);
+    expect((await feed({ f: 'put', input: 1 }, yes, yes, no)).stdout).toMatch(/^violation/);
+  });
+
   it('gets its verdict if another reading only checks more', async () => {
     const { stdout } = await feed(
-      { f: 'delete', output: false },
+      { f: 'delete', found: false },
       { f: 'put', input: 1 },
-      { f: 'delete', output: true },
+      { f: 'delete', found: true },
     );
-    expect(stdout).toMatch(/^valid.*the verdict may differ: pass --fields delete.answer=output/s);
+    expect(stdout).toMatch(/^valid.*the verdict may differ: pass --fields delete.answer=found/s);
   });
 });

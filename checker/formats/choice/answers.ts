@@ -13,7 +13,7 @@ const VALUES = SORT.number | SORT.text | SORT.object;
 export function askAboutAnswers(history: ReadHistory): Question[] {
   const { profile, reading, table } = history;
   // Without its argument, an answer cannot be told from an echo. The check itself then reads it.
-  if (table === undefined || profile.traits.has('unpaired')) return [];
+  if (table === undefined || profile.shows.unpaired) return [];
   const { summary } = profile;
   const open = [...profile.answered.keys()].filter((f) => {
     const own = reading.byOperation.get(f) ?? [];
@@ -96,7 +96,7 @@ function leaveUnchecked(f: string): Claim {
 }
 
 /** If no `put-if-absent` found the key empty, it may answer yes or no, or repeat its argument. */
-function askAboutFoundValues(f: string, { summary, paths, traits }: Profile): Question[] {
+function askAboutFoundValues(f: string, { summary, paths, shows }: Profile): Question[] {
   if (summary.has(f, SORT.nothing)) return [];
   const usual = { claim: `${f} answers with the value that it found`, entries: [entry(f, f)] };
   const yesOrNo = {
@@ -105,7 +105,7 @@ function askAboutFoundValues(f: string, { summary, paths, traits }: Profile): Qu
   };
   const other = summary.has(f, VALUES | SORT.echo) ? leaveUnchecked(f) : yesOrNo;
   // In standard events, anything but `true` has its declared meaning, as it has for `check`.
-  if (!traits.has('whole operations') && !summary.has(f, SORT.true))
+  if (!shows.wholeOperations && !summary.has(f, SORT.true))
     return [mentionAside({ ...other, isWeaker: true })];
   return [{ subject: `answers of ${f}`, usual, alternatives: [{ ...other, standing: 'weaker' }] }];
 }
@@ -123,14 +123,14 @@ function askAboutGrants(f: string, { summary, paths }: Profile): Question[] {
 
 /** Go has 0 or "" for no value. A recorder that can write null has no need for another word. */
 function askAboutNull({ profile, reading, model = '', table }: ReadHistory): Question[] {
-  const { summary, traits, answered } = profile;
+  const { summary, shows, answered } = profile;
   const returning = [...answered.keys()].filter((f) =>
-    READS.includes(f) ? traits.has('whole operations') : table?.get(f)?.answer === 'before',
+    READS.includes(f) ? shows.wholeOperations : table?.get(f)?.answer === 'before',
   );
   const has = (sort: number) =>
     returning.some((f) => summary.has(f, sort) && !summary.has(f, SORT.nothing));
   const zero = has(SORT.zero) ? '0' : has(SORT.emptyText) ? '""' : null;
-  if (zero === null || traits.has('zero written') || reading.nulls !== null) return [];
+  if (zero === null || shows.zeroWritten || reading.nulls !== null) return [];
   if (JSON.stringify(modelByName(model).init()) === zero) return [];
   const usual = { claim: `${zero} is a value`, entries: [entry('null', '')] };
   const other = { claim: `${zero} stands for no value`, entries: [entry('null', zero)] };

@@ -175,12 +175,12 @@ class ReadingSearch {
       const questions = choices.map(({ question }) => question);
       throw addHints(error, source.listFiles(), questions);
     });
-    const { verdict } = checked.result;
+    const { verdict, operations } = checked.result;
     // A guess that drops every answer is decided: it has no violation.
     const isEmpty =
       verdict === 'inconclusive' &&
       choices.some(({ alternative }) => alternative) &&
-      checked.countEvidence().answers === 0;
+      (operations === 0 || checked.countEvidence().answers === 0);
     return { source, choices, checked, verdict: isEmpty ? 'valid' : verdict };
   }
 

@@ -171,7 +171,7 @@ function readSuccessFlag(
   // A file that marks timeouts in another way does not need a flag that is never true for that.
   const weaker: Roles = (use) => {
     if (use.isOmitted && !use.isTrue && use.mayBeAnswer && isConditional(use.f)) return 'answer';
-    return profile.traits.has('timeouts') && usual(use) === null ? null : acked(use);
+    return profile.shows.timeouts && usual(use) === null ? null : acked(use);
   };
   return { usual, weaker, aside: answers };
 }
@@ -228,7 +228,7 @@ function listUses(path: string, column: Column, history: ReadHistory): Use[] {
     const kind = findAnswerKind(f, table);
     // A read that found a value has an answer, unless that value is 0 or empty.
     const fitsReads =
-      filled === trues.filled && (trues.count === filled || profile.traits.has('zero written'));
+      filled === trues.filled && (trues.count === filled || profile.shows.zeroWritten);
     const hasYes = kind === 'changed' || kind === 'present';
     const canSayNo = READS.includes(f) ? fitsReads : hasYes || isConditional(f);
     const mayBeAnswer = canSayNo && !hasOtherAnswer(f, path, column, history);
@@ -254,7 +254,7 @@ function hasOtherAnswer(f: string, path: string, column: Column, history: ReadHi
   if (isExplicit(path, column)) return false;
   return (
     (!READS.includes(f) && profile.summary.has(f, SORT.true | SORT.false | SORT.one)) ||
-    (f === 'cas' && profile.traits.has('mismatches')) ||
+    (f === 'cas' && profile.shows.mismatches) ||
     (reading.byOperation.get(f) ?? []).some(({ role }) => role === 'answer') ||
     [...profile.columns].some(
       ([name, other]) => isExplicit(name, other) && other.words.get('true')?.has(f),

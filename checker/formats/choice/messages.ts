@@ -40,7 +40,9 @@ export function refuseReadings(
 export function refusePipe(file: string, reading: Reading): FileFormatError {
   const problem = 'its flags or answers need another reading, but a pipe cannot be read again';
   const fix = `pass ${formatFlag(reading)}, or leave out --stream`;
-  return new FileFormatError(file, null, `${problem}; ${fix}`, { facts: { kind: 'misread' } });
+  return new FileFormatError(file, null, `${problem}; ${fix}`, {
+    facts: { kind: 'misread', reading },
+  });
 }
 
 /** Words the verdict of a reading that was not chosen. It is `inconclusive` if it is not known. */

@@ -24,7 +24,7 @@ export function askAboutUnusedField(path: string, column: Column, history: ReadH
     !traits.has('is no time') &&
     (['falls', 'jumps', 'takes time'] as const).every((trait) => traits.has(trait));
   const isArgument =
-    !profile.traits.has('arguments') && profile.writes > 0 && column.writes === profile.writes;
+    !profile.shows.arguments && profile.writes > 0 && column.writes === profile.writes;
   const isOwner =
     isUnnamed &&
     column.calls === profile.calls &&
@@ -60,10 +60,10 @@ function offerAsKey(path: string, column: Column, history: ReadHistory): Alterna
   const { profile, reading, table, isIndependent } = history;
   const { traits, calls, callWords } = column;
   const isPossible = traits.has('varies') && !traits.has('changes') && !callWords.has(true);
-  if (!isPossible || isIndependent || profile.traits.has('transactions')) return [];
+  if (!isPossible || isIndependent || profile.shows.transactions) return [];
   const key = { ...offer('key', path, 'is the key'), standing: 'weaker' } as const;
   const isSparse = calls < profile.calls;
-  if (!profile.traits.has('keys')) {
+  if (!profile.shows.keys) {
     // Go's `omitempty` drops a key that is 0 or "".
     if (isSparse) return [{ ...key, entries: [...key.entries, entry('optional', 'key')] }];
     const isId = callWords.size === calls && calls > 2;
@@ -81,9 +81,9 @@ function offerAsKey(path: string, column: Column, history: ReadHistory): Alterna
 /** If no read has an answer, it may be in a field that only reads have, or that has written values. */
 function offerAsRead(path: string, column: Column, { profile }: ReadHistory): Alternative[] {
   const { traits } = column;
-  if (profile.traits.has('read values') || !traits.has('is result')) return [];
+  if (profile.shows.readValues || !traits.has('is result')) return [];
   const isOnlyInReads = column.calls < profile.calls && !traits.has('is outside reads');
-  const isShared = !profile.traits.has('arguments') && profile.writes > 0;
+  const isShared = !profile.shows.arguments && profile.writes > 0;
   const fits = isOnlyInReads || traits.has('shows written') || isShared;
   return fits ? [offer('output', path, 'is the answer')] : [];
 }

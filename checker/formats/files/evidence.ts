@@ -8,6 +8,7 @@ import { namedModels } from '../../models/index.ts';
 import { isChanged } from '../../models/operation-table.ts';
 import { countError } from '../reading/notes.ts';
 import { ACQUIRES, findAnswerKind, READS } from '../reading/vocabulary.ts';
+import { NameCache } from '../values/name-cache.ts';
 import type { CheckFilesOptions } from './options.ts';
 
 /**
@@ -57,6 +58,11 @@ export class EvidenceCounter {
   readonly #ignoredCas = new Map<string, number>();
   readonly #openCalls = new Map<HistoryEvent['process'], HistoryEvent & { at: number }>();
   readonly #order = new EventOrder((process) => this.#openCalls.get(process)?.at, true);
+  readonly #kinds = new NameCache((f) => ({
+    isAcquire: ACQUIRES.includes(f),
+    isRead: READS.includes(f),
+    kind: findAnswerKind(f),
+  }));
   readonly #model: string;
   readonly #options: CheckFilesOptions;
   readonly #defaultValue: Json;
@@ -89,7 +95,7 @@ export class EvidenceCounter {
     this.#firstReturn = Math.min(this.#firstReturn, returnAt);
     this.#lastReturn = Math.max(this.#lastReturn, returnAt);
     if (outcome !== 'ok') return;
-    if (ACQUIRES.includes(f)) this.#acquisitions += 1;
+    if (this.#kinds.get(f).isAcquire) this.#acquisitions += 1;
     else if (this.#showsWritten(f, key, input, output ?? null)) this.#writtenValues += 1;
     if (this.#model !== 'kv') return;
     if (f === 'append' && typeof input === 'string') this.#keysWithStringAppends.add(key);
@@ -154,8 +160,8 @@ export class EvidenceCounter {
       return output.some((step) => kindOf(step) === READ && this.#isWritten(null, step[2] ?? null));
     }
     if (this.#model === 'kafka') return isList(output) && output.some(hasMessages);
-    if (READS.includes(f)) return this.#isWritten(key, output);
-    const kind = findAnswerKind(f);
+    const { isRead, kind } = this.#kinds.get(f);
+    if (isRead) return this.#isWritten(key, output);
     if (kind === 'present') return output === true;
     if (kind === 'swapped')
       return output !== false && isList(input) && this.#isWritten(key, input[0] ?? null);

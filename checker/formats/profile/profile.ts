@@ -6,7 +6,8 @@ import { toText } from '../reading/ending.ts';
 import type { Draft, EndingField, UnusedValues } from '../reading/fields.ts';
 import { isObject } from '../reading/reading.ts';
 import { READS, WRITES } from '../reading/vocabulary.ts';
-import { Column, MAX_REMEMBERED, Tallies } from './column.ts';
+import { NameCache } from '../values/name-cache.ts';
+import { Column, MAX_REMEMBERED, Tallies, Tally } from './column.ts';
 import { Crossings } from './crossings.ts';
 
 /** A file with more fields than this probably uses ids as their names. */
@@ -24,28 +25,36 @@ export interface RecordDetails {
   readonly isWhole: boolean;
 }
 
-/** Something that at least one operation shows about a history. */
-type Trait =
-  | 'keys'
-  | 'whole operations'
+/** What at least one operation shows about a history. */
+class Features {
+  keys = false;
+  wholeOperations = false;
+  transactions = false;
+  arguments = false;
+  readValues = false;
   /** A completion has no call before it, as in an excerpt or a log with the newest line first. */
-  | 'unpaired'
-  | 'transactions'
-  | 'arguments'
-  | 'read values'
+  unpaired = false;
   /** A client wrote 0, "" or false. */
-  | 'zero written'
+  zeroWritten = false;
   /** An operation has an unknown outcome, and needs no flag to say so. */
-  | 'timeouts'
+  timeouts = false;
   /** A cas has found another value, and needs no flag to say so. */
-  | 'mismatches';
+  mismatches = false;
+}
+
+/** The operations of one name. Each event looks them up once. */
+interface Kind {
+  readonly isRead: boolean;
+  readonly isWrite: boolean;
+  tally: Tally | null;
+}
 
 /**
  * What all records of a history show about its answers, flags and unused fields. The questions
  * about its reading are asked from this. Its size does not grow with the history.
  */
 export class Profile {
-  readonly traits: Set<Trait> = new Set();
+  readonly shows: Features = new Features();
   readonly summary: AnswerSummary;
   readonly answered: Tallies = new Tallies();
   readonly columns: Map<string, Column> = new Map();
@@ -61,6 +70,11 @@ export class Profile {
   calls = 0;
   writes = 0;
   readonly #callFields = new WeakMap<Draft, UnusedValues>();
+  readonly #kinds = new NameCache<Kind>((f) => ({
+    isRead: READS.includes(f),
+    isWrite: WRITES.includes(f),
+    tally: null,
+  }));
   #objects = 0;
 
   constructor(table: OperationTable) {
@@ -78,25 +92,40 @@ export class Profile {
    */
   add(event: Draft, call: Draft | undefined, details?: RecordDetails): void {
     this.events += 1;
-    if (event.type === 'invoke') this.#addCall(event, details);
-    else this.#addCompletion(event, call, details);
+    const { type, f, value = null } = event as Draft & { f: string };
+    const kind = this.#kinds.get(f);
+    if (type === 'invoke') {
+      if (this.calls++ === 0 && event.key !== undefined) this.shows.keys = true;
+      if (kind.isWrite) this.#addWrite(f, value);
+      if (details !== undefined) this.#addCallDetails(event, kind.isWrite, details);
+      return;
+    }
+    const isRead = kind.isRead && type === 'ok' && value !== null;
+    if (isRead) this.shows.readValues = true;
+    if (call === undefined) this.shows.unpaired = true;
+    else if (type === 'ok') this.summary.addAnswer(f, call.value, value);
+    if (details?.isAnswered ?? type === 'ok') {
+      kind.tally ??= this.answered.set(f, new Tally()).of(f);
+      kind.tally.add(1, value ? 1 : 0);
+    } else if (type === 'info') this.shows.timeouts = true;
+    else if (event.error === 'mismatch') this.shows.mismatches = true;
+    if (details !== undefined) this.#addCompletionDetails(event, call, isRead, details);
   }
 
-  #addCall(event: Draft, details: RecordDetails | undefined): void {
-    const { f, key, value = null } = event as Draft & { f: string };
-    const isWrite = WRITES.includes(f);
-    const written = f === 'cas' && Array.isArray(value) ? value[1] : value;
-    if (this.calls++ === 0 && key !== undefined) this.traits.add('keys');
-    if (isWrite) this.writes += 1;
-    if (isWrite && value !== null) {
-      this.summary.addCall(f, value);
-      this.traits.add('arguments');
-      if (!written && written !== null) this.traits.add('zero written');
-    }
-    if (details === undefined) return;
+  #addWrite(f: string, value: unknown): void {
+    this.writes += 1;
+    if (value === null) return;
+    this.summary.addCall(f, value);
+    this.shows.arguments = true;
+    if (!(findWritten(f, value) ?? true)) this.shows.zeroWritten = true;
+  }
+
+  #addCallDetails(event: Draft, isWrite: boolean, details: RecordDetails): void {
+    const { f, key, value } = event;
+    const written = findWritten(f, value);
     const { unused, isWhole } = details;
-    if (isWhole) this.traits.add('whole operations');
-    if (areSteps(value)) this.traits.add('transactions');
+    if (isWhole) this.shows.wholeOperations = true;
+    if (areSteps(value)) this.shows.transactions = true;
     if (isWrite) for (const { unwritten } of this.columns.values()) unwritten.delete(written);
     if (unused.size === 0) return;
     if (!isWhole) this.#callFields.set(event, unused);
@@ -108,17 +137,14 @@ export class Profile {
     });
   }
 
-  #addCompletion(event: Draft, call: Draft | undefined, details: RecordDetails | undefined): void {
-    const { type, f, key, error, value = null } = event as Draft & { f: string };
-    const isAnswered = details?.isAnswered ?? type === 'ok';
-    const isRead = type === 'ok' && value !== null && READS.includes(f);
-    if (call === undefined) this.traits.add('unpaired');
-    else if (type === 'ok') this.summary.addAnswer(f, call.value, value);
-    if (isRead) this.traits.add('read values');
-    if (isAnswered) this.answered.add(f, 1, value ? 1 : 0);
-    else if (type === 'info') this.traits.add('timeouts');
-    else if (error === 'mismatch') this.traits.add('mismatches');
-    if (details === undefined) return;
+  #addCompletionDetails(
+    event: Draft,
+    call: Draft | undefined,
+    isRead: boolean,
+    details: RecordDetails,
+  ): void {
+    const { f, key, error, value } = event as Draft & { f: string };
+    const { isAnswered } = details;
     if (error === 'mismatch' && value && !isObject(value) && !isConfirmation(value as string))
       this.refusedWithValue.add(f);
     if (isRead && isObject(value) && !Array.isArray(value))
@@ -147,7 +173,7 @@ export class Profile {
     traits.add('is result');
     if (word !== 0) filledIn.add(f);
     if (READS.includes(f)) {
-      const isOpen = !this.traits.has('read values') && !traits.has('shows written');
+      const isOpen = !this.shows.readValues && !traits.has('shows written');
       if (isOpen && this.summary.isWritten(word)) traits.add('shows written');
     } else if (word !== 0) {
       traits.add(word === input ? 'equals argument' : 'differs from argument');
@@ -193,12 +219,17 @@ export class Profile {
       sum.summary.merge(one.summary);
       sum.answered.merge(one.answered);
       for (const answer of one.readObjects) sum.readObjects.push(answer);
-      for (const trait of one.traits) sum.traits.add(trait);
+      for (const name of Object.keys(one.shows) as (keyof Features)[])
+        sum.shows[name] ||= one.shows[name];
       for (const f of one.refusedWithValue) sum.refusedWithValue.add(f);
       for (const [path, column] of one.columns) sum.#findColumn(path)?.merge(column);
     }
     return sum;
   }
+}
+
+function findWritten(f: unknown, input: unknown): unknown {
+  return Array.isArray(input) && f === 'cas' ? input[1] : input;
 }
 
 /** Returns a value that `===` can compare. A missing one is "". */

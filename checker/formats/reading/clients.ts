@@ -1,7 +1,10 @@
 import type { RecordedEvent } from '../../history/event.ts';
+import { NameCache } from '../values/name-cache.ts';
 import { ACQUIRES, LOCKS } from './vocabulary.ts';
 
 type Process = RecordedEvent['process'];
+
+const PROCESS_MASK = 0xffff;
 
 /**
  * Renames a client after a timeout: `0` becomes `0.1`. As in Jepsen, a timed-out operation stays
@@ -14,6 +17,9 @@ export class ClientRenamer {
   readonly #timeouts = new Map<Process, number>();
   /** The number of locks that each client holds; null for a client that timed out holding one. */
   readonly #held = new Map<Process, number | null>();
+  readonly #isLock = new NameCache((f) => LOCKS.includes(f));
+  /** Has a 1 at the last bits of each numbered process that timed out. It saves most lookups. */
+  readonly #hasTimedOut = new Uint8Array(PROCESS_MASK + 1);
   readonly #hasOwners: boolean;
 
   /** @param hasOwners whether only the holder of a lock may release it */
@@ -29,14 +35,18 @@ export class ClientRenamer {
    */
   rename(event: RecordedEvent): void {
     const { process, type, f } = event;
-    const timeouts = this.#timeouts.size === 0 ? undefined : this.#timeouts.get(process);
+    const slot = typeof process === 'number' ? process & PROCESS_MASK : 0;
+    const timeouts = this.#hasTimedOut[slot] === 0 ? undefined : this.#timeouts.get(process);
     if (timeouts !== undefined) {
       (event as { process: Process }).process = `${process}.${timeouts}`;
       this.renamed ??= String(event.process);
     }
     if (process === 'nemesis') return;
-    if (type === 'info') this.#timeouts.set(process, (timeouts ?? 0) + 1);
-    if (this.#hasOwners && LOCKS.includes(f))
+    if (type === 'info') {
+      this.#timeouts.set(process, (timeouts ?? 0) + 1);
+      this.#hasTimedOut[slot] = 1;
+    }
+    if (this.#hasOwners && this.#isLock.get(f))
       this.#followLock(process, event, timeouts !== undefined);
   }
 

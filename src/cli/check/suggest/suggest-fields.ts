@@ -63,8 +63,9 @@ export async function suggestFields(
   }
   if (facts?.kind === 'ambiguous')
     return [AMBIGUOUS, ...listCommands(facts.readings, undefined, invocation)];
-  const isKnown = facts?.kind === 'misread' || settings.format === 'edn';
-  if (isKnown || failure.error instanceof ArgumentError) return [];
+  if (facts?.kind === 'misread')
+    return [`run: ${formatCommand({ fields: formatFields(facts.reading.entries) })}`];
+  if (settings.format === 'edn' || failure.error instanceof ArgumentError) return [];
   const layout = await findLayout(paths, addLookups(settings), beginning);
   const advice = layout && describeLayout(layout, failure, invocation);
   const readings = layout?.trial.kind === 'ambiguous' ? layout.trial.readings : [];
