@@ -80,9 +80,10 @@ export function collectNotes(
 
 /** An `info` that was skipped may be a write whose call is cut off, and explain the violation. */
 function refuseLostCalls(files: readonly ReadFile[]): void {
-  for (const { file, loneInfos } of files) {
+  for (const { file, loneInfos, profile } of files) {
     for (const [f, line] of loneInfos) {
-      if (KNOWN_OPERATIONS.get(f)?.isReadOnly ?? !isTransaction(f)) continue;
+      const isNote = !isTransaction(f) && !profile.answered.has(f);
+      if (KNOWN_OPERATIONS.get(f)?.isReadOnly ?? isNote) continue;
       const problem = `this ${f} has no call, and the history is a violation without it`;
       throw new FileFormatError(file, line, problem, { facts: { kind: 'no call' } });
     }

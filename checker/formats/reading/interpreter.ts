@@ -69,6 +69,8 @@ export class Interpreter {
   keepsLoneInfos = false;
   /** The first line of each operation that was skipped as an `info` without a call. */
   readonly loneInfos: Map<string, number> = new Map();
+  /** Whether the model declares its operations. Otherwise any name may be one. */
+  readonly #knowsOperations: boolean;
   readonly #calls = new OpenCalls();
   /** The fields with well-known names whose errors have decided an outcome. */
   readonly #decisive = new Set<string>();
@@ -90,7 +92,9 @@ export class Interpreter {
     this.#reading = reading;
     this.#format = format;
     this.finder = new FieldFinder(reading, isJepsenFormat(format));
-    this.profile = new Profile(findOperations(model ?? DEFAULT_MODEL) ?? KNOWN_OPERATIONS);
+    const table = findOperations(model ?? DEFAULT_MODEL);
+    this.#knowsOperations = table !== undefined;
+    this.profile = new Profile(table ?? KNOWN_OPERATIONS);
     this.#jepsenClock = format === 'edn' && !reading.paths.has('time') ? new JepsenClock() : null;
     this.#values = new ValueReader(reading, format === 'log', this.#guesses, model);
     this.#clients = new ClientRenamer(model !== 'knossos-mutex');
@@ -403,7 +407,7 @@ export class Interpreter {
 
   /** Jepsen's clients log notes as `info` events that complete nothing. */
   #isNote(f: string, call: Draft | undefined): boolean {
-    const isOperation = KNOWN_OPERATIONS.has(f) || isTransaction(f);
+    const isOperation = !this.#knowsOperations || KNOWN_OPERATIONS.has(f) || isTransaction(f);
     return !isOperation || (call === undefined && !this.keepsLoneInfos);
   }
 
