@@ -98,10 +98,12 @@ function endWithNo(events: RecordedEvent[], { operations }: Declared): RecordedE
 /** Records `get-and-put` as `put`, and a yes or no as a boolean or a number. */
 function leaveMeaningOpen(
   event: RecordedEvent,
-  { f, spec }: Declared,
+  { f, spec, operations }: Declared,
   isBoolean: boolean,
 ): RecordedEvent {
-  if (event.f !== f) return event;
+  // A set's add and remove answer in the same way.
+  const isSibling = spec.answer === 'changed' && operations.get(event.f)?.answer === 'changed';
+  if (event.f !== f && !isSibling) return event;
   const { error, ...rest } = event;
   const answer = (isYes: boolean): RecordedEvent => ({
     ...rest,
@@ -111,7 +113,7 @@ function leaveMeaningOpen(
   if (spec.answer === 'changed' && event.type === 'ok') return answer(event.value === 1);
   if (spec.answer === 'swapped' && (event.type === 'ok' || error === 'mismatch'))
     return answer(event.type === 'ok');
-  return { ...event, f: spec.formOf ?? f };
+  return { ...event, f: spec.formOf ?? event.f };
 }
 
 /** Reads of an untouched key, or turns at an unused lock. */

@@ -20,6 +20,8 @@ export const SORT = {
   number: 512,
   text: 1_024,
   object: 2_048,
+  /** Like `echoOrBit`, for `true` and `false`. */
+  echoOrTruth: 4_096,
 } as const;
 
 /** The answers that say more than "it worked", and no more than yes or no. */
@@ -37,6 +39,8 @@ interface Answers {
   sorts: number;
   /** True for a write until it has answered with a value that another one wrote. */
   needsProof: boolean;
+  /** True for a delete until it has answered with a number that nobody wrote. */
+  areNumbersWritten: boolean;
 }
 
 /** Reads `true`, 1 and "1" as yes, and `false`, 0 and "0" as no. */
@@ -66,6 +70,7 @@ export class AnswerSummary {
         isRead: spec.answer === 'value',
         sorts: 0,
         needsProof,
+        areNumbersWritten: spec.answer === 'changed',
       };
     });
   }
@@ -83,17 +88,19 @@ export class AnswerSummary {
     // Go writes 0 as the argument of a read, whose answer is never an echo.
     const sort = classifyAnswer(answers.isRead ? null : input, output);
     answers.sorts |= sort;
+    if (sort === SORT.number) answers.areNumbersWritten &&= this.isWritten(output);
     if (answers.needsProof && sort & (VALUES | SORT.one) && this.isWritten(output))
       answers.needsProof = false;
   }
 
   /** Adds another file of the same history. */
   merge(other: AnswerSummary): void {
-    for (const { f, sorts, needsProof } of other.#answers) {
+    for (const { f, sorts, needsProof, areNumbersWritten } of other.#answers) {
       const answers = this.#find(f);
       if (answers === undefined) continue;
       answers.sorts |= sorts;
       answers.needsProof &&= needsProof;
+      answers.areNumbersWritten &&= areNumbersWritten;
     }
     for (const value of other.recentValues) this.recentValues.push(value);
   }
@@ -123,9 +130,7 @@ export class AnswerSummary {
       return hasSums ? this.listForms(f) : ['acknowledgement'];
     }
     if (this.has(f, kind === 'none' ? VALUES | (YES_OR_NO & ~SORT.zero) : VALUES)) {
-      // The first put has nothing to replace, but it does get a revision.
-      const mayBeOld = kind === 'changed' || this.#table.get(f)?.accumulates || this.has(f, EMPTY);
-      return mayBeOld && !this.#find(f)?.needsProof ? this.listForms(f) : [];
+      return this.#areOldValues(f, kind) ? this.listForms(f) : [];
     }
     return kind !== 'none' && this.#saysYesOrNo(f, kind) ? ['yes or no'] : ['acknowledgement'];
   }
@@ -150,6 +155,16 @@ export class AnswerSummary {
     return false;
   }
 
+  /** Revisions and sizes can equal a written value by chance. */
+  #areOldValues(f: string, kind: AnswerKind): boolean {
+    const answers = this.#find(f);
+    if (answers === undefined || answers.needsProof) return false;
+    if (kind === 'changed') return answers.areNumbersWritten;
+    // The first put has nothing to replace, but it does get a revision.
+    if (this.has(f, SORT.number | SORT.one)) return this.has(f, SORT.nothing);
+    return this.has(f, EMPTY) || this.#table.get(f)?.accumulates === true;
+  }
+
   #saysYesOrNo(f: string, kind: AnswerKind): boolean {
     // Go writes 0 where there is no answer. If it does so for a put, it does so for a delete.
     const hasOnlyZeros = (one: string) =>
@@ -158,7 +173,9 @@ export class AnswerSummary {
     const bits = isZeroUnset ? YES_OR_NO & ~SORT.zero : YES_OR_NO;
     if (this.has(f, bits)) return true;
     // A set's `add` and `remove` answer alike: both with truth values, or both with counts.
-    const proof = this.has(f, SORT.true) ? SORT.false : this.has(f, SORT.echoOrBit) ? bits : 0;
+    const proof =
+      (this.has(f, SORT.true | SORT.echoOrTruth) ? SORT.false : 0) |
+      (this.has(f, SORT.echoOrBit) ? bits & ~SORT.false : 0);
     return !this.has(f, SORT.echo) && this.#listOfKind(kind).some((one) => this.has(one, proof));
   }
 
@@ -169,6 +186,7 @@ export class AnswerSummary {
 
 function classifyAnswer(input: unknown, output: unknown): number {
   if (output === undefined || output === null) return SORT.nothing;
+  if (output === input && typeof output === 'boolean') return SORT.echoOrTruth;
   if (output === input) return parseYesNo(output) === undefined ? SORT.echo : SORT.echoOrBit;
   if (typeof output === 'number')
     return output === 0 ? SORT.zero : output === 1 ? SORT.one : SORT.number;

@@ -251,3 +251,11 @@ describe('a recorder', () => {
     expect(() => check(recorder, 'register')).toThrow('expected');
   });
 });
+
+it('an add of 0 that returns nothing is no refusal, although remove counts its changes', () => {
+  const recorder = new Recorder();
+  const client = recorder.wrap({ add(_: number) {}, remove: (_: number) => 0 });
+  client.add(0);
+  client.remove(5);
+  expect(check(recorder, 'set').verdict).toBe('valid');
+});

@@ -1,6 +1,6 @@
 import type { Json, RecordedEvent } from '../history/event.ts';
 import { jsonKey, sameJson } from '../history/json.ts';
-import { AnswerSummary } from '../models/answer-meanings.ts';
+import { AnswerSummary, parseYesNo } from '../models/answer-meanings.ts';
 import {
   ACKNOWLEDGEMENT,
   applyMeaning,
@@ -71,7 +71,9 @@ export function selectRecording(
     else if (checked.has(event.f) && answer !== undefined) events.push({ ...event, value: answer });
     else {
       if (saysMore(entry)) unchecked.add(name);
-      events.push(event);
+      // Beside answers that are checked, the echo of a 0 would look like a no.
+      const isBit = checked.size > 0 && parseYesNo(event.value) !== undefined;
+      events.push(isBit ? { ...event, value: null } : event);
     }
   }
   const omissions: { -readonly [K in keyof Omissions]: Omissions[K] } = {};

@@ -28,7 +28,9 @@ export function askAboutAnswers(history: ReadHistory): Question[] {
     ...askAboutStructs(history),
     ...askAboutZeros([...profile.answered.keys()], profile),
     ...open.flatMap((f) =>
-      ACQUIRES.includes(f) ? askAboutGrants(f, profile) : askAboutWrite(f, history),
+      ACQUIRES.includes(f) && table.get(f)?.answer === 'granted'
+        ? askAboutGrants(f, profile)
+        : askAboutWrite(f, history),
     ),
     ...askAboutNull(history),
   ];
@@ -71,7 +73,10 @@ function askAboutWrite(f: string, { profile, table }: ReadHistory): Question[] {
   // The check itself reads a yes or a no.
   if (meaning === 'yes or no')
     return form && summary.has(f, SORT.nothing) ? [mentionAside(form)] : [];
-  if (meaning === f) return isAttempt(f) ? askAboutFoundValues(f, profile) : [];
+  if (meaning === f)
+    return isAttempt(f) && table?.get(f)?.answer === 'before'
+      ? askAboutFoundValues(f, profile)
+      : [];
   if (meaning === 'acknowledgement') {
     if (table?.get(f)?.answer === 'changed' && summary.has(f, SORT.true))
       return [mentionAside(yesOrNo)];
@@ -83,9 +88,8 @@ function askAboutWrite(f: string, { profile, table }: ReadHistory): Question[] {
   if (form === undefined || (meaning === undefined && !summary.has(f, VALUES | SORT.one)))
     return [];
   const usual = { ...form, effect: otherForms.length > 0 ? 'states' : 'corrects' } as const;
-  // Revisions and counts are small numbers too, so they can look like old values.
-  const isCertain = meaning && (otherForms.length > 0 || !summary.has(f, SORT.number | SORT.one));
-  if (!isCertain) return [{ subject, usual, alternatives: [{ ...unchecked, standing: 'weaker' }] }];
+  if (meaning === undefined)
+    return [{ subject, usual, alternatives: [{ ...unchecked, standing: 'weaker' }] }];
   const alternatives = otherForms.map((one) => ({ ...one, standing: 'equal' }) as const);
   const aside = { ...unchecked, entries: [entry(f, f), ...unchecked.entries], isWeaker: true };
   return [{ subject, usual, alternatives, asides: [aside] }];

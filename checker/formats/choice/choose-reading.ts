@@ -54,9 +54,12 @@ export async function chooseReading(
   const open = trials.find(({ verdict }) => verdict === 'inconclusive');
   const violation = findBestViolation(trials);
   if (valid !== undefined && violation !== undefined)
-    throw refuseReadings(source.listFiles()[0].file, describeTrials(trials, source.reading));
+    throw refuseReadings(
+      source.listFiles()[0].file,
+      describeTrials(trials, source.reading, search.decisive),
+    );
   const chosen = (open ?? valid ?? violation) as Trial;
-  const decided = open === undefined ? [] : describeTrials(trials, source.reading);
+  const decided = open === undefined ? [] : describeTrials(trials, source.reading, search.decisive);
   const claims = chosen.choices.flatMap(({ alternative }) => alternative?.claim ?? []);
   const isBlamed = chosen === violation && claims.length > 0;
   const remarks = [
@@ -77,6 +80,8 @@ export function readAsUsual(source: Source, model: string | undefined): Promise<
 
 /** Walks the tree of a history's readings. Each level answers one question. */
 class ReadingSearch {
+  /** The subjects of the questions whose answer may change some reading's verdict. */
+  readonly decisive = new Set<string>();
   readonly #model: string | undefined;
   readonly #timeLimitMs: number;
   /** Null until the first check. The time limit does not cover reading the files as usual. */
@@ -104,6 +109,7 @@ class ReadingSearch {
         .then((next) => this.explore(next))
         .catch(skipUnreadable);
       if (standing === 'equal' && arePassing(others)) return others;
+      if (others.length > 0 && isOpen([...trials, ...others])) this.decisive.add(question.subject);
       hasPassed ||= standing === 'stricter' && arePassing(others);
       trials = dropWorseViolations([...trials, ...others]);
     }
@@ -175,12 +181,13 @@ class ReadingSearch {
       const questions = choices.map(({ question }) => question);
       throw addHints(error, source.listFiles(), questions);
     });
-    const { verdict, operations } = checked.result;
+    const { verdict, results } = checked.result;
     // A guess that drops every answer is decided: it has no violation.
     const isEmpty =
       verdict === 'inconclusive' &&
       choices.some(({ alternative }) => alternative) &&
-      (operations === 0 || checked.countEvidence().answers === 0);
+      results.length > 0 &&
+      results.every((one) => one.verdict === 'valid');
     return { source, choices, checked, verdict: isEmpty ? 'valid' : verdict };
   }
 
@@ -225,7 +232,15 @@ function listChanges({ question: { usual }, alternative }: Choice): readonly Fie
 function findBestViolation(trials: readonly Trial[]): Trial | undefined {
   return trials
     .filter(({ verdict }) => verdict === 'violation')
-    .sort((a, b) => b.checked.countExplained() - a.checked.countExplained())[0];
+    .sort(
+      (a, b) =>
+        b.checked.countExplained() - a.checked.countExplained() ||
+        countStricter(b) - countStricter(a),
+    )[0];
+}
+
+function countStricter({ choices }: Pick<Branch, 'choices'>): number {
+  return choices.filter(({ alternative }) => alternative?.standing === 'stricter').length;
 }
 
 /** Each trial holds a whole history, so only those are kept that a message may name. */
@@ -240,7 +255,7 @@ function dropWorseViolations(trials: readonly Trial[]): Trial[] {
   });
 }
 
-/** Whether a reading makes all guesses of another, and another that is not stricter. */
+/** Whether a reading makes all guesses of another, and no stricter one beside them. */
 function weakens(trial: Trial, other: Trial): boolean {
   const listGuesses = ({ choices }: Trial) =>
     choices.flatMap(({ alternative }) => alternative ?? []);
@@ -248,12 +263,16 @@ function weakens(trial: Trial, other: Trial): boolean {
     listGuesses(some).some((one) => isDeepStrictEqual(one.entries, entries));
   return (
     listGuesses(other).every((one) => isIn(trial, one)) &&
-    listGuesses(trial).some((one) => one.standing !== 'stricter' && !isIn(other, one))
+    listGuesses(trial).every((one) => one.standing !== 'stricter' || isIn(other, one))
   );
 }
 
 /** Describes the decided readings by the points on which they differ. The fullest comes last. */
-function describeTrials(trials: readonly Trial[], given: Reading): PossibleReading[] {
+function describeTrials(
+  trials: readonly Trial[],
+  given: Reading,
+  decisive: ReadonlySet<string>,
+): PossibleReading[] {
   const all = trials.flatMap(({ choices }) => choices);
   const disputed = new Set(all.flatMap((one) => (one.alternative ? one.question.subject : [])));
   const described = trials.flatMap(({ choices, verdict, checked }) => {
@@ -264,24 +283,24 @@ function describeTrials(trials: readonly Trial[], given: Reading): PossibleReadi
       const { claim, entries } = choice.alternative ?? choice.question.usual;
       const isDisputed = disputed.has(choice.question.subject);
       if (isDisputed && claim !== '') claims.push(claim);
-      reading = extendReading(reading, isDisputed ? entries : listChanges(choice));
+      // The command must not be refused again.
+      const isStated = isDisputed || decisive.has(choice.question.subject);
+      reading = extendReading(reading, isStated ? entries : listChanges(choice));
     }
-    const standings = choices.map(({ alternative }) => alternative?.standing);
     return {
       claim: join(claims),
       reading,
       verdict,
-      standings,
+      choices,
       explained: checked.countExplained(),
     };
   });
-  const countStricter = ({ standings }: (typeof described)[number]) =>
-    standings.filter((one) => one === 'stricter').length;
   described.sort((a, b) => countStricter(a) - countStricter(b) || a.explained - b.explained);
-  return described.map(({ claim, reading, verdict, standings, explained }, at) => {
+  return described.map(({ claim, reading, verdict, choices, explained }, at) => {
     // Dropping answers or dividing explains more of any history, so it says nothing about this one.
     const keepsMost =
-      at === described.length - 1 && !standings.some((one) => one === 'weaker' || one === 'rival');
+      at === described.length - 1 &&
+      !choices.some(({ alternative }) => ['weaker', 'rival'].includes(alternative?.standing ?? ''));
     const isLikelier =
       keepsMost && described.slice(0, at).every((one) => one.explained < explained);
     const provesNothing = verdict === 'valid' && explained === 0;

@@ -35,7 +35,9 @@ export function askAboutUnusedField(path: string, column: Column, history: ReadH
   const all = [
     ...(isResult && !traits.has('is no flag') ? listFlagRoles(path, column, history) : []),
     ...(holdsValues ? [] : offerAsKey(path, column, history)),
-    ...(isResult && !holdsValues ? offerAsOutcome(path, column, history) : []),
+    ...(isResult && (!holdsValues || column.errorWords.size > 0)
+      ? offerAsOutcome(path, column, history)
+      : []),
     ...(isTime ? [offer('time', path, 'is the time')] : []),
     ...(isArgument ? [offer('input', path, 'is the argument')] : []),
     ...(isOwner ? [offer('process', path, 'names the client')] : []),
