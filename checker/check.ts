@@ -10,7 +10,7 @@ import { modelOf } from './models/index.ts';
 import type { Model } from './models/model.ts';
 import { ObjectChecks, type WorkerResults } from './partition/object-checks.ts';
 import { indexPartitions } from './partition/partition.ts';
-import { Recorder } from './recorder/recorder.ts';
+import type { Recorder } from './recorder/recorder.ts';
 import type { Omissions } from './recorder/recording.ts';
 import type { CheckResult, CheckVerdict, Counterexample, PartitionResult } from './result.ts';
 import type { Timeouts } from './timeouts/schedule.ts';
@@ -141,7 +141,7 @@ export class ReadingChecks {
     this.#startMs = readClock(options);
     this.#options = options;
     this.#model = typeof model === 'string' ? modelOf(model) : model;
-    const recording = history instanceof Recorder ? history.selectFor(this.#model) : undefined;
+    const recording = isRecorder(history) ? history.selectFor(this.#model) : undefined;
     this.#history = paired(recording?.events ?? history);
     this.#omissions = recording?.omissions ?? {};
     this.clock = this.#history.clock;
@@ -201,6 +201,11 @@ export function beginCheck(
     minimizingMs: options.minimizingMs ?? DEFAULT_MINIMIZING_MS,
     stopAtViolation: options.stopAtViolation ?? true,
   });
+}
+
+/** `instanceof` would load the recorder's code at each start of the command. */
+function isRecorder(history: History): history is Recorder {
+  return typeof (history as Partial<Recorder> | undefined)?.selectFor === 'function';
 }
 
 function readClock({ nowMs }: CheckOptions): number {
