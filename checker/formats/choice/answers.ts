@@ -71,8 +71,16 @@ function askAboutWrite(f: string, { profile, table }: ReadHistory): Question[] {
   const [meaning] = summary.listMeanings(f);
   const [form, ...otherForms] = summary.listForms(f).map(toClaim);
   // The check itself reads a yes or a no.
-  if (meaning === 'yes or no')
-    return form && summary.has(f, SORT.nothing) ? [mentionAside(form)] : [];
+  if (meaning === 'yes or no') {
+    // A delete's 1 may be the old value if it also answers null, or if other writes return theirs.
+    const hasOldValues = [...profile.answered.keys()].some(
+      (one) =>
+        table?.get(one)?.answer === 'before' ||
+        summary.listForms(one).includes(summary.listMeanings(one)[0] ?? ''),
+    );
+    const mayBeOld = summary.has(f, SORT.nothing) || (hasOldValues && summary.isWritten(1));
+    return form && mayBeOld ? [mentionAside(form)] : [];
+  }
   if (meaning === f)
     return isAttempt(f) && table?.get(f)?.answer === 'before'
       ? askAboutFoundValues(f, profile)

@@ -58,6 +58,22 @@ test('a put-if-absent that answers yes or no is not accused', async () => {
   });
 });
 
+test("a pass says if a delete's 1 is wrong as an old value", async () => {
+  const judge = (first: number, last: number) =>
+    check(
+      inTurn([
+        put(first, { output: null }),
+        put(last, { output: first }),
+        { f: 'delete', output: 1 },
+      ]),
+    );
+  const remark = expect.stringContaining(
+    'delete answers with the value before it, the verdict is violation',
+  );
+  expect(await judge(1, 7)).toMatchObject({ verdict: 'valid', notes: { remarks: [remark] } });
+  expect(await judge(7, 1)).toMatchObject({ verdict: 'valid', notes: { remarks: [] } });
+});
+
 test('a sum of 0 does not move the blame', async () => {
   const sums = [5, 7, 0, 3, 7, 9, 9];
   const adds = [5, 2, -7, 3, 4, 2, 2].map((input, at) => ({ f: 'add', input, output: sums[at] }));

@@ -69,7 +69,7 @@ export async function chooseReading(
   ];
   const { result } = chosen.checked;
   // The explanation and the page are computed on demand.
-  if ('results' in result) recallDeadline(result.results).shortenTo(search.leftMs);
+  recallDeadline(result.results).shortenTo(search.leftMs);
   return { ...chosen, remarks };
 }
 
@@ -103,7 +103,7 @@ class ReadingSearch {
     for (const alternative of branch.source.reread === null ? [] : question.alternatives) {
       const { standing, role = '' } = alternative;
       if (roles.includes(role) || (hasPassed && !mattersAfterPass(alternative))) continue;
-      // Readings are left out only if no verdict can rest on that.
+      // After the deadline, stop once the result can only be a refusal or `inconclusive`.
       if (this.leftMs === 0 && isOpen(trials)) break;
       const others = await this.#choose(branch, { question, alternative })
         .then((next) => this.explore(next))

@@ -16,7 +16,7 @@ const MAX_GUESSES = 6;
 /** With any `--fields`, records that are no events are skipped. */
 const SKIPPING = extendReading(DEFAULT_READING, [entry('f', 'f')]);
 
-/** Where a refused file seems to have its fields, and what came of reading it so. */
+/** A guess at the fields of a refused file, and the result of trying it. */
 export interface Layout extends Guess {
   /** Whether it names a field or a word that the user did not. */
   readonly isNews: boolean;

@@ -2,7 +2,7 @@ import { toText } from '../reading/ending.ts';
 import type { UnusedValues } from '../reading/fields.ts';
 import { MAX_REMEMBERED } from './column.ts';
 
-/** A value that is written more often than this is no longer followed. */
+/** Limits memory. A value with more writes than this proves nothing. */
 const MAX_USES = 32;
 
 /** The unused fields of the operations that wrote one value to one key, and of those that read it. */

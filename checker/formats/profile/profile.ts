@@ -51,7 +51,7 @@ interface Kind {
 
 /**
  * What all records of a history show about its answers, flags and unused fields. The questions
- * about its reading are asked from this. Its size does not grow with the history.
+ * about its reading are asked from this. It keeps counts and a limited number of values.
  */
 export class Profile {
   readonly shows: Features = new Features();
