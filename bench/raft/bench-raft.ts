@@ -100,7 +100,7 @@ function onLoopback(root: string, folder: string, plan: Plan): Setting {
 /** Empty if Docker is not available. */
 async function inContainers(): Promise<Setting[]> {
   if ((await engineVersion().catch(() => null)) === null) return [];
-  const image = await ensureNodeImage(new AbortController().signal);
+  const image = await ensureNodeImage({ signal: new AbortController().signal, onDelay: () => {} });
   const plan = PLANS.containers;
   return [
     {

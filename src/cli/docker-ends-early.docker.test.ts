@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
-import { skipsDocker } from '../runtimes/containers/engine/testing/engine.ts';
+import { skipsDocker } from '../runtimes/containers/machine/testing/skip.ts';
 import { command, eventually, type Started, start } from './testing/command.ts';
 import { dockerRuns } from './testing/docker-runs.ts';
 

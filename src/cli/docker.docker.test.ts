@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { expectLecture } from '../run/testing/lecture-scenarios.ts';
 import { readTraced } from '../run/testing/traced.ts';
-import { skipsDocker } from '../runtimes/containers/engine/testing/engine.ts';
+import { skipsDocker } from '../runtimes/containers/machine/testing/skip.ts';
 import { command } from './testing/command.ts';
 import { dockerRuns } from './testing/docker-runs.ts';
 

@@ -3,6 +3,7 @@ import { UsageError } from '../base/errors.ts';
 import type { Cluster, Settings } from '../contract/system.ts';
 import { describeOutside } from '../run/findings/outside-wording.ts';
 import { PrerequisiteError } from '../runtimes/containers/engine/docker-cli.ts';
+import { findMissing } from '../runtimes/containers/machine/survey.ts';
 import { checkSystem } from '../systems/load-system.ts';
 import type { ClientFinding } from '../systems/own-store/check-client/check-client.ts';
 import { checkPrerequisites } from '../systems/raft-kv/containers/doctor.ts';
@@ -16,6 +17,7 @@ import {
   withLocalStore,
 } from './run/target.ts';
 import { print, printJson, tell } from './terminal/print.ts';
+import { quoteLines } from './terminal/text.ts';
 import { describeOptions, introduce } from './usage/help.ts';
 
 /** The flags of `doctor`. */
@@ -29,7 +31,7 @@ export const doctorCommand: CommandModule<object, DoctorArguments> = {
     introduce(yargs, {
       usage: 'doctor [options]',
       about:
-        'Check that this machine can run clusters in Docker, and show how to fix what is missing. With --system, or in a folder whose splitbrain.yaml describes a store, start that store instead, or list what runs would do to its pods on Kubernetes, and look for mistakes in its client that would cause false alarms. The exit code is 3 if anything is wrong.',
+        'Try whether this machine can run clusters in Docker, and show how to fix what is missing. The first time, this pulls and builds the images that runs need. With --system, or in a folder whose splitbrain.yaml describes a store, start that store instead, or list what runs would do to its pods on Kubernetes, and look for mistakes in its client that would cause false alarms. The exit code is 3 if anything is wrong.',
       example: ['doctor'],
     }).options(
       describeOptions({
@@ -66,16 +68,20 @@ export const doctorCommand: CommandModule<object, DoctorArguments> = {
 };
 
 async function reportDocker(json: boolean): Promise<boolean> {
-  const findings = await checkPrerequisites();
+  const findings = await checkPrerequisites((reason) => {
+    if (!json) tell(`${reason} ...`);
+  });
   if (json) printJson(findings);
   else {
     print(`ok       Node ${process.versions.node}: the simulator and the checker work`);
-    for (const { name, ok, detail, fix } of findings) {
-      print(`${ok ? 'ok     ' : 'missing'}  ${name}: ${detail}`);
+    for (const { name, ok, detail, fix, isOptional } of findings) {
+      const word = ok ? 'ok' : isOptional ? 'warning' : 'missing';
+      for (const line of quoteLines(`${word.padEnd(8)} ${name}: ${detail}`)) print(line);
+      if (!ok && isOptional) print('         runs and nights leave this fault out');
       if (fix !== null) print(`         to fix it, run: ${fix}`);
     }
   }
-  return findings.every(({ ok }) => ok);
+  return findMissing(findings) === undefined;
 }
 
 async function reportClient(system: string, settings: Settings, json: boolean): Promise<boolean> {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { PhaseRecord } from '../run/records/results.ts';
-import { skipsDocker } from '../runtimes/containers/engine/testing/engine.ts';
+import { skipsDocker } from '../runtimes/containers/machine/testing/skip.ts';
 import { command, eventually, start } from './testing/command.ts';
 import { dockerRuns } from './testing/docker-runs.ts';
 

@@ -26,6 +26,14 @@ export function drawableFaults(system: SystemTraits): readonly FaultKind[] {
   return possible.filter((kind) => FAULT_TYPES[kind].drawing.schedule !== 'last');
 }
 
+/** Why the seed does not draw kinds of fault that the system's runtime has, as a phrase for each. */
+export function explainUndrawn(system: SystemTraits): Readonly<Record<string, string>> {
+  const certain = possibleWithout(system, system.uncertainAbilities ?? new Set());
+  const uncertain = possibleFaults(system).filter((kind) => !certain.includes(kind));
+  const reason = 'not every store allows this, so you must ask for it';
+  return { ...Object.fromEntries(uncertain.map((kind) => [kind, reason])), ...system.obstacles };
+}
+
 function possibleWithout(system: SystemTraits, others: ReadonlySet<Ability>): readonly FaultKind[] {
   const abilities = [...system.abilities].filter((ability) => !others.has(ability));
   return possibleFaults({ ...system, abilities: new Set(abilities) });

@@ -36,10 +36,17 @@ export class Budget {
 
   /** Whether another run fits into the rest of the night. */
   hasTimeFor(cluster: Job['cluster']): boolean {
+    return this.leftMs >= (this.#neededMs[cluster] ?? this.#findUsualMs(cluster));
+  }
+
+  /** Whether the whole budget has room for one run. */
+  isEnoughFor(cluster: Job['cluster']): boolean {
+    return this.#budgetMs > this.#findUsualMs(cluster);
+  }
+
+  #findUsualMs(cluster: Job['cluster']): number {
     const { overheadMs, hasVirtualTime } = getTraits({ cluster });
-    const usualMs = overheadMs + (hasVirtualTime ? 0 : this.#durationMs);
-    const neededMs = this.#neededMs[cluster] ?? usualMs;
-    return this.leftMs >= neededMs;
+    return overheadMs + (hasVirtualTime ? 0 : this.#durationMs);
   }
 
   /**

@@ -10,6 +10,7 @@ import { type Bug, getLastSighting } from './bugs/bug.ts';
 import { addNight, collectBugs } from './bugs/collect.ts';
 import { readReproducers, restoreClaim } from './bugs/reproducers.ts';
 import { type Claim, conditionsOf } from './claims/claim.ts';
+import { type Coverage, planCoverage } from './claims/coverage.ts';
 import { addErrors, collectErrors, type RunError } from './errors.ts';
 import { Journal } from './journal.ts';
 import {
@@ -34,7 +35,14 @@ export interface NightRequest
     Promises,
     Pick<
       NightRecord,
-      'version' | 'commit' | 'startedIn' | 'command' | 'budgetMs' | 'firstSeed' | 'shard'
+      | 'version'
+      | 'commit'
+      | 'startedIn'
+      | 'command'
+      | 'budgetMs'
+      | 'firstSeed'
+      | 'shard'
+      | 'leftOut'
     > {
   readonly results: string;
   /** The usual length of a run, in the time of its cluster. */
@@ -121,6 +129,7 @@ class Night {
   readonly #known: { readonly bugs: readonly Bug[]; readonly errors: readonly RunError[] };
   readonly #journal: Journal;
   readonly #budget: Budget;
+  readonly #coverage: Coverage;
   readonly #runner: Runner;
   readonly #obstacles: Obstacles;
   /** For each runtime: the time of all its runs, and of those for bugs. */
@@ -142,6 +151,8 @@ class Night {
     this.#interrupted = current.night.running;
     const lengths = request.claims.map(({ durationMs = request.durationMs }) => durationMs);
     this.#budget = new Budget(current.night, Math.max(request.durationMs, ...lengths));
+    this.#coverage = planCoverage(request, (cluster) => this.#budget.isEnoughFor(cluster));
+    this.#journal.update({ leftOut: { ...request.leftOut, ...this.#coverage.leftOut } });
     this.#runner = new Runner(request, current.folder);
     this.#obstacles = new Obstacles(current.folder);
   }
@@ -194,7 +205,7 @@ class Night {
     const { stored } = this.#journal;
     const { allMs = 0, bugMs = 0 } = this.#times.get(cluster) ?? {};
     const next = nextJob({
-      claims: this.#request.claims,
+      claims: this.#coverage.claims.get(cluster) ?? [],
       bugs: this.#listBugs(),
       errors: addErrors(this.#known.errors, stored),
       earlier: this.#earlier,

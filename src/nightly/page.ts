@@ -107,6 +107,7 @@ export function pageOf(
       unseen: listed.filter((name) => findState(name) === undefined),
     },
     failures,
+    leftOut: night.leftOut,
     inconclusive: night.tallies.flatMap(inconclusiveRows),
     nights: [
       ...points.slice(0, -1),

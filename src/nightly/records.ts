@@ -56,6 +56,8 @@ export interface NightRecord {
   readonly shard?: Shard;
   /** If it was merged: when each of its shards started. */
   readonly parts?: readonly string[];
+  /** What it could not use, such as containers or a kind of fault, each with the reason. */
+  readonly leftOut?: Readonly<Record<string, string>> | undefined;
   readonly firstSeed: number;
   /** How many seeds were assigned to runs of claims. */
   readonly seeds: number;

@@ -2,10 +2,11 @@ import { forFile, forReader } from '../../base/command-line.ts';
 import { commitOf, findPathInRepository } from '../../base/commit.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
-import type { System } from '../../contract/system.ts';
 import { fitClaims } from '../../nightly/claims/read-claims.ts';
-import { type NightOutcome, runNight } from '../../nightly/night.ts';
+import { type NightOutcome, type NightRequest, runNight } from '../../nightly/night.ts';
 import type { Shard } from '../../nightly/shards/shard.ts';
+import { applyChecks, fitMachine } from '../../run/plan/fit-machine.ts';
+import { findMissing, summarizeCheck } from '../../runtimes/containers/machine/survey.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { checkPrerequisites } from '../../systems/raft-kv/containers/doctor.ts';
 import { seedOf } from '../options.ts';
@@ -31,7 +32,7 @@ export async function runAndShow(
   const isChosen = args.duration !== undefined;
   const claims = fitClaims(store.claims, store.system, { durationMs, isChosen });
   view.prepare(`Preparing ${store.name} ...`);
-  const systems = await chooseSystems(store, args.docker, (line) => view.say(line));
+  const { systems, leftOut } = await chooseSystems(store, args.docker, (line) => view.say(line));
   const version = await store.system.version(store.system.chooseSettings({}));
   const commit = commitOf(store.folder);
   const interrupt = new Interrupt(() => view.clear());
@@ -39,6 +40,7 @@ export async function runAndShow(
     results: args.results,
     claims,
     systems,
+    leftOut,
     version,
     commit,
     startedIn: findPathInRepository('.'),
@@ -100,17 +102,23 @@ async function chooseSystems(
   store: ClaimedStore,
   docker: NightlyArguments['docker'],
   say: (line: string) => void,
-): Promise<readonly [System, ...System[]]> {
+): Promise<Pick<NightRequest, 'systems' | 'leftOut'>> {
   const { system } = store;
-  if (system.cluster === 'docker') {
-    if (docker !== 'never') return [system];
+  const onDelay = (reason: string) => say(`${reason} ...`);
+  if (system.cluster === 'docker' && docker === 'never') {
     throw new UsageError('--docker never: this store runs only in containers. Leave it out.');
   }
-  if (docker === 'never' || !isBundled(store)) return [system];
-  const missing = (await checkPrerequisites()).find(({ ok }) => !ok);
-  if (missing === undefined) return [system, bundledSystem('docker')];
-  const reason = `${missing.name}: ${missing.detail}. To see how to fix it, run: ${forReader.command('doctor', '--docker')}`;
+  if (!isBundled(store)) return { systems: [await fitMachine(system, onDelay)] };
+  const onlySimulate = (reason: string) =>
+    ({ systems: [system], leftOut: { 'runs in containers': reason } }) as const;
+  if (docker === 'never') return onlySimulate('the night ran with --docker never');
+  const checks = await checkPrerequisites(onDelay);
+  const missing = findMissing(checks);
+  if (missing === undefined) {
+    return { systems: [system, applyChecks(bundledSystem('docker'), checks)] };
+  }
+  const reason = `${missing.name}: ${summarizeCheck(missing)}. To see how to fix it, run: ${forReader.command('doctor', '--docker')}`;
   if (docker === 'always') throw new UsageError(`--docker always: ${reason}`);
   say(`Using only the simulator: ${reason}`);
-  return [system];
+  return onlySimulate(summarizeCheck(missing));
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { packageFolder } from '../../base/package-folder.ts';
-import { skipsDocker } from '../../runtimes/containers/engine/testing/engine.ts';
+import { skipsDocker } from '../../runtimes/containers/machine/testing/skip.ts';
 import { loadSystem } from '../../systems/load-system.ts';
 import { temporaryFolder } from '../testing/command.ts';
 import { installPacked } from '../testing/package/install.ts';

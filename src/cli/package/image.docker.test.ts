@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { skipsDocker } from '../../runtimes/containers/engine/testing/engine.ts';
+import { skipsDocker } from '../../runtimes/containers/machine/testing/skip.ts';
 import { runFolder, temporaryFolder } from '../testing/command.ts';
 import { buildOwnImage } from '../testing/own-image.ts';
 

@@ -3,6 +3,7 @@ import { addCases } from '../../contract/rule-cases.ts';
 import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
 import { describeBlindness } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
+import { describeLeftOut } from '../../run/findings/wording.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { quoteLines } from './text.ts';
 
@@ -39,10 +40,14 @@ export function verdictLines(verdict: VerdictFile): string[] {
   ];
 }
 
-/** Where unclear evidence would have let a mistake pass in these runs. */
+/** Where a mistake would have passed in these runs: faults were left out, or evidence was unclear. */
 export function blindLines(verdicts: readonly VerdictFile[]): readonly string[] {
   const cases = addCases(
     verdicts.flatMap(({ invariants }) => Object.values(invariants?.cases ?? {})),
   );
-  return describeBlindness(cases).flatMap((one) => quoteLines(`  blind       ${one}`));
+  const leftOut = new Set(verdicts.flatMap((verdict) => describeLeftOut(verdict.leftOut)));
+  return [
+    ...[...leftOut].map((one) => `  left out    ${one}`),
+    ...describeBlindness(cases).map((one) => `  blind       ${one}`),
+  ].flatMap(quoteLines);
 }

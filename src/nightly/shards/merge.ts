@@ -192,6 +192,7 @@ function sumOfShards(shards: readonly StoredNight[], first: NightRecord): NightR
     seeds: sum(({ seeds }) => seeds),
     trialSeeds: sum(({ trialSeeds }) => trialSeeds),
     running: [],
+    leftOut: Object.assign({}, ...nights.map(({ leftOut }) => leftOut)),
     trials: addTrials(nights.flatMap(({ trials }) => trials)),
     studies: nights.flatMap(({ studies }) => studies),
     tallies: sumTallies(nights.flatMap(({ tallies }) => tallies)),

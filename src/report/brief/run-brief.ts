@@ -8,7 +8,7 @@ import { describePromise } from '../../run/findings/promise.ts';
 import { describeDoubt } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import { formatSymptom, type Symptom } from '../../run/findings/symptom.ts';
-import { describeRefusals, omitVerdict } from '../../run/findings/wording.ts';
+import { describeLeftOut, describeRefusals, omitVerdict } from '../../run/findings/wording.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { isAboutAnswers } from '../data/focus/answers.ts';
 import { hasNodeEnded } from '../data/focus/told-events.ts';
@@ -299,6 +299,7 @@ function describeUntried(verdict: VerdictFile): Column {
 /** What the verdict rests on. */
 function listRemarks(verdict: VerdictFile): readonly Html[] {
   const { assumptions = [], refusals, disturbance, victim } = verdict;
+  const leftOut = verdict.verdict === 'violation' ? [] : describeLeftOut(verdict.leftOut);
   return [
     assumptions.length > 0 && [
       h('strong', null, 'Assumed: '),
@@ -309,5 +310,6 @@ function listRemarks(verdict: VerdictFile): readonly Html[] {
     ...describeOutside(listOutside(verdict)).map((phrase) => `Outside the run: ${phrase}.`),
     victim !== undefined && `${victim}.`,
     ...listBlindRules(verdict),
+    ...leftOut.map((phrase) => endSentence(`Left out ${phrase}`)),
   ];
 }

@@ -2,11 +2,12 @@
  * What a night says first. The log, GitHub's summary, JUnit and the page all show these words, in
  * this order: new bugs, open ones, proven fixes, and what was not checked.
  */
+
 import { inflect } from '../../../checker/plural.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
 import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
-import { omitVerdict } from '../../run/findings/wording.ts';
+import { describeLeftOut, omitVerdict } from '../../run/findings/wording.ts';
 import { count, countNoun } from '../format.ts';
 import { describeInconclusive } from './inconclusive.ts';
 import type { BugRate, BugRow, NightPage } from './night-page-data.ts';
@@ -148,6 +149,7 @@ export function listUnchecked(page: NightPage): readonly string[] {
   const idle = listRulesWithoutCase(cases);
   const inconclusive = describeInconclusive(page);
   return [
+    ...describeLeftOut(page.leftOut),
     ...weak.map(({ name }) => `'${name}' lacks evidence`),
     ...stopped.flatMap(({ name, violations = 0, runs }) =>
       violations === 0

@@ -214,6 +214,8 @@ export interface NightPage {
   readonly knownBugs: { readonly fixed: readonly string[]; readonly unseen: readonly string[] };
   /** The bugs for each claim, and the errors. New ones first, fixed ones last. */
   readonly failures: readonly FailureRow[];
+  /** What it could not use, such as containers or a kind of fault, each with the reason. */
+  readonly leftOut?: Readonly<Record<string, string>> | undefined;
   /** The inconclusive runs of this night. */
   readonly inconclusive: readonly InconclusiveRow[];
   /** Oldest first, this night last. */

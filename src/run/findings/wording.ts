@@ -181,3 +181,11 @@ export function omitVerdict(stored: {
 function describeMoment(atNs: number): string {
   return atNs < 0 ? 'while the cluster started' : `${formatSeconds(atNs)} into the run`;
 }
+
+/** What was left out, in one phrase for each reason: `skew, power-cut: …`. */
+export function describeLeftOut(leftOut: Readonly<Record<string, string>> = {}): string[] {
+  return [...new Set(Object.values(leftOut))].map((reason) => {
+    const names = Object.keys(leftOut).filter((name) => leftOut[name] === reason);
+    return `${names.join(', ')}: ${reason}`;
+  });
+}

@@ -31,6 +31,8 @@ export interface RunConfig {
    * rate, or a drawn kind of fault has no effect.
    */
   readonly drawn?: readonly DrawnOption[];
+  /** The kinds of fault that the seed could not draw here, each with the reason. Missing if none. */
+  readonly leftOut?: Readonly<Record<string, string>>;
   /** The whole run: warm-up, faults and healed phase. The final reads come after it. */
   readonly durationMs: number;
   /** The number of clients. */

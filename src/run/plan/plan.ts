@@ -17,7 +17,12 @@ import {
 import { getTraits } from '../../contract/runtime.ts';
 import { clientHostOf, type Settings, type System } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
-import { describeObstacle, possibleFaults, possibleFaultsText } from '../../nemesis/needs.ts';
+import {
+  describeObstacle,
+  explainUndrawn,
+  possibleFaults,
+  possibleFaultsText,
+} from '../../nemesis/needs.ts';
 import { checkScenario } from '../../nemesis/scenario/check-scenario.ts';
 import { type RunNeeds, type Scenario, withRepeated } from '../../nemesis/scenario/scenario.ts';
 import { findClockDriftPpm } from '../../nemesis/targets/clock-profiles.ts';
@@ -71,6 +76,8 @@ export function planRun(given: PlanOptions): PlannedRun {
     checkScenario(scenario, { system, nodes, clientHosts, faultPhaseMs, error: source.error });
   }
   const settings = chooseSettings(drawn.settings, options, system);
+  const drawnOptions = drawnIn({ ...fixed, workload: options.workload });
+  const leftOut = drawnOptions.includes('faults') ? explainUndrawn(system) : {};
   const config = {
     seed,
     cluster: system.cluster,
@@ -84,7 +91,8 @@ export function planRun(given: PlanOptions): PlannedRun {
     ...peakOf(scenario, drawn.rate),
     system: recordOf(system, settings, findClockDriftPpm(scenario)),
     settings,
-    drawn: drawnIn({ ...fixed, workload: options.workload }),
+    drawn: drawnOptions,
+    ...(Object.keys(leftOut).length > 0 && { leftOut }),
   };
   return { system, config, scenario: { ...scenario, run: needsOf(config, options, system) } };
 }

@@ -218,6 +218,8 @@ export interface VerdictFile {
   readonly story?: readonly StoryLine[];
   /** What the verdict rests on and the run could not test, each in a sentence. Missing if nothing. */
   readonly assumptions?: readonly string[];
+  /** The kinds of fault that the seed could not draw here, each with the reason. Missing if none. */
+  readonly leftOut?: Readonly<Record<string, string>>;
   /** The few events that decide that violation. Missing if no traces show them. */
   readonly clues?: readonly ClueLine[];
   /**

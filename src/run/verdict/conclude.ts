@@ -94,6 +94,7 @@ function assembleVerdict(
     check,
     ...(story.length === 0 ? {} : { story }),
     ...(assumptions.length === 0 ? {} : { assumptions }),
+    ...(config.leftOut && { leftOut: config.leftOut }),
     ...(clues.length === 0 ? {} : { clues }),
     ...(advice === null ? {} : { advice }),
     ...(stream === null ? {} : { stream }),

@@ -7,7 +7,7 @@ import type { ClientFactory, NodeAddress } from '../../contract/client-factory.t
 import type { NodeId } from '../../contract/system.ts';
 import { ComposeCluster } from './compose-cluster.ts';
 import { baseImage } from './engine/images.ts';
-import { skipsDocker } from './engine/testing/engine.ts';
+import { skipsDocker } from './machine/testing/skip.ts';
 
 const isSkipped = await skipsDocker('clocks that run too fast or too slow');
 const PORT = 8000;

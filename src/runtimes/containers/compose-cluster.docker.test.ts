@@ -9,8 +9,8 @@ import { ComposeCluster } from './compose-cluster.ts';
 import { type ComposeTool, compose, findCompose } from './engine/compose-tool.ts';
 import { docker } from './engine/docker-cli.ts';
 import { baseImage } from './engine/images.ts';
-import { skipsDocker } from './engine/testing/engine.ts';
 import { findRuns } from './leftovers/engine-runs.ts';
+import { skipsDocker } from './machine/testing/skip.ts';
 import { askNode, CHATTER, chatterClients, type NodeReport } from './testing/chatter/chatter.ts';
 
 const isSkipped = await skipsDocker('clusters from compose files');

@@ -1,6 +1,7 @@
 import type { Roles } from '../../base/roles.ts';
 import type { Timeouts } from '../../contract/client-factory.ts';
 import type { AllowedAddress } from '../../contract/outside.ts';
+import type { Waiting } from './engine/images.ts';
 
 /** A compose file, some services of which are the nodes of a store. */
 export interface ComposeProject {
@@ -27,7 +28,7 @@ export interface ComposeProject {
   /** The port on which nodes report their status and take orders. Default: `port`. */
   readonly adminPort?: number;
   /** Creates the compose file and its images, if they do not exist before a run. */
-  readonly prepare?: (signal: AbortSignal) => Promise<void>;
+  readonly prepare?: (waiting: Waiting) => Promise<void>;
   /** Set if nodes write traces, for `System.checkTraces`. */
   readonly trace?: NodeTrace;
 }

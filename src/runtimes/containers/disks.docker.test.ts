@@ -6,8 +6,8 @@ import { Random } from '../../base/random.ts';
 import { ComposeCluster } from './compose-cluster.ts';
 import { docker, tryDocker } from './engine/docker-cli.ts';
 import { baseImage } from './engine/images.ts';
-import { skipsDocker } from './engine/testing/engine.ts';
 import { findRuns } from './leftovers/engine-runs.ts';
+import { skipsDocker } from './machine/testing/skip.ts';
 import { CHATTER, chatterClients, type NodeReport } from './testing/chatter/chatter.ts';
 
 const isSkipped = await skipsDocker('power cuts');

@@ -6,6 +6,7 @@ import type { RemoteShell } from '../remote/shell.ts';
 import { docker } from './engine/docker-cli.ts';
 import type { ClusterLayout } from './layout.ts';
 import { openShell } from './network/holders.ts';
+import type { Volume } from './project/read-project.ts';
 
 /** Only what a store writes takes space on this machine. */
 const SIZE = '8G';
@@ -15,6 +16,13 @@ const MOUNT_OPTIONS = `commit=${COMMIT_S}`;
 
 /** What it takes to create block devices, to mount them, and to open the folders of any user. */
 const CAPABILITIES = ['SYS_ADMIN', 'MKNOD', 'DAC_OVERRIDE'];
+
+/** The options of `docker run` for the container that holds the disks. */
+export const DISK_RIGHTS: readonly string[] = [
+  ...['--network', 'none', '--security-opt', 'apparmor=unconfined'],
+  ...['--cap-drop', 'ALL', ...CAPABILITIES.flatMap((one) => ['--cap-add', one])],
+  ...['--device', '/dev/loop-control', '--device-cgroup-rule', 'b 7:* rmw'],
+];
 
 /** What is needed to create disks that can lose power. */
 export interface DiskOptions {
@@ -60,32 +68,27 @@ export class Disks {
   static async create(
     layout: Pick<ClusterLayout, 'project'>,
     volumes: readonly NodeVolume[],
-    options: DiskOptions,
+    { image, labels }: DiskOptions,
   ): Promise<Disks> {
+    const name = `${layout.project}-disks`;
     try {
-      return await Disks.#create(layout, volumes, options);
+      await docker([
+        ...['run', '--detach', '--name', name, '--restart', 'no'],
+        ...Object.entries(labels).flatMap(([label, value]) => ['--label', `${label}=${value}`]),
+        ...[...DISK_RIGHTS, image, 'sleep', 'infinity'],
+      ]);
+      return await Disks.createIn(name, volumes);
     } catch (error) {
       throw new HarnessError(
-        `this Docker engine cannot cut the power of nodes: ${messageOf(error)}. That takes an engine on Linux that runs as root and has loop devices. Choose faults without power-cut, for example --faults partition,crash,pause`,
+        `${explainDiskFailure(error)}. Choose faults without power-cut, for example --faults partition,crash,pause`,
         { cause: error },
       );
     }
   }
 
-  static async #create(
-    layout: Pick<ClusterLayout, 'project'>,
-    volumes: readonly NodeVolume[],
-    { image, labels }: DiskOptions,
-  ): Promise<Disks> {
-    const name = `${layout.project}-disks`;
-    await docker([
-      ...['run', '--detach', '--name', name, '--network', 'none', '--restart', 'no'],
-      ...Object.entries(labels).flatMap(([label, value]) => ['--label', `${label}=${value}`]),
-      ...['--cap-drop', 'ALL', ...CAPABILITIES.flatMap((one) => ['--cap-add', one])],
-      ...['--security-opt', 'apparmor=unconfined', '--device', '/dev/loop-control'],
-      ...['--device-cgroup-rule', 'b 7:* rmw', image, 'sleep', 'infinity'],
-    ]);
-    const shell = openShell(name);
+  /** Like `create`, in a container that runs with `DISK_RIGHTS`. */
+  static async createIn(container: string, volumes: readonly NodeVolume[]): Promise<Disks> {
+    const shell = openShell(container);
     const disks: Disk[] = [];
     for (const [number, volume] of volumes.entries()) {
       const device = (await shell.run(newDisk(number))).trim();
@@ -96,7 +99,7 @@ export class Disks {
   }
 
   /** What a compose file says about the volumes, by name. */
-  get volumes(): ReadonlyMap<string, object> {
+  get volumes(): ReadonlyMap<string, Volume> {
     return new Map(
       this.#disks.map(({ volume, device }) => [
         volume,
@@ -126,6 +129,12 @@ export class Disks {
   close(): void {
     this.#shell.close();
   }
+}
+
+/** Says what an engine needs for disks, and what went wrong. */
+export function explainDiskFailure(error: unknown): string {
+  const cause = messageOf(error).trim().replaceAll('\n', '; ');
+  return `this Docker engine cannot cut the power of nodes, which takes root and loop devices (${cause})`;
 }
 
 function mount(device: string): string {

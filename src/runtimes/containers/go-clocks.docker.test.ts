@@ -7,7 +7,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import type { ClientFactory, NodeAddress } from '../../contract/client-factory.ts';
 import { ComposeCluster } from './compose-cluster.ts';
 import { baseImage } from './engine/images.ts';
-import { skipsDocker } from './engine/testing/engine.ts';
+import { skipsDocker } from './machine/testing/skip.ts';
 import { buildGoProgram, canRun } from './testing/build-clocks.ts';
 
 const isSkipped = (await skipsDocker('clocks of Go programs')) || !(await canRun('go', 'version'));

@@ -141,7 +141,8 @@ async function describeVersion(definition: SystemDefinition, settings: Settings)
 
 async function describeImage(image: string, platform: string | undefined): Promise<string> {
   const fix = 'check the image in the compose file, or build it first';
-  await ensurePulled(image, new AbortController().signal, { platform, fix });
+  const waiting = { signal: new AbortController().signal, onDelay: () => {} };
+  await ensurePulled(image, waiting, { platform, fix });
   const id = await docker(['image', 'inspect', '--format', '{{.Id}}', image]);
   return `${image} (${id.trim().replace('sha256:', '').slice(0, DIGITS)})`;
 }

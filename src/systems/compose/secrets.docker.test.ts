@@ -6,7 +6,7 @@ import { command } from '../../cli/testing/command.ts';
 import { dockerRuns } from '../../cli/testing/docker-runs.ts';
 import { startNight } from '../../cli/testing/night.ts';
 import { baseImage } from '../../runtimes/containers/engine/images.ts';
-import { skipsDocker } from '../../runtimes/containers/engine/testing/engine.ts';
+import { skipsDocker } from '../../runtimes/containers/machine/testing/skip.ts';
 
 const isSkipped = await skipsDocker('secrets in results');
 const { results: folder } = dockerRuns();

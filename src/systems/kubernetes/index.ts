@@ -59,9 +59,6 @@ export async function loadKubernetesSystem(file: string): Promise<System> {
     obstacles: { ...store.obstacles, ...refused },
     // A store that is asked to stop may leave its cluster.
     abilitiesOnRequest: new Set(['restart']),
-    remarks: Object.entries(refused)
-      .filter(([kind]) => kind !== 'restart')
-      .map(([kind, reason]) => `No ${kind}: ${reason}`),
     risks: await describeRisks(kubectl, pods, possible),
     version: async () => describeImages(definition, pods),
     makeCluster: (config) => new WritableCluster(config, definition, client),

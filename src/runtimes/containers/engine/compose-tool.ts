@@ -10,6 +10,7 @@ import {
   tryCommand,
   tryDocker,
 } from './docker-cli.ts';
+import { findFix } from './fixes.ts';
 
 /** Docker's compose plugin, or the older `docker-compose`. */
 export interface ComposeTool {
@@ -47,7 +48,8 @@ export async function findCompose(): Promise<ComposeTool> {
   }
   throw new PrerequisiteError(
     "there is neither 'docker compose' nor 'docker-compose'",
-    'install one (on Debian: apt-get install docker-compose)',
+    'install one',
+    findFix('installCompose'),
   );
 }
 
@@ -61,11 +63,10 @@ async function requireOldApi({ file, version }: ComposeTool): Promise<void> {
   const format = ['--format', '{{.Server.MinAPIVersion}}'];
   const oldest = (await tryDocker(['version', ...format]).catch(() => null))?.stdout.trim() ?? '';
   if (!(Number(oldest.split('.')[1]) > OLD_TOOL_API)) return;
-  const fix = 'apt-get install docker-compose-plugin';
   throw new PrerequisiteError(
     `${file} ${version} is too old for this Docker engine, which needs API ${oldest}`,
-    `install 'docker compose' (with Docker's packages: ${fix})`,
-    fix,
+    "install 'docker compose' from Docker's packages",
+    findFix('updateCompose'),
   );
 }
 

@@ -1,9 +1,9 @@
-import { join } from 'node:path';
-import { shellWord } from '../../../base/command-line.ts';
 import { HarnessError } from '../../../base/errors.ts';
-import { packageFolder } from '../../../base/package-folder.ts';
+import { findFix } from './fixes.ts';
 
 const DEFAULT_TIMEOUT_MS = 60_000;
+/** What Docker prints after an error, whatever its cause. */
+const FOOTER = /^((Run|See) 'docker .*--help'|View build details:)/;
 
 /** How to run one external command. */
 export interface CommandOptions {
@@ -27,12 +27,12 @@ export interface CommandResult {
 /** A prerequisite of runs in containers is missing. */
 export class PrerequisiteError extends HarnessError {
   readonly problem: string;
-  /** The command that fixes it, for `splitbrain doctor`. Undefined if the usual fix applies. */
-  readonly fix: string | undefined;
+  /** The command that fixes it. */
+  readonly fix: string;
 
-  /** @param advice what to do, as the end of the message */
-  constructor(problem: string, advice: string, fix?: string) {
-    super(`${problem}; ${advice}`);
+  /** @param action what that command does, such as `start it` */
+  constructor(problem: string, action: string, fix: string) {
+    super(`${problem}; ${action} with: ${fix}`);
     this.problem = problem;
     this.fix = fix;
   }
@@ -41,8 +41,7 @@ export class PrerequisiteError extends HarnessError {
 /** Thrown if the `docker` command is not installed. */
 export class MissingProgramError extends PrerequisiteError {
   constructor(file: string) {
-    const fix = 'apt-get install docker.io docker-compose';
-    super(`there is no '${file}' command`, `install Docker (on Debian: ${fix})`, fix);
+    super(`there is no '${file}' command`, 'install Docker', findFix('install'));
   }
 }
 
@@ -116,7 +115,8 @@ export async function engineVersion(): Promise<string> {
 
 /** The last line that a failed command printed, which usually names the problem. */
 export function lastLine({ stderr, stdout }: CommandResult): string {
-  return (stderr.trim() || stdout.trim()).split('\n').at(-1) || 'no error message';
+  const lines = (stderr.trim() || stdout.trim()).split('\n');
+  return lines.findLast((line) => line !== '' && !FOOTER.test(line)) ?? 'no error message';
 }
 
 /** Since version 29, docker says `failed to connect to the docker API`. */
@@ -130,13 +130,9 @@ function explainEngineFailure(stderr: string): PrerequisiteError {
   if (/permission denied/i.test(stderr)) {
     return new PrerequisiteError(
       'this user has no access to the Docker engine',
-      "join the group 'docker', or run as root",
-      'usermod --append --groups docker <user>',
+      'get access',
+      findFix('getAccess'),
     );
   }
-  const script = shellWord(join(packageFolder(), 'docker/engine.sh'));
-  return new PrerequisiteError(
-    'no Docker engine answers',
-    `start it with: systemctl start docker (without systemd: ${script} start)`,
-  );
+  return new PrerequisiteError('no Docker engine answers', 'start it', findFix('start'));
 }

@@ -1,11 +1,15 @@
-import { join } from 'node:path';
-import { shellWord } from '../../../base/command-line.ts';
 import { HarnessError } from '../../../base/errors.ts';
-import { packageFolder } from '../../../base/package-folder.ts';
-import { lastLine, tryDocker } from './docker-cli.ts';
+import { type CommandResult, lastLine, tryDocker } from './docker-cli.ts';
+import { adviseOnImages } from './fixes.ts';
 
 const PULL_TIMEOUT_MS = 300_000;
 const BUILD_TIMEOUT_MS = 600_000;
+const QUOTED_LINES = 12;
+/** BuildKit ends with rulers and an excerpt of the Dockerfile, which would push out the cause. */
+const BUILD_DECORATION = /^(\s*$|-+$|\s*\d+ \||View build details:)/;
+const PROXY_VARIABLE = /^(https?|no)_proxy$/i;
+/** In a build, such a proxy would be looked for in the build's own container. */
+const LOOPBACK_PROXY = /^(\w+:\/\/)?([^/]*@)?(localhost|127\.[\d.]+|\[::1\]):\d+\/?$/i;
 
 /** The base of the node image; SPLITBRAIN_BASE_IMAGE overrides it. */
 export function baseImage(): string {
@@ -21,8 +25,14 @@ export async function hasImage(image: string): Promise<boolean> {
   return (await tryDocker(['image', 'inspect', image])).ok;
 }
 
+/** How to end a pull or a build early, and how to tell the user about it. */
+export interface Waiting {
+  readonly signal: AbortSignal;
+  readonly onDelay: (reason: string) => void;
+}
+
 /** How to pull an image that is missing. */
-export interface PullOptions {
+interface PullOptions {
   /** Such as `linux/arm64`. Default: that of the engine */
   readonly platform?: string | undefined;
   /** Tells the user what to do if the image cannot be pulled. */
@@ -36,10 +46,11 @@ export interface PullOptions {
  */
 export async function ensurePulled(
   image: string,
-  signal: AbortSignal,
-  { platform, fix = buildFix() }: PullOptions = {},
+  { signal, onDelay }: Waiting,
+  { platform, fix = adviseOnImages() }: PullOptions = {},
 ): Promise<void> {
   if (await hasImage(image)) return;
+  onDelay(`pulling ${image}`);
   const options = platform === undefined ? [] : ['--platform', platform];
   const pulled = await tryDocker(['pull', '--quiet', ...options, image], {
     timeoutMs: PULL_TIMEOUT_MS,
@@ -49,11 +60,6 @@ export async function ensurePulled(
   throw new HarnessError(
     `the image ${image} is missing and cannot be pulled (${lastLine(pulled)}); ${fix}`,
   );
-}
-
-function buildFix(): string {
-  const build = shellWord(join(packageFolder(), 'docker/build-base-images'));
-  return `without a registry, build it with: ${build}`;
 }
 
 /**
@@ -72,11 +78,31 @@ export async function buildImage(
 ): Promise<void> {
   const built = await tryDocker(
     [
-      ...['build', '--quiet', '--file', dockerfile, '--build-arg', `BASE=${baseImage()}`],
+      ...['build', '--force-rm', '--file', dockerfile, '--build-arg', `BASE=${baseImage()}`],
+      ...listProxyVariables().flatMap((name) => ['--build-arg', name]),
       ...(target === undefined ? [] : ['--target', target]),
       ...['--tag', image, '-'],
     ],
-    { timeoutMs: BUILD_TIMEOUT_MS, signal, input: context },
+    {
+      timeoutMs: BUILD_TIMEOUT_MS,
+      signal,
+      input: context,
+      environment: { BUILDKIT_PROGRESS: 'plain' },
+    },
   );
-  if (!built.ok) throw new HarnessError(`the image ${image} cannot be built: ${lastLine(built)}`);
+  if (built.ok) return;
+  throw new HarnessError([`the image ${image} cannot be built`, ...quoteBuild(built)].join('\n'));
+}
+
+/** Docker takes their values from the environment, so no password shows in a command line. */
+function listProxyVariables(): readonly string[] {
+  return Object.entries(process.env).flatMap(([name, value]) =>
+    PROXY_VARIABLE.test(name) && value && !LOOPBACK_PROXY.test(value) ? name : [],
+  );
+}
+
+/** The old builder prints the steps to its standard output, and BuildKit to its standard error. */
+function quoteBuild({ stdout, stderr }: CommandResult): readonly string[] {
+  const lines = `${stdout}\n${stderr}`.split(/\r?\n/);
+  return lines.filter((line) => !BUILD_DECORATION.test(line)).slice(-QUOTED_LINES);
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { docker } from '../engine/docker-cli.ts';
 import { baseImage } from '../engine/images.ts';
-import { skipsDocker } from '../engine/testing/engine.ts';
+import { skipsDocker } from '../machine/testing/skip.ts';
 import { clean } from './clean.ts';
 import { findRuns } from './engine-runs.ts';
 

@@ -14,7 +14,7 @@ import { ComposeCluster } from '../compose-cluster.ts';
 import { compose, findCompose } from '../engine/compose-tool.ts';
 import { docker } from '../engine/docker-cli.ts';
 import { baseImage } from '../engine/images.ts';
-import { skipsDocker } from '../engine/testing/engine.ts';
+import { skipsDocker } from '../machine/testing/skip.ts';
 
 const isSkipped = await skipsDocker("the border and the addresses of a run's network");
 

@@ -12,7 +12,8 @@ import { Links } from './links.ts';
 import { initialRules } from './rules.ts';
 import { Toxics } from './toxics.ts';
 
-const API_TIMEOUT_MS = 20_000;
+/** An engine in a virtual machine may need seconds to forward a published port. */
+export const PUBLISH_TIMEOUT_MS = 20_000;
 const POLL_MS = 50;
 
 /** The running network of a cluster. */
@@ -104,7 +105,8 @@ function setInitialRules(layout: ClusterLayout, holders: Holders): Promise<void>
   });
 }
 
-async function explainRules(changes: readonly Promise<void>[]): Promise<void> {
+/** Waits for changes of firewall rules. If one fails, the error says what the kernel needs. */
+export async function explainRules(changes: readonly Promise<unknown>[]): Promise<void> {
   try {
     await Promise.all(changes);
   } catch (error) {
@@ -116,7 +118,7 @@ async function explainRules(changes: readonly Promise<void>[]): Promise<void> {
 }
 
 async function waitForToxiproxy(toxics: Toxics): Promise<void> {
-  const deadlineMs = performance.now() + API_TIMEOUT_MS;
+  const deadlineMs = performance.now() + PUBLISH_TIMEOUT_MS;
   while ((await toxics.version().catch(() => null)) === null) {
     if (performance.now() > deadlineMs) throw new HarnessError('Toxiproxy did not start');
     await sleep(POLL_MS);

@@ -7,8 +7,8 @@ import {
   buildImage,
   ensurePulled,
   hasImage,
-  type PullOptions,
   toxiproxyImage,
+  type Waiting,
 } from '../engine/images.ts';
 import type { Project } from './read-project.ts';
 
@@ -17,13 +17,11 @@ const HOLDER_REPOSITORY = 'splitbrain-network';
 const PURPOSES = { network: 'the network', clock: 'clock skew', disk: 'power cuts' } as const;
 
 /** What decides which images a run needs. */
-export interface ImageNeeds {
+export interface ImageNeeds extends Waiting {
   /** Whether clocks will be skewed. */
   readonly hasClocks: boolean;
   /** Whether the power will be cut. */
   readonly hasPowerCuts: boolean;
-  readonly signal: AbortSignal;
-  readonly onDelay: (reason: string) => void;
 }
 
 /** The images of the containers that a run adds to the user's. */
@@ -43,34 +41,32 @@ export async function ensureClusterImages(
   project: Project,
   needs: ImageNeeds,
 ): Promise<ClusterImages> {
-  await pull(toxiproxyImage(), needs);
+  await ensurePulled(toxiproxyImage(), needs);
   const holderImage = await ensureOwnImage(needs.hasClocks ? 'clock' : 'network', needs);
   const diskImage = needs.hasPowerCuts ? await ensureOwnImage('disk', needs) : null;
   for (const [name, { image, platform, build }] of Object.entries(project.services)) {
     if (image === undefined || build !== undefined) continue;
     const fix = `check the image of ${name} in the compose file, or build it first`;
-    await pull(image, needs, { platform, fix });
+    await ensurePulled(image, needs, { platform, fix });
   }
   return { holderImage, diskImage, toxiproxyImage: toxiproxyImage() };
 }
 
-async function pull(
-  image: string,
-  { signal, onDelay }: ImageNeeds,
-  options: PullOptions = {},
-): Promise<void> {
-  if (await hasImage(image)) return;
-  onDelay(`pulling ${image}`);
-  await ensurePulled(image, signal, options);
-}
-
-async function ensureOwnImage(target: keyof typeof PURPOSES, needs: ImageNeeds): Promise<string> {
+/**
+ * Builds a stage of `network.Dockerfile` if it is missing, and returns the name of its image.
+ *
+ * @throws HarnessError if that fails
+ */
+export async function ensureOwnImage(
+  target: keyof typeof PURPOSES,
+  needs: Waiting,
+): Promise<string> {
   const folder = join(packageFolder(), 'docker');
   const sources = (await readdir(join(folder, 'clock'))).sort().map((name) => `clock/${name}`);
   const context = await packContext(folder, ['network.Dockerfile', ...sources]);
   const image = `${HOLDER_REPOSITORY}:${target}-${hashContext(context)}`;
   if (await hasImage(image)) return image;
-  await pull(baseImage(), needs);
+  await ensurePulled(baseImage(), needs);
   needs.onDelay(`building an image for ${PURPOSES[target]}, which is needed only once`);
   await buildImage(image, 'network.Dockerfile', context, needs.signal, target);
   return image;

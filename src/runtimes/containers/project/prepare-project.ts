@@ -19,6 +19,7 @@ import { type Hosts, planHosts } from './hosts.ts';
 import { ensureClusterImages, type ImageNeeds } from './images.ts';
 import { readImageCommands } from './launcher.ts';
 import { checkMounts, findNodeVolumes } from './mounts.ts';
+import { bypassProxy } from './no-proxy.ts';
 import { findOverrideFile, findRunningCopies, listPublishedPorts } from './published-ports.ts';
 import { type Project, readProject, restartPolicy } from './read-project.ts';
 import { findSecrets, hideSecrets } from './secrets.ts';
@@ -83,7 +84,7 @@ export async function prepareProject(
   { definition, settings, layout, workFolder }: ProjectParts,
   { signal, onDelay }: Pick<ImageNeeds, 'signal' | 'onDelay'>,
 ): Promise<PreparedProject> {
-  await definition.prepare?.(signal);
+  await definition.prepare?.({ signal, onDelay });
   const found = await findCompose();
   // In this folder, the tool finds the user's `.env`, which may have secrets and choose profiles.
   const folder = dirname(definition.composeFile);
@@ -107,7 +108,7 @@ export async function prepareProject(
       : await Disks.create(layout, volumes, { image: diskImage, labels: makeLabels(owner) });
 
   let inputs: DerivedInputs = {
-    project,
+    project: await bypassProxy(project, hosts),
     layout,
     hosts,
     secrets,

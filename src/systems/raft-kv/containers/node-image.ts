@@ -1,5 +1,5 @@
 import { readdir } from 'node:fs/promises';
-import { join, relative } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { shellWord } from '../../../base/command-line.ts';
 import { packageFolder } from '../../../base/package-folder.ts';
 import { hashContext, packContext } from '../../../runtimes/containers/engine/build-context.ts';
@@ -9,6 +9,7 @@ import {
   buildImage,
   ensurePulled,
   hasImage,
+  type Waiting,
 } from '../../../runtimes/containers/engine/images.ts';
 
 const NODE_REPOSITORY = 'splitbrain-node';
@@ -24,14 +25,14 @@ const PARTS = ['base', 'store', 'node'];
  * @returns its name
  * @throws HarnessError if that fails, with the fix
  */
-export async function ensureNodeImage(signal: AbortSignal): Promise<string> {
+export async function ensureNodeImage(waiting: Waiting): Promise<string> {
   const context = await packNode();
   const image = `${NODE_REPOSITORY}:${hashContext(context)}`;
   if (await hasImage(image)) return image;
-  await ensurePulled(baseImage(), signal);
+  await ensurePulled(baseImage(), waiting);
   // An image that is built from Docker's cache has an old date, so this must come first.
   await removeOldNodeImages();
-  await buildImage(image, DOCKERFILE, context, signal);
+  await buildImage(image, DOCKERFILE, context, waiting.signal);
   return image;
 }
 
@@ -67,8 +68,13 @@ async function scriptsIn(folder: string): Promise<readonly string[]> {
   if (files.length === 0) {
     throw new PrerequisiteError(
       `${absolute} has no compiled code`,
-      `run: npm --prefix ${shellWord(packageFolder())} run build`,
+      'build it',
+      `npm --prefix ${shellWord(packageFolder())} run build`,
     );
   }
-  return files.map((entry) => relative(packageFolder(), join(entry.parentPath, entry.name))).sort();
+  return files
+    .map((entry) =>
+      relative(packageFolder(), join(entry.parentPath, entry.name)).replaceAll(sep, '/'),
+    )
+    .sort();
 }

@@ -5,8 +5,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Random } from '../../../base/random.ts';
 import type { NodeId, Observation } from '../../../contract/system.ts';
 import type { ComposeCluster } from '../../../runtimes/containers/compose-cluster.ts';
-import { skipsDocker } from '../../../runtimes/containers/engine/testing/engine.ts';
 import { cleanKilledRun, cleanRun } from '../../../runtimes/containers/leftovers/clean.ts';
+import { skipsDocker } from '../../../runtimes/containers/machine/testing/skip.ts';
 import { storeCluster } from './store-cluster.ts';
 
 const isSkipped = await skipsDocker('the bundled store as a compose project');

@@ -38,8 +38,8 @@ function makeProject(config: StoreClusterConfig): ComposeProject {
     peerPorts: [NODE_PORTS.peer],
     adminPort: NODE_PORTS.http,
     trace: { file: TRACE_FILE, exitCodes: EXIT_CODES },
-    prepare: async (signal) => {
-      const content = composeFile(config, await ensureNodeImage(signal));
+    prepare: async (waiting) => {
+      const content = composeFile(config, await ensureNodeImage(waiting));
       await mkdir(dirname(file), { recursive: true });
       await writeFile(file, `${JSON.stringify(content, null, 2)}\n`);
     },

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { HarnessError } from '../../../base/errors.ts';
 import { docker } from '../../../runtimes/containers/engine/docker-cli.ts';
-import { skipsDocker } from '../../../runtimes/containers/engine/testing/engine.ts';
 import { cleanRun } from '../../../runtimes/containers/leftovers/clean.ts';
+import { skipsDocker } from '../../../runtimes/containers/machine/testing/skip.ts';
 import { storeCluster } from './store-cluster.ts';
 import { configOf, NODES, SETTINGS } from './testing/small-run.ts';
 

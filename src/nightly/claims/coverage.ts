@@ -1,0 +1,63 @@
+import { UsageError } from '../../base/errors.ts';
+import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
+import type { RuntimeName, System } from '../../contract/system.ts';
+import { type PlanOptions, planRun } from '../../run/plan/plan.ts';
+import type { Claim } from './claim.ts';
+import { optionsOf } from './read-claims.ts';
+
+/** Which claims a night can test in each runtime. */
+export interface Coverage {
+  readonly claims: ReadonlyMap<RuntimeName, readonly Claim[]>;
+  /** The runtimes, claims and kinds of fault that it leaves out, each with the reason. */
+  readonly leftOut: Readonly<Record<string, string>>;
+}
+
+/** What a night is asked to test. */
+interface Assignment {
+  /** The store in each runtime. The claims were written for the first one. */
+  readonly systems: readonly System[];
+  readonly claims: readonly Claim[];
+  readonly durationMs: number;
+}
+
+/** Plans one run of each claim in each runtime, to see what the night cannot do. */
+export function planCoverage(
+  { systems, claims, durationMs }: Assignment,
+  hasTimeFor: (cluster: RuntimeName) => boolean,
+): Coverage {
+  const possible = new Map<RuntimeName, readonly Claim[]>();
+  const leftOut: Record<string, string> = {};
+  for (const system of systems) {
+    const where = RUNTIME_PHRASES[system.cluster];
+    if (!hasTimeFor(system.cluster)) leftOut[`runs ${where}`] = 'the budget is too short for one';
+    const refused = new Set<Claim>();
+    const configs = claims.flatMap((claim) => {
+      const length = { durationMs: claim.durationMs ?? durationMs };
+      const config = tryPlan({ seed: 1, system, ...length, ...optionsOf(claim) });
+      if (!(config instanceof UsageError)) return config;
+      // In its own runtime, a claim that cannot run is an error of the night.
+      if (system === systems[0] || claim.expect === 'violation') return [];
+      refused.add(claim);
+      leftOut[`'${claim.name}' ${where}`] = config.message;
+      return [];
+    });
+    for (const [kind, reason] of configs.flatMap((one) => Object.entries(one.leftOut ?? {}))) {
+      const isAskedFor = configs.some(({ faults }) => faults.some((one) => one === kind));
+      if (!isAskedFor) leftOut[systems.length > 1 ? `${kind} ${where}` : kind] = reason;
+    }
+    possible.set(
+      system.cluster,
+      claims.filter((claim) => !refused.has(claim)),
+    );
+  }
+  return { claims: possible, leftOut };
+}
+
+function tryPlan(options: PlanOptions) {
+  try {
+    return planRun(options).config;
+  } catch (error) {
+    if (error instanceof UsageError) return error;
+    throw error;
+  }
+}

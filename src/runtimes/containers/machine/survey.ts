@@ -1,0 +1,85 @@
+import { messageOf } from '../../../base/errors.ts';
+import { findCompose } from '../engine/compose-tool.ts';
+import { engineVersion, PrerequisiteError } from '../engine/docker-cli.ts';
+import { baseImage, ensurePulled, toxiproxyImage, type Waiting } from '../engine/images.ts';
+import { tryClocks, tryNetwork, tryPowerCut } from './trials.ts';
+
+/** One thing that runs in containers need, and whether it works on this machine. */
+export interface Check {
+  readonly name: string;
+  readonly ok: boolean;
+  /** What was found, or what is wrong. More lines quote the output of another program. */
+  readonly detail: string;
+  /** The command that fixes it; null if there is nothing to fix, or no such command. */
+  readonly fix: string | null;
+  /** Whether only the kind of fault with this name needs it. */
+  readonly isOptional?: true;
+}
+
+const FAULT_TRIALS = { skew: tryClocks, 'power-cut': tryPowerCut } as const;
+
+/** The kinds of fault that some engines cannot inject. */
+export const OPTIONAL_FAULTS: readonly string[] = Object.keys(FAULT_TRIALS);
+
+/**
+ * Finds out what this machine can do with containers, by trying it. Like a run, it pulls and builds
+ * the images that are missing. It stops when something fails that every run needs. Never rejects.
+ *
+ * @param onDelay called with what it waits for, before each pull or build
+ */
+export async function surveyMachine(onDelay: Waiting['onDelay']): Promise<readonly Check[]> {
+  const waiting = { signal: new AbortController().signal, onDelay };
+  const pull = (image: string) => ensurePulled(image, waiting).then(() => image);
+  // The checks of a stage run side by side, and need those of the stages before.
+  const stages = [
+    () => [
+      check('Docker engine', async () => `version ${await engineVersion()}`),
+      check('compose', describeCompose),
+    ],
+    () => [
+      check('Toxiproxy image', () => pull(toxiproxyImage())),
+      check('base image', () => pull(baseImage())),
+    ],
+    () => [check('network', () => tryNetwork(waiting))],
+    () =>
+      Object.entries(FAULT_TRIALS).map(async ([kind, trial]) => ({
+        ...(await check(kind, () => trial(waiting))),
+        isOptional: true as const,
+      })),
+  ];
+  const checks: Check[] = [];
+  for (const start of stages) {
+    if (findMissing(checks) === undefined) checks.push(...(await Promise.all(start())));
+  }
+  return checks;
+}
+
+/** The first check that keeps all runs in containers from working. */
+export function findMissing(checks: readonly Check[]): Check | undefined {
+  return checks.find(({ ok, isOptional }) => !ok && !isOptional);
+}
+
+/** A check's result in one line. */
+export function summarizeCheck({ detail }: Check): string {
+  return detail.split('\n', 1).join('');
+}
+
+/**
+ * Checks one prerequisite.
+ *
+ * @param find returns what was found, or throws if the prerequisite is missing
+ */
+export async function check(name: string, find: () => Promise<string>): Promise<Check> {
+  try {
+    return { name, ok: true, detail: await find(), fix: null };
+  } catch (error) {
+    return error instanceof PrerequisiteError
+      ? { name, ok: false, detail: error.problem, fix: error.fix }
+      : { name, ok: false, detail: messageOf(error), fix: null };
+  }
+}
+
+async function describeCompose(): Promise<string> {
+  const { file, args, version } = await findCompose();
+  return `${[file, ...args].join(' ')}, version ${version}`;
+}

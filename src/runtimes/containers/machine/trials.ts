@@ -1,0 +1,109 @@
+/**
+ * Small experiments with the images, rights and commands of a run. Each resolves with what it saw, or
+ * rejects with why that does not work. Their containers remove themselves, even if splitbrain is killed.
+ */
+import { randomUUID } from 'node:crypto';
+import { connect } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { HarnessError } from '../../../base/errors.ts';
+import { CLOCK_FOLDER, skewVariables } from '../clocks.ts';
+import { DISK_RIGHTS, Disks, explainDiskFailure } from '../disks.ts';
+import { docker, tryDocker } from '../engine/docker-cli.ts';
+import type { Waiting } from '../engine/images.ts';
+import { runIn } from '../network/border.ts';
+import { initialRules } from '../network/rules.ts';
+import { explainRules, PUBLISH_TIMEOUT_MS } from '../network/start-network.ts';
+import { ensureOwnImage } from '../project/images.ts';
+
+const LIFETIME_S = 120;
+const POLL_MS = 50;
+const DAY_S = 86_400;
+const ROUTE = { name: 'trial', from: 'control', to: 1, port: 7000, proxyPort: 7001 } as const;
+/** An address that is reserved for examples. It appears only in rules. */
+const PEER = { node: 2, address: '192.0.2.2', knownAddress: '192.0.2.2' };
+const GREETING = 'splitbrain';
+const SERVER = `net.createServer((to) => to.on('error', () => {}).end('${GREETING}')).listen(${ROUTE.port})`;
+
+/** Reaches a server in a container as clients do: through a published port and a node's firewall. */
+export async function tryNetwork(waiting: Waiting): Promise<string> {
+  const image = await ensureOwnImage('network', waiting);
+  const rights = ['--cap-drop', 'ALL', '--cap-add', 'NET_ADMIN'];
+  const options = [...rights, '--publish', `127.0.0.1::${ROUTE.proxyPort}`, image];
+  await withContainer(options, ['node', '--eval', SERVER], async (name) => {
+    const rules = initialRules([PEER], [ROUTE]);
+    await explainRules([runIn(name, `nft --file - <<'END'\n${rules}\nEND`)]);
+    const published = await docker(['port', name, `${ROUTE.proxyPort}`]);
+    await waitForGreeting(Number(published.split(':').at(-1)));
+  });
+  return 'firewall rules and published ports work';
+}
+
+async function waitForGreeting(port: number): Promise<void> {
+  const deadlineMs = performance.now() + PUBLISH_TIMEOUT_MS;
+  while (performance.now() < deadlineMs) {
+    const socket = connect(port, '127.0.0.1');
+    socket.setTimeout(PUBLISH_TIMEOUT_MS, () => socket.destroy());
+    if ((await text(socket).catch(() => '')) === GREETING) return;
+    await sleep(POLL_MS);
+  }
+  throw new HarnessError(
+    'a published port does not answer on 127.0.0.1. Use an engine on this machine, not a remote one',
+  );
+}
+
+/** Sets the clock of a program one day ahead. */
+export async function tryClocks(waiting: Waiting): Promise<string> {
+  const image = await ensureOwnImage('clock', waiting);
+  const skew = Object.entries(skewVariables({ offsetMs: DAY_S * 1000 })).map((one) =>
+    one.join('='),
+  );
+  const script = `date +%s; export LD_PRELOAD=${CLOCK_FOLDER}/clock.so; ${skew.join(' ')} /bin/true; date +%s`;
+  const [trueS, skewedS] = (await runScript([image], script)).split('\n');
+  if (Number(skewedS) - Number(trueS) >= DAY_S) return "a container's clock can be set";
+  throw new HarnessError('a program in a container ignored its skewed clock');
+}
+
+/** Cuts the power of a volume, and reads a synced file from it again. */
+export async function tryPowerCut(waiting: Waiting): Promise<string> {
+  const image = await ensureOwnImage('disk', waiting);
+  await withContainer([...DISK_RIGHTS, image], ['sleep', 'infinity'], async (name) => {
+    const disks = await Disks.createIn(name, [{ node: 1, volume: 'data' }]);
+    try {
+      const { driver_opts: options = {} } = disks.volumes.get('data') ?? {};
+      const fields = Object.entries(options).map((one) => `volume-opt=${one.join('=')}`);
+      const mount = ['--mount', ['type=volume', 'target=/data', ...fields].join(), image];
+      await runScript(mount, 'cd /data; echo synced >a; sync -f a');
+      await disks.cutPower(1);
+      if ((await runScript(mount, 'cat /data/a')) !== 'synced') {
+        throw new HarnessError('a synced file was lost');
+      }
+    } finally {
+      disks.close();
+    }
+  }).catch((error) => {
+    throw new HarnessError(explainDiskFailure(error), { cause: error });
+  });
+  return 'a volume can lose its power';
+}
+
+/** @param options those of `docker run`, and then the image */
+function runScript(options: readonly string[], script: string): Promise<string> {
+  return docker(['run', '--rm', '--network', 'none', ...options, 'sh', '-ec', script]);
+}
+
+/** @param options those of `docker run`, and then the image */
+async function withContainer(
+  options: readonly string[],
+  command: readonly string[],
+  use: (name: string) => Promise<void>,
+): Promise<void> {
+  const name = `splitbrain-trial-${randomUUID()}`;
+  const limited = ['timeout', `${LIFETIME_S}`, ...command];
+  try {
+    await docker(['run', '--rm', '--detach', '--name', name, ...options, ...limited]);
+    await use(name);
+  } finally {
+    await tryDocker(['rm', '--force', name]);
+  }
+}
