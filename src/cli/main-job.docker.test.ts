@@ -6,7 +6,7 @@ import { skipsDocker } from '../runtimes/containers/machine/testing/skip.ts';
 import { command, eventually, start } from './testing/command.ts';
 import { dockerRuns } from './testing/docker-runs.ts';
 
-const isSkipped = await skipsDocker('the main job: whole runs in containers');
+const isSkipped = await skipsDocker('the main job: whole runs in containers', 'skew');
 const { results, leftBehind, historyLines } = dockerRuns();
 
 const run = (...args: readonly string[]) =>

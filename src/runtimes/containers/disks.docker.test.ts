@@ -10,7 +10,7 @@ import { findRuns } from './leftovers/engine-runs.ts';
 import { skipsDocker } from './machine/testing/skip.ts';
 import { CHATTER, chatterClients, type NodeReport } from './testing/chatter/chatter.ts';
 
-const isSkipped = await skipsDocker('power cuts');
+const isSkipped = await skipsDocker('power cuts', 'power-cut');
 const RUN_ID = `test-${process.pid}-disks`;
 
 /** Creates a file only once, and never syncs it. A second process reports if the disk fails under it. */

@@ -9,7 +9,7 @@ import { cleanKilledRun, cleanRun } from '../../../runtimes/containers/leftovers
 import { skipsDocker } from '../../../runtimes/containers/machine/testing/skip.ts';
 import { storeCluster } from './store-cluster.ts';
 
-const isSkipped = await skipsDocker('the bundled store as a compose project');
+const isSkipped = await skipsDocker('the bundled store as a compose project', 'power-cut');
 const RUN_ID = `test-${process.pid}-store`;
 const NODES: readonly NodeId[] = [1, 2, 3];
 
