@@ -34,7 +34,7 @@ const env = {
   // By default, tools do not colour what they write into a pipe.
   ...(process.stdout.hasColors?.() ? { FORCE_COLOR: '1' } : {}),
   ...process.env,
-  ...(IS_LONG ? { SPLITBRAIN_TEST_LONG: '1' } : {}),
+  ...(MODE === 'nightly' ? { SPLITBRAIN_TEST_LONG: '1' } : {}),
 };
 
 /** Resolves with the exit code and all output. */

@@ -124,15 +124,17 @@ const isSeenTonight = (bug: BugRow) => (bug.nights.at(-1)?.failed ?? 0) > 0;
 const isFirst = ({ name }: BugRow) => name === FIRST;
 const run = (...args: readonly string[]) => start(args, [], project).ended;
 
-it('every morning of a week in a Git repository is right', { timeout: 1_200_000 }, async () => {
+/** Two nights in a new repository: the second finds a bug, and its bisection finds the commit. */
+async function findCulprit(period: number) {
+  for (const name of readdirSync(project)) rmSync(join(project, name), { recursive: true });
   git('init');
   writeFileSync(join(project, '.gitignore'), 'results\n');
   writeFileSync(join(project, 'splitbrain.yaml'), DEFINITION);
   const good = commit({});
   expect((await playNight(() => true, 20)).morning).toEqual([0, 'upheld']);
 
-  // A rare bug between harmless commits.
-  const [, culprit, bad] = [commit(), commit({ invents: true }), commit()];
+  // A bug between harmless commits.
+  const [, culprit, bad] = [commit(), commit({ invents: true, period }), commit()];
   const found = await playNight(([bug]) => isMeasured(bug) && bug?.simplest !== null);
   expect(found.morning).toEqual([1, 'refuted', 'value new']);
   expect(found.bugs[0]).toMatchObject({ firstBad: bad, lastGood: { commit: good } });
@@ -146,6 +148,19 @@ it('every morning of a week in a Git repository is right', { timeout: 1_200_000 
   const report = join(found.folder, found.bugs[0]?.examples[0].href ?? '');
   const repeated = await run('repeat', report, '--json');
   expect([repeated.exitCode, JSON.parse(repeated.stdout).bug]).toEqual([1, FIRST]);
+}
+
+it('a night finds a frequent bug, and the commit that caused it', async () => {
+  await findCulprit(20);
+  const { bugs } = JSON.parse((await run('bugs', '--json')).stdout);
+  expect(bugs).toMatchObject([{ name: FIRST, state: 'open' }]);
+});
+
+it('every morning of a week in a Git repository is right', {
+  tags: 'nightly',
+  timeout: 1_200_000,
+}, async () => {
+  await findCulprit(2000);
 
   // A change of timing gives every seed another run.
   commit({ invents: true, period: 2100 });
