@@ -93,7 +93,8 @@ export function renderStoreFile(source: Source): string {
   const select = (keys: Map<string, boolean>, isShared: boolean) =>
     new Map([...keys].filter(([key]) => key in SHARED === isShared));
   return renderPage('`splitbrain.yaml`', [
-    'This file describes a store. `splitbrain init` writes it, and `--system` names it or its folder. The default is the file in the current folder. Paths in it are relative to the file, and commands run in its folder. Unknown keys are errors.',
+    'This file describes a store. `splitbrain init` writes it, and `--system` names it or its folder. It may also be called `splitbrain.yml`, but a folder with both is an error. Paths in it are relative to the file, and commands run in its folder. Unknown keys are errors.',
+    "Without `--system`, commands use the nearest file from the current folder up to the project's root. That is the root of the Git repository or, without Git, the highest folder with a `package.json`. If there is neither, a file in a folder above is not read: the command stops and asks for `--system`. The default of `--results` is always in the current folder.",
     'A file with `compose` describes a store in containers, one with `kubernetes` a store on Kubernetes, and one with `node` a program, whatever its name. To make your own claims about the bundled store, write only `claims`.',
     '## Every store',
     renderKeys('splitbrain.yaml', select(compose, true), SHARED),

@@ -11,7 +11,7 @@ import { EXIT_CODES } from './process/exit-codes.ts';
 import { stopOnSignal } from './process/interrupt.ts';
 import {
   assignedSettings,
-  LOCAL_STORE_NOTE,
+  describeLocalStore,
   TARGET_OPTIONS,
   type TargetArguments,
   withLocalStore,
@@ -54,7 +54,7 @@ export const doctorCommand: CommandModule<object, DoctorArguments> = {
       throw new UsageError('--set works only with --system. Add the folder of your store.');
     }
     const isLocal = system !== given.system;
-    if (isLocal && !json) tell(LOCAL_STORE_NOTE);
+    if (isLocal && !json) tell(describeLocalStore(system));
     const isFine =
       system === undefined
         ? await reportDocker(json)

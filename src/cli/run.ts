@@ -34,7 +34,7 @@ import {
 import { shrinkFailure } from './run/shrink-failure.ts';
 import {
   chooseTarget,
-  LOCAL_STORE_NOTE,
+  describeLocalStore,
   TARGET_OPTIONS,
   type TargetArguments,
   type TestedStore,
@@ -73,7 +73,7 @@ export const runCommand: CommandModule<object, RunArguments> = {
       introduce(yargs, {
         usage: 'run [options]',
         about:
-          'Start a cluster, inject faults while clients use it, and check that all answers are linearizable. Without --node or --system, this tests the store of ./splitbrain.yaml, or else the bundled one.',
+          'Start a cluster, inject faults while clients use it, and check that all answers are linearizable. Without --node or --system, this tests the store of the nearest splitbrain.yaml in your project, or else the bundled one.',
         example: ['run', '--faults', 'crash,skew'],
       }),
       { ...TARGET_OPTIONS, ...OPTIONS },
@@ -82,7 +82,7 @@ export const runCommand: CommandModule<object, RunArguments> = {
     const args = withDefaultFaults(await withLocalStore(given));
     const seed = seedOf(args);
     const count = checkCount('--seeds', args.seeds, 1, MAX_SEEDS);
-    if (args.system !== given.system && !args.json) tell(LOCAL_STORE_NOTE);
+    if (args.system !== given.system && !args.json) tell(describeLocalStore(args.system));
     if (count > 1) return await runSeeds(args, seed, count);
     const done = await runOnce(args, await chooseTarget(args), seed, args.quiet || args.json);
     const { outcome, report } = done;

@@ -1,16 +1,10 @@
-import { statSync } from 'node:fs';
-import { join } from 'node:path';
 import { z } from 'zod';
 import { CONSISTENCIES } from '../../checker/transactions/consistency.ts';
-import { forReader } from '../base/command-line.ts';
 import { durationMsOf } from '../base/duration.ts';
-import { UsageError } from '../base/errors.ts';
 import { parseWithSchema } from '../base/yaml/parse-with-schema.ts';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
 
 /** What all kinds of `splitbrain.yaml` have in common. */
-
-export const DEFINITION_FILE = 'splitbrain.yaml';
 
 /** The default of etcd and others. */
 const ELECTION_TIMEOUT = '1s';
@@ -59,15 +53,6 @@ export const SHARED_FIELDS = {
   knownBugs: z.unknown().optional(),
 };
 
-/** Finds the `splitbrain.yaml` that a path means: the file itself, or its folder. */
-export function definitionFile(path: string): string {
-  if (isFile(path)) return path;
-  const inFolder = join(path, DEFINITION_FILE);
-  if (isFile(inFolder)) return inFolder;
-  const init = forReader.command('init', path, '--compose', 'compose.yaml');
-  throw new UsageError(`${inFolder} does not exist. To write one, run: ${init}`);
-}
-
 /** Whether a file describes no store, and so has only claims and known bugs of the bundled one. */
 export function isAboutBundledStore(file: string): boolean {
   const { name = 'raft-kv', claims, knownBugs, ...others } = Object(new YamlFile(file).text);
@@ -81,8 +66,4 @@ export function parseDefinition<Fields extends z.ZodRawShape>(yaml: YamlFile, fi
     z.strictObject(fields, 'keys and values, such as name: etcd'),
     yaml.text,
   );
-}
-
-export function isFile(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 }

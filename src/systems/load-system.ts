@@ -1,7 +1,7 @@
 import { dirname, resolve } from 'node:path';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
 import type { Cluster, Settings, System } from '../contract/system.ts';
-import { definitionFile } from './definition-file.ts';
+import { definitionFile } from './find-definition.ts';
 import { splitWords } from './maelstrom/program-definition.ts';
 import type { ClientFinding } from './own-store/check-client/check-client.ts';
 import { describeCode, describeDefinition } from './version/describe-code.ts';

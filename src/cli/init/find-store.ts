@@ -1,8 +1,8 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { forReader } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
-import { DEFINITION_FILE } from '../../systems/definition-file.ts';
+import { DEFINITION_FILE, findDefinitionIn } from '../../systems/find-definition.ts';
 
 /**
  * The folder of the project's store: the one that the user named, the project itself, or a folder
@@ -12,7 +12,7 @@ import { DEFINITION_FILE } from '../../systems/definition-file.ts';
  * @throws UsageError if there is none, or if there are several
  */
 export function findStore(project: string, flag: string, given?: string): string {
-  const isStore = (folder: string) => existsSync(join(project, folder, DEFINITION_FILE));
+  const isStore = (folder: string) => findDefinitionIn(join(project, folder)) !== null;
   if (given !== undefined) {
     if (isStore(given)) return given;
     const init = forReader.command('init', given);

@@ -5,7 +5,7 @@ import { shellWord } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
 import { packageFolder } from '../../base/package-folder.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
-import { DEFINITION_FILE } from '../../systems/definition-file.ts';
+import { definitionFile } from '../../systems/find-definition.ts';
 import { readKubernetesDefinition } from '../../systems/kubernetes/read-definition.ts';
 import { readProgramWords } from '../../systems/maelstrom/index.ts';
 import { findStore } from './find-store.ts';
@@ -49,7 +49,7 @@ export function initGitHub(
   if (!Number.isInteger(machines) || machines < 1 || machines > MAX_MACHINES) {
     throw new UsageError(`--machines must be a whole number from 1 to ${MAX_MACHINES}`);
   }
-  const context = readContext(join(project, store, DEFINITION_FILE));
+  const context = readContext(definitionFile(join(project, store)));
   if (context !== undefined && machines > 1) {
     throw new UsageError(
       `the store in '${store}' is one cluster on Kubernetes, and only one run at a time can inject faults into it. Leave out --machines.`,

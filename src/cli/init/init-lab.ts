@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { execa } from 'execa';
 import { ProgramError, UsageError } from '../../base/errors.ts';
-import { DEFINITION_FILE } from '../../systems/definition-file.ts';
+import { findDefinitionIn } from '../../systems/find-definition.ts';
 import { initProgram, readProgramWords } from '../../systems/maelstrom/index.ts';
 import { findRaft, listLabFiles, toSlashes } from './lab-files.ts';
 
@@ -39,7 +39,7 @@ export function prepareLab(folder: string, lab: string, warn?: (warning: string)
     mkdirSync(dirname(join(copy, path)), { recursive: true });
     writeFileSync(join(copy, path), text);
   }
-  if (!existsSync(join(folder, DEFINITION_FILE))) initProgram(folder, PROGRAM);
+  if (findDefinitionIn(folder) === null) initProgram(folder, PROGRAM);
   return raft;
 }
 
@@ -48,7 +48,7 @@ function canPrepare(folder: string): boolean {
   if (!existsSync(folder) || readdirSync(folder).length === 0) return true;
   if (existsSync(join(folder, COPY))) return readLabPath(folder) !== null;
   // A checkout has only the `splitbrain.yaml`.
-  const words = existsSync(join(folder, DEFINITION_FILE)) ? readProgramWords(folder) : [];
+  const words = findDefinitionIn(folder) !== null ? readProgramWords(folder) : [];
   return basename(words[0] ?? '') === PROGRAM;
 }
 

@@ -11,12 +11,8 @@ import { readClaims } from '../../nightly/claims/read-claims.ts';
 import type { Promises } from '../../nightly/page.ts';
 import type { Job } from '../../nightly/records.ts';
 import type { StoreIdentity, StoreSource } from '../../nightly/store-identity.ts';
-import {
-  DEFINITION_FILE,
-  definitionFile,
-  isAboutBundledStore,
-  isFile,
-} from '../../systems/definition-file.ts';
+import { isAboutBundledStore } from '../../systems/definition-file.ts';
+import { definitionFile, findLocalDefinition } from '../../systems/find-definition.ts';
 import { commandOf } from '../options.ts';
 import { SETTING_OPTIONS, TARGET_OPTIONS } from '../run/target.ts';
 import type { Flags } from '../usage/help.ts';
@@ -26,7 +22,8 @@ import { loadSource } from './load-source.ts';
 export const STORE_FLAGS = {
   system: {
     ...TARGET_OPTIONS.system,
-    defaultDescription: 'the current folder if it has one, or else the bundled Raft store',
+    defaultDescription:
+      'the nearest one in the project, from the current folder upward, or else the bundled Raft store',
   },
   node: TARGET_OPTIONS.node,
 } as const;
@@ -45,10 +42,10 @@ export interface ClaimedStore extends StoreIdentity, Promises {
 }
 
 /**
- * Reads the claims about a store. Without a flag, that is the store of the current folder, or else
+ * Reads the claims about a store. Without a flag, that is the nearest one in the project, or else
  * the bundled one. A file that has only claims is about the bundled store.
  *
- * @param isBundledChosen whether a flag of the bundled store overrules the current folder
+ * @param isBundledChosen whether a flag of the bundled store overrules the project's store
  * @throws UsageError that names the file, the line and the fix
  */
 export async function readStore(flags: StoreFlags, isBundledChosen = false): Promise<ClaimedStore> {
@@ -64,9 +61,9 @@ export async function readStore(flags: StoreFlags, isBundledChosen = false): Pro
     };
     return { ...source, ...promises, name: system.name, system, file: null, folder: '.' };
   }
-  const isHere =
-    isFile(DEFINITION_FILE) && (!isBundledChosen || isAboutBundledStore(DEFINITION_FILE));
-  const path = named ?? (isHere ? DEFINITION_FILE : undefined);
+  const local = named === undefined ? findLocalDefinition() : null;
+  const isOverruled = local !== null && isBundledChosen && !isAboutBundledStore(local);
+  const path = isOverruled ? undefined : (named ?? local ?? undefined);
   const file = definitionFile(path ?? packageFolder());
   const definition = isAboutBundledStore(file) ? null : file;
   const system = await loadSource({ definition });
@@ -80,10 +77,7 @@ export async function readStore(flags: StoreFlags, isBundledChosen = false): Pro
     folder: dirname(file),
     claims: readClaims(hasClaims ? file : definitionFile(packageFolder()), system),
     knownBugs: readKnownBugs(file),
-    target:
-      named === undefined && (isHere || !isFile(DEFINITION_FILE))
-        ? []
-        : ['--system', named ?? file],
+    target: named === undefined && !isOverruled ? [] : ['--system', named ?? file],
   };
 }
 

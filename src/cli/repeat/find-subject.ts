@@ -21,7 +21,7 @@ import { locateStore, type StoreSource } from '../../nightly/store-identity.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../../run/records/folder.ts';
 import { findRun } from '../../run/records/list.ts';
 import type { RunFile } from '../../run/records/results.ts';
-import { DEFINITION_FILE, isFile } from '../../systems/definition-file.ts';
+import { findLocalDefinition } from '../../systems/find-definition.ts';
 import { bundledSystem, findBundledStore } from '../../systems/index.ts';
 import { loadSource } from '../nightly/load-source.ts';
 import { type ClaimedStore, isBundled, readStore, type StoreFlags } from '../nightly/store.ts';
@@ -174,8 +174,9 @@ async function readNamedStore({ system, node }: StoreFlags): Promise<ClaimedStor
 }
 
 function isStoreHere({ config }: RunFile): boolean {
-  if (!isFile(DEFINITION_FILE) || findBundledStore(config) !== null) return false;
-  return Object(new YamlFile(DEFINITION_FILE).text).name === config.system.name;
+  if (findBundledStore(config) !== null) return false;
+  const file = findLocalDefinition();
+  return file !== null && Object(new YamlFile(file).text).name === config.system.name;
 }
 
 function hasChosen({ system, node }: StoreFlags): boolean {

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
+import { dirname, relative, resolve } from 'node:path';
 import { isForSingleOperations } from '../../../checker/transactions/consistency.ts';
 import { transactions } from '../../../workloads/transactions/transactions.ts';
-import type { CommandStyle } from '../../base/command-line.ts';
+import { type CommandStyle, findStoredPath, forReader } from '../../base/command-line.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { packageFolder } from '../../base/package-folder.ts';
@@ -14,6 +15,7 @@ import {
 } from '../../contract/run-options.ts';
 import type { Settings, System } from '../../contract/system.ts';
 import type { RunNeeds } from '../../nemesis/scenario/scenario.ts';
+import { definitionFile, findLocalDefinition } from '../../systems/find-definition.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { MISTAKE_NAMES, MISTAKES } from '../../systems/raft-kv/mistakes.ts';
 import { READ_MODES } from '../../systems/raft-kv/settings.ts';
@@ -29,7 +31,7 @@ export const TARGET_OPTIONS = {
   },
   system: {
     type: 'string',
-    defaultDescription: 'the current folder, if it has one',
+    defaultDescription: 'the nearest one in the project, from the current folder upward',
     describe: 'Folder with the splitbrain.yaml of your own store',
   },
   node: {
@@ -94,8 +96,11 @@ export interface TestedStore {
   readonly settings: Settings;
 }
 
-const LOCAL_FILE = 'splitbrain.yaml';
-export const LOCAL_STORE_NOTE = `Using the store of ./${LOCAL_FILE}.`;
+/** Says which file `withLocalStore` has found. */
+export function describeLocalStore(system = '.'): string {
+  const file = forReader.path(relative('', definitionFile(system)));
+  return `Using the store of ${dirname(file) === '.' ? './' : ''}${file}.`;
+}
 
 /** Flags that may choose a store. `--nodes` does not: it fits a user's store just as well. */
 type ChoosingArguments = TargetArguments & Flags<typeof SETTING_OPTIONS>;
@@ -108,19 +113,25 @@ export function hasBundledSetting(args: Flags<typeof SETTING_OPTIONS>): boolean 
 }
 
 /**
- * Sets `system` to the current folder if its `splitbrain.yaml` describes a store, and no flag chooses
- * another one.
+ * Sets `system` to the folder of the project's nearest `splitbrain.yaml`, if that describes a store
+ * and no flag chooses another one.
  *
- * @throws UsageError if that file is not YAML
+ * @throws UsageError if that file is not YAML, or it is not clear which file is meant
  */
 export async function withLocalStore<A extends ChoosingArguments>(args: A): Promise<A> {
   const { system, node, cluster } = args;
+  // The commands that nights print name the store by its path in the project.
+  if (system !== undefined && !existsSync(system) && existsSync(findStoredPath(system))) {
+    return { ...args, system: findStoredPath(system) };
+  }
   if ((system ?? node ?? cluster) !== undefined || hasBundledSetting(args)) return args;
-  const folder = process.cwd();
+  const file = findLocalDefinition();
+  if (file === null) return args;
+  const folder = resolve(dirname(file));
   // Runs of the bundled store start faster without the code that reads the file.
-  if (folder === packageFolder() || !existsSync(LOCAL_FILE)) return args;
+  if (folder === packageFolder()) return args;
   const { isAboutBundledStore } = await import('../../systems/definition-file.ts');
-  return isAboutBundledStore(LOCAL_FILE) ? args : { ...args, system: folder };
+  return isAboutBundledStore(file) ? args : { ...args, system: folder };
 }
 
 /**

@@ -1,13 +1,8 @@
 import { basename, resolve } from 'node:path';
 import { z } from 'zod';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
-import {
-  definitionFile,
-  isFile,
-  parseDefinition,
-  SHARED_FIELDS,
-  textField,
-} from '../definition-file.ts';
+import { parseDefinition, SHARED_FIELDS, textField } from '../definition-file.ts';
+import { definitionFile, isFile } from '../find-definition.ts';
 import { defineStore, STORE_FIELDS } from '../own-store/read-definition.ts';
 import { readServices } from './compose-services.ts';
 import type { SystemDefinition } from './definition.ts';

@@ -10,7 +10,8 @@ import { durationMsOf } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { FIELDS, type RaftNames } from '../../invariants/sources/message-fields.ts';
-import { DEFINITION_FILE, parseDefinition, SHARED_FIELDS, textField } from '../definition-file.ts';
+import { parseDefinition, SHARED_FIELDS, textField } from '../definition-file.ts';
+import { DEFINITION_FILE, definitionFile, findDefinitionIn } from '../find-definition.ts';
 
 /** A program that runs as a node, as a user describes it. */
 export interface ProgramDefinition {
@@ -126,7 +127,7 @@ export function readProgramDefinition(
 
 /** The words of `node` in the `splitbrain.yaml` of a folder. Empty for a store in containers. */
 export function readProgramWords(folder: string): readonly string[] {
-  const content = new YamlFile(join(folder, DEFINITION_FILE)).text;
+  const content = new YamlFile(definitionFile(folder)).text;
   return splitWords(z.object({ node: z.string() }).safeParse(content).data?.node ?? '');
 }
 
@@ -137,7 +138,7 @@ export function readProgramWords(folder: string): readonly string[] {
  * @throws UsageError if it exists
  */
 export function initProgram(folder: string, command: string): string {
-  const file = join(folder, DEFINITION_FILE);
+  const file = findDefinitionIn(folder) ?? join(folder, DEFINITION_FILE);
   if (existsSync(file)) {
     throw new UsageError(`${file} already exists. Choose another folder, or remove the file.`);
   }

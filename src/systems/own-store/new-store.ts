@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { stringify } from 'yaml';
 import { UsageError } from '../../base/errors.ts';
-import { DEFINITION_FILE } from '../definition-file.ts';
+import { DEFINITION_FILE, findDefinitionIn } from '../find-definition.ts';
 
 /** Ends in `.mjs`, because in many projects, such as those of `npm init`, Node treats `.js` files as CommonJS. */
 const CLIENT_FILE = 'client.mjs';
@@ -26,7 +26,7 @@ export function writeNewStore(
   folder: string,
   nodesText: string,
 ): Pick<NewStore, 'definitionFile' | 'clientFile'> {
-  const definitionFile = join(folder, DEFINITION_FILE);
+  const definitionFile = findDefinitionIn(folder) ?? join(folder, DEFINITION_FILE);
   const clientFile = join(folder, CLIENT_FILE);
   const existing = [definitionFile, clientFile].find((file) => existsSync(file));
   if (existing !== undefined) {

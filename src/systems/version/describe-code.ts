@@ -1,8 +1,8 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import type { PluginBuild } from 'esbuild';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
-import { DEFINITION_FILE } from '../definition-file.ts';
+import { findDefinitionIn } from '../find-definition.ts';
 import { hashFile, hashTexts, hashValue } from './hash.ts';
 import { findRepository, isFile, listSourceFiles } from './source-files.ts';
 
@@ -71,7 +71,7 @@ export function hashFiles(root: string, files: readonly string[]): string {
  */
 function findProject(words: readonly string[], folder: string, namesFile: boolean): string | null {
   const repository = findRepository(folder);
-  if (repository === null) return existsSync(join(folder, DEFINITION_FILE)) ? folder : null;
+  if (repository === null) return findDefinitionIn(folder) === null ? null : folder;
   // A command such as `cargo run` looks for its sources in the folders above.
   const isAbove = (word: string) => !isAbsolute(word) && join(word).startsWith('..');
   return !namesFile || words.some(isAbove) ? repository : folder;

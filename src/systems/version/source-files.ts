@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, lstatSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { DEFINITION_FILE } from '../definition-file.ts';
+import { DEFINITION_NAMES } from '../find-definition.ts';
 
 const MAX_GIT_OUTPUT_BYTES = 500_000_000;
 /** Hidden files, and installed packages, for which their lock file stands. */
@@ -72,7 +72,9 @@ function expand(folder: string, name: string, list: typeof walk): readonly strin
 
 function isSource(path: string): boolean {
   const name = basename(path);
-  return name !== DEFINITION_FILE && ![DOCUMENT, NOTICE, OUTPUT].some((kind) => kind.test(name));
+  return (
+    !DEFINITION_NAMES.includes(name) && ![DOCUMENT, NOTICE, OUTPUT].some((kind) => kind.test(name))
+  );
 }
 
 function listParents(name: string): readonly string[] {

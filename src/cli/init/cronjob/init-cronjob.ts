@@ -6,7 +6,7 @@ import { UsageError } from '../../../base/errors.ts';
 import { packageFolder } from '../../../base/package-folder.ts';
 import { YamlFile } from '../../../base/yaml/yaml-file.ts';
 import { MAX_SHARDS } from '../../../nightly/shards/shard.ts';
-import { DEFINITION_FILE } from '../../../systems/definition-file.ts';
+import { definitionFile } from '../../../systems/find-definition.ts';
 import { readProgramWords } from '../../../systems/maelstrom/index.ts';
 import { checkRunsInPod } from '../../nightly/pod/check-store.ts';
 import { POD_CODES } from '../../nightly/pod/pod-codes.ts';
@@ -72,7 +72,7 @@ export function initCronJob(project: string, request: CronJobRequest): readonly 
 
 /** @throws UsageError if the store cannot run in a pod, or the image would lack one of its files */
 function pathInImage(project: string, folder: string): string {
-  const file = join(folder, DEFINITION_FILE);
+  const file = definitionFile(folder);
   checkRunsInPod(relative('.', file));
   // An absolute path names a program of the machine, such as /usr/bin/python3.
   const words = readProgramWords(folder).filter((word) => !isAbsolute(word));
@@ -89,7 +89,7 @@ function pathInImage(project: string, folder: string): string {
 
 /** The name of the store, as far as Kubernetes allows it. */
 function nameOf(folder: string): string {
-  const { name = '' } = Object(new YamlFile(join(folder, DEFINITION_FILE)).text);
+  const { name = '' } = Object(new YamlFile(definitionFile(folder)).text);
   const words =
     `${name}`
       .toLowerCase()

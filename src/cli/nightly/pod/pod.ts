@@ -13,7 +13,7 @@ import {
 import { mergeShards, renewReports } from '../../../nightly/shards/merge.ts';
 import { MAX_SHARDS } from '../../../nightly/shards/shard.ts';
 import { wordVerdict } from '../../../run/findings/wording.ts';
-import { DEFINITION_FILE, definitionFile, isFile } from '../../../systems/definition-file.ts';
+import { definitionFile, findLocalDefinition } from '../../../systems/find-definition.ts';
 import { print } from '../../terminal/print.ts';
 import { describeOptions, introduce, listing } from '../../usage/help.ts';
 import { NightView } from '../night-view.ts';
@@ -80,9 +80,8 @@ export const podCommand: CommandModule<object, PodArguments> = {
     const count = checkCount('--machines', args.machines, 1, MAX_SHARDS);
     const index = checkCount('--index', args.index, 0, count);
     const patienceMs = parseDurationMs(args.wait, '--wait');
-    if (args.system !== undefined || isFile(DEFINITION_FILE)) {
-      checkRunsInPod(definitionFile(args.system ?? DEFINITION_FILE));
-    }
+    const store = args.system ?? findLocalDefinition();
+    if (store !== null) checkRunsInPod(definitionFile(store));
     const job = { results: args.results, job: args.job, count };
     process.exitCode =
       index < count ? await runShard(args, job, index + 1) : await merge(args, job, patienceMs);
