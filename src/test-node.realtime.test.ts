@@ -1,4 +1,4 @@
-import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { UsageError } from './base/errors.ts';
@@ -57,6 +57,7 @@ test('a failure names the seed, the command that repeats it, and the page', asyn
   const options = {
     results: join(copy, 'results'),
     seed: 7,
+    jobs: 2,
     durationMs: 10_000,
     rate: 30,
     faults: [],
@@ -70,6 +71,7 @@ test('a failure names the seed, the command that repeats it, and the page', asyn
     /npx splitbrain run --seed 7 --node .* --duration 10000ms --rate 30 --faults none\n/,
   );
   expect(existsSync(/report +(.*report\.html)$/.exec(message)?.[1] ?? '')).toBe(true);
+  expect(readdirSync(options.results)).toHaveLength(1);
 });
 
 test('no seeds is a mistake, not a pass', async () => {

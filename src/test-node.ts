@@ -1,11 +1,14 @@
 import { forFile } from './base/command-line.ts';
 import { checkCount } from './base/count.ts';
 import { UsageError } from './base/errors.ts';
+import { judgeSeed } from './cli/run/seed-task.ts';
 import { formatFlags, RUN_OPTIONS, toFlags } from './contract/run-options.ts';
 import { writeReport } from './report/write.ts';
 import { type PlannedRun, planRun, type RunOptions } from './run/plan/plan.ts';
+import type { Verdict } from './run/records/results.ts';
 import { executeRun } from './run/run.ts';
-import { simulate } from './run/simulate/simulate.ts';
+import { chooseJobs } from './run/simulate/jobs.ts';
+import { Series } from './run/simulate/series.ts';
 
 /** What `testNode` tests, and how. Options that are left out are the same as in `splitbrain run`. */
 export interface TestNodeOptions
@@ -16,6 +19,10 @@ export interface TestNodeOptions
   readonly seeds?: number;
   /** The first seed. Default: 1. */
   readonly seed?: number;
+  /** How many seeds run at the same time. Default: one for each core, as far as the memory allows. */
+  readonly jobs?: number;
+  /** Turns off the line of progress that a long test prints now and then on standard error. */
+  readonly quiet?: boolean;
   /** The name of a bundled scenario, or the path of a file. */
   readonly scenario?: string;
   /** The folder in which a failed run creates its own folder. Default: `results`. */
@@ -26,8 +33,8 @@ const SEEDS = 10;
 const MAX_SEEDS = 1_000_000;
 
 /**
- * Runs a program in the simulator, one seed after the other. Call it in a test of any test runner.
- * Only a failed run leaves files.
+ * Runs a program in the simulator, with many seeds on all cores. Call it in a test of any test
+ * runner. The result does not depend on `jobs`. Only a failed run leaves files.
  *
  * @returns how many runs were valid, and how many were too weak to prove anything
  * @throws Error with the seed, the verdict and the path of the report: at the first violation or
@@ -37,7 +44,16 @@ const MAX_SEEDS = 1_000_000;
 export async function testNode(
   options: TestNodeOptions,
 ): Promise<{ readonly valid: number; readonly inconclusive: number }> {
-  const { node, nodes, seeds = SEEDS, seed: firstSeed = 1, results: _, ...runOptions } = options;
+  const {
+    node,
+    nodes,
+    seeds = SEEDS,
+    seed: firstSeed = 1,
+    jobs,
+    quiet,
+    results: _,
+    ...runOptions
+  } = options;
   checkCount('seeds', seeds, 1, MAX_SEEDS);
   if (typeof node !== 'string') {
     throw new UsageError("testNode needs the program to test, such as { node: 'raft.ts' }.");
@@ -50,12 +66,27 @@ export async function testNode(
       `'${node}' runs as processes, but testNode needs the simulator. Name only the file, such as 'raft.js'.`,
     );
   }
+  const { seriesProgress } = await import('./cli/terminal/progress.ts');
+  // The terminal belongs to the test runner, so there is no live line.
+  const progress = quiet ? null : seriesProgress(system.name, seeds, process.stderr, false);
+  const source = { definition: null, node, program: { nodes, workload: options.workload } };
+  const series = new Series({
+    firstSeed,
+    count: seeds,
+    jobs: chooseJobs('jobs', jobs),
+    run: async (seed, stop, workers) => {
+      const task = { source, options: { ...runOptions, seed }, stop };
+      const running = workers?.run<Verdict>(task, { name: 'judgeForSeries' });
+      return { seed, verdict: await (running ?? judgeSeed(task, system)) };
+    },
+    onProgress: (ended) => progress?.show(ended),
+  });
   let inconclusive = 0;
-  for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
-    const plan = planRun({ ...runOptions, seed, system });
-    const { verdict } = await simulate(plan);
+  for await (const { seed, verdict } of series) {
     if (verdict === 'valid') continue;
     if (verdict === 'inconclusive' && ++inconclusive <= seeds / 2) continue;
+    series.stop();
+    const plan = planRun({ ...runOptions, seed, system });
     const preface = verdict === 'inconclusive' ? 'Most runs prove nothing, such as ' : '';
     throw new Error(`${preface}${await reportFailure(plan, options)}`);
   }

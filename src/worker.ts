@@ -1,14 +1,19 @@
 /**
- * The entry point of the threads that run the simulator, for `SimulatorPool` and for nights. A
+ * The entry point of the threads that run the simulator, for `SimulatorPool`, series and nights. A
  * `System` cannot be sent to a thread, so each task loads its own.
  */
 
 import { loadSource } from './cli/nightly/load-source.ts';
+import { type FolderTask, judgeSeed, recordSeed, type SeedTask } from './cli/run/seed-task.ts';
 import type { System } from './contract/system.ts';
 import type { RunResult, Study } from './nightly/records.ts';
 import { runTask, type ShrinkTask, type SimTask, shrinkTask } from './nightly/runs/tasks.ts';
 import type { StoreSource } from './nightly/store-identity.ts';
 import { planRun } from './run/plan/plan.ts';
+import type { Verdict } from './run/records/results.ts';
+import type { RunOutcome } from './run/run.ts';
+import { packError } from './run/simulate/sent-error.ts';
+import { toStopSignal } from './run/simulate/series.ts';
 import { simulate } from './run/simulate/simulate.ts';
 import type { SimulationOptions, SimulationSummary } from './run/simulate/simulator-pool.ts';
 import { bundledSystem } from './systems/index.ts';
@@ -29,6 +34,35 @@ export async function runForNight(task: SimTask): Promise<RunResult> {
 /** Shrinks a failed run of a night, in a worker thread. */
 export async function shrinkForNight(task: ShrinkTask): Promise<Study['simplest']> {
   return await shrinkTask(task, await loadStore(task.source));
+}
+
+/** Makes one run of `testNode`, in a worker thread. */
+export function judgeForSeries(task: SeedTask): Promise<Verdict | null> {
+  return withStore(task, judgeSeed);
+}
+
+/** Makes one run of `run --seeds`, in a worker thread. */
+export async function recordForSeries(
+  task: FolderTask,
+): Promise<(RunOutcome & { refusal: unknown }) | null> {
+  const attempt = await withStore(task, recordSeed);
+  return attempt && { ...attempt, refusal: packError(attempt.refusal) };
+}
+
+/** Returns null if the series was stopped while the store was loading. */
+async function withStore<Task extends SeedTask, Result>(
+  task: Task,
+  run: (task: Task, system: System) => Promise<Result>,
+): Promise<Result | null> {
+  const loading = loadStore(task.source);
+  // Ctrl-C also ends the bundler's process. That is no error of the store.
+  await loading.catch(() => {});
+  if (toStopSignal(task.stop).stopped) return null;
+  try {
+    return await run(task, await loading);
+  } catch (error) {
+    throw packError(error);
+  }
 }
 
 /** Loading a program takes as long as a short run. */

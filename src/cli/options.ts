@@ -29,7 +29,7 @@ const OUTPUT_OPTIONS = {
   quiet: {
     type: 'boolean',
     default: false,
-    describe: 'Print only the verdict and the path of the report',
+    describe: 'Print only the verdict, the store and the path of the report',
   },
   json: JSON_OPTION,
 } as const;
@@ -48,7 +48,7 @@ const VERDICT_CODES: readonly (readonly [string, string])[] = [
 
 /** The groups of the help page, in its order. Any other flag is in the last one. */
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
-  'Options:': ['node', 'system', 'faults', 'duration', 'seed', 'seeds'],
+  'Options:': ['node', 'system', 'faults', 'duration', 'seed', 'seeds', 'jobs'],
   'Options of the store and its faults:': ['set', 'nodes', 'latency', 'scenario'],
   'Options of the clients:': ['workload', 'consistency', 'concurrency', 'rate', 'keys'],
   'Options of the bundled store:': ['cluster', ...Object.keys(SETTING_OPTIONS), 'default-faults'],

@@ -22,7 +22,9 @@ beforeAll(() => {
 });
 afterAll(() => remove());
 
-const run = (...args: readonly string[]) => commandHere('run', '--results', results, ...args);
+/** New threads would take longer than these short runs. */
+const run = (...args: readonly string[]) =>
+  commandHere('run', '--jobs', '1', '--results', results, ...args);
 
 /** What a seed would draw. Without snapshots, nodes discard single entries, as the lectures describe. */
 const USUAL = [
@@ -105,7 +107,7 @@ describe('splitbrain run in the simulator', () => {
   it('ends a series of seeds at the first violation, and names the reason', async () => {
     const options = ['--seed', '1', '--seeds', '5', '--duration', '10s', '--reads', 'stale'];
     const { stdout } = await run(...options, '--stop-on-violation');
-    expect(stdout).toMatch(/^seed 1 {2}violation +not linearizable /);
+    expect(stdout).toMatch(/^seed 1 {2}violation +not linearizable /m);
     expect(stdout).toContain('1 run: 1 violation');
   });
 
@@ -116,6 +118,7 @@ describe('splitbrain run in the simulator', () => {
     const { exitCode, stdout } = await run('--scenario', file, ...options);
     expect(exitCode).toBe(2);
     expect(stdout.split('\n')).toEqual([
+      'Testing the bundled store in the simulator, with seeds 1 to 2',
       expect.stringMatching(/^seed 1 {2}inconclusive /),
       '  most common problem: step 2: never observed: no node leads',
       expect.stringMatching(/^seed 2 {2}inconclusive /),

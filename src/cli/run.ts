@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { plural } from '../../checker/plural.ts';
 import { forFile, forReader } from '../base/command-line.ts';
@@ -8,64 +7,36 @@ import { expectedIn } from '../report/sections/expected-violation.ts';
 import { writeReport } from '../report/write.ts';
 import { describeLatencies, describeMessages } from '../run/findings/propagation-wording.ts';
 import { describeRefusals } from '../run/findings/wording.ts';
-import { type PlannedRun, planRun } from '../run/plan/plan.ts';
-import { RUN_FILES } from '../run/records/folder.ts';
-import { describeLogs, executeRun, type RunOutcome } from '../run/run.ts';
+import { planRun } from '../run/plan/plan.ts';
+import { describeLogs, executeRun } from '../run/run.ts';
+import { chooseJobs } from '../run/simulate/jobs.ts';
+import { commandOf, readRunOptions, seedOf, withCommonOptions } from './options.ts';
+import { EXIT_CODES } from './process/exit-codes.ts';
+import { Interrupt, runTexts } from './process/interrupt.ts';
+import { OPTIONS, type RunArguments } from './run/arguments.ts';
 import {
-  type CommonArguments,
-  commandOf,
-  readRunOptions,
-  seedOf,
-  withCommonOptions,
-} from './options.ts';
-import { chooseExitCode, EXIT_CODES } from './process/exit-codes.ts';
-import { Interrupt } from './process/interrupt.ts';
-import {
-  describePlan,
-  describeRemarks,
-  describeRules,
-  describeSituations,
-  formatSeedTotals,
-  groupFailures,
-  printSeed,
-  type SeedResult,
-  summarizeScenario,
-} from './run/output.ts';
-import { shrinkFailure } from './run/shrink-failure.ts';
+  canShrink,
+  describeTested,
+  type FinishedRun,
+  printJsonOf,
+  printRecognition,
+  shrinkOnce,
+} from './run/finished-run.ts';
+import { describePlan, describeRemarks, describeRules } from './run/output.ts';
+import { runSeeds } from './run/run-seeds.ts';
 import {
   chooseTarget,
   describeLocalStore,
+  nameStore,
   TARGET_OPTIONS,
-  type TargetArguments,
   type TestedStore,
   targetWords,
   withLocalStore,
 } from './run/target.ts';
-import { print, printJson, printLine, tell } from './terminal/print.ts';
+import { print, printLine, tell } from './terminal/print.ts';
 import { progressView } from './terminal/progress.ts';
-import { blindLines, verdictLines } from './terminal/verdict-lines.ts';
-import { type Flags, introduce } from './usage/help.ts';
-
-const OPTIONS = {
-  seeds: {
-    type: 'number',
-    default: 1,
-    describe: 'How many runs to make, with consecutive seeds from --seed on',
-  },
-  shrink: {
-    type: 'boolean',
-    default: true,
-    describe:
-      'After a violation in the simulator, look for the simplest run that fails in the same way; --no-shrink does not',
-  },
-  'default-faults': {
-    type: 'string',
-    describe:
-      'Like --faults, but only for the bundled store, and --faults or --scenario replaces it. npm start passes it',
-  },
-} as const;
-
-type RunArguments = CommonArguments & TargetArguments & Flags<typeof OPTIONS>;
+import { verdictLines } from './terminal/verdict-lines.ts';
+import { introduce } from './usage/help.ts';
 
 export const runCommand: CommandModule<object, RunArguments> = {
   builder: (yargs) =>
@@ -82,15 +53,9 @@ export const runCommand: CommandModule<object, RunArguments> = {
     const args = withDefaultFaults(await withLocalStore(given));
     const seed = seedOf(args);
     const count = checkCount('--seeds', args.seeds, 1, MAX_SEEDS);
+    const jobs = chooseJobs('--jobs', args.jobs);
     if (args.system !== given.system && !args.json) tell(describeLocalStore(args.system));
-    if (count > 1) return await runSeeds(args, seed, count);
-    const done = await runOnce(args, await chooseTarget(args), seed, args.quiet || args.json);
-    const { outcome, report } = done;
-    const repeat = commandOf(forReader, args, seed);
-    if (args.json) printJsonOf(outcome, report, repeat);
-    else printOutcome(done, args.quiet, repeat);
-    if (canShrink(args, done)) await shrinkOnce(args, done);
-    process.exitCode = EXIT_CODES[outcome.verdict.verdict];
+    await (count > 1 ? runSeeds(args, { firstSeed: seed, count, jobs }) : runSeed(args, seed));
   },
 };
 
@@ -103,74 +68,16 @@ function withDefaultFaults(args: RunArguments): RunArguments {
   return isChosen ? args : { ...args, faults: args['default-faults'] };
 }
 
-async function runSeeds(args: RunArguments, first: number, count: number): Promise<void> {
-  const results: SeedResult[] = [];
-  const limits = new Set<string>();
-  let hasShrunk = false;
-  // Scripts rely on one result for each seed.
-  const stopsAtViolation = args['stop-on-violation'] && !args.quiet && !args.json;
-  // Loading a program compiles it and tries it out, so all seeds share that.
-  const program = args.node === undefined ? null : await chooseTarget(args);
-  // A signal between two seeds must also lead to the totals.
-  let interrupt: Interrupt | undefined;
-  for (let seed = first; seed < first + count; seed++) {
-    const target = program ?? (await chooseTarget(args));
-    interrupt ??= new Interrupt(() => {});
-    const done = await runOnce(args, target, seed, true, interrupt);
-    const result = { seed, ...done };
-    results.push(result);
-    if (args.json) printJsonOf(result.outcome, result.report, commandOf(forReader, args, seed));
-    else {
-      if (seed === first) printRecognition(done.planned);
-      printSeed(result);
-      for (const limit of done.outcome.verdict.invariants?.limits ?? []) {
-        if (!limits.has(limit)) print(`  unchecked   ${limit}`);
-        limits.add(limit);
-      }
-    }
-    // Those that come later often have the same cause.
-    if (!hasShrunk && canShrink(args, done)) {
-      interrupt.release();
-      interrupt = undefined;
-      await shrinkOnce(args, done);
-      hasShrunk = true;
-    }
-    const isViolation = done.outcome.verdict.verdict === 'violation';
-    if (done.isInterrupted || (isViolation && stopsAtViolation)) break;
-  }
-  interrupt?.release();
-  if (!args.json) {
-    print(args.scenario === undefined ? formatSeedTotals(results) : summarizeScenario(results));
-    const all = results.map(({ outcome }) => outcome.verdict);
-    const evidence = [...describeSituations(results), ...describeRules(all), ...blindLines(all)];
-    for (const line of [...groupFailures(results), ...evidence]) print(line);
-  }
-  const verdicts = results.map(({ outcome }) => outcome.verdict.verdict);
-  process.exitCode = chooseExitCode(verdicts);
-}
-
-/** A run that has its verdict and its page. */
-interface FinishedRun {
-  readonly planned: PlannedRun;
-  readonly outcome: RunOutcome;
-  readonly report: string;
-  /** Whether the user stopped it. */
-  readonly isInterrupted: boolean;
-}
-
-/** Whether a run failed, unexpectedly, where it can be repeated exactly. */
-function canShrink({ shrink, quiet, json }: RunArguments, done: FinishedRun): boolean {
-  const { planned, outcome, isInterrupted } = done;
-  const { run, verdict } = outcome;
-  const isFailure = verdict.verdict === 'violation' && expectedIn(run, verdict) === undefined;
-  const isWanted = shrink && !quiet && !json && !isInterrupted && verdict.ending.how !== 'failed';
-  return isWanted && isFailure && planned.system.makeClusterInMemory !== undefined;
-}
-
-async function shrinkOnce(args: RunArguments, { planned, outcome }: FinishedRun): Promise<void> {
-  const { folder, verdict } = outcome;
-  const target = targetWords(args, forFile.path);
-  await shrinkFailure({ folder, plan: planned, verdict, target, startedAt: new Date() });
+/** Makes a single run, prints its result and sets the exit code. Returns the path of its report. */
+async function runSeed(args: RunArguments, seed: number): Promise<string> {
+  const done = await runOnce(args, await chooseTarget(args), seed, args.quiet || args.json);
+  const { outcome, report } = done;
+  const repeat = commandOf(forReader, args, seed);
+  if (args.json) printJsonOf(outcome, report, repeat);
+  else printOutcome(args, done, repeat);
+  if (canShrink(args, done)) await shrinkOnce(args, done);
+  process.exitCode = EXIT_CODES[outcome.verdict.verdict];
+  return report;
 }
 
 async function runOnce(
@@ -178,16 +85,13 @@ async function runOnce(
   chosen: TestedStore,
   seed: number,
   isSilent: boolean,
-  seriesInterrupt?: Interrupt,
 ): Promise<FinishedRun> {
   const planned = planRun(readRunOptions(args, seed, chosen));
   const { system } = planned;
   const view = progressView(isSilent, process.stderr);
-  const interrupt = seriesInterrupt ?? new Interrupt(() => view.end());
-  const isBundled = args.system === undefined && args.node === undefined;
-  const store = isBundled ? 'the bundled store' : system.name;
+  const interrupt = new Interrupt(() => view.end(), runTexts(args.results));
   if (!isSilent) {
-    for (const line of describePlan(planned.config, store)) print(line);
+    for (const line of describePlan(planned.config, nameStore(args, system))) print(line);
     printRecognition(planned);
     const isDrawn = args.faults === undefined && args.scenario === undefined;
     for (const line of describeRemarks(planned, isDrawn)) print(line);
@@ -213,7 +117,7 @@ async function runOnce(
   // The view would keep the process alive, also after a failure.
   const outcome = await running.finally(() => view.end());
   const report = await writeReport(outcome.folder);
-  if (interrupt !== seriesInterrupt) interrupt.release();
+  interrupt.release();
   return { planned, outcome, report, isInterrupted: interrupt.stop.stopped };
 }
 
@@ -222,19 +126,8 @@ function violationText(foundNs: number): string {
   return `Found a violation at ${foundAt}. Healing the faults and checking the whole history.`;
 }
 
-function printJsonOf({ folder, run, verdict }: RunOutcome, report: string, command: string): void {
-  const history = join(folder, RUN_FILES.history);
-  const { leaders, clocks, ...rest } = verdict;
-  const { seed } = run.config;
-  printJson({ ...rest, seed, folder, history, report, command });
-}
-
-/** A verdict must not rest on a guess that the user has not seen. */
-function printRecognition({ system }: PlannedRun): void {
-  if (system.raft !== undefined) print(`  Raft        ${system.raft}`);
-}
-
-function printOutcome(done: FinishedRun, isQuiet: boolean, repeat: string): void {
+function printOutcome(args: RunArguments, done: FinishedRun, repeat: string): void {
+  const { quiet: isQuiet } = args;
   const { planned, outcome, report } = done;
   const { run, verdict } = outcome;
   for (const line of verdictLines(verdict)) print(line);
@@ -244,7 +137,8 @@ function printOutcome(done: FinishedRun, isQuiet: boolean, repeat: string): void
   const expected = expectedIn(run, verdict);
   if (expected !== undefined) print(`  expected    because the run used ${expected.option}`);
   if (verdict.refusals !== undefined) print(`  simulator   ${describeRefusals(verdict.refusals)}`);
-  if (!isQuiet) {
+  if (isQuiet) print(`  store       ${describeTested(args, planned)}`);
+  else {
     const { ok, fail, info } = verdict.operations;
     const effective = verdict.faults.filter((fault) => fault.hadEffect).length;
     const skipped = verdict.faults.filter((fault) => fault.state === 'skipped').length;

@@ -5,6 +5,7 @@ import { scenarioPath } from '../nemesis/scenario/named-scenarios.ts';
 import { type PlanOptions, planRun } from '../run/plan/plan.ts';
 import {
   chooseTarget,
+  nameStore,
   STORE_OPTIONS,
   type StoreArguments,
   TARGET_OPTIONS,
@@ -50,7 +51,7 @@ const checkCommand: CommandModule<object, CheckArguments> = {
     });
     const { everyMs, steps } = scenario;
     const repeats = everyMs === undefined ? '' : `, repeated every ${everyMs / 1000} s`;
-    const store = args.system === undefined ? 'the bundled store' : system.name;
+    const store = nameStore(args, system);
     print(`${file} is valid for ${store}: ${plural(steps.length, 'step')}${repeats}.`);
   },
 };

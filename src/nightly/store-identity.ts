@@ -12,7 +12,7 @@ export interface StoreSource {
   /** A single run may have chosen these for its program. */
   readonly program?: {
     readonly nodes?: number | undefined;
-    readonly workload?: string;
+    readonly workload?: string | undefined;
     readonly latencyMs?: number | undefined;
   };
 }

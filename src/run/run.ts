@@ -53,7 +53,17 @@ export interface RunOutcome {
  * @throws HarnessError if the results folder cannot be written
  */
 export async function executeRun(request: RunRequest): Promise<RunOutcome> {
-  const { refusal, ...outcome } = await attemptRun(request);
+  return requireStarted(await attemptRun(request));
+}
+
+/** A run that may not have started. */
+export interface RunAttempt extends RunOutcome {
+  /** Why the system cannot be tested as it is. */
+  readonly refusal: UsageError | null;
+}
+
+/** Throws the refusal of a run that did not start, and keeps its folder only for its logs. */
+export function requireStarted({ refusal, ...outcome }: RunAttempt): RunOutcome {
   if (refusal === null) return outcome;
   const refused = describeOutside(listOutside(outcome.verdict).filter((one) => one.refusal));
   // Not at its end, for the same reason as below.
@@ -73,9 +83,7 @@ export function describeLogs(folder: string): string | null {
 }
 
 /** Like `executeRun`, but a system that cannot be tested as it is gets the verdict `error`. */
-export async function attemptRun(
-  request: RunRequest,
-): Promise<RunOutcome & { readonly refusal: UsageError | null }> {
+export async function attemptRun(request: RunRequest): Promise<RunAttempt> {
   const { system, config, scenario, results, command, target, startedAt, onDelay } = request;
   const clusterOptions = clusterOptionsOf(config, scenario);
   // A run that is repeated may name a workload that the system no longer has.

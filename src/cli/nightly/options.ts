@@ -1,6 +1,6 @@
-import { checkCount } from '../../base/count.ts';
 import { RUN_OPTIONS } from '../../contract/run-options.ts';
-import { type Flags, JSON_OPTION, RESULTS_OPTION } from '../usage/help.ts';
+import { chooseJobs } from '../../run/simulate/jobs.ts';
+import { type Flags, JOBS_OPTION, JSON_OPTION, RESULTS_OPTION } from '../usage/help.ts';
 import { STORE_FLAGS } from './store.ts';
 
 /**
@@ -19,11 +19,7 @@ export const NIGHTLY_OPTIONS = {
     describe: 'Real time for all runs together, such as 90m or 6h',
   },
   ...STORE_FLAGS,
-  jobs: {
-    type: 'number',
-    defaultDescription: 'one for each core',
-    describe: 'How many runs in the simulator go on at the same time',
-  },
+  jobs: JOBS_OPTION,
   docker: {
     type: 'string',
     choices: ['auto', 'always', 'never'],
@@ -59,9 +55,7 @@ export const NIGHTLY_OPTIONS = {
   json: JSON_OPTION,
 } as const;
 
-const MAX_JOBS = 256;
-
 /** @throws UsageError if `--jobs` is out of range */
-export function readJobs({ jobs }: Pick<NightlyArguments, 'jobs'>): number | undefined {
-  return jobs === undefined ? jobs : checkCount('--jobs', jobs, 1, MAX_JOBS);
+export function readJobs({ jobs }: Pick<NightlyArguments, 'jobs'>): number {
+  return chooseJobs('--jobs', jobs);
 }

@@ -32,10 +32,13 @@ interface StopTexts {
   readonly second: string;
 }
 
-function runTexts(): StopTexts {
+/** The texts for runs in this results folder. */
+export function runTexts(results = 'results'): StopTexts {
+  const folder = forReader.path(results);
+  const flags = folder === 'results' ? [] : ['--results', folder];
   return {
     first: 'Stopping: healing the faults and checking what was recorded.',
-    second: `Stopping without a verdict. To get it later, run: ${forReader.command('report')}`,
+    second: `Stopping without a verdict. To get it later, run: ${forReader.command('report', ...flags)}`,
   };
 }
 

@@ -1,10 +1,11 @@
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { packageFolder } from '../../base/package-folder.ts';
 import { readRunFile } from '../../run/records/folder.ts';
 import { temporaryFolder } from '../testing/command.ts';
 import { commandHere } from '../testing/command-here.ts';
+import { withLocalStore } from './target.ts';
 
 const PROGRAM = join(packageFolder(), 'examples/raft-ts/raft.ts');
 const STORE = `name: mine\nnode: ${PROGRAM}\nnodes: 1\nsettings: { reads: [log, local] }\n`;
@@ -55,6 +56,21 @@ test('doctor and scenario check use that store too', async () => {
   const checked = await commandHere('scenario', 'check', 'crash.yaml');
   expect(checked.stdout + checked.stderr).toContain('is valid for mine');
   const { stdout, stderr } = await commandHere('doctor');
-  expect(stderr).toContain('Using the store of ./splitbrain.yaml.');
+  expect(stderr).toMatch(/Using the store of .*\/splitbrain\.yaml\./);
   expect(stdout).not.toMatch(/docker/i);
+});
+
+test('commands in a subfolder use the splitbrain.yml above, and a quiet run names its store', async () => {
+  mkdirSync('project/node_modules/.bin/splitbrain', { recursive: true });
+  mkdirSync('project/below');
+  writeFileSync('project/package.json', '{}');
+  writeFileSync('project/splitbrain.yml', STORE);
+  process.chdir('project/below');
+  onTestFinished(() => process.chdir(path));
+  const { stdout, stderr } = await commandHere('run', ...SHORT, '--faults', 'none', '--quiet');
+  expect(stderr).toMatch(/^Using the store of .*splitbrain\.yml\.$/);
+  expect(stdout).toMatch(/^ {2}store +mine in the simulator$/m);
+  expect(JSON.parse((await commandHere('claims', '--json')).stdout).system).toBe('mine');
+  const printedByNight = { system: 'splitbrain.yml' };
+  expect(await withLocalStore(printedByNight)).toEqual({ system: '../splitbrain.yml' });
 });

@@ -92,13 +92,13 @@ export function printSeed({ seed, outcome, report }: SeedResult): void {
   // Faults at given times make one round, which always happens.
   const happened =
     rounds.total > 1 ? `scenario happened in ${rounds.happened} of ${rounds.total} rounds  ` : '';
-  const why = findings[0] === undefined ? '' : `${findings[0].key}  `;
+  const reason = reasons[0]?.split('\n')[0];
+  // A key has no numbers, so it is enough only above a line with the reason.
+  const hasOwnLine = verdict !== 'inconclusive' || findings[0]?.kind === 'rule in doubt';
+  const label = hasOwnLine ? findings[0]?.key : reason;
+  const why = label === undefined ? '' : `${label}  `;
   printLine(`seed ${seed}  ${verdict.padEnd(12)}  ${why}${happened}${forReader.path(report)}`);
-  if (
-    reasons[0] !== undefined &&
-    (verdict !== 'inconclusive' || findings[0]?.kind === 'rule in doubt')
-  )
-    print(`  ${reasons[0].split('\n')[0]}`);
+  if (reason !== undefined && hasOwnLine) print(`  ${reason}`);
   if (rounds.problem !== undefined) print(`  most common problem: ${rounds.problem}`);
 }
 
@@ -108,9 +108,9 @@ const MAX_LISTED_SEEDS = 10;
 export function groupFailures(results: readonly SeedResult[]): readonly string[] {
   const groups = new Map<string, number[]>();
   for (const { seed, outcome } of results) {
-    const { verdict, findings: [first] = [] } = outcome.verdict;
+    const { verdict, ending, findings: [first] = [] } = outcome.verdict;
     if (first === undefined) continue;
-    const name = `${verdict}: ${first.key}`;
+    const name = `${verdict}: ${first.kind === 'ended early' ? ending.how : first.key}`;
     groups.set(name, [...(groups.get(name) ?? []), seed]);
   }
   return [...groups]

@@ -15,6 +15,7 @@ import {
 } from '../../contract/run-options.ts';
 import type { Settings, System } from '../../contract/system.ts';
 import type { RunNeeds } from '../../nemesis/scenario/scenario.ts';
+import type { StoreSource } from '../../nightly/store-identity.ts';
 import { definitionFile, findLocalDefinition } from '../../systems/find-definition.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { MISTAKE_NAMES, MISTAKES } from '../../systems/raft-kv/mistakes.ts';
@@ -134,17 +135,17 @@ export async function withLocalStore<A extends ChoosingArguments>(args: A): Prom
   return isAboutBundledStore(file) ? args : { ...args, system: folder };
 }
 
+type LoadingArguments = TargetArguments &
+  StoreArguments &
+  Pick<RunNeeds, 'workload' | 'consistency'>;
+
 /**
  * Chooses the system and its settings from a command's flags.
  *
  * @throws UsageError if the options do not fit the store
  */
-export async function chooseTarget(
-  given: TargetArguments & StoreArguments & Pick<RunNeeds, 'workload' | 'consistency'>,
-): Promise<TestedStore> {
-  const { consistency } = given;
-  const implied = isForSingleOperations(consistency) ? undefined : consistency && transactions.name;
-  const args = { ...given, workload: given.workload ?? implied };
+export async function chooseTarget(given: LoadingArguments): Promise<TestedStore> {
+  const args = { ...given, workload: chooseWorkload(given) };
   if (args.node !== undefined) return { system: await loadNode(args.node, args), settings: {} };
   if (args.latency !== undefined) {
     throw new UsageError(
@@ -166,6 +167,30 @@ export async function chooseTarget(
   return { system: await loadSystem(args.system, args.workload), settings: assignedSettings(args) };
 }
 
+/** What a thread needs to load the same system as `chooseTarget`, if that runs in the simulator. */
+export function describeSource(args: LoadingArguments): StoreSource {
+  const program = {
+    nodes: args.nodes,
+    workload: chooseWorkload(args),
+    latencyMs: readLatencyMs(args),
+  };
+  return { definition: args.system ?? null, node: args.node, program };
+}
+
+function chooseWorkload({ workload, consistency }: LoadingArguments): string | undefined {
+  const implied = isForSingleOperations(consistency) ? undefined : consistency && transactions.name;
+  return workload ?? implied;
+}
+
+function readLatencyMs({ latency }: TargetArguments): number | undefined {
+  return latency === undefined ? undefined : parseDurationMs(latency, '--latency');
+}
+
+/** What to call the store in a sentence. A user's store may have the name of the bundled one. */
+export function nameStore(args: TargetArguments, { name }: System): string {
+  return args.system === undefined && args.node === undefined ? 'the bundled store' : name;
+}
+
 async function loadNode(
   command: string,
   args: TargetArguments & StoreArguments & { readonly workload?: string | undefined },
@@ -177,9 +202,7 @@ async function loadNode(
   }
   refuseMisplaced(others, '--node');
   const { loadProgram } = await import('../../systems/maelstrom/index.ts');
-  const { latency, workload } = args;
-  const latencyMs = latency === undefined ? undefined : parseDurationMs(latency, '--latency');
-  return await loadProgram(command, nodes, workload, latencyMs);
+  return await loadProgram(command, nodes, args.workload, readLatencyMs(args));
 }
 
 function refuseMisplaced(args: TargetArguments & StoreArguments, option: string): void {

@@ -119,7 +119,7 @@ function colorStatus(text: string): string {
   return text.replace(STATUS, (status) => styleText(COLORS[status as keyof typeof COLORS], status));
 }
 
-const CLEAR = '\r\u001B[K';
+export const CLEAR = '\r\u001B[K';
 
 /** Shows a line on the terminal that the next call replaces. */
 export function showLiveLine(line: string): void {

@@ -1,8 +1,8 @@
 import { Writable } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { RunProgress } from '../../run/phase-runner.ts';
-import { progressView } from './progress.ts';
+import { progressView, seriesProgress } from './progress.ts';
 
 const PROGRESS: RunProgress = {
   phase: 'faults',
@@ -35,4 +35,17 @@ it('the progress of a run fits into one line of the terminal', () => {
     '██████░░░░ 36/60 s faults | ok 3824 fail 155 info 3 | leader n1 | ran the cloc…',
   );
   expect(shownAt(200)).toMatch(/ran the clocks .* \+ removed n1 n5 \+ paused n4$/);
+});
+
+it('a series shows each count on a terminal, and one now and then in a log', () => {
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  const [terminal, log] = [true, false].map((isTTY) => ({ isTTY, columns: 80, write: vi.fn() }));
+  const views = [terminal, log].map((output) => seriesProgress('mine', 9, output as never));
+  for (const ended of [1, 2, 3]) {
+    now.mockReturnValue(ended * 3000);
+    for (const view of views) view.show(ended);
+  }
+  now.mockRestore();
+  expect(terminal?.write).toHaveBeenNthCalledWith(3, '\r\u001B[K3/9 runs of mine done');
+  expect(log?.write.mock.calls).toEqual([['2/9 runs of mine done\n']]);
 });

@@ -2,7 +2,8 @@ import cliProgress from 'cli-progress';
 import { visible } from '../../../checker/history/visible.ts';
 import { nodeName } from '../../base/network.ts';
 import type { RunProgress } from '../../run/phase-runner.ts';
-import { truncate } from './text.ts';
+import { CLEAR } from './print.ts';
+import { columnsOf, truncate } from './text.ts';
 
 /**
  * If standard error is not a terminal, a line is printed for every phase and after this much real
@@ -23,6 +24,36 @@ export interface ProgressView {
 export function progressView(isSilent: boolean, output: NodeJS.WriteStream): ProgressView {
   if (isSilent) return { show: () => {}, end: () => {} };
   return output.isTTY ? barView(output) : lineView(output);
+}
+
+/** Shows how many runs of a series have ended. */
+export interface SeriesProgress {
+  show(ended: number): void;
+  /** Makes room for other output, until the next `show`. */
+  clear(): void;
+}
+
+/** @param isLive whether to keep one line up to date, instead of printing one now and then */
+export function seriesProgress(
+  store: string,
+  count: number,
+  output: NodeJS.WriteStream,
+  isLive: boolean = output.isTTY,
+): SeriesProgress {
+  let shownMs = performance.now();
+  return {
+    show: (ended) => {
+      const line = visible(`${ended}/${count} runs of ${store} done`);
+      if (isLive) output.write(CLEAR + truncate(line, columnsOf(output) - 1));
+      else if (performance.now() - shownMs >= LINE_INTERVAL_MS) {
+        shownMs = performance.now();
+        output.write(`${line}\n`);
+      }
+    },
+    clear: () => {
+      if (isLive) output.write(CLEAR);
+    },
+  };
 }
 
 function barView(output: NodeJS.WriteStream): ProgressView {

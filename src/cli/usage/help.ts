@@ -32,6 +32,12 @@ export const JSON_OPTION = {
   describe: 'Print the result as JSON',
 } as const;
 
+export const JOBS_OPTION = {
+  type: 'number',
+  defaultDescription: 'one for each core, as far as the memory allows',
+  describe: 'How many runs in the simulator go on at the same time',
+} as const;
+
 /** `yargs.usageConfiguration`, which the type definitions lack. */
 interface Configurable<T> {
   usageConfiguration(configuration: { readonly 'hide-types': boolean }): Argv<T>;

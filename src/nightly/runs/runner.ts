@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { forFile } from '../../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
@@ -7,6 +6,7 @@ import type { System } from '../../contract/system.ts';
 import { wordVerdict } from '../../run/findings/wording.ts';
 import { planRun, type RunOptions } from '../../run/plan/plan.ts';
 import type { RunRequest } from '../../run/run.ts';
+import { countDefaultJobs } from '../../run/simulate/jobs.ts';
 import { startWorkers, type Workers } from '../../run/simulate/simulator-pool.ts';
 import { saveScenario } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
@@ -30,7 +30,7 @@ export interface RunnerRequest extends Pick<RunRequest, 'stop' | 'onCluster'> {
   /** The store under test, in each runtime where it can run. The first one has most runs. */
   readonly systems: readonly [System, ...System[]];
   readonly source: StoreSource;
-  /** How many runs in the simulator go on at the same time. Default: one for each core. */
+  /** How many runs in the simulator go on at the same time. Default: as many as fit. */
   readonly jobs?: number | undefined;
   /** The command that repeats a usual run of a claim. */
   readonly commandOf: (claim: Claim, job: Job) => string;
@@ -49,7 +49,7 @@ export class Runner {
   constructor(request: RunnerRequest, folder: string) {
     this.#request = request;
     this.#folder = folder;
-    const { systems, stop, jobs = availableParallelism() } = request;
+    const { systems, stop, jobs = countDefaultJobs() } = request;
     this.#threads = jobs;
     const needsWorkers = systems.some((system) => getTraits(system).runsInWorker);
     this.#pool = needsWorkers ? startWorkers(this.#threads) : null;

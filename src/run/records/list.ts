@@ -42,7 +42,9 @@ export function listSingleRuns(results: string): ListedRun[] {
 
 function oldestFirst(runs: ListedRun[]): ListedRun[] {
   const when = ({ run }: ListedRun) => run?.startedAt ?? '';
-  return runs.sort((a, b) => when(a).localeCompare(when(b)));
+  // Several runs of a series start in the same millisecond.
+  const seed = ({ run }: ListedRun) => run?.config.seed ?? 0;
+  return runs.sort((a, b) => when(a).localeCompare(when(b)) || seed(a) - seed(b));
 }
 
 function read(folder: string): ListedRun {

@@ -1,9 +1,10 @@
-import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { Tinypool } from 'tinypool';
 import { packageFolder } from '../../base/package-folder.ts';
 import type { RunOptions } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
+import { countDefaultJobs } from './jobs.ts';
+import { unpackError } from './sent-error.ts';
 
 /** A run of the bundled store in the simulator. Plain data, so that it can be sent to a thread. */
 export type SimulationOptions = Omit<RunOptions, 'system'>;
@@ -37,7 +38,8 @@ export class SimulatorPool {
   readonly threads: number;
   readonly #pool: Workers;
 
-  constructor(threads: number = availableParallelism()) {
+  /** @param threads default: one for each core, as far as the memory allows */
+  constructor(threads: number = countDefaultJobs()) {
     this.threads = threads;
     this.#pool = startWorkers(threads);
   }
@@ -62,12 +64,19 @@ export interface Workers {
 
 /** Starts threads for runs in the simulator. */
 export function startWorkers(threads: number): Workers {
-  return new Tinypool({
+  const pool = new Tinypool({
     filename: join(packageFolder(), 'dist/bundle/simulate-worker.js'),
     runtime: 'worker_threads',
     minThreads: threads,
     maxThreads: threads,
     // The first runs of a thread take several times longer than all others.
     isolateWorkers: false,
+    // A thread refuses some flags of the process, such as --input-type.
+    execArgv: [],
   });
+  return {
+    run: (task, options) =>
+      pool.run(task, options).catch((sent) => Promise.reject(unpackError(sent))),
+    destroy: () => pool.destroy(),
+  };
 }

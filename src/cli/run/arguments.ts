@@ -1,0 +1,26 @@
+import type { CommonArguments } from '../options.ts';
+import { type Flags, JOBS_OPTION } from '../usage/help.ts';
+import type { TargetArguments } from './target.ts';
+
+/** The flags that only `run` has. */
+export const OPTIONS = {
+  seeds: {
+    type: 'number',
+    default: 1,
+    describe: 'How many runs to make, with consecutive seeds from --seed on',
+  },
+  jobs: JOBS_OPTION,
+  shrink: {
+    type: 'boolean',
+    default: true,
+    describe:
+      'After a violation in the simulator, look for the simplest run that fails in the same way; --no-shrink does not',
+  },
+  'default-faults': {
+    type: 'string',
+    describe:
+      'Like --faults, but only for the bundled store, and --faults or --scenario replaces it. npm start passes it',
+  },
+} as const;
+
+export type RunArguments = CommonArguments & TargetArguments & Flags<typeof OPTIONS>;

@@ -1,0 +1,43 @@
+import type { System } from '../../contract/system.ts';
+import type { StoreSource } from '../../nightly/store-identity.ts';
+import { writeReport } from '../../report/write.ts';
+import { planRun } from '../../run/plan/plan.ts';
+import type { Verdict } from '../../run/records/results.ts';
+import { attemptRun, type RunAttempt, type RunRequest } from '../../run/run.ts';
+import { type StopFlag, toStopSignal } from '../../run/simulate/series.ts';
+import { simulate } from '../../run/simulate/simulate.ts';
+import type { SimulationOptions } from '../../run/simulate/simulator-pool.ts';
+
+/** One seed of a series, as it is sent to a thread. */
+export interface SeedTask {
+  readonly source: StoreSource;
+  readonly options: SimulationOptions;
+  readonly stop: StopFlag;
+}
+
+/** A seed that gets a folder. */
+export interface FolderTask extends SeedTask {
+  readonly records: Pick<RunRequest, 'results' | 'command' | 'target' | 'startedAt'>;
+}
+
+/** Runs a seed in memory, in any thread. */
+export async function judgeSeed({ options, stop }: SeedTask, system: System): Promise<Verdict> {
+  return (await simulate(planRun({ ...options, system }), toStopSignal(stop))).verdict;
+}
+
+/** Runs a seed in a folder and writes its report, in any thread. */
+export async function recordSeed(
+  { options, stop, records }: FolderTask,
+  system: System,
+  onCluster: RunRequest['onCluster'] = () => {},
+): Promise<RunAttempt> {
+  const attempt = await attemptRun({
+    ...planRun({ ...options, system }),
+    ...records,
+    stop: toStopSignal(stop),
+    onProgress: () => {},
+    onCluster,
+  });
+  if (attempt.refusal === null) await writeReport(attempt.folder);
+  return attempt;
+}
