@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { HarnessError } from '../../../base/errors.ts';
 import { compileProgram } from '../wasi/read-program.ts';
 import { assemble, sleep } from '../wasi/testing/assemble.ts';
 import { PendingInput } from './input-buffer.ts';
@@ -21,3 +22,11 @@ test.skipIf(!existsSync('/proc/thread-self'))(
     expect(thread.run(instruction, CLOCKS, new PendingInput())).toMatchObject({ what: 'crashed' });
   },
 );
+
+test('a thread that never starts is a failure of the machine, not an endless loop', async () => {
+  const thread = (await compileProgram(assemble(sleep(1e9)), 'test.wasm')).take();
+  await thread.end();
+  const wait = vi.spyOn(Atomics, 'wait').mockReturnValue('timed-out');
+  onTestFinished(() => wait.mockRestore());
+  expect(() => thread.run(START, CLOCKS, new PendingInput())).toThrow(HarnessError);
+});

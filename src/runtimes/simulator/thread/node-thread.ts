@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ResourceLimits, Worker } from 'node:worker_threads';
+import { HarnessError } from '../../../base/errors.ts';
 import { packageFolder } from '../../../base/package-folder.ts';
 import type { PendingInput } from './input-buffer.ts';
 import {
@@ -16,11 +17,13 @@ import { type Output, OutputRecords } from './output-records.ts';
 import {
   asBuffer,
   NODE,
+  NOT_STARTED,
   newSharedMemory,
   type SharedMemory,
   THREAD_ID,
   type ThreadData,
   TURN,
+  UNKNOWN_ID,
 } from './shared-memory.ts';
 
 /** What a thread runs. */
@@ -76,6 +79,7 @@ export class NodeThread {
    * use.
    *
    * @param input the program gets as much of it as fits into one instruction
+   * @throws HarnessError if the thread does not start, which says nothing about the program
    */
   run(instruction: Instruction, clocks: Clocks, input: PendingInput): Turn | Failure {
     this.#instruct(instruction, clocks, input.moveTo(this.#input));
@@ -135,15 +139,16 @@ const HANGS = { circumstance: ' without waiting for anything', detail: 'probably
 
 /** Returns null as soon as it is the simulator's turn. */
 function waitForNode({ state }: SharedMemory, cpuLimitS: number): Failure | null {
+  const wallLimitMs = cpuLimitS === Number.POSITIVE_INFINITY ? cpuLimitS : WALL_LIMIT_S * 1000;
   let wallMs = 0;
   let cpuStartMs: number | null = null;
   while (Atomics.load(state, TURN) === NODE) {
     // A notification may be an old one, from before the last turn of the node.
     if (Atomics.wait(state, TURN, NODE, POLL_MS) !== 'timed-out') continue;
-    const threadId = Atomics.load(state, THREAD_ID);
-    if (threadId === 0) {
+    const threadId = waitForStart(state, wallLimitMs);
+    if (threadId === UNKNOWN_ID) {
       wallMs += POLL_MS;
-      if (wallMs < WALL_LIMIT_S * 1000 || cpuLimitS === Number.POSITIVE_INFINITY) continue;
+      if (wallMs < wallLimitMs) continue;
       return { what: `worked for ${WALL_LIMIT_S} s`, ...HANGS };
     }
     const cpuMs = cpuTimeMs(threadId);
@@ -153,6 +158,16 @@ function waitForNode({ state }: SharedMemory, cpuLimitS: number): Failure | null
     return { what: `worked for ${cpuLimitS} s of CPU time`, ...HANGS };
   }
   return null;
+}
+
+/** Returns the id of the thread. The time until it has one is not the program's. */
+function waitForStart(state: Int32Array, limitMs: number): number {
+  if (Atomics.wait(state, THREAD_ID, NOT_STARTED, limitMs) !== 'timed-out') {
+    return Atomics.load(state, THREAD_ID);
+  }
+  throw new HarnessError(
+    `the thread of a node did not start within ${WALL_LIMIT_S} s. The machine may lack CPU time or memory: try fewer --jobs`,
+  );
 }
 
 /** On every machine, Linux reports CPU time in hundredths of a second. */

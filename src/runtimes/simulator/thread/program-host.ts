@@ -14,7 +14,14 @@ import {
 } from './messages.ts';
 import { OutputRecords } from './output-records.ts';
 import { ProgramClock } from './program-clock.ts';
-import { copyBytes, type SharedMemory, SIMULATOR, THREAD_ID, TURN } from './shared-memory.ts';
+import {
+  copyBytes,
+  type SharedMemory,
+  SIMULATOR,
+  THREAD_ID,
+  TURN,
+  UNKNOWN_ID,
+} from './shared-memory.ts';
 
 /** Programs in JavaScript get a simulated `Atomics.wait`. */
 const { wait: waitForChange } = Atomics;
@@ -143,15 +150,16 @@ export class ProgramHost {
 /** The first call of a new thread. Returns when the simulator has given an instruction. */
 export function announceThread(shared: SharedMemory): void {
   Atomics.store(shared.state, THREAD_ID, findThreadId());
+  Atomics.notify(shared.state, THREAD_ID);
   waitForTurn(shared);
 }
 
-/** The operating system's id of this thread, for measuring its CPU time. 0 except on Linux. */
+/** The operating system's id of this thread, for measuring its CPU time. Only Linux has it. */
 function findThreadId(): number {
   try {
     return Number(readlinkSync('/proc/thread-self').split('/').at(-1));
   } catch {
-    return 0;
+    return UNKNOWN_ID;
   }
 }
 

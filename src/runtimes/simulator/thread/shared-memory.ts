@@ -24,8 +24,10 @@ export interface ThreadData<Program = unknown> {
 export const TURN = 0;
 export const SIMULATOR = 0;
 export const NODE = 1;
-/** The operating system's number of the thread, or 0 if it is not known. */
+/** The operating system's number of the thread, or one of the next two values. */
 export const THREAD_ID = 1;
+export const NOT_STARTED = 0;
+export const UNKNOWN_ID = -1;
 
 const INPUT_BYTES = 1 << 18;
 const OUTPUT_BYTES = 1 << 20;
