@@ -52,7 +52,7 @@ interface ThreadsOptions {
  * calling thread starts alone, so an easy history never waits for a worker to start. If at least
  * two objects have no verdict after `aloneMs`, workers check those objects from scratch.
  *
- * The time limit covers the whole check. The memory limit is divided equally among the workers.
+ * The limits of time and memory cover the whole check. One worker may use all the memory.
  *
  * @param model a model, its name, or the URL of a module whose default export is a custom model.
  *   Functions cannot be sent to a thread, so a custom model gets threads only as a URL
@@ -125,7 +125,7 @@ async function decideInThreads(
   const timeouts = objects[0]?.context.timeouts ?? null;
   const shared = { model: name, module, initial, clock, timeouts, minimizingMs, stopAtViolation };
   const groups = divide(objects, Math.min(count, objects.length));
-  const shareBytes = Math.floor(memoryLimitBytes / groups.length);
+  const usedMemory = new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT);
   const stop = new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT);
   const tasks = groups.map((group): WorkerTask => {
     const elapsedMs = performance.now() - startMs;
@@ -133,7 +133,7 @@ async function decideInThreads(
       key,
       operations: [...operations],
     }));
-    return { ...shared, objects: sent, timeLimitMs, elapsedMs, memoryLimitBytes, shareBytes, stop };
+    return { ...shared, objects: sent, timeLimitMs, elapsedMs, memoryLimitBytes, usedMemory, stop };
   });
   // Loaded only when needed, because most histories are decided without threads.
   const { runInThreads } = await import('./threads.ts');

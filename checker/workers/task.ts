@@ -20,9 +20,10 @@ export interface WorkerTask {
   readonly timeLimitMs: number;
   /** How long the check had been running when this task was created. */
   readonly elapsedMs: number;
-  /** The memory limit of the whole check, and this thread's part of it. */
+  /** The memory limit of the whole check. */
   readonly memoryLimitBytes: number;
-  readonly shareBytes: number;
+  /** Counts how much of it all threads have reserved. */
+  readonly usedMemory: SharedArrayBuffer;
   readonly minimizingMs: number;
   readonly stopAtViolation: boolean;
   /** A stop flag that all threads share: one 32-bit integer, non-zero once they should stop. */

@@ -1,11 +1,11 @@
 import { engines } from '../engines/index.ts';
 import { ListRows } from '../history/table/rows.ts';
-import { Memory } from '../memory.ts';
 import { modelByName, modelOf, withInitialValue, withInitialValues } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 import { ObjectChecks } from '../partition/object-checks.ts';
 import { Partition, selectCandidates } from '../partition/partition.ts';
 import { loadModel } from './load-model.ts';
+import { SharedBudget } from './shared-budget.ts';
 import type { TaskResult, WorkerTask } from './task.ts';
 
 /**
@@ -16,7 +16,7 @@ export default async function decideObjects(task: WorkerTask): Promise<TaskResul
   const { clock, timeouts, timeLimitMs, memoryLimitBytes, minimizingMs, stopAtViolation } = task;
   const model =
     task.module === null ? restoreModel(task) : modelOf(await loadModel(new URL(task.module)));
-  const memory = new Memory(task.shareBytes);
+  const memory = new SharedBudget(memoryLimitBytes, task.usedMemory);
   const context = { model, engines, memory, ...(timeouts && { timeouts }) };
   const partitions = task.objects.map(({ key, operations }) => {
     const subject = { key, operations: selectCandidates(operations, model), clock };

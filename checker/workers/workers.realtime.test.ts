@@ -133,7 +133,6 @@ test('searches in threads respect the time and memory limits', async () => {
   expect(late).toMatchObject({ verdict: 'inconclusive', partitions: 4 });
   expect(late.exhausted).toContain('the time limit of 1500 ms was reached');
   const full = await checkWithWorkers(endless, 'cas-register', {
-    // Each thread has a share of the memory, but the message names the limit that the user set.
     ...options,
     aloneMs: 0,
     timeLimitMs: 3_000,
