@@ -9,7 +9,7 @@ function listed(changes: Partial<ListedRun>, config: object = {}): ListedRun {
   const run = {
     runId: 'sim-register-seed5',
     startedAt: new Date(2026, 0, 2, 3, 4, 5).toISOString(),
-    config: { seed: 5, cluster: 'sim', settings: {}, ...config },
+    config: { seed: 5, cluster: 'sim', system: {}, settings: {}, ...config },
   } as unknown as RunFile;
   return { folder: 'results/sim-register-seed5', run, verdict: null, problem: null, ...changes };
 }
@@ -44,6 +44,12 @@ it('list says whether a run without a verdict is still running or was killed', (
   );
   expect(alive).toContain(`  running  process ${process.pid}`);
   expect(normalize(killed ?? '')).toMatchInlineSnapshot(
-    `"sim-register-seed5  killed   for its verdict, run: splitbrain report sim-register-seed5"`,
+    `"sim-register-seed5  killed   for its verdict, run: splitbrain report results/sim-register-seed5"`,
   );
+});
+
+it('list says that splitbrain planted a bug', () => {
+  const system = { settingsNotes: { expectedViolation: { option: 'a planted bug' } } };
+  const [, row] = tableOf([listed({ verdict: verdict('violation', 'x') }, { system })], 80);
+  expect(row).toContain('violation  planted by splitbrain as a self-test: x');
 });

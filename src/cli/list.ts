@@ -2,6 +2,7 @@ import { basename } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
 import { describeResult, type ListedRun, listRuns } from '../run/records/list.ts';
+import { hasPlantedBug } from '../run/records/planted-bug.ts';
 import { print, printJson, printLine } from './terminal/print.ts';
 import { alignColumns } from './terminal/table.ts';
 import { columnsOf } from './terminal/text.ts';
@@ -39,7 +40,16 @@ export const listCommand: CommandModule<object, ListArguments> = {
 
 function summarizeScenario({ folder, run, verdict, problem }: ListedRun): object {
   const { runId, startedAt, config } = run ?? { runId: null, startedAt: null, config: null };
-  return { runId, folder, startedAt, config, verdict: verdict?.verdict ?? null, problem };
+  const planted = run !== null && hasPlantedBug(run) && { hasPlantedBug: true };
+  return {
+    runId,
+    folder,
+    startedAt,
+    config,
+    verdict: verdict?.verdict ?? null,
+    problem,
+    ...planted,
+  };
 }
 
 const HEADER = ['run', 'verdict', 'result'];

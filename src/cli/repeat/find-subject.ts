@@ -16,10 +16,10 @@ import {
   type StoredNight,
 } from '../../nightly/night-folder.ts';
 import { describeBug, describeRun, type Subject } from '../../nightly/repeat/subject.ts';
-import { PLANTED_OPTION } from '../../nightly/runs/planted-bug.ts';
 import { locateStore, type StoreSource } from '../../nightly/store-identity.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../../run/records/folder.ts';
 import { findRun } from '../../run/records/list.ts';
+import { hasPlantedBug } from '../../run/records/planted-bug.ts';
 import type { RunFile } from '../../run/records/results.ts';
 import { findLocalDefinition } from '../../systems/find-definition.ts';
 import { bundledSystem, findBundledStore } from '../../systems/index.ts';
@@ -95,7 +95,7 @@ async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubjec
       `${folder} has no violation. To make that run again, run: ${run.command}`,
     );
   }
-  if (run.config.system.settingsNotes?.expectedViolation?.option === PLANTED_OPTION) {
+  if (hasPlantedBug(run)) {
     throw new NoSuchFailure(
       `${folder} shows the bug that a night plants in its own clients, not one of the store. To list those, run: ${forReader.command('bugs')}`,
     );

@@ -1,5 +1,8 @@
+import { existsSync } from 'node:fs';
+import { basename } from 'node:path';
 import { closest, distance } from 'fastest-levenshtein';
-import { forReader } from '../../base/command-line.ts';
+import { forReader, shellWord } from '../../base/command-line.ts';
+import { DEFINITION_NAMES, isFile } from '../../systems/find-definition.ts';
 import { notOneOf } from './one-of.ts';
 
 /** Names that differ in more characters than this, or in more than half of them, are not typos. */
@@ -47,7 +50,7 @@ function explainUnknown(name: string, args: readonly string[], help: string): st
     const command = commandIn(help).join(' ');
     return command === ''
       ? `there is no command '${name}'. ${seeHelp(help)}`
-      : `'${command}' does not take the argument '${name}'. ${seeHelp(help)}`;
+      : `'${command}' does not take the argument '${name}'. ${suggestFlag(name, help) ?? seeHelp(help)}`;
   }
   const option = `${name.length === 1 ? '-' : '--'}${name}`;
   const known = [...help.matchAll(/--([a-z][a-z-]*)/g)].map((match) => match[1] ?? '');
@@ -55,6 +58,14 @@ function explainUnknown(name: string, args: readonly string[], help: string): st
   const isTypo = distance(name, nearest) <= Math.min(MAX_TYPO_DISTANCE, name.length / 2);
   const fix = isTypo ? `Did you mean --${nearest}?` : seeHelp(help);
   return `there is no option ${option}. ${fix}`;
+}
+
+/** Test runners take a path as an argument, so users try that. Null if no flag of the command fits. */
+function suggestFlag(path: string, help: string): string | null {
+  if (!existsSync(path)) return null;
+  const isStore = !isFile(path) || DEFINITION_NAMES.includes(basename(path));
+  const flag = isStore ? '--system' : /\.(ya?ml|json)$/.test(path) ? '--scenario' : '--node';
+  return help.includes(`  ${flag} `) ? `Did you mean ${flag} ${shellWord(path)}?` : null;
 }
 
 function seeHelp(help: string): string {

@@ -3,12 +3,10 @@ import { isList } from '../../../checker/history/json.ts';
 import { type TransactionStep, TXN } from '../../../checker/history/steps.ts';
 import { Random } from '../../base/random.ts';
 import type { Session, System } from '../../contract/system.ts';
+import { PLANTED_OPTION } from '../../run/records/planted-bug.ts';
 
 /** How many reads in a hundred get an old answer. */
 const OLD_READS_PERCENT = 5;
-
-/** What the records of a run say has caused its violation. */
-export const PLANTED_OPTION = 'a planted bug';
 
 /**
  * The same store, with clients that now and then read an old value. A night that does not find this

@@ -5,6 +5,7 @@ import { messageOf, UsageError } from '../../base/errors.ts';
 import { isRunning } from '../../base/process-identity.ts';
 import { omitVerdict } from '../findings/wording.ts';
 import { foldersIn, RUN_FILES, readRunFile, readVerdictFile } from './folder.ts';
+import { hasPlantedBug } from './planted-bug.ts';
 import type { RunFile, VerdictFile } from './results.ts';
 
 /** One run in a results folder. */
@@ -58,18 +59,25 @@ function read(folder: string): ListedRun {
 }
 
 /** A word for the result of a run, and a phrase with the details. */
-export function describeResult({ run, verdict, problem }: ListedRun): readonly [string, string] {
+export function describeResult({
+  folder,
+  run,
+  verdict,
+  problem,
+}: ListedRun): readonly [string, string] {
   if (run === null || problem !== null) return ['unreadable', problem ?? ''];
-  const { runId, harness, config } = run;
+  const { harness, config } = run;
   if (verdict !== null) {
     const result = omitVerdict(verdict);
+    if (hasPlantedBug(run))
+      return [verdict.verdict, `planted by splitbrain as a self-test: ${result}`];
     // Stale reads are expected to cause violations.
     const isBroken = config.settings.reads === 'stale';
     return [verdict.verdict, isBroken ? `with --reads stale: ${result}` : result];
   }
   const isAlive = harness === undefined ? false : isRunning(harness);
   if (isAlive === true) return ['running', `process ${harness?.pid}`];
-  const report = forReader.command('report', runId);
+  const report = forReader.command('report', forReader.path(folder));
   // Whether a process on another machine is alive is unknown.
   return [isAlive === false ? 'killed' : 'unknown', `for its verdict, run: ${report}`];
 }

@@ -1,0 +1,9 @@
+import type { RunFile } from './results.ts';
+
+/** What the records of a run say has caused its violation. */
+export const PLANTED_OPTION = 'a planted bug';
+
+/** Whether a night has falsified answers in this run, to prove that it finds violations. */
+export function hasPlantedBug({ config }: RunFile): boolean {
+  return config.system.settingsNotes?.expectedViolation?.option === PLANTED_OPTION;
+}
