@@ -17,7 +17,7 @@ import { type CommandStyle, forFile, forReader } from '../base/command-line.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { messageOf, UsageError } from '../base/errors.ts';
 import { checkFiles, toUsageError } from './check/check-files.ts';
-import { ONE_HISTORY, refuseConflicts } from './check/flag-conflicts.ts';
+import { findPageFlag, ONE_HISTORY, refuseConflicts } from './check/flag-conflicts.ts';
 import { watchHeap } from './check/heap.ts';
 import type { PathResult } from './check/path-result.ts';
 import { formatResult, toJson } from './check/show.ts';
@@ -26,7 +26,7 @@ import { formatTable } from './check/table.ts';
 import { chooseExitCode } from './process/exit-codes.ts';
 import { print, printJson, printLine, tell } from './terminal/print.ts';
 import { columnsOf } from './terminal/text.ts';
-import { describeOptions, type Flags, introduce, listing } from './usage/help.ts';
+import { describeOptions, type Flags, introduce, listing, OPEN_OPTION } from './usage/help.ts';
 import { oneOf } from './usage/one-of.ts';
 
 type CheckArguments = Flags<typeof OPTIONS> & { readonly file: readonly string[] };
@@ -113,6 +113,10 @@ const OPTIONS = {
     describe:
       'Write a page that shows the history and the result to this file. It replaces only another page',
   },
+  open: {
+    ...OPEN_OPTION,
+    describe: 'Write the page whatever the verdict, and show it in your browser',
+  },
   json: {
     type: 'boolean',
     default: false,
@@ -163,7 +167,7 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
       settings: parseSettings(args),
       formatCommand: (changes) => formatCommand({ ...args, ...changes }),
     };
-    await refuseConflicts(args.file, invocation.settings, args.report).catch((error) => {
+    await refuseConflicts(args.file, invocation.settings, args).catch((error) => {
       if (args.json) printRefusal(args.file, error);
       throw toUsageError(error);
     });
@@ -173,7 +177,9 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
     if (first === undefined) throw new UsageError('name a history, or - for standard input');
     if (files.length === 1 && 'problem' in first)
       throw await explainFailure(first, invocation, args);
-    if (args.report !== undefined && histories.length > 1) throw new UsageError(ONE_HISTORY);
+    const pageFlag = findPageFlag(args);
+    if (pageFlag !== null && histories.length > 1)
+      throw new UsageError(`${pageFlag} ${ONE_HISTORY}`);
     if (args.json) {
       const page = histories.length === 1 ? await writePageIfNeeded(first, args) : null;
       if (files.length > 1) printJson(files.map(({ file, result }) => toJson(result, file)));
@@ -214,21 +220,26 @@ async function printResult(result: PathResult, args: CheckArguments): Promise<vo
 }
 
 /**
- * Writes the HTML page if `--report` asks for it. A violation, or an answer at which the search was
- * stuck, also gets a page, except with `--json`.
+ * Writes the HTML page if `--report` or `--open` asks for it. A violation, or an answer at which the
+ * search was stuck, also gets a page, except with `--json`.
  *
  * @returns the path of the page, or null if none was written
  */
 async function writePageIfNeeded(result: PathResult, args: CheckArguments): Promise<string | null> {
-  const { report, ...others } = args;
-  if (report === undefined && (args.json || result.verdict === 'valid')) return null;
-  const { writePage } = await import('./check/write-page.ts');
-  return await writePage(
+  const { report, open, ...others } = args;
+  if (findPageFlag(args) === null && (args.json || result.verdict === 'valid')) return null;
+  const { choosePagePath, writePage } = await import('./check/write-page.ts');
+  const page = await writePage(
     result,
-    report,
-    formatCommand(others, forFile),
+    report ?? (open ? choosePagePath(result) : undefined),
+    formatCommand({ ...others, open: false }, forFile),
     await findOwnModel(args.model ?? ''),
   );
+  if (open && page !== null) {
+    const { openPage } = await import('./process/open-page.ts');
+    await openPage(page);
+  }
+  return page;
 }
 
 /** Formats the arguments as a command line that the user can copy. */

@@ -3,11 +3,24 @@ import { parseShard } from '../nightly/shards/shard.ts';
 import { tellGitHub } from './nightly/github.ts';
 import { mergeCommand } from './nightly/merge.ts';
 import { notifyAfter } from './nightly/on-failure.ts';
-import { NIGHTLY_OPTIONS, type NightlyArguments } from './nightly/options.ts';
+import { NIGHTLY_OPTIONS } from './nightly/options.ts';
 import { podCommand } from './nightly/pod/pod.ts';
 import { runAndShow } from './nightly/run-night.ts';
 import { EXIT_CODES } from './process/exit-codes.ts';
-import { describeOptions, introduce, listing, onlyHere } from './usage/help.ts';
+import { openPage } from './process/open-page.ts';
+import {
+  describeOptions,
+  type Flags,
+  introduce,
+  listing,
+  OPEN_OPTION,
+  onlyHere,
+} from './usage/help.ts';
+
+const OPTIONS = {
+  ...NIGHTLY_OPTIONS,
+  open: { ...OPEN_OPTION, describe: 'Show the page in your browser when the night ends' },
+} as const;
 
 const NIGHT_CODES = [
   ['0', 'valid: every claim has its evidence, or only known bugs refute it'],
@@ -17,7 +30,7 @@ const NIGHT_CODES = [
   ['64', 'wrong arguments'],
 ] as const;
 
-export const nightlyCommand: CommandModule<object, NightlyArguments> = {
+export const nightlyCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'nightly [options]',
@@ -27,7 +40,7 @@ export const nightlyCommand: CommandModule<object, NightlyArguments> = {
     })
       .command(mergeCommand)
       .command(podCommand)
-      .options(onlyHere(describeOptions(NIGHTLY_OPTIONS)))
+      .options(onlyHere(describeOptions(OPTIONS)))
       .epilogue(listing('Exit codes', NIGHT_CODES)) as never,
   handler: (args) =>
     notifyAfter(args['on-failure'], async () => {
@@ -36,6 +49,7 @@ export const nightlyCommand: CommandModule<object, NightlyArguments> = {
       process.exitCode = EXIT_CODES[outcome.page.verdict];
       // For shards, this is done when they are merged.
       if (shard === undefined) tellGitHub(outcome.page);
+      if (args.open) await openPage(outcome.index);
       return outcome;
     }),
 };

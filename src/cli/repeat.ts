@@ -10,6 +10,7 @@ import { makeFolders, RUN_FILES, readRunFile } from '../run/records/folder.ts';
 import { NIGHTLY_OPTIONS, readJobs } from './nightly/options.ts';
 import { repeatCommand as formatRunCommand, STORE_FLAGS } from './nightly/store.ts';
 import { Interrupt } from './process/interrupt.ts';
+import { openPage } from './process/open-page.ts';
 import { debugRun, requireDebuggable } from './repeat/debug.ts';
 import { type FoundSubject, findSubject, NoSuchFailure } from './repeat/find-subject.ts';
 import { RepeatView, wordOutcome } from './repeat/repeat-view.ts';
@@ -20,6 +21,7 @@ import {
   introduce,
   JSON_OPTION,
   listing,
+  OPEN_OPTION,
   RESULTS_OPTION,
 } from './usage/help.ts';
 
@@ -50,6 +52,7 @@ const OPTIONS = {
     ...RESULTS_OPTION,
     describe: 'Folder with the nights, such as the artifact of a CI job',
   },
+  open: { ...OPEN_OPTION, describe: 'If the bug is reproduced, show its report in your browser' },
   json: JSON_OPTION,
 } as const;
 
@@ -166,6 +169,8 @@ async function repeat(
   else view.end(outcome);
   // A search that ends at its first failure would overstate the rate.
   if (!args.bisect && !args.debug) addRepeats(subject.folder, outcome.lines);
+  if (args.open && outcome.example?.run)
+    await openPage(join(results, outcome.example.run, RUN_FILES.report));
   return { outcome, isStopped: interrupt.stop.stopped };
 }
 

@@ -16,15 +16,17 @@ import { checkFiles } from './check/check-files.ts';
 import { watchHeap } from './check/heap.ts';
 import { formatResult } from './check/show.ts';
 import { writePage } from './check/write-page.ts';
+import { openPage } from './process/open-page.ts';
 import { printLine, tell } from './terminal/print.ts';
 import { verdictLines } from './terminal/verdict-lines.ts';
-import { describeOptions, introduce, RESULTS_OPTION } from './usage/help.ts';
+import { describeOptions, introduce, OPEN_OPTION, RESULTS_OPTION } from './usage/help.ts';
 
 /** The arguments of `report`. */
 interface ReportArguments {
   readonly run: string | undefined;
   readonly model: string | undefined;
   readonly results: string;
+  readonly open: boolean;
 }
 
 const MODEL_OPTION = {
@@ -46,8 +48,10 @@ export const reportCommand: CommandModule<object, ReportArguments> = {
         describe:
           'Folder of the run, or its seed; if several runs had this seed, the latest (default: the latest run). Or a history, or the folder of a Jepsen test',
       })
-      .options(describeOptions({ model: MODEL_OPTION, results: RESULTS_OPTION })),
-  handler: async ({ run, model, results }) => {
+      .options(
+        describeOptions({ model: MODEL_OPTION, results: RESULTS_OPTION, open: OPEN_OPTION }),
+      ),
+  handler: async ({ run, model, results, open }) => {
     const isHistory = run !== undefined && existsSync(run) && !existsSync(join(run, RUN_FILES.run));
     if (isHistory && model !== undefined) {
       const check = forReader.command('check', run, '--model', model, '--report', 'report.html');
@@ -59,6 +63,7 @@ export const reportCommand: CommandModule<object, ReportArguments> = {
     // Scripts take the path from standard output.
     for (const line of lines) tell(line);
     printLine(forReader.path(page));
+    if (open) await openPage(page);
   },
 };
 

@@ -13,6 +13,7 @@ import { chooseJobs } from '../run/simulate/jobs.ts';
 import { commandOf, readRunOptions, seedOf, withCommonOptions } from './options.ts';
 import { EXIT_CODES } from './process/exit-codes.ts';
 import { Interrupt, runTexts } from './process/interrupt.ts';
+import { openPage } from './process/open-page.ts';
 import { OPTIONS, type RunArguments } from './run/arguments.ts';
 import {
   canShrink,
@@ -55,7 +56,10 @@ export const runCommand: CommandModule<object, RunArguments> = {
     const count = checkCount('--seeds', args.seeds, 1, MAX_SEEDS);
     const jobs = chooseJobs('--jobs', args.jobs);
     if (args.system !== given.system && !args.json) tell(describeLocalStore(args.system));
-    await (count > 1 ? runSeeds(args, { firstSeed: seed, count, jobs }) : runSeed(args, seed));
+    const report = await (count > 1
+      ? runSeeds(args, { firstSeed: seed, count, jobs })
+      : runSeed(args, seed));
+    if (args.open && report !== undefined) await openPage(report);
   },
 };
 

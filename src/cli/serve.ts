@@ -3,9 +3,10 @@ import { forReader } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
 import { isUnderNohup } from './process/nohup.ts';
 import { watchNpm } from './process/npm-parent.ts';
+import { openPage } from './process/open-page.ts';
 import { type PageServer, serveResults } from './serve/page-server.ts';
 import { printLine, tell } from './terminal/print.ts';
-import { describeOptions, introduce, RESULTS_OPTION } from './usage/help.ts';
+import { describeOptions, introduce, OPEN_OPTION, RESULTS_OPTION } from './usage/help.ts';
 
 const DEFAULT_PORT = 7500;
 
@@ -13,6 +14,7 @@ const DEFAULT_PORT = 7500;
 interface ServeArguments {
   readonly port: number | undefined;
   readonly results: string;
+  readonly open: boolean;
 }
 
 export const serveCommand: CommandModule<object, ServeArguments> = {
@@ -30,9 +32,10 @@ export const serveCommand: CommandModule<object, ServeArguments> = {
           describe: 'Port on 127.0.0.1',
         },
         results: RESULTS_OPTION,
+        open: OPEN_OPTION,
       }),
     ),
-  handler: async ({ port, results }) => {
+  handler: async ({ port, results, open }) => {
     const server = await listen(results, port);
     printLine(server.url);
     tell(`Showing '${results}'. Press Ctrl-C to stop.`);
@@ -44,6 +47,7 @@ export const serveCommand: CommandModule<object, ServeArguments> = {
     process.once('SIGINT', stop);
     process.once('SIGTERM', stop);
     if (!isUnderNohup()) process.once('SIGHUP', stop);
+    if (open) await openPage(new URL(server.url));
   },
 };
 

@@ -6,15 +6,17 @@ import { readScenario } from '../nemesis/scenario/read-scenario.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../run/records/folder.ts';
 import { findRun } from '../run/records/list.ts';
 import type { RunFile } from '../run/records/results.ts';
+import { openPage } from './process/open-page.ts';
 import { shrinkFailure } from './run/shrink-failure.ts';
 import { announce, readStoredTarget } from './run/stored-target.ts';
 import { chooseTarget, TARGET_OPTIONS, type TargetArguments, targetWords } from './run/target.ts';
-import { describeOptions, introduce, RESULTS_OPTION } from './usage/help.ts';
+import { describeOptions, introduce, OPEN_OPTION, RESULTS_OPTION } from './usage/help.ts';
 
 /** The arguments of `shrink`. */
 interface ShrinkArguments extends Pick<TargetArguments, 'node' | 'system' | 'set'> {
   readonly run: string | undefined;
   readonly results: string;
+  readonly open: boolean;
 }
 
 export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
@@ -36,6 +38,7 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
           system: { ...TARGET_OPTIONS.system, defaultDescription: 'that of the run' },
           set: TARGET_OPTIONS.set,
           results: RESULTS_OPTION,
+          open: OPEN_OPTION,
         }),
       ) as unknown as Argv<ShrinkArguments>,
   handler: async (args) => {
@@ -57,7 +60,8 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
     const { scenario } = readScenario(join(folder, RUN_FILES.scenario), system.nodeNames);
     const plan = { system, config, scenario };
     const target = targetWords(own, forFile.path);
-    await shrinkFailure({ folder, plan, verdict, target, startedAt: new Date() });
+    const simplest = await shrinkFailure({ folder, plan, verdict, target, startedAt: new Date() });
+    if (args.open) await openPage(join(simplest?.folder ?? folder, RUN_FILES.report));
   },
 };
 

@@ -4,28 +4,45 @@ import { requireRoomForPage } from '../../base/page-file.ts';
 import { findRunFolder } from './check-files.ts';
 
 /** Whether several files are one history may show only when they are read. */
-export const ONE_HISTORY = '--report shows one history; check each of these alone';
+export const ONE_HISTORY = 'shows one history; check each of these alone';
+
+/** The flags that ask for a page. */
+interface PageFlags {
+  readonly report?: string | undefined;
+  readonly open: boolean;
+}
+
+/** The flag with which the user asked for a page, if any. */
+export function findPageFlag({ report, open }: PageFlags): string | null {
+  if (report !== undefined) return '--report';
+  return open ? '--open' : null;
+}
 
 /**
  * Decides what the flags of `check` allow, before any history is read or any file is written.
  *
- * @param report the path of the page that the user asked for
  * @throws ArgumentError if flags contradict each other, or cannot apply to the folder of a run
  * @throws UsageError if the page would replace something else
  */
 export async function refuseConflicts(
   paths: readonly string[],
   settings: CheckSettings,
-  report: string | undefined,
+  page: PageFlags,
 ): Promise<void> {
   const { stream, merge, reading } = settings;
   const runs = paths.filter((path) => findRunFolder(path) !== null);
   const areAllRuns = runs.length === paths.length;
   const areSeveral = new Set(paths).size > 1;
-  if (report !== undefined) {
-    requireRoomForPage(report, '--report takes the name of the page, as in: --report page.html');
-    refuseIf(stream && !areAllRuns, '--report needs the whole history; leave out --stream');
-    refuseIf(areSeveral && (runs.length > 0 || merge === false), ONE_HISTORY);
+  if (page.report !== undefined) {
+    requireRoomForPage(
+      page.report,
+      '--report takes the name of the page, as in: --report page.html',
+    );
+  }
+  const flag = findPageFlag(page);
+  if (flag !== null) {
+    refuseIf(stream && !areAllRuns, `${flag} needs the whole history; leave out --stream`);
+    refuseIf(areSeveral && (runs.length > 0 || merge === false), `${flag} ${ONE_HISTORY}`);
   }
   refuseIf(
     reading !== undefined && areAllRuns,

@@ -38,7 +38,7 @@ export async function writePage(
   const isRequested = file !== undefined;
   const page = await renderPage(entry, isRequested, command, model);
   if (page === null) return null;
-  const path = file ?? join(FOLDER, `${choosePageName(entry.file)}.html`);
+  const path = file ?? choosePagePath(entry);
   try {
     requireRoomForPage(path, 'Move it away.');
     mkdirSync(dirname(path), { recursive: true });
@@ -70,13 +70,18 @@ async function renderPage(
   if (history === null || 'violation' in result) return null;
   if (history.table.length > MAX_OPERATIONS) {
     if (!isRequested) return null;
-    throw new UsageError('--report shows at most 1,000,000 operations; check fewer keys at a time');
+    throw new UsageError('a page shows at most 1,000,000 operations; check fewer keys at a time');
   }
   // Loading the renderer takes longer than checking a small history.
   const { renderExcerpt } = await import('../../report/history-report.ts');
   const remarks = describeForPage(entry);
   const options = { name: formatName(entry), command, remarks, ...(model && { model }) };
   return renderExcerpt(history, result, options, isRequested ? MAX_OPERATIONS : MAX_UNREQUESTED);
+}
+
+/** Where a page is written if the user names no file. */
+export function choosePagePath({ file }: PathResult): string {
+  return join(FOLDER, `${choosePageName(file)}.html`);
 }
 
 /** Flattens a path into a file name: `client-1/history.jsonl` becomes `client-1-history.jsonl`. */

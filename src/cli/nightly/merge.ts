@@ -2,8 +2,15 @@ import type { CommandModule } from 'yargs';
 import { forFile } from '../../base/command-line.ts';
 import { mergeShards, renewReports } from '../../nightly/shards/merge.ts';
 import { EXIT_CODES } from '../process/exit-codes.ts';
+import { openPage } from '../process/open-page.ts';
 import { printJson } from '../terminal/print.ts';
-import { describeOptions, introduce, JSON_OPTION, RESULTS_OPTION } from '../usage/help.ts';
+import {
+  describeOptions,
+  introduce,
+  JSON_OPTION,
+  OPEN_OPTION,
+  RESULTS_OPTION,
+} from '../usage/help.ts';
 import { tellGitHub } from './github.ts';
 import { NightView } from './night-view.ts';
 import { readStore, STORE_FLAGS, type StoreFlags } from './store.ts';
@@ -12,6 +19,7 @@ import { readStore, STORE_FLAGS, type StoreFlags } from './store.ts';
 interface MergeArguments extends StoreFlags {
   readonly folders: readonly string[];
   readonly results: string;
+  readonly open: boolean;
   readonly json: boolean;
 }
 
@@ -40,10 +48,11 @@ export const mergeCommand: CommandModule<object, MergeArguments> = {
             ...RESULTS_OPTION,
             describe: 'Folder for the merged night, beside earlier ones',
           },
+          open: OPEN_OPTION,
           json: JSON_OPTION,
         }),
       ) as never,
-  handler: async ({ folders, results, json, ...flags }) => {
+  handler: async ({ folders, results, json, open, ...flags }) => {
     const store = await readStore(flags);
     const command = forFile.command('nightly', 'merge', ...folders.map(forFile.path));
     const outcome = mergeShards({
@@ -57,5 +66,6 @@ export const mergeCommand: CommandModule<object, MergeArguments> = {
     else new NightView(false).end(outcome, false);
     tellGitHub(outcome.page);
     process.exitCode = EXIT_CODES[outcome.page.verdict];
+    if (open) await openPage(outcome.index);
   },
 };

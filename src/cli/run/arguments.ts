@@ -1,5 +1,5 @@
 import type { CommonArguments } from '../options.ts';
-import { type Flags, JOBS_OPTION } from '../usage/help.ts';
+import { type Flags, JOBS_OPTION, OPEN_OPTION } from '../usage/help.ts';
 import type { TargetArguments } from './target.ts';
 
 /** The flags that only `run` has. */
@@ -10,6 +10,11 @@ export const OPTIONS = {
     describe: 'How many runs to make, with consecutive seeds from --seed on',
   },
   jobs: JOBS_OPTION,
+  open: {
+    ...OPEN_OPTION,
+    describe:
+      'Show the report in your browser; with --seeds, the first one with the most serious verdict',
+  },
   shrink: {
     type: 'boolean',
     default: true,

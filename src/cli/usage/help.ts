@@ -32,6 +32,12 @@ export const JSON_OPTION = {
   describe: 'Print the result as JSON',
 } as const;
 
+export const OPEN_OPTION = {
+  type: 'boolean',
+  default: false,
+  describe: 'Show the page in your browser',
+} as const;
+
 export const JOBS_OPTION = {
   type: 'number',
   defaultDescription: 'one for each core, as far as the memory allows',
