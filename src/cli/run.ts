@@ -24,9 +24,9 @@ import {
   shrinkOnce,
 } from './run/finished-run.ts';
 import { describePlan, describeRemarks, describeRules } from './run/output.ts';
+import { prepareTarget } from './run/prepare-target.ts';
 import { runSeeds } from './run/run-seeds.ts';
 import {
-  chooseTarget,
   describeLocalStore,
   nameStore,
   TARGET_OPTIONS,
@@ -74,7 +74,7 @@ function withDefaultFaults(args: RunArguments): RunArguments {
 
 /** Makes a single run, prints its result and sets the exit code. Returns the path of its report. */
 async function runSeed(args: RunArguments, seed: number): Promise<string> {
-  const done = await runOnce(args, await chooseTarget(args), seed, args.quiet || args.json);
+  const done = await runOnce(args, await prepareTarget(args, seed), seed, args.quiet || args.json);
   const { outcome, report } = done;
   const repeat = commandOf(forReader, args, seed);
   if (args.json) printJsonOf(outcome, report, repeat);

@@ -31,14 +31,9 @@ import {
   type SeedResult,
   summarizeScenario,
 } from './output.ts';
+import { prepareTarget } from './prepare-target.ts';
 import { recordSeed } from './seed-task.ts';
-import {
-  chooseTarget,
-  describeSource,
-  nameStore,
-  type TestedStore,
-  targetWords,
-} from './target.ts';
+import { describeSource, nameStore, type TestedStore, targetWords } from './target.ts';
 
 /**
  * Runs consecutive seeds, prints their results in order, and sets the exit code.
@@ -49,7 +44,7 @@ import {
 export async function runSeeds(args: RunArguments, seeds: SeedRange): Promise<string | undefined> {
   const { results, isInterrupted } = await new SeedRunner(
     args,
-    await chooseTarget(args),
+    await prepareTarget(args, seeds.firstSeed),
     seeds,
   ).run();
   if (!args.json && results.length > 0) printTotals(args, results);
