@@ -6,6 +6,7 @@ import { addRepeats } from '../nightly/night-folder.ts';
 import { type RepeatOutcome, repeatFailure } from '../nightly/repeat/repeat.ts';
 import { onlyThisVersion } from '../nightly/repeat/subject.ts';
 import { planRun } from '../run/plan/plan.ts';
+import { fitMachine } from '../run/plan/fit-machine.ts';
 import { makeFolders, RUN_FILES, readRunFile } from '../run/records/folder.ts';
 import { NIGHTLY_OPTIONS, readJobs } from './nightly/options.ts';
 import { repeatCommand as formatRunCommand, STORE_FLAGS } from './nightly/store.ts';
@@ -147,6 +148,7 @@ async function repeat(
   makeFolders(results);
   if (!json)
     print(`Repeating ${subject.name} on ${system.name}, version ${subject.evidence.version}`);
+  const fitted = await fitMachine(system, (reason) => tell(`${reason} ...`));
   const interrupt = new Interrupt(() => view.clear(), STOP_TEXTS);
   const outcome = await repeatFailure({
     subject,
@@ -155,7 +157,7 @@ async function repeat(
     jobs,
     budgetMs,
     measureMs: args.bisect || args.debug ? 0 : args.budget === undefined ? MEASURE_MS : budgetMs,
-    systems: [system],
+    systems: [fitted],
     claims: store.claims,
     stop: interrupt.stop,
     commandOf: (claim, job) => formatRunCommand(store, claim, job),
