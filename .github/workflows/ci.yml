@@ -30,6 +30,18 @@ jobs:
       - run: npm ci && npm test && npm run test:long
         env:
           SPLITBRAIN_REQUIRE_DOCKER: "1"
+  # README's two commands. These machines have no Docker, so the tests in containers are skipped.
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: "24"
+          cache: npm
+      - run: npm ci && npm start
+      - run: npm ci && npm test
   workflows:
     runs-on: ubuntu-latest
     steps:

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { skipsLoudly } from '../../src/base/testing/skip.ts';
 import { check } from '../check.ts';
 import { readHistoryFile } from './history-file.ts';
 
@@ -52,8 +53,6 @@ if (existsSync(LIST)) {
     throw new Error(`${LIST} is missing; set SPLITBRAIN_HISTORIES to the folder that holds it`);
   });
 } else {
-  process.stderr.write(
-    `SKIPPED: no published histories; set SPLITBRAIN_HISTORIES to their folder\n`,
-  );
+  skipsLoudly('the published histories', 'set SPLITBRAIN_HISTORIES to their folder');
   test.skip('the published histories have their published verdicts', () => undefined);
 }

@@ -3,8 +3,9 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { isRunning, thisProcess } from './process-identity.ts';
+import { skipsWithoutLinux } from './testing/skip.ts';
 
-const isLinux = process.platform === 'linux';
+const lacksProc = skipsWithoutLinux('zombie processes and reused process ids');
 
 describe('isRunning', () => {
   it('is true for this process', () => {
@@ -18,7 +19,7 @@ describe('isRunning', () => {
     expect(isRunning({ ...thisProcess(), pid })).toBe(false);
   });
 
-  it.runIf(isLinux)('is false for a zombie process', async () => {
+  it.skipIf(lacksProc)('is false for a zombie process', async () => {
     const parent = spawn('sh', ['-c', 'sleep 0.1 & echo $!; exec sleep 10']);
     const pid = Number((await once(parent.stdout, 'data'))[0]);
     const fields = () => readFileSync(`/proc/${pid}/stat`, 'utf8').split(' ');
@@ -28,7 +29,7 @@ describe('isRunning', () => {
     parent.kill();
   });
 
-  it.runIf(isLinux)('is false if another process has the same number now', () => {
+  it.skipIf(lacksProc)('is false if another process has the same number now', () => {
     expect(isRunning({ ...thisProcess(), startedAt: '1' })).toBe(false);
   });
 

@@ -18,8 +18,9 @@ test('watching events ends also if docker is a script that starts the real comma
   const stop = watchContainers('run', vi.fn(), vi.fn());
   await eventually('the script runs', () => existsSync(pidFile));
   const pid = readFileSync(pidFile, 'utf8').trim();
-  const readState = async () => (await execa('ps', ['-o', 'stat=', pid], { reject: false })).stdout;
-  expect(await readState()).toMatch(/^[RSD]/);
+  const readState = async () =>
+    (await execa('ps', ['-o', 'stat=', '-p', pid], { reject: false })).stdout;
+  expect(await readState()).toMatch(/^[^Z]/);
   stop();
   await expect.poll(readState, { timeout: 50_000 }).toMatch(/^(Z|$)/);
 });

@@ -1,11 +1,13 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { buildSync } from 'esbuild';
+import { execa } from 'execa';
 import { afterAll, expect, test } from 'vitest';
 import { packageFolder } from '../../base/package-folder.ts';
+import { skipsWithoutLinux } from '../../base/testing/skip.ts';
 import { describeExit } from '../simulator/machine.ts';
 import { ProcessGuard } from './process-guard.ts';
 import { ProcessMachine } from './process-machine.ts';
@@ -40,13 +42,16 @@ function machineFor(command: string, graceMs = 600_000) {
   return { machine, seen };
 }
 
-async function until(isTrue: () => boolean): Promise<void> {
-  while (!isTrue()) await sleep(5);
+async function until(isTrue: () => boolean | Promise<boolean>): Promise<void> {
+  while (!(await isTrue())) await sleep(5);
 }
 
-const isAlive = (pid: string) =>
-  existsSync(`/proc/${pid}/stat`) &&
-  !/^\d+ \(.*\) Z/.test(readFileSync(`/proc/${pid}/stat`, 'utf8'));
+/** A zombie has ended, although it still has its id. */
+async function hasEnded(pid: string): Promise<boolean> {
+  const answer = await execa('ps', ['-o', 'stat=', '-p', pid], { reject: false });
+  if (answer.exitCode === undefined) throw answer;
+  return /^\s*(Z|$)/.test(answer.stdout);
+}
 
 test('a killed process takes its children along, and is not reported', async () => {
   const { machine, seen } = machineFor('sleep 1000 & echo $!; echo $$; cat');
@@ -56,7 +61,7 @@ test('a killed process takes its children along, and is not reported', async () 
   const [child = '', shell = '', answer] = seen.lines;
   expect(answer).toBe('hello');
   await machine.kill();
-  await until(() => !isAlive(child) && !isAlive(shell));
+  for (const pid of [child, shell]) await until(() => hasEnded(pid));
   expect([machine.isUp, seen.ended]).toEqual([false, []]);
 });
 
@@ -89,18 +94,19 @@ test('a process that ends by itself leaves no children behind', async () => {
   machine.start();
   await until(() => seen.ended.length === 1);
   expect(seen.ended).toEqual(['exited with code 3']);
-  await until(() => !isAlive(seen.lines[0] ?? ''));
+  await until(() => hasEnded(seen.lines[0] ?? ''));
 });
 
+const lacksProc = skipsWithoutLinux('killing a child in a session of its own');
 const OWN_SESSION = "setsid sh -c 'echo $$; exec sleep 1000' & cat";
 
-test('a killed process takes along a child in a session of its own', async () => {
+test.skipIf(lacksProc)('a killed process takes along a child in a session of its own', async () => {
   const { machine, seen } = machineFor(OWN_SESSION);
   machine.start();
   await until(() => seen.lines.length === 1);
   await machine.kill();
   expect(machine.isUp).toBe(false);
-  await until(() => !isAlive(seen.lines[0] ?? ''));
+  await until(() => hasEnded(seen.lines[0] ?? ''));
 });
 
 test('no process or temporary folder stays if this one is killed, even a paused process', async () => {
@@ -131,8 +137,10 @@ test('no process or temporary folder stays if this one is killed, even a paused 
   await until(() => printed.includes('\n'));
   const [ended = '', paused = '', child = ''] = printed.trim().split(' ');
   harness.kill('SIGKILL');
-  await until(() => !isAlive(paused) && !isAlive(child) && !existsSync(left));
+  if (lacksProc) process.kill(Number(child), 'SIGKILL');
+  for (const pid of [paused, child]) await until(() => hasEnded(pid));
+  await until(() => !existsSync(left));
   // The guard was told that somebody else ended this one.
-  expect(isAlive(ended)).toBe(true);
+  expect(await hasEnded(ended)).toBe(false);
   process.kill(Number(ended), 'SIGKILL');
 });

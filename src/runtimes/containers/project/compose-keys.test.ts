@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { skipsLoudly } from '../../../base/testing/skip.ts';
 import { COMPOSE_KEYS } from './compose-keys.ts';
 
 /** The names of the keys in the Compose specification, as of compose-go 2.18. */
@@ -40,7 +41,12 @@ test.each(SECTIONS)('each key of a %s is kept, translated or refused', (section)
   expect(Object.keys(COMPOSE_KEYS[section]).sort()).toEqual(SPECIFIED[section].split(/\s+/));
 });
 
-test.skipIf(!existsSync(SCHEMA))('so is each key in the schema of a compose tool', () => {
+const lacksSchema = skipsLoudly(
+  'the keys in the schema of a compose tool',
+  !existsSync(SCHEMA) && 'set SPLITBRAIN_COMPOSE_SCHEMA to a compose-spec.json',
+);
+
+test.skipIf(lacksSchema)('so is each key in the schema of a compose tool', () => {
   const root = JSON.parse(readFileSync(SCHEMA, 'utf8'));
   const definitions: Record<string, Schema> = root.$defs ?? root.definitions;
   const listKeys = ({ properties = {}, allOf = [], $ref }: Schema = {}): string[] => [

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { skipsWithoutLinux } from '../../../base/testing/skip.ts';
 import { OPEN } from './disk-call.ts';
 import { ERRNO } from './errno.ts';
 import { FILE_TYPE } from './names.ts';
@@ -189,7 +190,10 @@ function callReal(folder: string, c: Call): Outcome {
   }
 }
 
-test('random calls have the same results as on a real disk', () => {
+// The simulated disk has the error codes of Linux. macOS has others, such as for unlinking a folder.
+const isSkipped = skipsWithoutLinux('the simulated disk against a real one');
+
+test.skipIf(isSkipped)('random calls have the same results as on a real disk', () => {
   const folder = fs.mkdtempSync(join(tmpdir(), 'splitbrain-disk-'));
   let runs = 0;
   const property = fc.property(fc.array(call, { minLength: 5, maxLength: 60 }), (calls) => {

@@ -1,9 +1,9 @@
-import { existsSync } from 'node:fs';
 import { uptime as systemUptime } from 'node:os';
 import { expect, test } from 'vitest';
+import { skipsWithoutLinux } from '../../../base/testing/skip.ts';
 import { Uptime } from './uptime.ts';
 
-test.skipIf(!existsSync('/proc/uptime'))('reads the uptime of the kernel', () => {
+test.skipIf(skipsWithoutLinux('/proc/uptime'))('reads the uptime of the kernel', () => {
   const uptime = Uptime.open();
   if (uptime === null) throw new Error('expected an uptime, got none');
   const nowMs = uptime.nowMs();

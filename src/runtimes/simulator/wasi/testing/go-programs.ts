@@ -3,15 +3,15 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { packageFolder } from '../../../../base/package-folder.ts';
+import { skipsLoudly } from '../../../../base/testing/skip.ts';
 
 const SOURCES = join(packageFolder(), 'src/runtimes/simulator/wasi/testing');
 const FOR_WASI = { GOOS: 'wasip1', GOARCH: 'wasm' };
 
 /** Whether to skip tests that need Go. Says what was not tested. */
 export function skipsGo(what: string): boolean {
-  if (spawnSync('go', ['version']).status === 0) return false;
-  process.stderr.write(`\nSKIPPED, NOT TESTED: ${what}\n  go: not found; fix: install Go\n\n`);
-  return true;
+  const lacksGo = spawnSync('go', ['version']).status !== 0;
+  return skipsLoudly(what, lacksGo && 'go: not found; fix: install Go');
 }
 
 /** Builds one of the programs beside this file, and returns the path of the result. */

@@ -122,7 +122,8 @@ describe('a client command', () => {
   });
 
   test('that does not answer a control message times out', async () => {
-    const client = start('sed -u \'/leads/d; s/type/in_reply_to":1,"type/\'');
+    const reply = JSON.stringify({ body: { type: 'init_ok', in_reply_to: 1 } });
+    const client = start(`read -r init; echo '${reply}'; cat >/dev/null`);
     await expect(client.leads?.(ADDRESS)).rejects.toThrow('timeout');
   });
 
