@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { temporaryFolder } from '../../../cli/testing/command.ts';
@@ -63,6 +63,14 @@ describe('a client module', () => {
       await expect(load(name, text)).rejects.toThrow(message);
     });
   }
+
+  test.each([
+    ['syntax error', '\nexport function {}'],
+    ['exception', '\nfoo();'],
+  ])('behind a symbolic link has the line of its %s', async (name, text) => {
+    symlinkSync(`real ${name}.js`, join(store, `${name}.js`));
+    await expect(load(`${name}.js`, text)).rejects.toThrow(`${join(store, name)}.js:2: `);
+  });
 
   test('that Node treats as CommonJS causes an error with the right file name', async () => {
     const loading = load('module.cjs', 'export function connect() {}');

@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { existsSync, realpathSync } from 'node:fs';
 import { basename, extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { importUserModule } from '../../../../checker/workers/import-module.ts';
@@ -62,7 +63,10 @@ async function load(path: string): Promise<Exports> {
 /** The line of the module where the error is, as in `client.js:12`, if the stack names it. */
 function placeOf(error: unknown, path: string): string {
   const stack = error instanceof SyntaxError ? syntaxCheck(path) : (error as Error | null)?.stack;
-  const [, line] = (stack ?? '').split(path)[1]?.match(/^:(\d+)/) ?? [];
+  // Node follows symbolic links, and names an ES module by its URL.
+  const real = existsSync(path) ? realpathSync(path) : path;
+  const withPaths = (stack ?? '').replaceAll(pathToFileURL(real).href, () => real);
+  const [, line] = withPaths.split(real)[1]?.match(/^:(\d+)/) ?? [];
   return line === undefined ? path : `${path}:${line}`;
 }
 
