@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Proxy as ProxyHandle, type Toxic, Toxiproxy } from 'toxiproxy-node-client';
+import { bypassProxy } from '../../../base/bypass-proxy.ts';
 import { HarnessError, messageOf } from '../../../base/errors.ts';
 import type { Link } from '../../../base/network.ts';
 import { within } from '../../../base/within.ts';
@@ -56,6 +57,7 @@ export class Toxics {
 
   /** @param url the API's address, as seen from this machine */
   constructor(url: string) {
+    bypassProxy();
     this.#api = new Toxiproxy(url);
   }
 

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
-import { isNameOf } from '../client/driver/names.ts';
 import type { AddressGuard, GuardedStore } from '../client/guard/address-guard.ts';
+import { isNameOf } from '../client/guard/hosts.ts';
 import type { UserClient } from '../client/user-client.ts';
 import type { ClientFinding } from './check-client.ts';
 

@@ -1,3 +1,4 @@
+import { bypassProxy } from '../../../base/bypass-proxy.ts';
 import { requireProcessGroups } from '../../../base/process-groups.ts';
 import type { PublishedPort } from '../../../contract/client-factory.ts';
 import type { Settings } from '../../../contract/system.ts';
@@ -15,7 +16,7 @@ export { withKeyPrefix } from './key-prefix.ts';
 export type { UserClient } from './user-client.ts';
 
 /**
- * Loads the client that a system's definition names.
+ * Loads the client that a system's definition names. It reaches the nodes without a proxy.
  *
  * @param findPublished called only if the module connects somewhere before a cluster has started
  * @throws UsageError if its module cannot be loaded, or this system cannot stop its command
@@ -24,7 +25,8 @@ export async function loadClient(
   definition: StoreDefinition,
   findPublished?: FindPublished,
 ): Promise<UserClient> {
-  const { client, folder, timeouts } = definition;
+  const { client, folder, timeouts, nodes } = definition;
+  bypassProxy(nodes);
   if ('module' in client) return await loadGuarded(client.module, definition, findPublished);
   requireProcessGroups(
     `the client '${client.command}'`,

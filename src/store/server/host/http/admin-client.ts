@@ -1,3 +1,4 @@
+import { bypassProxy } from '../../../../base/bypass-proxy.ts';
 import { HarnessError, UsageError } from '../../../../base/errors.ts';
 import type { AdminOrder, AdminReply, NodeId, Status } from '../../protocol.ts';
 import { encodeOrder } from './admin-routes.ts';
@@ -145,6 +146,7 @@ function notANodeError(address: string): UsageError {
 }
 
 async function fetchJson(address: string, path: string, body?: unknown): Promise<unknown> {
+  bypassProxy();
   const post = { method: 'POST', body: JSON.stringify(body ?? null) };
   const response = await fetch(`http://${address}${path}`, {
     ...(body === undefined ? {} : post),

@@ -1,6 +1,8 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
 import { syncBuiltinESMExports } from 'node:module';
+import { bypassProxy } from '../../../../base/bypass-proxy.ts';
+import { isNameOf, isThisMachine } from '../guard/hosts.ts';
 import { type Route, scopes, type Target } from '../guard/scope.ts';
 import { interceptSockets, systemLookup } from '../guard/sockets.ts';
 import type { ClusterNode } from '../user-client.ts';
@@ -36,18 +38,20 @@ let isInstalled = false;
 export function withNames<T>(nodes: readonly ClusterNode[], action: () => T): T {
   installTranslation();
   separateFetch(findNames);
-  const names: Names = known.get(nodes) ?? {
+  return (known.get(nodes) ?? addDriver(nodes)).run(action);
+}
+
+function addDriver(nodes: readonly ClusterNode[]): Names {
+  // The client may have set a proxy since it was loaded, for example from a `.env` file.
+  bypassProxy(nodes.map(({ name }) => name));
+  const names: Names = {
     nodes,
     id: ++drivers,
     run: (inner) => reachable.run(names, inner),
+    mayBeNode: (host) => findByName(nodes, host) !== undefined || isThisMachine(host),
   };
   known.set(nodes, names);
-  return names.run(action);
-}
-
-/** Whether a host is this node, alone or with a domain: `mongo-0.mongo.test.svc` is `mongo-0`. */
-export function isNameOf(node: string, host: string): boolean {
-  return `${host}.`.toLowerCase().startsWith(`${node}.`.toLowerCase());
+  return names;
 }
 
 /** Call this before a driver is loaded, because some keep the `lookup` that they find then. */

@@ -50,3 +50,24 @@ test('a name has another address for each driver, because grpc-js pools by addre
   expect(await find(first)).toEqual(await find(first));
   expect(await find(first)).not.toEqual(await find(second));
 });
+
+test('a global dispatcher with interceptors gets an origin for each driver, but only for nodes', async () => {
+  const links = [await openLink('first'), await openLink('second')];
+  const key = Symbol.for('undici.globalDispatcher.1');
+  const usual = withNames([], () => Reflect.get(globalThis, key));
+  onTestFinished(() => void Reflect.set(globalThis, key, usual));
+  // As after undici's `compose`, this method cannot be replaced.
+  const methods = { dispatch: ({ origin }: { origin: string }) => origin };
+  Reflect.set(globalThis, key, new Proxy({}, { get: (_, name) => Reflect.get(methods, name) }));
+  const send = (origin: string) =>
+    links.map((nodes) => withNames(nodes, () => Reflect.get(globalThis, key).dispatch({ origin })));
+  for (const origin of [
+    'http://n1',
+    'http://n1.db.svc',
+    'http://localhost:81',
+    'http://[::1]:81',
+  ]) {
+    expect(new Set(send(origin)).size, origin).toBe(2);
+  }
+  expect(send('http://other.test')).toEqual(['http://other.test', 'http://other.test']);
+});

@@ -1,4 +1,6 @@
 import { Agent } from 'node:http';
+import { urlToHttpOptions } from 'node:url';
+import { isProxy } from 'node:util/types';
 
 /**
  * Pools find a connection by its host and port. Each driver reaches the same names through other
@@ -10,6 +12,8 @@ export interface PoolUser {
   readonly id: number;
   /** Runs `action` as this user. */
   run<T>(action: () => T): T;
+  /** Whether a connection to this host may lead over one of the user's links. */
+  mayBeNode(host: string): boolean;
 }
 
 type FindUser = () => PoolUser | undefined;
@@ -64,15 +68,32 @@ export function separateFetch(findUser: FindUser): void {
     if (chosen[i] !== undefined) Reflect.set(globalThis, key, chosen[i]);
     const dispatcher: Dispatcher | undefined = Reflect.get(globalThis, key);
     if (dispatcher === undefined || separated.has(dispatcher)) continue;
-    separated.add(dispatcher);
-    // A proxy would be sent the whole origin.
-    if (/Proxy|Mock/.test(dispatcher.constructor.name)) continue;
-    const { dispatch } = dispatcher;
-    dispatcher.dispatch = function (options, ...rest) {
-      const user = findUser();
-      if (user === undefined || !options?.origin) return dispatch.call(this, options, ...rest);
-      const origin = String(options.origin).replace(/\/\/(?!.*@)/, `//driver${user.id}@`);
-      return dispatch.call(this, { ...options, origin }, ...rest);
-    };
+    // These use the whole origin, also that of a node. `EnvHttpProxyAgent` reaches nodes directly.
+    if (/(?<!EnvHttp)Proxy|Mock/.test(dispatcher.constructor.name)) continue;
+    const replacement = separateDispatcher(dispatcher, findUser);
+    separated.add(replacement);
+    Reflect.set(globalThis, key, replacement);
   }
+}
+
+function separateDispatcher(dispatcher: Dispatcher, findUser: FindUser): Dispatcher {
+  const original = dispatcher.dispatch.bind(dispatcher);
+  const dispatch: Dispatcher['dispatch'] = (options, ...rest) => {
+    const user = findUser();
+    const origin = String(options?.origin);
+    if (!user?.mayBeNode(readHost(origin))) return original(options, ...rest);
+    const ownOrigin = origin.replace(/\/\/(?!.*@)/, `//driver${user.id}@`);
+    return original({ ...options, origin: ownOrigin }, ...rest);
+  };
+  // The client may also use its dispatcher directly, so it is changed in place if possible.
+  if (!isProxy(dispatcher)) return Object.assign(dispatcher, { dispatch });
+  // What undici's `compose` returns ignores a new `dispatch`.
+  return new Proxy(dispatcher, {
+    get: (target, key) => (key === 'dispatch' ? dispatch : Reflect.get(target, key)),
+  });
+}
+
+/** Without the brackets of an IPv6 address. An invalid origin is left for undici to refuse. */
+function readHost(origin: string): string {
+  return (URL.canParse(origin) && urlToHttpOptions(new URL(origin)).hostname) || origin;
 }

@@ -2,9 +2,8 @@ import { UsageError } from '../../../../base/errors.ts';
 import type { PublishedPort } from '../../../../contract/client-factory.ts';
 import type { OutsideConnection } from '../../../../contract/outside.ts';
 import type { StoreDefinition } from '../../definition.ts';
-import { isNameOf } from '../driver/names.ts';
 import type { ClusterNode } from '../user-client.ts';
-import { AllowList, isInRanges, isLoopback, isThisMachine } from './hosts.ts';
+import { AllowList, isInRanges, isLoopback, isNameOf, isThisMachine } from './hosts.ts';
 import { formatTarget, type Resolve, type Route, type Target } from './scope.ts';
 
 /** A client may open any number of addresses, and the verdict stores them. For each outcome. */

@@ -1,7 +1,6 @@
 import { BlockList, isIP } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
 import type { AllowedAddress } from '../../../../contract/outside.ts';
-import { isNameOf } from '../driver/names.ts';
 import type { Resolve, Target } from './scope.ts';
 import { systemLookup } from './sockets.ts';
 
@@ -85,4 +84,9 @@ export class AllowList {
 
 function isName(host: string): boolean {
   return isIP(host.replace(/\/\d+$/, '')) === 0;
+}
+
+/** Whether a host is this node, alone or with a domain: `mongo-0.mongo.test.svc` is `mongo-0`. */
+export function isNameOf(node: string, host: string): boolean {
+  return `${host}.`.toLowerCase().startsWith(`${node}.`.toLowerCase());
 }
