@@ -12,12 +12,13 @@ import { join, resolve } from 'node:path';
 import axe from 'axe-core';
 import { execa } from 'execa';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, test as anyTest, beforeAll, describe, expect } from 'vitest';
 import { historyOf } from '../../checker/testing/histories/history-of.ts';
-import { findBadLabels, launchBrowser, openPage } from '../report/testing/browser.ts';
+import { findBadLabels, launchBrowser, openPage, skipsBrowser } from '../report/testing/browser.ts';
 import { frontPage } from './serve/front-page.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'splitbrain-pages-'));
+const test = anyTest.skipIf(skipsBrowser('all pages in a browser'));
+const folder = mkdtempSync(join(tmpdir(), 'test-folder-'));
 const COMMAND = resolve('bin/splitbrain.js');
 
 function splitbrain(...args: string[]) {
@@ -154,7 +155,7 @@ type Options = Parameters<typeof openPage>[2];
 
 /** Uses a page, and then expects that it has logged and requested nothing. */
 async function visit(file: string, options: Options, use: (page: Page) => Promise<void>) {
-  const { page, problems } = await openPage(browser, file, options);
+  const { page, problems } = await openPage(browser, file, { ...options, passesFiles: true });
   try {
     expect(problems).toEqual([]);
     await use(page);

@@ -1,9 +1,27 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
+import { skipsLoudly } from '../../base/testing/skip.ts';
 
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
+const ON_MACOS = ['Chromium', 'Google Chrome'].map(
+  (name) => `/Applications/${name}.app/Contents/MacOS/${name}`,
+);
+const NO_BROWSER =
+  'no browser was found: install Chromium or Chrome, or set SPLITBRAIN_BROWSER to its path';
+
+function findBrowser(): string | undefined {
+  const { SPLITBRAIN_BROWSER: chosen, PATH = '' } = process.env;
+  const paths = NAMES.flatMap((name) => PATH.split(delimiter).map((folder) => join(folder, name)));
+  return chosen || [...paths, ...ON_MACOS].find((path) => existsSync(path));
+}
+
+/** Whether to skip tests that need a browser. With `SPLITBRAIN_REQUIRE_BROWSER`, they fail instead. */
+export function skipsBrowser(what: string): boolean {
+  if (process.env.SPLITBRAIN_REQUIRE_BROWSER) return false;
+  return skipsLoudly(what, findBrowser() === undefined && NO_BROWSER);
+}
 
 /**
  * Starts the Chromium of this machine, which cannot look up any name.
@@ -11,14 +29,8 @@ const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
  * @throws Error if there is none
  */
 export async function launchBrowser(): Promise<Browser> {
-  const { SPLITBRAIN_BROWSER: chosen, PATH = '' } = process.env;
-  const paths = NAMES.flatMap((name) => PATH.split(delimiter).map((folder) => join(folder, name)));
-  const executablePath = chosen || paths.find((path) => existsSync(path));
-  if (executablePath === undefined) {
-    throw new Error(
-      'no browser was found: install Chromium, or set SPLITBRAIN_BROWSER to its path',
-    );
-  }
+  const executablePath = findBrowser();
+  if (executablePath === undefined) throw new Error(NO_BROWSER);
   return await chromium.launch({ executablePath, args: ['--host-resolver-rules=MAP * ~NOTFOUND'] });
 }
 
@@ -28,11 +40,21 @@ export interface OpenPage {
   readonly problems: readonly string[];
 }
 
+/** How to open a page. */
+interface PageOptions extends BrowserContextOptions {
+  readonly hash?: string;
+  /**
+   * Whether this process reads files for the browser. That is slower, but Ubuntu's Chromium is a
+   * snap, and cannot see our temporary folder.
+   */
+  readonly passesFiles?: boolean;
+}
+
 /** Opens a file in a window of its own, and waits until its explorer works, if it has one. */
 export async function openPage(
   browser: Browser,
   file: string,
-  { hash = '', ...options }: BrowserContextOptions & { readonly hash?: string } = {},
+  { hash = '', passesFiles = false, ...options }: PageOptions = {},
 ): Promise<OpenPage> {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, ...options });
   // The test's own time limit is enough, and a busy machine is no failure.
@@ -45,6 +67,11 @@ export async function openPage(
   page.on('request', (request) => {
     if (!request.url().startsWith(url)) problems.push(`requested ${request.url()}`);
   });
+  if (passesFiles) {
+    await page.route(/^file:/, (route, request) =>
+      route.fulfill({ path: fileURLToPath(request.url()) }),
+    );
+  }
   await page.goto(url + hash);
   if (options.javaScriptEnabled !== false && (await page.locator('.explorer').count()) > 0) {
     await Promise.race([page.locator('.explorer.live').first().waitFor(), failure]);
