@@ -1,4 +1,5 @@
 # Tests every night what the store promises. Written by: splitbrain init --github
+# Changed by hand: a longer budget, and a night fails if it cannot start containers.
 name: nightly
 on:
   schedule:
@@ -23,6 +24,7 @@ jobs:
           cache: npm
       - run: npm ci
       - name: Remember earlier nights
+        id: earlier
         uses: actions/cache/restore@v5
         with:
           path: |
@@ -30,7 +32,10 @@ jobs:
             results/night-*/failures.jsonl
           key: nights-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: nights-
-      - run: npx splitbrain nightly --budget "$BUDGET"
+      - name: Warn if earlier nights are missing
+        if: steps.earlier.outputs.cache-matched-key == ''
+        run: echo '::warning::No earlier night was found, so this one starts without their bugs and evidence. That is normal for the first night. GitHub also deletes a cache that was not used for 7 days.'
+      - run: npx splitbrain nightly --budget "$BUDGET" --docker always
       - name: Remember this night
         if: always()
         uses: actions/cache/save@v5
@@ -45,6 +50,7 @@ jobs:
           name: night
           path: results
           overwrite: true
+          retention-days: 7
   # Added by hand: the long tests and their variations, with new seeds.
   long-tests:
     runs-on: ubuntu-latest

@@ -8,7 +8,7 @@ import type { NewStore } from '../systems/own-store/new-store.ts';
 import { initCronJob } from './init/cronjob/init-cronjob.ts';
 import { initGitHub, type NewWorkflow } from './init/init-github.ts';
 import { buildLab, prepareLab } from './init/init-lab.ts';
-import { BUDGET } from './init/workflow-text.ts';
+import { GITHUB_BUDGET_MINUTES } from './init/workflow-text.ts';
 import { print, tell } from './terminal/print.ts';
 import { describeOptions, type Flags, introduce } from './usage/help.ts';
 
@@ -86,7 +86,7 @@ export const initCommand: CommandModule<object, InitArguments> = {
   handler: async (args) => {
     refuseMisplaced(args);
     const { folder, compose, kubernetes, node, lab, machines, image } = args;
-    if (args.github) return showWorkflow(initGitHub('.', machines, folder, args.build));
+    if (args.github) return showWorkflow(initGitHub('.', machines, folder, args.build), machines);
     if (args.cronjob) {
       for (const line of initCronJob('.', { folder, machines, image })) print(line);
       return;
@@ -156,8 +156,15 @@ async function initLab(folder: string, lab: string): Promise<void> {
   print('After each change of your Raft, repeat this init.');
 }
 
-function showWorkflow({ file, store, packageFile, build, context }: NewWorkflow): void {
-  print(`${file}: every night at 02:17 UTC, ${BUDGET} for the store in '${store}'`);
+function showWorkflow(
+  { file, store, packageFile, build, context }: NewWorkflow,
+  machines: number,
+): void {
+  const monthlyMinutes = (30 * GITHUB_BUDGET_MINUTES * machines).toLocaleString('en-US');
+  print(`${file}: every night at 02:17 UTC, ${GITHUB_BUDGET_MINUTES}m for the store in '${store}'`);
+  print(
+    `That takes about ${monthlyMinutes} minutes a month. GitHub's free plan has 2,000 for all your private repositories.`,
+  );
   if (build !== null) print(`Before each night, it runs: ${build}`);
   if (context !== undefined) {
     print(

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { packageFolder } from '../../base/package-folder.ts';
 import { initGitHub } from './init-github.ts';
+import { findProject } from './init-github-project.ts';
 import { prepareLab } from './init-lab.ts';
 import { workflowText } from './workflow-text.ts';
 
@@ -44,6 +45,7 @@ describe('init --github', () => {
     const { steps } = parse(workflow()).jobs.night;
     expect(steps.map(({ run }: { run?: string }) => run).filter(Boolean)).toEqual([
       'npm ci',
+      expect.stringContaining('::warning::No earlier night was found'),
       `npx splitbrain nightly --budget "$BUDGET" --system 'my store'`,
     ]);
   });
@@ -57,12 +59,57 @@ describe('init --github', () => {
     expect(jobs.night.steps.at(-1).with.path).toBe('test/chaos/results');
   });
 
+  describe.each([
+    ['package-lock.json', '"node_modules/splitbrain": {', ['npm ci'], 'npx'],
+    [
+      'pnpm-lock.yaml',
+      '  splitbrain@file:s.tgz:',
+      ['corepack enable', 'pnpm install --frozen-lockfile'],
+      'pnpm exec',
+    ],
+    [
+      'yarn.lock',
+      '"splitbrain@file:s.tgz":',
+      ['corepack enable', 'yarn install --frozen-lockfile'],
+      'yarn run',
+    ],
+  ])('with %s', (lockFile, entry, commands, exec) => {
+    function init(folder: string, lock: string) {
+      write(lockFile, lock);
+      write(join(folder, 'package.json'), '{"dependencies": {"splitbrain": "./s.tgz"}}');
+      write(join(folder, 'splitbrain.yaml'), '');
+      return initGitHub(join(project, folder), 1);
+    }
+
+    it('installs and starts splitbrain with that package manager', () => {
+      expect(init('.', entry).packageFile).toBe('s.tgz');
+      const { steps } = parse(workflow()).jobs.night;
+      expect(steps.slice(2, 2 + commands.length)).toEqual(commands.map((run) => ({ run })));
+      expect('YARN_NODE_LINKER' in parse(workflow()).env).toBe(lockFile === 'yarn.lock');
+      expect(steps.at(-3).run).toBe(`${exec} splitbrain nightly --budget "$BUDGET" --system .`);
+    });
+
+    it('installs at the root of a workspace, and runs in its package', () => {
+      expect(init('packages/db', entry).packageFile).toBe('packages/db/s.tgz');
+      const { defaults, jobs } = parse(workflow());
+      expect(defaults.run['working-directory']).toBe('packages/db');
+      expect(jobs.night.steps).toContainEqual({ run: commands.at(-1), 'working-directory': '.' });
+    });
+
+    it('refuses the lock file of another project or repository', () => {
+      expect(() => init('db', '')).toThrow(`../${lockFile} does not list splitbrain`);
+      write('db/.git/HEAD', '');
+      expect(() => init('db', entry)).toThrow('there is no lock file');
+    });
+  });
+
   it('shares a night among machines, and merges what they did', () => {
     install('^1.0.0');
     write('splitbrain.yaml', '');
     initGitHub(project, 2);
     const { shard, night } = parse(workflow()).jobs;
     expect(shard.strategy.matrix.shard).toEqual(['1/2', '2/2']);
+    expect([shard, night].map(({ steps }) => steps.at(-1).with['retention-days'])).toEqual([1, 7]);
     const commands = [shard, night].map(({ steps }) =>
       steps.flatMap(({ run }: { run?: string }) => run ?? []).at(-1),
     );
@@ -89,7 +136,13 @@ describe('init --github', () => {
     const own = parse(readFileSync(join(packageFolder(), WORKFLOW), 'utf8'));
     // The file has another job, for the long tests.
     const written = { ...own, jobs: { night: own.jobs.night } };
-    expect(parse(workflowText({ folder: '', target: [], machines: 1 }))).toEqual(written);
+    install('^1.0.0');
+    const text = workflowText({
+      ...findProject(project),
+      target: ['--docker always'],
+      machines: 1,
+    });
+    expect(parse(text.replaceAll('30m', '90m'))).toEqual(written);
   });
 
   it.each([

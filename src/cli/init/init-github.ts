@@ -9,6 +9,7 @@ import { definitionFile } from '../../systems/find-definition.ts';
 import { readKubernetesDefinition } from '../../systems/kubernetes/read-definition.ts';
 import { readProgramWords } from '../../systems/maelstrom/index.ts';
 import { findStore } from './find-store.ts';
+import { findProject, type Project } from './init-github-project.ts';
 import { readLabPath } from './init-lab.ts';
 import { toSlashes } from './lab-files.ts';
 import { workflowText } from './workflow-text.ts';
@@ -32,7 +33,7 @@ export interface NewWorkflow {
 /**
  * Writes a GitHub workflow that tests a store every night.
  *
- * @param project the folder of the npm project
+ * @param project the folder with the `package.json` that lists splitbrain
  * @param machines how many machines share the work of a night
  * @param givenStore the folder with its `splitbrain.yaml`, relative to the project; by default the
  *   only one there
@@ -55,7 +56,8 @@ export function initGitHub(
       `the store in '${store}' is one cluster on Kubernetes, and only one run at a time can inject faults into it. Leave out --machines.`,
     );
   }
-  const { root, folder, packageFile } = findProject(project);
+  const checkout = findProject(project);
+  const { root, packageFile } = checkout;
   const path = join(root, '.github/workflows/nightly.yml');
   const file = relative(project, path);
   if (existsSync(path)) {
@@ -63,9 +65,9 @@ export function initGitHub(
   }
   const isBundled = resolve(project, store) === packageFolder();
   const target = isBundled ? [] : ['--system', shellWord(store)];
-  const build = (givenBuild ?? findBuild(project, store, root)) || null;
+  const build = (givenBuild ?? findBuild(project, store, checkout)) || null;
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, workflowText({ folder, target, machines, build, context }));
+  writeFileSync(path, workflowText({ ...checkout, target, machines, build, context }));
   return { file, store, packageFile, build, context };
 }
 
@@ -76,67 +78,15 @@ function readContext(file: string): string | undefined {
     : undefined;
 }
 
-/** An npm project, as a CI system finds it after a checkout. */
-interface Project {
-  /** The root of the Git repository. */
-  readonly root: string;
-  /** Path from there to the project; empty if they are the same. */
-  readonly folder: string;
-  /** The package file from which splitbrain is installed; null if it comes from a registry. */
-  readonly packageFile: string | null;
-}
-
-const INSTALL = 'Install it with: npm install --save-dev ./splitbrain-….tgz';
-
-/**
- * Reads the project in a folder.
- *
- * @throws UsageError if `npm ci` in a fresh checkout would not install splitbrain. `npx splitbrain`
- * would then run any package that has this name in the registry.
- */
-function findProject(folder: string): Project {
-  const root = findRepositoryRoot(resolve(folder)) ?? folder;
-  const project = { root, folder: relative(root, folder) };
-  const file = join(folder, 'package.json');
-  if (!existsSync(join(folder, 'package-lock.json'))) {
-    throw new UsageError(
-      `there is no package-lock.json here, so GitHub cannot install splitbrain. ${INSTALL}`,
-    );
-  }
-  const { name, dependencies, devDependencies } = JSON.parse(readFileSync(file, 'utf8'));
-  if (name === 'splitbrain') return { ...project, packageFile: null };
-  const source: unknown = { ...dependencies, ...devDependencies }.splitbrain;
-  if (typeof source !== 'string') {
-    throw new UsageError(`package.json does not list splitbrain. ${INSTALL}`);
-  }
-  if (!source.startsWith('file:')) return { ...project, packageFile: null };
-  const packageFile = join(project.folder, source.slice('file:'.length));
-  if (!packageFile.startsWith('..')) return { ...project, packageFile };
-  throw new UsageError(
-    `package.json installs splitbrain from ${source}, which is not in this repository. Copy the file here. ${INSTALL}`,
-  );
-}
-
-/**
- * The closest folder, from `folder` upwards, that is the root of a Git repository; null if there is
- * none.
- */
-function findRepositoryRoot(folder: string): string | null {
-  if (existsSync(join(folder, '.git'))) return folder;
-  const above = dirname(folder);
-  return above === folder ? null : findRepositoryRoot(above);
-}
-
 /**
  * The command that builds the program of a store after a checkout. Null if there is nothing to
  * build.
  *
  * @param project the folder in which the command will run
  * @param store the folder with the `splitbrain.yaml`, relative to the project
- * @param root the root of the repository
  * @throws UsageError if a checkout would lack the program, and we do not know how to build it
  */
-function findBuild(project: string, store: string, root: string): string | null {
+function findBuild(project: string, store: string, { root, manager }: Project): string | null {
   const folder = resolve(project, store);
   const toWord = (path: string) => {
     if (relative(root, path).startsWith('..')) {
@@ -148,7 +98,7 @@ function findBuild(project: string, store: string, root: string): string | null 
   };
   const lab = readLabPath(folder);
   if (lab !== null) {
-    return `npx splitbrain init ${toWord(folder)} --lab ${toWord(resolve(folder, lab))}`;
+    return `${manager.exec} splitbrain init ${toWord(folder)} --lab ${toWord(resolve(folder, lab))}`;
   }
   const program = readProgramWords(folder)
     .filter((word, i) => isBuilt(word, i === 0, folder))

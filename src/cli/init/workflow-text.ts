@@ -1,9 +1,8 @@
 import { stringify } from 'yaml';
+import type { Project } from './init-github-project.ts';
 
 /** What a workflow tests, and where. */
-export interface WorkflowParts {
-  /** Path from the root of the repository to the npm project; empty if they are the same. */
-  readonly folder: string;
+export interface WorkflowParts extends Pick<Project, 'folder' | 'lockFolder' | 'manager'> {
   /** Arguments that choose the store. */
   readonly target: readonly string[];
   /** How many machines share the work of a night. */
@@ -14,24 +13,36 @@ export interface WorkflowParts {
   readonly context?: string | undefined;
 }
 
+/** With one machine, a month of nights takes less than half of the minutes of GitHub's free plan. */
+export const GITHUB_BUDGET_MINUTES = 30;
+
+/** For a CronJob, whose time has no quota. */
 export const BUDGET = '90m';
+
+/** Artifacts count against a quota. Those of shards are needed only until they are merged. */
+const RETENTION_DAYS = { night: 7, shard: 1 };
 
 /** A GitHub workflow that tests a store every night. */
 export function workflowText(parts: WorkflowParts): string {
-  const { folder, machines, context } = parts;
+  const { folder, machines, context, manager } = parts;
+  const budget = `${GITHUB_BUDGET_MINUTES}m`;
   const workflow = {
     name: 'nightly',
     on: {
       schedule: [{ cron: '17 2 * * *' }],
       workflow_dispatch: {
-        inputs: { budget: { description: 'Time for all runs together', default: BUDGET } },
+        inputs: { budget: { description: 'Time for all runs together', default: budget } },
       },
     },
     permissions: { contents: 'read' },
     // Two nights must not inject faults into the same pods.
     ...(context !== undefined && { concurrency: { group: 'splitbrain-nightly' } }),
     ...(folder === '' ? {} : { defaults: { run: { 'working-directory': folder } } }),
-    env: { BUDGET: expression(`inputs.budget || '${BUDGET}'`) },
+    env: {
+      BUDGET: expression(`inputs.budget || '${budget}'`),
+      // A night does not start with Plug'n'Play. The lock file is the same without it.
+      ...(manager.name === 'yarn' && { YARN_NODE_LINKER: 'node-modules' }),
+    },
     jobs: machines === 1 ? makeSingleJob(parts) : makeShardedJobs(parts),
   };
   const text = stringify(workflow, { aliasDuplicateObjects: false, lineWidth: 0 });
@@ -54,10 +65,18 @@ echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
 `,
 };
 
+const WARN_WITHOUT_CACHE: Part = {
+  name: 'Warn if earlier nights are missing',
+  if: "steps.earlier.outputs.cache-matched-key == ''",
+  run: "echo '::warning::No earlier night was found, so this one starts without their bugs and evidence. That is normal for the first night. GitHub also deletes a cache that was not used for 7 days.'",
+};
+
 /** One machine does the whole night. */
 function makeSingleJob(parts: WorkflowParts): Part {
   const run = nightly(parts, '--budget "$BUDGET"');
-  return { night: { ...MACHINE, steps: [...prepare(parts), run, ...keep(parts)] } };
+  return {
+    night: { ...MACHINE, steps: [...prepare(parts), WARN_WITHOUT_CACHE, run, ...keep(parts)] },
+  };
 }
 
 /** Several machines share the night. Another job then makes one page of their results. */
@@ -78,33 +97,47 @@ function makeShardedJobs(parts: WorkflowParts): Part {
       steps: [
         ...prepare(parts),
         { ...run, 'continue-on-error': true },
-        upload(parts, `shard-${expression('strategy.job-index')}`),
+        upload(parts, `shard-${expression('strategy.job-index')}`, RETENTION_DAYS.shard),
       ],
     },
     night: {
       ...MACHINE,
       needs: 'shard',
       if: 'always()',
-      steps: [...prepare(parts), download, merge, ...keep(parts)],
+      steps: [...prepare(parts), WARN_WITHOUT_CACHE, download, merge, ...keep(parts)],
     },
   };
 }
 
-function prepare({ folder, build, context }: WorkflowParts): readonly Part[] {
-  const lockFile =
-    folder === '' ? {} : { 'cache-dependency-path': inFolder(folder, 'package-lock.json') };
+function prepare(parts: WorkflowParts): readonly Part[] {
+  const { folder, build, context } = parts;
   return [
     { uses: 'actions/checkout@v6' },
-    { uses: 'actions/setup-node@v6', with: { 'node-version': 24, cache: 'npm', ...lockFile } },
-    { run: 'npm ci' },
+    ...makeInstallSteps(parts),
     ...(build ? makeBuildSteps(build) : []),
     ...(context === undefined ? [] : [WRITE_KUBECONFIG]),
     {
       name: 'Remember earlier nights',
+      id: 'earlier',
       uses: 'actions/cache/restore@v5',
       with: { ...memory(folder), 'restore-keys': 'nights-' },
     },
   ];
+}
+
+function makeInstallSteps({ folder, lockFolder, manager }: WorkflowParts): readonly Part[] {
+  const setUpNode = (more: Part = {}) => ({
+    uses: 'actions/setup-node@v6',
+    with: { 'node-version': 24, ...more },
+  });
+  const install = {
+    run: manager.install,
+    ...(lockFolder !== folder && { 'working-directory': lockFolder || '.' }),
+  };
+  // Corepack comes with Node 24. setup-node can cache only for a manager that is there before it.
+  if (manager.name !== 'npm') return [setUpNode(), { run: 'corepack enable' }, install];
+  const lockFile = { 'cache-dependency-path': inFolder(lockFolder, manager.lockFile) };
+  return [setUpNode({ cache: 'npm', ...(lockFolder !== '' && lockFile) }), install];
 }
 
 /** GitHub's machines have Rust and C, but their Go may be too old. */
@@ -114,8 +147,8 @@ function makeBuildSteps(build: string): readonly Part[] {
   return [...(needsGo ? [go] : []), { name: 'Build the store', run: build }];
 }
 
-function nightly({ target }: WorkflowParts, words: string): Part {
-  return { run: ['npx splitbrain nightly', words, ...target].join(' ') };
+function nightly({ manager, target }: WorkflowParts, words: string): Part {
+  return { run: [manager.exec, 'splitbrain nightly', words, ...target].join(' ') };
 }
 
 /** Saves what the next night needs to know, and the pages for people. */
@@ -126,12 +159,12 @@ function keep(parts: WorkflowParts): readonly Part[] {
     uses: 'actions/cache/save@v5',
     with: memory(parts.folder),
   };
-  return [save, upload(parts, 'night')];
+  return [save, upload(parts, 'night', RETENTION_DAYS.night)];
 }
 
-function upload({ folder }: WorkflowParts, name: string): Part {
+function upload({ folder }: WorkflowParts, name: string, days: number): Part {
   // A job that runs again replaces its results.
-  const what = { name, path: inFolder(folder, 'results'), overwrite: true };
+  const what = { name, path: inFolder(folder, 'results'), overwrite: true, 'retention-days': days };
   return { if: 'always()', uses: 'actions/upload-artifact@v7', with: what };
 }
 
