@@ -35,11 +35,16 @@ describe('expect(history).toBeLinearizable(model)', () => {
     expect(noTime).toThrow('the time limit of 0 ms was reached');
   });
 
-  it('ends before the timeout of the test, and says what to do', { timeout: 2_000 }, () => {
+  it('ends before the timeout of the test, and says what to do', () => {
     const plan = { operations: 1_000, clients: 50, keys: 1, infoPerMille: 0, seed: 7 };
     const endless = withFewValues(syntheticHistory(plan), 30);
-    expect(() => expect(endless).toBeLinearizable('cas-register', { engines: [] })).toThrow(
-      /inconclusive: the time limit of 1\d{3} ms was reached .* Give the test a longer timeout/,
+    const context = { task: { timeout: 100 } };
+    const { pass, message } = toBeLinearizable.call(context, endless, 'cas-register', {
+      engines: [],
+    });
+    expect(pass).toBe(false);
+    expect(message()).toMatch(
+      /inconclusive: the time limit of 90 ms was reached.* Give the test a longer timeout/,
     );
   });
 });
