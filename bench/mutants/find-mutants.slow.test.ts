@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { planRun, type RunOptions } from '../../src/run/plan/plan.ts';
 import { usualRun } from '../../src/run/testing/usual-run.ts';
-import { evidenceIn } from '../../src/run/verdict/evidence.ts';
 import { bundledSystem } from '../../src/systems/index.ts';
 import { MUTANTS } from './catalogue/index.ts';
+import { evidenceIn } from './evidence.ts';
 import { GROUPS, type Group } from './mutant.ts';
 import { runWith } from './search.ts';
 

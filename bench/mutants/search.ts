@@ -1,9 +1,9 @@
 import type { PlannedRun } from '../../src/run/plan/plan.ts';
 import type { Verdict, VerdictFile } from '../../src/run/records/results.ts';
 import { simulate } from '../../src/run/simulate/simulate.ts';
-import { evidenceIn } from '../../src/run/verdict/evidence.ts';
 import type { ServerRules } from '../../src/store/server/rules.ts';
 import { flawedStore } from '../../src/systems/raft-kv/raft-kv.ts';
+import { evidenceIn } from './evidence.ts';
 
 /** The result of runs with one seed after another. */
 export interface SearchResult {

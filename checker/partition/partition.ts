@@ -134,16 +134,11 @@ export class Partition implements Task {
 }
 
 /**
- * Divides a history into objects: one per key, or only one if the model is not per key.
+ * Divides a history into objects: one per key, or only one if the model is not per key. `at`
+ * creates each partition on demand.
  *
  * @throws HistoryError if an operation is malformed for the model
  */
-export function createPartitions(history: Paired, context: CheckContext): Partition[] {
-  const { length, at } = indexPartitions(history, context);
-  return Array.from({ length }, (_, object) => at(object) as Partition);
-}
-
-/** Like `createPartitions`, but `at` creates each partition on demand. */
 export function indexPartitions(history: Paired, context: CheckContext): Partitions {
   const { keys, getObject } = indexObjects(history, context.model);
   const at = (object: number) => {

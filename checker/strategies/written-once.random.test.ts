@@ -4,7 +4,7 @@ import { engines } from '../engines/index.ts';
 import { paired } from '../history/operations.ts';
 import { Memory } from '../memory.ts';
 import { modelOf, withInitialValue } from '../models/index.ts';
-import { createPartitions } from '../partition/partition.ts';
+import { createPartitions } from '../testing/create-partitions.ts';
 import { Chance } from '../testing/histories/chance.ts';
 import { historyOf } from '../testing/histories/history-of.ts';
 import { randomRun, smallPlan } from '../testing/histories/random-run.ts';

@@ -6,8 +6,8 @@ import { addCases, type CasesByRule } from '../../../src/contract/rule-cases.ts'
 import { countSituations, type SituationCounts } from '../../../src/contract/situations.ts';
 import { planRun } from '../../../src/run/plan/plan.ts';
 import { simulate } from '../../../src/run/simulate/simulate.ts';
-import { evidenceIn } from '../../../src/run/verdict/evidence.ts';
 import { loadProgram } from '../../../src/systems/maelstrom/index.ts';
+import { evidenceIn } from '../evidence.ts';
 
 /** How the search for the mistake of one program ended. */
 export interface ProgramSearch {

@@ -3,8 +3,9 @@ import { type History, paired } from '../../history/operations.ts';
 import { Memory } from '../../memory.ts';
 import { modelOf } from '../../models/index.ts';
 import type { Model } from '../../models/model.ts';
-import { createPartitions, Partition } from '../../partition/partition.ts';
+import { Partition } from '../../partition/partition.ts';
 import { strategies } from '../../strategies/strategies.ts';
+import { createPartitions } from '../create-partitions.ts';
 
 /** Which strategies a trial uses, and how late they assume that timeouts take effect. */
 interface Options {

@@ -8,9 +8,10 @@ import { Random } from '../../base/random.ts';
 import type { Roles } from '../../base/roles.ts';
 import { drawScenario } from '../draw/draw.ts';
 import { faultKinds } from '../kinds.ts';
+import { scenarioSchema } from '../testing/json-schema.ts';
 import { offerOf } from '../testing/offer.ts';
 import { checkScenario } from './check-scenario.ts';
-import { scenarioSchema, toScenarioFile } from './file-schema.ts';
+import { toScenarioFile } from './file-schema.ts';
 import { describeScenarios, scenarioNames, scenarioPath } from './named-scenarios.ts';
 import { readScenario } from './read-scenario.ts';
 

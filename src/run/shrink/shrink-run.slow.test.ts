@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { evidenceIn } from '../../../bench/mutants/evidence.ts';
 import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import { flawedStore } from '../../systems/raft-kv/raft-kv.ts';
 import { planRun } from '../plan/plan.ts';
 import { simulate } from '../simulate/simulate.ts';
 import { runInFolder } from '../testing/run-in-folder.ts';
-import { evidenceIn } from '../verdict/evidence.ts';
 import { shrinkRun } from './shrink-run.ts';
 
 const run = runInFolder();

@@ -1,12 +1,12 @@
 import { type FindingLabel, makeFindingKey } from '../findings/finding.ts';
-import { describePromise } from '../findings/promise.ts';
 import { readFindings } from '../findings/stored-findings.ts';
 import type { VerdictFile } from '../records/results.ts';
 
-type Judged = Pick<VerdictFile, 'verdict' | 'check' | 'invariants' | 'reasons' | 'findings'>;
+/** The parts of a verdict that say what was found. */
+export type Judged = Pick<VerdictFile, 'verdict' | 'check' | 'invariants' | 'reasons' | 'findings'>;
 
 /** These come with a violation, but are about splitbrain and not about the store. */
-const OWN_BUGS: readonly FindingLabel['kind'][] = [
+export const OWN_BUGS: readonly FindingLabel['kind'][] = [
   'live check failed',
   'live check missed',
   'live check unconfirmed',
@@ -37,22 +37,4 @@ function findCauseKeys(judged: Judged): readonly string[] {
     ),
   ];
   return causes.length > 0 ? causes : findings.map(({ key }) => key);
-}
-
-/**
- * What showed a violation, for tables: `linearizability`, the name of an invariant, `no service`.
- */
-export function evidenceIn(judged: Judged): readonly string[] {
-  const { verdict, check, invariants } = judged;
-  if (verdict !== 'violation') return [];
-  const names = [
-    ...(check?.verdict === 'violation' ? [describePromise(check).evidence] : []),
-    ...(invariants?.findings ?? []).map(({ invariant }) => invariant),
-  ];
-  if (names.length > 0) return [...new Set(names)];
-  const others = readFindings(judged).filter(
-    ({ kind }) => ![...OWN_BUGS, 'divergence'].includes(kind),
-  );
-  if (others.length === 0) return ['different states at the end'];
-  return [...new Set(others.map(({ key }) => key))];
 }

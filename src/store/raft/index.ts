@@ -15,4 +15,4 @@ export type { Entry, NodeId, RaftMessage, Snapshot } from './messages.ts';
 export { type Configuration, isReply } from './messages.ts';
 export { Raft } from './raft.ts';
 export type { Recovered } from './recovered.ts';
-export { RULE_SOURCES, RULES, type Rules } from './rules.ts';
+export { RULES, type Rules } from './rules.ts';
