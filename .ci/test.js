@@ -81,14 +81,6 @@ function runDockerTests() {
   return run([...VITEST, ...DOCKER_TESTS]);
 }
 
-function runBrowserTests() {
-  const search = `for one in "$SPLITBRAIN_BROWSER" chromium chromium-browser google-chrome; do
-    command -v "$one" && exit; done; echo 'Install Chromium, or set SPLITBRAIN_BROWSER to its path.'; exit 1`;
-  const problem = findProblem('SPLITBRAIN_REQUIRE_BROWSER', 'sh', '-c', search);
-  if (problem !== null) return skip('all pages in a browser', problem);
-  return run([...VITEST, '--project', 'browser']);
-}
-
 /** The cluster gets its images from Docker. */
 function runKubernetesTests() {
   const variable = 'SPLITBRAIN_REQUIRE_KUBERNETES';
@@ -108,7 +100,7 @@ const background = run([...VITEST, ...BACKGROUND_TESTS], { isInBackground: true 
 // Kubernetes leaves more CPU time than Docker does, so it comes while the background still has work.
 const results = IS_LONG
   ? [await run([...VITEST, ...REALTIME_TESTS]), await runKubernetesTests(), await runDockerTests()]
-  : [await runBrowserTests(), await runDockerTests()];
+  : [await run([...VITEST, '--project', 'browser']), await runDockerTests()];
 results.push(await background);
 process.stdout.write(results.at(-1).output);
 for (const { code, output, isSkipped } of results) {

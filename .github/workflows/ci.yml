@@ -27,6 +27,7 @@ jobs:
         with:
           node-version: "22"
           cache: npm
+      - run: sudo apt-get update && sudo apt-get install --yes docker-registry
       - run: npm ci && npm test && npm run test:long
         env:
           SPLITBRAIN_REQUIRE_DOCKER: "1"

@@ -61,6 +61,7 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
+      - run: sudo apt-get update && sudo apt-get install --yes docker-registry
       # The command prints the seed, and so does the title of each random test.
       - run: SPLITBRAIN_TEST_SEED=$((RANDOM * 32768 + RANDOM)) npm run test:nightly
         env:

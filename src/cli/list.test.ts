@@ -36,12 +36,9 @@ it('list shows each run in a row', () => {
 it('list says whether a run without a verdict is still running or was killed', () => {
   const harness = thisProcess();
   const running = listed({});
-  const withHarness = (startedAt: string) =>
-    ({ ...running, run: { ...running.run, harness: { ...harness, startedAt } } }) as ListedRun;
-  const [, alive, killed] = tableOf(
-    [withHarness(harness.startedAt), withHarness('earlier')],
-    Infinity,
-  );
+  const withHarness = (pid: number) =>
+    ({ ...running, run: { ...running.run, harness: { ...harness, pid } } }) as ListedRun;
+  const [, alive, killed] = tableOf([withHarness(harness.pid), withHarness(2 ** 30)], Infinity);
   expect(alive).toContain(`  running  process ${process.pid}`);
   expect(normalize(killed ?? '')).toMatchInlineSnapshot(
     `"sim-register-seed5  killed   for its verdict, run: splitbrain report results/sim-register-seed5"`,

@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { packageFolder } from '../../base/package-folder.ts';
+import { findProject } from './find-project.ts';
 import { initGitHub } from './init-github.ts';
-import { findProject } from './init-github-project.ts';
 import { prepareLab } from './init-lab.ts';
 import { workflowText } from './workflow-text.ts';
 

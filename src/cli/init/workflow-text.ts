@@ -1,5 +1,5 @@
 import { stringify } from 'yaml';
-import type { Project } from './init-github-project.ts';
+import type { Project } from './find-project.ts';
 
 /** What a workflow tests, and where. */
 export interface WorkflowParts extends Pick<Project, 'folder' | 'lockFolder' | 'manager'> {
@@ -15,9 +15,6 @@ export interface WorkflowParts extends Pick<Project, 'folder' | 'lockFolder' | '
 
 /** With one machine, a month of nights takes less than half of the minutes of GitHub's free plan. */
 export const GITHUB_BUDGET_MINUTES = 30;
-
-/** For a CronJob, whose time has no quota. */
-export const BUDGET = '90m';
 
 /** Artifacts count against a quota. Those of shards are needed only until they are merged. */
 const RETENTION_DAYS = { night: 7, shard: 1 };

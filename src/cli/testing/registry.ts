@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { skipsLoudly } from '../../base/testing/skip.ts';
 import { docker } from '../../runtimes/containers/engine/docker-cli.ts';
 import { freePort } from '../../store/server/host/network/testing/free-port.ts';
 import { eventually, temporaryFolder } from './command.ts';
@@ -18,8 +19,7 @@ export interface Registry {
 export async function skipsRegistry(what: string): Promise<boolean> {
   if (process.env.SPLITBRAIN_REQUIRE_DOCKER !== undefined) return false;
   const { failed } = await execa(PROGRAM, ['--version'], { reject: false });
-  if (failed) process.stderr.write(`\nSKIPPED, NOT TESTED: ${what}\n  install ${PROGRAM}\n\n`);
-  return failed;
+  return skipsLoudly(what, failed && `install ${PROGRAM}`);
 }
 
 /** Starts an empty registry. Docker needs no TLS for one on loopback. */

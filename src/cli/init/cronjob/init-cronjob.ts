@@ -13,8 +13,8 @@ import { POD_CODES } from '../../nightly/pod/pod-codes.ts';
 import { EXIT_USAGE } from '../../process/exit-codes.ts';
 import { findStore } from '../find-store.ts';
 import { toSlashes } from '../lab-files.ts';
-import { BUDGET } from '../workflow-text.ts';
 
+const BUDGET = '90m';
 const MANIFEST = 'nightly.yaml';
 const DOCKERFILE = 'nightly.Dockerfile';
 /** Kubernetes allows 52 characters for the name of a CronJob. */

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { withFakeDocker } from '../engine/testing/fake-docker.ts';
-import { bypassProxy } from './no-proxy.ts';
+import { addNoProxy } from './no-proxy.ts';
 
 const host = { service: 'a', holder: '', container: '', isInternal: false };
 const HOSTS = [{ ...host, names: ['a', 'db'], fixedAddress: '10.0.0.2' }];
@@ -20,6 +20,6 @@ test.each([
     vi.stubEnv('DOCKER_CONFIG', folder);
     writeFileSync(join(folder, 'config.json'), config);
     const project = { services: { a: { environment } }, volumes: {}, networks: {} };
-    expect((await bypassProxy(project, HOSTS)).services.a?.environment?.NO_PROXY).toBe(expected);
+    expect((await addNoProxy(project, HOSTS)).services.a?.environment?.NO_PROXY).toBe(expected);
   }),
 );

@@ -15,7 +15,7 @@ const dockerConfig = z.object({
  * Makes services that have an HTTP proxy reach each other directly. They get a proxy from their own
  * variables, or from Docker's `config.json`, which Compose applies to every container.
  */
-export async function bypassProxy(project: Project, hosts: readonly Host[]): Promise<Project> {
+export async function addNoProxy(project: Project, hosts: readonly Host[]): Promise<Project> {
   const configured = await readNoProxy();
   const direct = hosts.flatMap(({ names, fixedAddress = [] }) => names.concat(fixedAddress));
   const bypass = (service: Service): Service => {

@@ -19,7 +19,7 @@ import { type Hosts, planHosts } from './hosts.ts';
 import { ensureClusterImages, type ImageNeeds } from './images.ts';
 import { readImageCommands } from './launcher.ts';
 import { checkMounts, findNodeVolumes } from './mounts.ts';
-import { bypassProxy } from './no-proxy.ts';
+import { addNoProxy } from './no-proxy.ts';
 import { findOverrideFile, findRunningCopies, listPublishedPorts } from './published-ports.ts';
 import { type Project, readProject, restartPolicy } from './read-project.ts';
 import { findSecrets, hideSecrets } from './secrets.ts';
@@ -108,7 +108,7 @@ export async function prepareProject(
       : await Disks.create(layout, volumes, { image: diskImage, labels: makeLabels(owner) });
 
   let inputs: DerivedInputs = {
-    project: await bypassProxy(project, hosts),
+    project: await addNoProxy(project, hosts),
     layout,
     hosts,
     secrets,

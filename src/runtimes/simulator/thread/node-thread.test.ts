@@ -1,6 +1,6 @@
-import { existsSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { HarnessError } from '../../../base/errors.ts';
+import { skipsWithoutLinux } from '../../../base/testing/skip.ts';
 import { compileProgram } from '../wasi/read-program.ts';
 import { assemble, sleep } from '../wasi/testing/assemble.ts';
 import { PendingInput } from './input-buffer.ts';
@@ -10,7 +10,7 @@ const CLOCKS = { nowNs: 0, monotonicNs: 0, rate: 1, wallMinusMonotonicMs: 0 };
 const START: Instruction = { kind: 'start', program: { args: [], env: {}, seed: 1 } };
 
 // Elsewhere it takes a minute.
-test.skipIf(!existsSync('/proc/thread-self'))(
+test.skipIf(skipsWithoutLinux('a dead thread'))(
   'the simulator does not wait for a dead thread',
   async () => {
     const thread = (await compileProgram(assemble(sleep(1e9)), 'test.wasm')).take();

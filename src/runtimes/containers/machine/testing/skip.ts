@@ -1,3 +1,4 @@
+import { skipsLoudly } from '../../../../base/testing/skip.ts';
 import { type Check, surveyMachine } from '../survey.ts';
 
 let survey: Promise<readonly Check[]> | undefined;
@@ -13,8 +14,6 @@ export async function skipsDocker(what: string, ...faults: readonly string[]): P
   const missing = (await survey).filter(
     ({ name, ok, isOptional }) => !ok && (!isOptional || faults.includes(name)),
   );
-  if (missing.length === 0) return false;
-  const why = missing.map(({ name, detail }) => `  ${name}: ${detail}`);
-  process.stderr.write(`\nSKIPPED, NOT TESTED: ${what}\n${why.join('\n')}\n\n`);
-  return true;
+  const why = missing.map(({ name, detail }) => `${name}: ${detail}`);
+  return skipsLoudly(what, why.length > 0 && why.join('\n  '));
 }
