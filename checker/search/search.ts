@@ -81,7 +81,7 @@ export function beginSearch(
  *
  * A node of the search tree is called a configuration. It consists of the next return, the
  * linearized pending operations and the state. The search enters each configuration only once. It
- * also skips one that equals an earlier one except for having used up extran info operations.
+ * also skips one that equals an earlier one except for having used up extra info operations.
  * `run`, `#enter` and `#advance` are that loop. The rest of the class is for hard searches.
  *
  * A search that takes long counts as "hard", and restarts with pruning. From then on, it linearizes

@@ -95,9 +95,9 @@ function listAlternativeEnds(
   const writer = value === NONE ? NONE : (writers.writerByVersion[value] as number);
   const some = [writer, writers.writerByVersion[first] as number, late, early];
   const members = [...new Set(some)].filter((at) => at !== NONE);
-  const earlies = early === NONE ? [NONE] : members;
-  const lates = [late, ...members.filter((at) => at !== late)];
-  return earlies.flatMap((start) => lates.map((end) => ({ first, early: start, late: end })));
+  const starts = early === NONE ? [NONE] : members;
+  const ends = [late, ...members.filter((at) => at !== late)];
+  return starts.flatMap((start) => ends.map((end) => ({ first, early: start, late: end })));
 }
 
 /**
