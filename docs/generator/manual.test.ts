@@ -44,7 +44,7 @@ test("README's results are the figures of the benchmarks", () => {
     `${find('program-mutants', /^(\d+ of \d+) mistakes of our own/m)} of our own`,
     `a million operations in ${million} s`,
     `Porcupine takes ${theirMillion} s`,
-    `${theirs} s against ${ours} s`,
+    `splitbrain takes ${ours} s and Porcupine ${theirs} s`,
     `in ${Math.min(...ownModels)} to ${Math.max(...ownModels)} s`,
   ]) {
     expect(readme).toContain(figure);

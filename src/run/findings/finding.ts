@@ -6,8 +6,9 @@ import type { Promised } from './promise.ts';
 
 /**
  * One reason for the verdict of a run: its kind and its facts. `describeFinding` words it, and
- * `makeFindingKey` decides which findings are the same failure. A `detail` is text for readers,
- * and nothing depends on it.
+ * `makeFindingKey` decides which findings are the same failure. A `detail` is text for readers, but
+ * `src/report/` and `crash-symptom.ts` parse it too. Rewording it can change a report's first
+ * screen, or the stored symptom of a bug.
  * @internal
  */
 export type Finding = ViolationFinding | ErrorFinding | DoubtFinding;
