@@ -42,7 +42,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     SPLITBRAIN_NEW_FAILURES:
       'For `--on-failure`: the number of new bugs and errors. With `0`, all failures were known before.',
     SPLITBRAIN_PAGE:
-      "For `--on-failure`: the absolute path of the night's page. Empty if the night could not start.",
+      "For `--on-failure`: the absolute path of the night's report. Empty if the night could not start.",
   },
 };
 

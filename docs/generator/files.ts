@@ -19,7 +19,7 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
   'operations.mjs':
     'A copy of the module with [your own operations](../own-operations.md), if the run had them.',
   'words.json': 'How the model of that module words each operation, for the report.',
-  'states.json': "The states of the user's own model, for the page.",
+  'states.json': "The states of the user's own model, for the report.",
   'nodes/<n>.jsonl':
     'The trace of a node of the bundled store: roles, votes, log entries, commits and state hashes, with the message that caused each (`cause`).',
   'nodes/<name>.log':
@@ -51,7 +51,7 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
 };
 
 const NIGHT_FOLDER = {
-  'index.html': 'The page of the night.',
+  'index.html': 'The report of the night.',
   'night.json':
     'One line with all that the night learned. It does not grow with the number of runs: {NightRecord}',
   'failures.jsonl': 'One {FailureLine} for each run that failed, and for each repetition of one.',
@@ -106,12 +106,12 @@ export const CHECK_FIELDS: Readonly<Record<string, string>> = {
   readMs: 'The time to read the file.',
   calledAt: 'With several files: where the violating operation was called, as `FILE:LINE`.',
   calledInLine: 'The line of the violating operation, if the file holds whole operations.',
-  report: 'The path of the page, if one was written.',
+  report: 'The path of the report, if one was written.',
 };
 
 const CHECK_RESULT = [
   'The object has the fields of a {CheckResult} without `results`, and those below. With `--stream`, it is based on a {StreamResult}, and for transactions on a {TransactionResult} without `order`.',
-  'For the folder of a run, it is the {VerdictFile} without `leaders` and `clocks`, with `file` and `operationCount`. If a flag such as `--model` chose the check of its history, the fields of a history are added, and replace those of the same name except `verdict`. If a file cannot be checked, the object has `file`, `problem`, and the `verdict` `refused` (the file is wrong) or `error` (the checker failed).',
+  'For the folder of a run, it is the {VerdictFile} without `leaders` and `clocks`, with `file` and `operationCount`. If an option such as `--model` chose the check of its history, the fields of a history are added, and replace those of the same name except `verdict`. If a file cannot be checked, the object has `file`, `problem`, and the `verdict` `refused` (the file is wrong) or `error` (the checker failed).',
 ];
 
 /** The types that the page links to. */

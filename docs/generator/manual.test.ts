@@ -40,7 +40,7 @@ test("README's results are the figures of the benchmarks", () => {
   for (const figure of [
     `${find('mutants', /^(\d+ of \d+) bugs were found/m)} bugs`,
     `no false alarm in ${find('false-alarms', /\*\*0 of (\d+) runs/)} runs`,
-    `${find('program-mutants', /^(\d+ of \d+) mistakes from public/m)} mistakes`,
+    `${find('program-mutants', /^(\d+ of \d+) mistakes from public/m)} bugs`,
     `${find('program-mutants', /^(\d+ of \d+) mistakes of our own/m)} of our own`,
     `a million operations in ${million} s`,
     `Porcupine takes ${theirMillion} s`,

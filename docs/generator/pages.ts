@@ -14,7 +14,7 @@ export async function renderReference(source: Source): Promise<Record<string, st
   const index = renderTable(
     ['to look up', 'see'],
     [
-      ['a command, a flag or an exit code', '[Commands](commands.md)'],
+      ['a command, an option or an exit code', '[Commands](commands.md)'],
       ['an environment variable', '[Environment variables](environment.md)'],
       ['a key of a store or a claim', '[`splitbrain.yaml`](splitbrain-yaml.md)'],
       ['a key of a scenario', '[Scenario files](scenario-files.md)'],

@@ -123,7 +123,7 @@ export function renderScenarioFiles(): string {
     'A scenario is a YAML or JSON file. [Write a scenario](../write-a-scenario.md) is the tutorial, and [scenario.schema.json](../../scenarios/scenario.schema.json) is the schema for editors. Durations need a unit, as in `30ms` or `2s`.',
     renderKeys('scenario', listKeys(file), FILE),
     '## `run`',
-    `${Object.keys(SCENARIO_OPTIONS).map(code).join(', ')} are the [flags of \`run\`](commands.md#run). The command line overrides them, and the settings.`,
+    `${Object.keys(SCENARIO_OPTIONS).map(code).join(', ')} are the [options of \`run\`](commands.md#run). The command line overrides them, and the settings.`,
     renderKeys(
       'run',
       new Map(

@@ -67,7 +67,7 @@ const CLAIM = {
   consistency:
     "The [consistency](../check-transactions.md#consistencies) that it claims instead of linearizability, such as `serializable` or `sequential`. Default: the store's `consistency`, if it has one",
   workload:
-    "What the clients do, such as [`set-full` or `bank`](../models.md#promises-that-are-weaker-than-linearizability). The claim is then about what this workload checks. Default: the store's usual workloads",
+    "What the clients do, such as [`set-full` or `bank`](../models.md#weaker-guarantees). The claim is then about what this workload checks. Default: the store's usual workloads",
   faults: 'The kinds of fault in each run: `[partition, crash]`. Default: drawn from each seed',
   scenario: 'Instead of `faults`: the name or the path of a [scenario](scenario-files.md).',
   evidence: 'The [evidence](#evidence) that the claim needs before it counts as upheld.',
@@ -108,7 +108,7 @@ export function renderStoreFile(source: Source): string {
     'See [Test a node](../test-a-node.md) for a tutorial.',
     renderKeys('splitbrain.yaml with node', select(program, false), PROGRAM),
     '## Claims',
-    'Each entry of `claims` says that the store is linearizable, or has a consistency, with some settings. [Run nightly](../run-nightly.md#say-what-your-store-promises) has an example.',
+    'Each entry of `claims` says that the store is linearizable, or has a consistency, with some settings. [Run nightly](../run-nightly.md#say-what-your-store-claims) has an example.',
     renderKeys('claims', source.findSchemaKeys('expect', 'evidence'), CLAIM),
     '### Evidence',
     'Valid runs of the same version of the store add up to the evidence, also over several nights.',

@@ -21,7 +21,7 @@ export const bugsCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
     introduce(yargs, {
       usage: 'bugs [options]',
       about:
-        'List the bugs that splitbrain nightly has found in a store, as its last night sees them: since which commit, how often, and whether they are fixed.',
+        'List the bugs that splitbrain nightly has found in a store, as of its latest results: since which commit, how often, and whether they are fixed.',
       example: ['bugs', '--system', 'examples/etcd'],
     }).options(describeOptions(OPTIONS)) as never,
   handler: async ({ results, json, ...flags }) => {

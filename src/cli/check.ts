@@ -44,7 +44,7 @@ const OPTIONS = {
     type: 'string',
     choices: LEVELS,
     defaultDescription: `${DEFAULT_CONSISTENCY} for transactions, or else linearizability`,
-    describe: `What transactions, or single reads and writes, must be: ${CONSISTENCIES.join(', ')}; or all, to see which of these hold`,
+    describe: `Consistency model of transactions, or of single reads and writes: ${CONSISTENCIES.join(', ')}; or all, to see which of these hold`,
   },
   'initial-value': {
     type: 'string',
@@ -111,11 +111,11 @@ const OPTIONS = {
     type: 'string',
     defaultDescription: 'after a violation, a file in results/checks',
     describe:
-      'Write a page that shows the history and the result to this file. It replaces only another page',
+      'Write an HTML report of the history to this file. An existing file is replaced only if it is HTML',
   },
   open: {
     ...OPEN_OPTION,
-    describe: 'Write the page whatever the verdict, and show it in your browser',
+    describe: 'Write the report whatever the verdict, and show it in your browser',
   },
   json: {
     type: 'boolean',
@@ -151,7 +151,7 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
         array: true,
         demandOption: true,
         describe:
-          'Histories, also compressed; folders of Jepsen tests, or of files from several clients; folders of splitbrain runs, which are judged by all their records; - for standard input',
+          'Histories, also compressed; folders of Jepsen tests, or of files from several clients; folders of splitbrain runs, which are checked with all that they recorded; - for standard input',
       })
       .options(describeOptions(OPTIONS))
       .coerce(SINGLE_VALUED, takeLast)

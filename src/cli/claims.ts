@@ -22,7 +22,7 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
     introduce(yargs, {
       usage: 'claims [options]',
       about:
-        'Show what runs say about each claim in the splitbrain.yaml of a store: it is upheld, refuted, or not shown yet for lack of evidence. Only the runs of splitbrain nightly count.',
+        'Show the status of each claim in the splitbrain.yaml of a store, such as "reads are linearizable": upheld (enough runs passed), refuted (a run violated it), or not shown (more runs are needed). Only the runs of splitbrain nightly count.',
       example: ['claims', '--system', 'examples/etcd'],
     }).options(
       describeOptions({
@@ -31,7 +31,7 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
           type: 'string',
           choices: ['table', 'json', 'html', 'markdown'],
           default: 'table',
-          describe: 'table; json; html: a page; markdown: a badge and a table for your README',
+          describe: 'table, json, html, or markdown (a badge and a table for your README)',
         },
         json: { type: 'boolean', default: false, describe: 'The same as --format json' },
         results: RESULTS_OPTION,

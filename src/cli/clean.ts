@@ -22,7 +22,7 @@ export const cleanCommand: CommandModule<object, CleanArguments> = {
           type: 'boolean',
           default: false,
           describe:
-            'Also end runs that are still going on, and remove containers whose records cannot be saved',
+            'Also end runs that are still going on, and remove containers whose files cannot be saved',
         },
       }),
     ),

@@ -29,17 +29,17 @@ const COMMANDS: readonly ListedCommand[] = [
   },
   {
     command: 'nightly',
-    describe: 'Test the claims of a store, with as many runs as fit into the time',
+    describe: 'Test a store with as many runs as fit into a time budget',
     load: async () => (await import('./nightly.ts')).nightlyCommand,
   },
   {
     command: 'claims',
-    describe: 'Show what a store promises, and whether nightly tests confirm it',
+    describe: 'Show what a store claims, and whether nightly has confirmed it',
     load: async () => (await import('./claims.ts')).claimsCommand,
   },
   {
     command: 'bugs',
-    describe: 'List the bugs that nightly tests have found in a store',
+    describe: 'List the bugs that nightly has found in a store',
     load: async () => (await import('./bugs.ts')).bugsCommand,
   },
   {
@@ -59,7 +59,7 @@ const COMMANDS: readonly ListedCommand[] = [
   },
   {
     command: 'shrink [run]',
-    describe: 'Find the simplest run that fails like another one',
+    describe: 'Shrink a failed run to fewer faults and operations',
     load: async () => (await import('./shrink.ts')).shrinkCommand,
   },
   {

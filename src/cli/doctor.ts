@@ -31,7 +31,7 @@ export const doctorCommand: CommandModule<object, DoctorArguments> = {
     introduce(yargs, {
       usage: 'doctor [options]',
       about:
-        'Try whether this machine can run clusters in Docker, and show how to fix what is missing. The first time, this pulls and builds the images that runs need. With --system, or in a folder whose splitbrain.yaml describes a store, start that store instead, or list what runs would do to its pods on Kubernetes, and look for mistakes in its client that would cause false alarms. The exit code is 3 if anything is wrong.',
+        'Try Docker, its network, clock skew and power cuts on this machine, and show how to fix what is missing. The first time, this pulls and builds the images that runs need. With --system, or in a project whose splitbrain.yaml describes a store, start that store instead, or list what runs would do to its pods on Kubernetes, and look for bugs in its client that would cause false alarms. The exit code is 3 if a check fails; warnings do not count.',
       example: ['doctor'],
     }).options(
       describeOptions({
@@ -42,7 +42,7 @@ export const doctorCommand: CommandModule<object, DoctorArguments> = {
           default: false,
           describe: 'Check this machine for Docker, also in the folder of a store',
         },
-        json: { type: 'boolean', default: false, describe: 'Print the findings as a JSON array' },
+        json: { type: 'boolean', default: false, describe: 'Print the checks as a JSON array' },
       }),
     ),
   handler: async (given) => {

@@ -19,13 +19,13 @@ import {
 
 const OPTIONS = {
   ...NIGHTLY_OPTIONS,
-  open: { ...OPEN_OPTION, describe: 'Show the page in your browser when the night ends' },
+  open: { ...OPEN_OPTION, describe: 'Show the report in your browser when the night ends' },
 } as const;
 
 const NIGHT_CODES = [
-  ['0', 'valid: every claim has its evidence, or only known bugs refute it'],
+  ['0', 'valid: every claim has enough valid runs, or only known bugs violate it'],
   ['1', 'violation: the store has a bug that splitbrain.yaml does not list'],
-  ['2', 'inconclusive: a claim lacks evidence, or a fix is not proven yet'],
+  ['2', 'inconclusive: a claim needs more runs, or a fix is not proven yet'],
   ['3', 'error: a violation that splitbrain.yaml expects did not occur, or runs kept failing'],
   ['64', 'wrong arguments'],
 ] as const;
@@ -35,7 +35,7 @@ export const nightlyCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
     introduce(yargs, {
       usage: 'nightly [options]',
       about:
-        'Test what a store promises, as listed under claims in its splitbrain.yaml, until the time is spent. Write a page that shows which claims hold, and what broke since the last night. To continue after an interruption, repeat the command.',
+        'Test the claims in the splitbrain.yaml of a store, such as "reads are linearizable", with as many runs as fit into --budget. These runs together are called a night. Write a report that shows which claims hold, and what broke since the last night. To continue after an interruption, repeat the command.',
       example: ['nightly', '--budget', '6h'],
     })
       .command(mergeCommand)

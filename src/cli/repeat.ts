@@ -51,7 +51,7 @@ const OPTIONS = {
   jobs: NIGHTLY_OPTIONS.jobs,
   results: {
     ...RESULTS_OPTION,
-    describe: 'Folder with the nights, such as the artifact of a CI job',
+    describe: 'Folder with the results of nightly, such as the artifact of a CI job',
   },
   open: { ...OPEN_OPTION, describe: 'If the bug is reproduced, show its report in your browser' },
   json: JSON_OPTION,
@@ -64,7 +64,7 @@ const CODES = { fixed: 0, reproduced: 1, 'cannot tell yet': 2 } as const;
 const BISECT = { skip: 125, abort: 128 } as const;
 
 const CODE_TEXTS = [
-  ['0', 'fixed: so many fresh runs have passed that the bug would have shown'],
+  ['0', 'fixed: so many new seeds have passed that the bug would have shown'],
   ['1', 'reproduced'],
   ['2', `cannot tell yet; with --bisect ${BISECT.skip}, also if the store does not start`],
   ['3', 'error: splitbrain or the machine failed'],
@@ -84,13 +84,13 @@ export const repeatCommand: CommandModule<object, RepeatArguments> = {
     introduce(yargs, {
       usage: 'repeat <bug> [options]',
       about:
-        'Run a bug against the code as it is now: first the seeds that have failed, then fresh ones. A seed that passes proves nothing, so a bug is fixed only when enough fresh runs have passed for its rate.',
+        'Run a bug against the code as it is now: first the seeds that have failed, then new ones. One seed that passes proves nothing: the rarer the bug, the more seeds must pass before it counts as fixed.',
       example: ['repeat', 'stale-read'],
     })
       .positional('bug', {
         type: 'string',
         demandOption: true,
-        describe: 'Its name, as a night prints it; or the folder or seed of a run that failed',
+        describe: 'Its name, as nightly prints it; or the folder or seed of a run that failed',
       })
       .options(describeOptions(OPTIONS))
       .epilogue(listing('Exit codes', CODE_TEXTS)) as never,

@@ -40,7 +40,7 @@ export const reportCommand: CommandModule<object, ReportArguments> = {
     introduce(yargs, {
       usage: 'report [run] [options]',
       about:
-        'Write the report of a run from its records, and print its verdict and where it is. If the run was killed, its records are checked first. A history of another tool is checked, too: check has options for that.',
+        'Write the report of a run from the files in its folder, and print the verdict and the path. If the run was killed, it is checked first. A history of another tool is checked, too: check has options for that.',
       example: ['report', '5'],
     })
       .positional('run', {

@@ -22,7 +22,7 @@ export const serveCommand: CommandModule<object, ServeArguments> = {
     introduce(yargs, {
       usage: 'serve [options]',
       about:
-        'Show the reports of runs and of nightly tests in a browser on this machine, until you press Ctrl-C. Other machines cannot connect.',
+        'Show the reports of splitbrain run and splitbrain nightly in a browser on this machine, until you press Ctrl-C. Other machines cannot connect.',
       example: ['serve'],
     }).options(
       describeOptions({

@@ -37,7 +37,7 @@ export const SCENARIO_OPTIONS = {
   duration: {
     type: 'string',
     isDuration: true,
-    defaultDescription: '60s, or as long as the faults need; from 30s for a program that is a Raft',
+    defaultDescription: '60s, or as long as the faults need; from 30s for a program that implements Raft',
     describe: 'Length of one run, such as 90s or 10m, at least 10s; virtual time in the simulator',
   },
   nodes: {
@@ -55,7 +55,7 @@ export const SCENARIO_OPTIONS = {
     type: 'string',
     choices: CONSISTENCIES as readonly string[],
     defaultDescription: `as in splitbrain.yaml, or ${DEFAULT_CONSISTENCY}`,
-    describe: `Check this instead of linearizability: ${CONSISTENCIES.join(', ')}. All but sequential and causal run transactions`,
+    describe: `Check this consistency model instead of linearizability: ${CONSISTENCIES.join(', ')}. All but sequential and causal run transactions`,
   },
   concurrency: {
     type: 'number',
@@ -93,7 +93,7 @@ export const RUN_OPTIONS = {
     type: 'boolean',
     default: false,
     describe:
-      'Check while the run goes on, and end it at the first violation. This also ends a series of --seeds, unless --json or --quiet is set',
+      'Check while the run goes on, and end it at the first violation. This also skips the remaining --seeds, unless --json or --quiet is set',
   },
 } as const satisfies OptionTable;
 

@@ -25,12 +25,12 @@ interface MergeArguments extends StoreFlags {
 
 export const mergeCommand: CommandModule<object, MergeArguments> = {
   command: 'merge <folders..>',
-  describe: 'Merge the parts of a night that several machines did',
+  describe: 'Merge the shards from several machines',
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'nightly merge <folders..> [options]',
       about:
-        'Merge the parts of a night that several machines did with nightly --shard, and write one page. It says which machines did not finish.',
+        'Merge the results of nightly --shard from several machines, and write one report. It says which machines did not finish.',
       example: ['nightly', 'merge', 'shards'],
     })
       // With the setting of the other commands, yargs would keep only the last folder.

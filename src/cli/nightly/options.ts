@@ -39,12 +39,12 @@ export const NIGHTLY_OPTIONS = {
   shard: {
     type: 'string',
     describe:
-      'Do only one part, such as 2/8, while other machines do the others. See nightly merge',
+      'Run only one shard, such as 2/8, while other machines run the others. See nightly merge',
   },
   'on-failure': {
     type: 'string',
     describe:
-      'Shell command to run if the night ends with a violation or an error. Its environment has the result (SPLITBRAIN_SENTENCE), the path of the page (SPLITBRAIN_PAGE), and more',
+      'Shell command to run if the night ends with a violation or an error. Its environment has the result (SPLITBRAIN_SENTENCE), the path of the report (SPLITBRAIN_PAGE), and more',
   },
   results: RESULTS_OPTION,
   quiet: {

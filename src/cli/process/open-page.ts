@@ -16,6 +16,6 @@ export async function openPage(page: string | URL): Promise<void> {
       await within(once(opener, 'exit'), OPENER_WAIT_MS).catch(() => {});
     if (opener.exitCode) throw new Error(`the opener exited with code ${opener.exitCode}`);
   } catch (error) {
-    tell(`Could not start a browser: ${messageOf(error)}. Open the page yourself.`);
+    tell(`Could not start a browser: ${messageOf(error)}. Open the report yourself.`);
   }
 }

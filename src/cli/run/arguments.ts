@@ -19,7 +19,7 @@ export const OPTIONS = {
     type: 'boolean',
     default: true,
     describe:
-      'After a violation in the simulator, look for the simplest run that fails in the same way; --no-shrink does not',
+      'After a violation in the simulator, shrink the run to fewer faults and operations; --no-shrink skips this',
   },
   'default-faults': {
     type: 'string',

@@ -15,7 +15,7 @@ export interface Introduction {
 export const RESULTS_OPTION = {
   type: 'string',
   default: 'results',
-  describe: 'Folder for the records and reports of runs',
+  describe: 'Folder for the histories, logs and reports of runs',
 } as const;
 
 /** What yargs returns for these options. Those without a default may be missing. */
@@ -35,7 +35,7 @@ export const JSON_OPTION = {
 export const OPEN_OPTION = {
   type: 'boolean',
   default: false,
-  describe: 'Show the page in your browser',
+  describe: 'Show the report in your browser',
 } as const;
 
 export const JOBS_OPTION = {
