@@ -75,7 +75,8 @@ const JSON_OUTPUT = {
   repeat:
     'An object with the `bug`, the `result` (`reproduced`, `fixed` or `cannot tell yet`), its `sentence`, the number of `runs`, and the `folder` of the run that showed it or null. `rate` is a {BugRate}, and `passed` of the `needed` runs prove a fix; all three are null without a rate.',
   list: 'An array with an object for each run: `runId`, `folder`, `startedAt`, `config` (a {RunConfig}), `verdict` (a {Verdict}, or null if it has none), and `problem` if its files cannot be read.',
-  doctor: 'An array of {Check detail}. One with `isOptional` can fail although the exit code is 0. With `--system`, an array of {ClientFinding}.',
+  doctor:
+    'An array of {Check detail}. One with `isOptional` can fail although the exit code is 0. With `--system`, an array of {ClientFinding}.',
   'wal print': 'One line for each {WalRecord}, with its `file` and its offset `at`.',
   'wal verify': 'An array of {WalFile}, {SnapshotFile} and {LogProblem}.',
   admin:

@@ -37,7 +37,8 @@ export const SCENARIO_OPTIONS = {
   duration: {
     type: 'string',
     isDuration: true,
-    defaultDescription: '60s, or as long as the faults need; from 30s for a program that implements Raft',
+    defaultDescription:
+      '60s, or as long as the faults need; from 30s for a program that implements Raft',
     describe: 'Length of one run, such as 90s or 10m, at least 10s; virtual time in the simulator',
   },
   nodes: {
