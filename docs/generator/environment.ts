@@ -13,6 +13,9 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
       'The settings of one node of the bundled store, as JSON. Set it only to [start a node by hand](../../docker/README.md#start-the-store-by-hand).',
     COMPOSE_API_VERSION:
       'The API that `docker-compose` 1.29 asks the engine for. If it is set, splitbrain does not check that the engine accepts this tool.',
+    DOCKER_CONFIG:
+      "The folder of Docker's `config.json`, from which splitbrain reads the [proxy settings](../install.md#behind-a-proxy). Default: `~/.docker`",
+    DOCKER_HOST: "The address of the engine. It also selects that engine's proxy settings.",
     COLUMNS: 'The width of help pages if standard output is not a terminal.',
     NO_COLOR: 'Turns colours off.',
     FORCE_COLOR: 'Turns colours on, even if standard output is not a terminal.',
