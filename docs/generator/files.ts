@@ -84,6 +84,7 @@ const JSON_OUTPUT = {
 };
 
 export const RUN_FIELDS: Readonly<Record<string, string>> = {
+  system: 'The name of the store that was tested.',
   seed: 'The seed of the run.',
   folder: 'The path of its folder.',
   history: 'The path of its history.',
