@@ -1,4 +1,4 @@
-# Tests every night what the store promises. Written by: splitbrain init --github
+# Tests the claims of the store every night. Written by: splitbrain init --github
 # Changed by hand: a longer budget, and a night fails if it cannot start containers.
 name: nightly
 on:

@@ -43,7 +43,7 @@ export function workflowText(parts: WorkflowParts): string {
     jobs: machines === 1 ? makeSingleJob(parts) : makeShardedJobs(parts),
   };
   const text = stringify(workflow, { aliasDuplicateObjects: false, lineWidth: 0 });
-  return `# Tests every night what the store promises. Written by: splitbrain init --github\n${text}`;
+  return `# Tests the claims of the store every night. Written by: splitbrain init --github\n${text}`;
 }
 
 /** A part of a workflow, as GitHub documents it. */

@@ -115,7 +115,7 @@ function cronJobText({ name, image, machines, store }: CronJobParts): string {
   const system =
     store === null ? [] : [JSON.stringify(`--system=${store}`.replaceAll('$', '$$$$'))];
   const args = [`--machines=${machines}`, `--budget=${BUDGET}`, ...system];
-  return `# Tests every night what the store promises. Written by: splitbrain init --cronjob
+  return `# Tests the claims of the store every night. Written by: splitbrain init --cronjob
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
