@@ -1,4 +1,4 @@
-import { availableParallelism, totalmem } from 'node:os';
+import os from 'node:os';
 import { checkCount } from '../../base/count.ts';
 
 const MAX_JOBS = 256;
@@ -8,8 +8,8 @@ const BYTES_PER_JOB = 512 * 1024 ** 2;
 /** How many runs in the simulator fit this machine: one for each core, as far as the memory allows. */
 export function countDefaultJobs(): number {
   // Without the limit of a cgroup, Node returns 0, undefined or 2^64.
-  const bytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
-  return Math.max(1, Math.min(availableParallelism(), Math.floor(bytes / BYTES_PER_JOB)));
+  const bytes = Math.min(os.totalmem(), process.constrainedMemory() || Infinity);
+  return Math.max(1, Math.min(os.availableParallelism(), Math.floor(bytes / BYTES_PER_JOB)));
 }
 
 /**

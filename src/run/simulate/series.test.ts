@@ -1,9 +1,13 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { expect, test, vi } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
 import { Series, toStopSignal } from './series.ts';
+import * as pool from './simulator-pool.ts';
 
-const destroy = vi.hoisted(() => vi.fn());
-vi.mock('./simulator-pool.ts', () => ({ startWorkers: () => ({ destroy }) }));
+const destroy = vi.fn();
+beforeAll(() => {
+  const start = vi.spyOn(pool, 'startWorkers').mockReturnValue({ run: vi.fn(), destroy });
+  return () => start.mockRestore();
+});
 
 /** The run of seed n takes `turns[n]` turns of the event loop, or fails if that is negative. */
 function makeSeries(jobs: number, turns: readonly number[]) {

@@ -9,9 +9,10 @@ test('everybody can read the files of a build, although only their owner could',
   const folder = mkdtempSync(join(tmpdir(), 'test-folder-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   mkdirSync(join(folder, 'a/b'), { recursive: true, mode: 0o700 });
-  writeFileSync(join(folder, 'a/b/c.js'), 'x'.repeat(513), { mode: 0o600 });
+  writeFileSync(join(folder, 'a\\b\\c.js'), 'x'.repeat(513), { mode: 0o600 });
   writeFileSync(join(folder, 'last'), 'end', { mode: 0o600 });
-  const input = await packContext(folder, ['a/b/c.js', 'last']);
+  // Paths from Windows have backslashes.
+  const input = await packContext(folder, ['a\\b\\c.js', 'last']);
   const { stdout } = await execa('tar', ['-tvf', '-'], { input });
   expect(stdout.split('\n').map((line) => line.replace(/ .* /, ' '))).toEqual([
     'drwxr-xr-x a/',

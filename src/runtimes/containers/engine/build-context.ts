@@ -10,15 +10,16 @@ const MAX_NAME_BYTES = 100;
  * Packs the files of a build into a tar archive. Docker reads it from its standard input, so it needs
  * no access to our folders. Everybody can read the files, whatever the user's umask.
  *
- * @param files relative to `folder`, with slashes
+ * @param files relative to `folder`, with slashes or backslashes
  */
 export async function packContext(folder: string, files: readonly string[]): Promise<Buffer> {
-  const folders = [...new Set(files.flatMap(listParents))].sort();
+  const toName = (file: string) => file.replaceAll('\\', '/');
+  const folders = [...new Set(files.map(toName).flatMap(listParents))].sort();
   const blocks = folders.map((name) => makeHeader(`${name}/`, 0));
-  for (const name of files) {
-    const content = await readFile(join(folder, name));
+  for (const file of files) {
+    const content = await readFile(join(folder, file));
     const padding = Buffer.alloc((BLOCK_BYTES - (content.length % BLOCK_BYTES)) % BLOCK_BYTES);
-    blocks.push(makeHeader(name, content.length), content, padding);
+    blocks.push(makeHeader(toName(file), content.length), content, padding);
   }
   return Buffer.concat([...blocks, Buffer.alloc(2 * BLOCK_BYTES)]);
 }

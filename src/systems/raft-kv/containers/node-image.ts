@@ -1,5 +1,5 @@
 import { readdir } from 'node:fs/promises';
-import { join, relative, sep } from 'node:path';
+import { join, relative } from 'node:path';
 import { shellWord } from '../../../base/command-line.ts';
 import { packageFolder } from '../../../base/package-folder.ts';
 import { hashContext, packContext } from '../../../runtimes/containers/engine/build-context.ts';
@@ -72,9 +72,5 @@ async function scriptsIn(folder: string): Promise<readonly string[]> {
       `npm --prefix ${shellWord(packageFolder())} run build`,
     );
   }
-  return files
-    .map((entry) =>
-      relative(packageFolder(), join(entry.parentPath, entry.name)).replaceAll(sep, '/'),
-    )
-    .sort();
+  return files.map((entry) => relative(packageFolder(), join(entry.parentPath, entry.name))).sort();
 }
