@@ -6,14 +6,20 @@ const MINUTE_MS = 60_000;
 /** For the tests that `.ci/test.js` runs with the lowest priority. */
 const BACKGROUND = { setupFiles: ['.ci/no-real-time.js'] };
 
-const TAGS = [{ name: 'nightly', description: 'A variation of a real run that the gate makes' }];
+const TAGS = [
+  { name: 'nightly', description: 'A variation or a longer form of a test in the gate' },
+];
 
 function defineProject(name: string, include: string, timeoutMs: number, options: object = {}) {
   // A process for each file would take as long as the tests. No module keeps state between tests.
   const shared = { isolate: false, testTimeout: timeoutMs, hookTimeout: timeoutMs };
   // The projects import the same modules. Without the cache, each spends 10 s or more to transform them again.
   const experimental = { fsModuleCache: true };
-  return { test: { name, include: [include], tags: TAGS, experimental, ...shared, ...options } };
+  // Other tests would pull and build images whenever they start a night.
+  const env = /\.(docker|kubernetes)\./.test(include) ? {} : { DOCKER_HOST: 'unix:///no-engine' };
+  return {
+    test: { name, env, include: [include], tags: TAGS, experimental, ...shared, ...options },
+  };
 }
 
 const filesEndingIn = (suffix: string) => `{bench,checker,docs,workloads,src}/**/*.${suffix}`;

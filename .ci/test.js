@@ -97,10 +97,11 @@ if (env.SPLITBRAIN_TEST_SEED !== undefined) {
 }
 const builtBefore = builtAt();
 const background = run([...VITEST, ...BACKGROUND_TESTS], { isInBackground: true });
+const results = [];
+if (MODE !== 'long') results.push(await run([...VITEST, '--project', 'browser']));
 // Kubernetes leaves more CPU time than Docker does, so it comes while the background still has work.
-const results = IS_LONG
-  ? [await run([...VITEST, ...REALTIME_TESTS]), await runKubernetesTests(), await runDockerTests()]
-  : [await run([...VITEST, '--project', 'browser']), await runDockerTests()];
+if (IS_LONG) results.push(await run([...VITEST, ...REALTIME_TESTS]), await runKubernetesTests());
+results.push(await runDockerTests());
 results.push(await background);
 process.stdout.write(results.at(-1).output);
 for (const { code, output, isSkipped } of results) {

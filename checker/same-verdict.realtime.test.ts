@@ -16,7 +16,7 @@ import {
   renameValues,
   replayOnRecorder,
 } from './testing/histories/declared-run.ts';
-import { randomCases } from './testing/random-cases.ts';
+import { randomCases, repetitions } from './testing/random-cases.ts';
 
 const { seed, runs, title } = randomCases(120, 69_000_000);
 const HARMLESS_OPERATIONS = 5_000;
@@ -44,7 +44,11 @@ interface Case {
 function* listCases(declared: Declared): Generator<Case> {
   const { model, operations } = declared;
   const hidesForm = declared.spec.answer === 'before' && declared.spec.formOf !== undefined;
-  let hasLongCase = false;
+  // Many models have the same operation.
+  const alike = ALL.filter(
+    ({ f, spec }) => f === declared.f && spec.answer === declared.spec.answer,
+  );
+  let needsLongCase = repetitions(alike).includes(declared);
   for (let run = 0; run < runs; run++) {
     const chance = new Chance(seed + run);
     const isCorrect = run % 3 === 0;
@@ -70,8 +74,8 @@ function* listCases(declared: Declared): Generator<Case> {
       expect(plainVerdict, JSON.stringify(plain)).toBe(verdict);
     yield { change: 'none', events: plain, verdict: plainVerdict, hidesForm };
     // Long histories take most of the time. A lost answer shows in a wrong one.
-    if (hasLongCase || plainVerdict !== 'violation') continue;
-    hasLongCase = true;
+    if (!needsLongCase || plainVerdict !== 'violation') continue;
+    needsLongCase = false;
     yield {
       change: 'prefix',
       events: [...listHarmless(declared), ...plain],

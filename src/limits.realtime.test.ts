@@ -112,7 +112,7 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
     for (const model of ['g-counter', 'pn-counter'])
       await expectValid(write('sum.jsonl', adds.join('') + read), '--model', model);
   },
-  'operations on the page of a history: 1,000,000; without `--report`, its picture has the 20,000 around the violation':
+  'operations in the report of a history: 1,000,000; without `--report`, its picture has the 20,000 around the violation':
     async () => {
       const events = (f: string, value: string) =>
         ['invoke', 'ok']

@@ -6,7 +6,7 @@ import { randomCases } from '../testing/random-cases.ts';
 import { type Trial, tryMany } from '../testing/trials/try-many.ts';
 import { askEngines, engines } from './index.ts';
 
-const CASES = randomCases(600, 8_000_000);
+const CASES = randomCases(600, 8_000_000, 10);
 
 /**
  * Plans histories too long for brute force. Wrong answers are rare, so some histories are valid.

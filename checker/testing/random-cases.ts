@@ -1,7 +1,7 @@
 import { env } from 'node:process';
 
-/** `npm test` tries a tenth of the cases. `npm run test:nightly` tries all. */
-const TENTHS = env.SPLITBRAIN_TEST_LONG === '1' ? 10 : 1;
+/** `npm run test:nightly` tries all cases. The other commands try a sample. */
+const IS_NIGHTLY = env.SPLITBRAIN_TEST_LONG === '1';
 
 /** Added to the seeds, so that a nightly run tries new cases. */
 const SEED_OFFSET = Number(env.SPLITBRAIN_TEST_SEED ?? 0);
@@ -24,10 +24,16 @@ export interface RandomCases {
  * Returns the first seed and the number of cases for a random test. The number varies, so a test
  * should assert percentages, never fixed counts.
  *
- * @param allRuns the number of cases in the nightly workflow. `npm test` tries a tenth.
+ * @param allRuns the number of cases in the nightly workflow
+ * @param percent how many of them `npm test` tries. It must be enough for what the test has to cover
  */
-export function randomCases(allRuns: number, firstSeed: number): RandomCases {
-  const runs = TENTHS * Math.ceil(allRuns / 10);
+export function randomCases(allRuns: number, firstSeed: number, percent = 4): RandomCases {
+  const runs = IS_NIGHTLY ? allRuns : Math.ceil((allRuns * percent) / 100);
   const seed = firstSeed + SEED_OFFSET;
   return { seed, runs, numRuns: runs, title: `${runs} cases from seed ${seed}` };
+}
+
+/** Cases that test the same behaviour, such as seeds. Only the nightly tests try more than the first. */
+export function repetitions<Case>(cases: readonly Case[]): readonly Case[] {
+  return IS_NIGHTLY ? cases : cases.slice(0, 1);
 }

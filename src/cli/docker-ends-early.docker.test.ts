@@ -50,7 +50,7 @@ describe.skipIf(isSkipped)('a run in containers that ends early', () => {
   });
 
   it('removes everything at once when it is interrupted twice', async () => {
-    const child = await startRun(502);
+    const child = await startRun(502, '--faults', 'partition');
     child.kill('SIGINT');
     await new Promise((resolve) => setTimeout(resolve, 300));
     child.kill('SIGINT');

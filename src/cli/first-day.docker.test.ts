@@ -51,7 +51,15 @@ describe.skipIf(isSkipped)(WHAT, () => {
     expect(exitCode).toBe(0);
   });
 
-  it('has runs in containers in its first night', async () => {
+  it('is accepted by a night, which pulls what is missing', async () => {
+    await docker(['rmi', '--force', toxiproxyImage()]);
+    const short = ['--budget', '1s', '--jobs', '1', '--json'];
+    const { stdout } = await command('nightly', ...short, '--results', join(results, 'short'));
+    expect(JSON.parse(stdout).page.leftOut['runs in containers']).toMatch(/budget is too short/);
+    expect(await hasImage(toxiproxyImage())).toBe(true);
+  });
+
+  it('has runs in containers in its first night', { tags: 'nightly' }, async () => {
     await docker(['rmi', '--force', toxiproxyImage()]);
     const claims = `
   - { name: promise, set: { reads: index }, faults: [crash], evidence: { time: 15s, operations: 100, faults: { crash: 1 } } }

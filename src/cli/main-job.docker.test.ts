@@ -9,6 +9,8 @@ import { dockerRuns } from './testing/docker-runs.ts';
 const isSkipped = await skipsDocker('the main job: whole runs in containers', 'skew');
 const { results, leftBehind, historyLines } = dockerRuns();
 
+const SMALL = ['--nodes', '3', '--faults', 'partition'];
+
 const run = (...args: readonly string[]) =>
   command('run', '--cluster', 'docker', '--results', results, '--json', ...args);
 
@@ -39,13 +41,23 @@ describe.skipIf(isSkipped)('a run in containers', () => {
       '--reads',
       'stale',
       '--stop-on-violation',
+      ...SMALL,
     );
     expect(JSON.parse(stdout).sentence).toMatch(/^violation: not linearizable: /);
     expect(exitCode).toBe(1);
   });
 
   it('is kept by clean and report while it runs, and has its traces saved after kill -9', async () => {
-    const child = start(['run', '--cluster', 'docker', '--results', results, '--seed', '501']);
+    const child = start([
+      'run',
+      '--cluster',
+      'docker',
+      '--results',
+      results,
+      '--seed',
+      '501',
+      ...SMALL,
+    ]);
     await eventually('the run records', () => historyLines(501) > 500, 120_000);
     const name = readdirSync(results).find((folder) => folder.endsWith('-seed501')) ?? 'missing';
     const folder = join(results, name);

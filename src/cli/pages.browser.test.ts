@@ -14,6 +14,7 @@ import { execa } from 'execa';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, test as anyTest, beforeAll, describe, expect } from 'vitest';
 import { historyOf } from '../../checker/testing/histories/history-of.ts';
+import { repetitions } from '../../checker/testing/random-cases.ts';
 import { findBadLabels, launchBrowser, openPage, skipsBrowser } from '../report/testing/browser.ts';
 import { frontPage } from './serve/front-page.ts';
 
@@ -195,25 +196,29 @@ const WINDOWS = [
 ] as const;
 
 describe.each(Object.keys(PAGES) as Kind[])('the page of: %s', (kind) => {
-  test.each(WINDOWS)('is accessible, and no label collides, at $viewport.width px', (options) =>
-    show(
-      kind,
-      async (page) => {
-        await expectAccessible(page);
-        expect(await findBadLabels(page)).toEqual([]);
-        await page.keyboard.press('ArrowLeft');
-        await page.keyboard.press('ArrowRight');
-        await page.keyboard.press('ArrowRight');
-        await page.locator('.live .events li').last().click();
-        expect(await read(page, '.selection')).not.toContain('Click an operation');
-        await press(page, 'Whole run');
-        for (let zoom = 0; zoom < 3; zoom++) {
+  // The kinds take turns, so that the gate sees both windows.
+  const windows = Object.keys(PAGES).indexOf(kind) % 2 === 0 ? WINDOWS : WINDOWS.toReversed();
+  test.each(repetitions(windows))(
+    'is accessible, and no label collides, at $viewport.width px',
+    (options) =>
+      show(
+        kind,
+        async (page) => {
+          await expectAccessible(page);
           expect(await findBadLabels(page)).toEqual([]);
-          for (const key of '+++') await page.keyboard.press(key);
-        }
-      },
-      options,
-    ),
+          await page.keyboard.press('ArrowLeft');
+          await page.keyboard.press('ArrowRight');
+          await page.keyboard.press('ArrowRight');
+          await page.locator('.live .events li').last().click();
+          expect(await read(page, '.selection')).not.toContain('Click an operation');
+          await press(page, 'Whole run');
+          for (let zoom = 0; zoom < 3; zoom++) {
+            expect(await findBadLabels(page)).toEqual([]);
+            for (const key of '+++') await page.keyboard.press(key);
+          }
+        },
+        options,
+      ),
   );
 
   test('has its kind, a short sentence, one command and the picture on the first screen, without a script', () =>

@@ -11,7 +11,7 @@ import { learn, makeRoster } from './testing/conversation.ts';
 import { drawEncoding } from './testing/encodings.ts';
 import { MISTAKES, type Mistake, ModelCluster, type ModelWatch } from './testing/model-raft.ts';
 
-const CASES = randomCases(2000, 1);
+const CASES = randomCases(2000, 1, 10);
 const STEPS_PER_NODE = 800;
 /** A Raft with a mistake goes on for so many times these steps, or until the mistake shows. */
 const MAX_ROUNDS = 6;

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { repetitions } from '../../checker/testing/random-cases.ts';
 import { planRun } from './plan/plan.ts';
 import { executeRun } from './run.ts';
 import { expectLecture, LECTURES, type Lecture } from './testing/lecture-scenarios.ts';
@@ -33,7 +34,7 @@ async function runLecture(scenario: Lecture, seed: number): Promise<string> {
   return folder;
 }
 
-describe.each([1, 2, 3])('the lectures in the simulator (seed %i)', (seed) => {
+describe.each(repetitions([1, 2, 3]))('the lectures in the simulator (seed %i)', (seed) => {
   it.each([
     ['follower-crash', 'the leader stays, and the follower catches up'],
     ['leader-crash', 'another node leads, and the old leader returns as a follower'],

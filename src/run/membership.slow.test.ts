@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { repetitions } from '../../checker/testing/random-cases.ts';
 import { SIMULATED_KINDS } from '../nemesis/testing/offer.ts';
 import { planRun, type RunOptions } from './plan/plan.ts';
 import { executeRun } from './run.ts';
@@ -39,15 +40,17 @@ function moves(voters: readonly (readonly number[])[], all: readonly number[]) {
 }
 
 describe('60 s of partitions, crashes, transfers and membership changes', () => {
-  it.each([
-    ['seed 5, 5 nodes', { seed: 5 }],
-    ['seed 7, 3 nodes', { seed: 7, nodes: 3 }],
-    [
-      'seed 8, 7 nodes, reads by lease',
-      { seed: 8, nodes: 7, settings: { reads: 'lease', maxClockDriftPpm: 1000 } },
-    ],
-    ['seed 9, 5 nodes, every kind of fault', { seed: 9, faults: SIMULATED_KINDS }],
-  ] as const)(
+  it.each(
+    repetitions([
+      ['seed 5, 5 nodes', { seed: 5 }],
+      ['seed 7, 3 nodes', { seed: 7, nodes: 3 }],
+      [
+        'seed 8, 7 nodes, reads by lease',
+        { seed: 8, nodes: 7, settings: { reads: 'lease', maxClockDriftPpm: 1000 } },
+      ],
+      ['seed 9, 5 nodes, every kind of fault', { seed: 9, faults: SIMULATED_KINDS }],
+    ] as const),
+  )(
     'leave the store correct, and the traces show that they happened (%s)',
     async (_what, options) => {
       const { folder, run: file, verdict } = await run(options);

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { repetitions } from '../../checker/testing/random-cases.ts';
 import { runInFolder } from './testing/run-in-folder.ts';
 
 const run = runInFolder();
@@ -9,7 +10,7 @@ const historyOf = ({ folder }: { readonly folder: string }) =>
   readFileSync(join(folder, 'history.jsonl'), 'utf8');
 
 describe('a run in the simulator with stopOnViolation', () => {
-  it.each([1, 2, 3])(
+  it.each(repetitions([1, 2, 3]))(
     'runs to the end if there is no violation, and is the same run as without it (seed %i)',
     async (seed) => {
       const options = { seed, nodes: 3 };

@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { randomCases } from '../../../checker/testing/random-cases.ts';
 import { MASKED, simulateCore } from './testing.ts';
+
+const { runs } = randomCases(100, 1);
 
 /**
  * The simulation checks safety, so it cannot detect a mistake that only delays progress; the
@@ -7,8 +10,8 @@ import { MASKED, simulateCore } from './testing.ts';
  */
 describe('the simulation of the Raft core does not detect a masked mistake', () => {
   for (const mutant of MASKED) {
-    it(`${mutant.title} Masked because ${mutant.maskedBecause} (seeds 1 to 100)`, () => {
-      expect(simulateCore(mutant, 100)).toBeNull();
+    it(`${mutant.title} Masked because ${mutant.maskedBecause} (seeds 1 to ${runs})`, () => {
+      expect(simulateCore(mutant, runs)).toBeNull();
     });
   }
 });

@@ -4,7 +4,7 @@ import { randomCases } from '../../testing/random-cases.ts';
 import { type ByEngine, zonesAgainstFrontierTrial } from '../../testing/trials/stream-trial.ts';
 import { tryMany } from '../../testing/trials/try-many.ts';
 
-const CASES = randomCases(10_000, 10_000_000);
+const CASES = randomCases(10_000, 10_000_000, 10);
 const SHORT = randomCases(1_200, 9_000_000);
 
 test.each(['register', 'cas-register', 'kv'])(

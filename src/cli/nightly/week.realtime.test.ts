@@ -125,17 +125,17 @@ const isFirst = ({ name }: BugRow) => name === FIRST;
 const run = (...args: readonly string[]) => start(args, [], project).ended;
 
 /** Two nights in a new repository: the second finds a bug, and its bisection finds the commit. */
-async function findCulprit(period: number) {
+async function findCulprit(period: number, goodRuns: number) {
   for (const name of readdirSync(project)) rmSync(join(project, name), { recursive: true });
   git('init');
   writeFileSync(join(project, '.gitignore'), 'results\n');
   writeFileSync(join(project, 'splitbrain.yaml'), DEFINITION);
   const good = commit({});
-  expect((await playNight(() => true, 20)).morning).toEqual([0, 'upheld']);
+  expect((await playNight(() => true, goodRuns)).morning).toEqual([0, 'upheld']);
 
   // A bug between harmless commits.
   const [, culprit, bad] = [commit(), commit({ invents: true, period }), commit()];
-  const found = await playNight(([bug]) => isMeasured(bug) && bug?.simplest !== null);
+  const found = await playNight(([bug]) => isMeasured(bug) && bug?.simplest !== null, 0);
   expect(found.morning).toEqual([1, 'refuted', 'value new']);
   expect(found.bugs[0]).toMatchObject({ firstBad: bad, lastGood: { commit: good } });
   const script = (found.bugs[0]?.bisect ?? '').replaceAll(
@@ -151,7 +151,7 @@ async function findCulprit(period: number) {
 }
 
 it('a night finds a frequent bug, and the commit that caused it', async () => {
-  await findCulprit(20);
+  await findCulprit(20, 8);
   const { bugs } = JSON.parse((await run('bugs', '--json')).stdout);
   expect(bugs).toMatchObject([{ name: FIRST, state: 'open' }]);
 });
@@ -160,7 +160,7 @@ it('every morning of a week in a Git repository is right', {
   tags: 'nightly',
   timeout: 1_200_000,
 }, async () => {
-  await findCulprit(2000);
+  await findCulprit(2000, 20);
 
   // A change of timing gives every seed another run.
   commit({ invents: true, period: 2100 });

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { repetitions } from '../../../../checker/testing/random-cases.ts';
 import {
   crashAtEachCall,
   crashWhileInstalling,
   crashWhileTaking,
 } from '../testing/snapshot-crashes.ts';
 
-const SEEDS = [2, 3, 4, 5, 6, 7, 8];
+const SEEDS = repetitions([2, 3, 4, 5, 6, 7, 8]);
 
 describe.each(['kill', 'power cut', 'power cut, names kept'] as const)(
   'a node that crashes (%s) at any disk call',

@@ -36,7 +36,9 @@ describe.skipIf(isSkipped)('a cluster in containers, when things go wrong', () =
     expect(await cleanRun(configOf('gone').runId)).toEqual(NOTHING);
   });
 
-  test('if a node does not start, the error shows the end of its log', async () => {
+  test('if a node does not start, the error shows the end of its log', {
+    tags: 'nightly',
+  }, async () => {
     const cluster = storeCluster(
       configOf('no-start', { settings: { ...SETTINGS, electionTimeoutMs: 0 } }),
     );

@@ -4,7 +4,7 @@ import { churn, figure8, membershipChurn } from './testing/lab-actions.ts';
 import { figure8Unreliable, makeUnreliable, PAPER_ELECTIONS } from './testing/unreliable-links.ts';
 
 /** The long tests of MIT 6.5840, lab 3C, with their full length and more seeds. */
-describe('long tests', () => {
+describe('long tests', { tags: 'nightly' }, () => {
   it.each(['crash', 'powerCut'] as const)(
     'Figure8: a thousand leaders fail by %s (seeds 1001, 1002)',
     async (death) => {
