@@ -98,10 +98,10 @@ if (env.SPLITBRAIN_TEST_SEED !== undefined) {
 const builtBefore = builtAt();
 const background = run([...VITEST, ...BACKGROUND_TESTS], { isInBackground: true });
 const results = [];
-if (MODE !== 'long') results.push(await run([...VITEST, '--project', 'browser']));
-// Kubernetes leaves more CPU time than Docker does, so it comes while the background still has work.
+// Kubernetes leaves more CPU time than Docker, and that more than a browser. The background uses it.
 if (IS_LONG) results.push(await run([...VITEST, ...REALTIME_TESTS]), await runKubernetesTests());
 results.push(await runDockerTests());
+if (MODE !== 'long') results.push(await run([...VITEST, '--project', 'browser']));
 results.push(await background);
 process.stdout.write(results.at(-1).output);
 for (const { code, output, isSkipped } of results) {

@@ -3,14 +3,14 @@ import { engines } from '../engines/index.ts';
 import { replay } from '../replay.ts';
 import type { Chance } from '../testing/histories/chance.ts';
 import { smallPlan } from '../testing/histories/random-run.ts';
+import { randomCases } from '../testing/random-cases.ts';
 import { verdictTrial } from '../testing/trials/check-trial.ts';
 import { engineTrial } from '../testing/trials/engine-trial.ts';
 import { prunedTrial } from '../testing/trials/search-trials.ts';
 import { streamTrial } from '../testing/trials/stream-trial.ts';
 import { type Trial, tryTogether } from '../testing/trials/try-many.ts';
 
-const SEED = 14_000_000;
-const RUNS = 1_500;
+const { seed: SEED, runs: RUNS } = randomCases(1_500, 14_000_000, 25);
 const MODELS = [
   'register',
   'cas-register',
