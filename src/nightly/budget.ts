@@ -36,15 +36,11 @@ export class Budget {
 
   /** Whether another run fits into the rest of the night. */
   hasTimeFor(cluster: Job['cluster']): boolean {
-    return this.leftMs >= (this.#neededMs[cluster] ?? this.#findUsualMs(cluster));
+    return this.leftMs >= (this.#neededMs[cluster] ?? this.estimateMs(cluster));
   }
 
-  /** Whether the whole budget has room for one run. */
-  isEnoughFor(cluster: Job['cluster']): boolean {
-    return this.#budgetMs > this.#findUsualMs(cluster);
-  }
-
-  #findUsualMs(cluster: Job['cluster']): number {
+  /** How much real time a run is expected to take, before any was measured. */
+  estimateMs(cluster: Job['cluster']): number {
     const { overheadMs, hasVirtualTime } = getTraits({ cluster });
     return overheadMs + (hasVirtualTime ? 0 : this.#durationMs);
   }

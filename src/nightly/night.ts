@@ -149,12 +149,9 @@ class Night {
     this.#known = { bugs: collectBugs(earlier), errors: collectErrors(earlier) };
     this.#journal = new Journal(current);
     this.#interrupted = current.night.running;
-    // Only the first runtime looks for expected violations. In virtual time, their length is free.
-    const { hasVirtualTime } = getTraits(request.systems[0]);
-    const timed = request.claims.filter(({ expect }) => !hasVirtualTime || expect !== 'violation');
-    const lengths = timed.map(({ durationMs = request.durationMs }) => durationMs);
+    const lengths = request.claims.map(({ durationMs = request.durationMs }) => durationMs);
     this.#budget = new Budget(current.night, Math.max(request.durationMs, ...lengths));
-    this.#coverage = planCoverage(request, (cluster) => this.#budget.isEnoughFor(cluster));
+    this.#coverage = planCoverage(request, (cluster) => this.#budget.estimateMs(cluster));
     this.#journal.update({ leftOut: { ...request.leftOut, ...this.#coverage.leftOut } });
     this.#runner = new Runner(request, current.folder);
     this.#obstacles = new Obstacles(current.folder);

@@ -11,13 +11,13 @@ const any: Claim = {
   evidence: { operations: 1, timeMs: 1, faults: {} },
 };
 const durable: Claim = { ...any, name: 'durable', faults: ['power-cut'] };
-const night = { claims: [any, durable], durationMs: 60_000 };
+const night = { claims: [any, durable], durationMs: 60_000, budgetMs: 70_000 };
 const [simulated, contained] = [bundledSystem('sim'), bundledSystem('docker')];
 
 test('a claim that needs what the engine lacks runs only in the simulator', () => {
   const check = { name: 'power-cut', ok: false, detail: 'it is rootless', fix: null };
   const systems = [simulated, applyChecks(contained, [check])];
-  const { claims, leftOut } = planCoverage({ ...night, systems }, () => true);
+  const { claims, leftOut } = planCoverage({ ...night, systems }, () => 0);
   expect(Object.fromEntries(claims)).toEqual({ sim: [any, durable], docker: [any] });
   expect(leftOut).toEqual({
     'power-cut in containers': 'it is rootless',
@@ -27,12 +27,14 @@ test('a claim that needs what the engine lacks runs only in the simulator', () =
 
 test('a fault that the seed does not draw is left out unless a claim asks for it', () => {
   const systems = [{ ...contained, uncertainAbilities: new Set(['power-cut', 'pause'] as const) }];
-  expect(Object.keys(planCoverage({ ...night, systems }, () => true).leftOut)).toEqual(['pause']);
+  expect(Object.keys(planCoverage({ ...night, systems }, () => 0).leftOut)).toEqual(['pause']);
 });
 
 test('a runtime is left out if the budget is too short for it', () => {
   const systems = [simulated, contained];
-  expect(planCoverage({ ...night, systems }, (cluster) => cluster === 'sim').leftOut).toEqual({
-    'runs in containers': 'the budget is too short for one',
+  expect(
+    planCoverage({ ...night, systems }, (cluster) => (cluster === 'sim' ? 0 : 90_000)).leftOut,
+  ).toEqual({
+    'runs in containers': 'the budget is too short: one needs more than 90s',
   });
 });

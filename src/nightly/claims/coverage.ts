@@ -18,18 +18,22 @@ interface Assignment {
   readonly systems: readonly System[];
   readonly claims: readonly Claim[];
   readonly durationMs: number;
+  readonly budgetMs: number;
 }
 
 /** Plans one run of each claim in each runtime, to see what the night cannot do. */
 export function planCoverage(
-  { systems, claims, durationMs }: Assignment,
-  hasTimeFor: (cluster: RuntimeName) => boolean,
+  { systems, claims, durationMs, budgetMs }: Assignment,
+  estimateRunMs: (cluster: RuntimeName) => number,
 ): Coverage {
   const possible = new Map<RuntimeName, readonly Claim[]>();
   const leftOut: Record<string, string> = {};
   for (const system of systems) {
     const where = RUNTIME_PHRASES[system.cluster];
-    if (!hasTimeFor(system.cluster)) leftOut[`runs ${where}`] = 'the budget is too short for one';
+    const runMs = estimateRunMs(system.cluster);
+    if (budgetMs <= runMs) {
+      leftOut[`runs ${where}`] = `the budget is too short: one needs more than ${runMs / 1000}s`;
+    }
     const refused = new Set<Claim>();
     const configs = claims.flatMap((claim) => {
       const length = { durationMs: claim.durationMs ?? durationMs };

@@ -133,7 +133,7 @@ export class Disks {
 
 /** Says what an engine needs for disks, and what went wrong. */
 export function explainDiskFailure(error: unknown): string {
-  const cause = messageOf(error).trim().replaceAll('\n', '; ');
+  const [cause] = messageOf(error).split('\n');
   return `this Docker engine cannot cut the power of nodes, which takes root and loop devices (${cause})`;
 }
 

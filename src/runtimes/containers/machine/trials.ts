@@ -6,7 +6,9 @@ import { randomUUID } from 'node:crypto';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { shellWord } from '../../../base/command-line.ts';
 import { HarnessError } from '../../../base/errors.ts';
+import { RemoteShell } from '../../remote/shell.ts';
 import { CLOCK_FOLDER, skewVariables } from '../clocks.ts';
 import { DISK_RIGHTS, Disks, explainDiskFailure } from '../disks.ts';
 import { docker, tryDocker } from '../engine/docker-cli.ts';
@@ -16,7 +18,6 @@ import { initialRules } from '../network/rules.ts';
 import { explainRules, PUBLISH_TIMEOUT_MS } from '../network/start-network.ts';
 import { ensureOwnImage } from '../project/images.ts';
 
-const LIFETIME_S = 120;
 const POLL_MS = 50;
 const DAY_S = 86_400;
 const ROUTE = { name: 'trial', from: 'control', to: 1, port: 7000, proxyPort: 7001 } as const;
@@ -30,7 +31,8 @@ export async function tryNetwork(waiting: Waiting): Promise<string> {
   const image = await ensureOwnImage('network', waiting);
   const rights = ['--cap-drop', 'ALL', '--cap-add', 'NET_ADMIN'];
   const options = [...rights, '--publish', `127.0.0.1::${ROUTE.proxyPort}`, image];
-  await withContainer(options, ['node', '--eval', SERVER], async (name) => {
+  await withContainer(options, async (name, shell) => {
+    await shell.run(`node --eval ${shellWord(SERVER)} >/dev/null 2>&1 &`);
     const rules = initialRules([PEER], [ROUTE]);
     await explainRules([runIn(name, `nft --file - <<'END'\n${rules}\nEND`)]);
     const published = await docker(['port', name, `${ROUTE.proxyPort}`]);
@@ -67,7 +69,7 @@ export async function tryClocks(waiting: Waiting): Promise<string> {
 /** Cuts the power of a volume, and reads a synced file from it again. */
 export async function tryPowerCut(waiting: Waiting): Promise<string> {
   const image = await ensureOwnImage('disk', waiting);
-  await withContainer([...DISK_RIGHTS, image], ['sleep', 'infinity'], async (name) => {
+  await withContainer([...DISK_RIGHTS, image], async (name) => {
     const disks = await Disks.createIn(name, [{ node: 1, volume: 'data' }]);
     try {
       const { driver_opts: options = {} } = disks.volumes.get('data') ?? {};
@@ -95,15 +97,16 @@ function runScript(options: readonly string[], script: string): Promise<string> 
 /** @param options those of `docker run`, and then the image */
 async function withContainer(
   options: readonly string[],
-  command: readonly string[],
-  use: (name: string) => Promise<void>,
+  use: (name: string, shell: RemoteShell) => Promise<void>,
 ): Promise<void> {
   const name = `splitbrain-trial-${randomUUID()}`;
-  const limited = ['timeout', `${LIFETIME_S}`, ...command];
+  // The container ends when its shell's input does.
+  const start = ['run', '--rm', '--interactive', '--name', name, ...options, 'sh'];
+  const shell = new RemoteShell('for this check', ['docker', ...start]);
   try {
-    await docker(['run', '--rm', '--detach', '--name', name, ...options, ...limited]);
-    await use(name);
+    await shell.run('true');
+    await use(name, shell);
   } finally {
-    await tryDocker(['rm', '--force', name]);
+    await tryDocker(['rm', '--force', name]).finally(() => shell.close());
   }
 }

@@ -22,6 +22,7 @@ export async function withRootlessEngine(
     exec*) while read -r line; do :; done ;;
     *'date +%s'*) echo 5; echo 86405 ;;
     *loop-control*) printf "docker: no such device\\n\\nRun 'docker run --help' for more\\n" >&2; exit 125 ;;
+    'run --rm --interactive'*) exec /bin/sh ;;
   esac`;
   await withFakeDocker(script, work).finally(() => server.close());
 }
