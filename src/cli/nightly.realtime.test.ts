@@ -81,6 +81,7 @@ describe('splitbrain nightly', () => {
     expect(stdout).toMatch(/^violation, as expected: Stale reads/m);
     expect(stdout).toMatch(/^valid: 2 of 2 claims as expected: 1 upheld, 1 known to be broken$/m);
     expect(stdout).toMatch(/^ {2}refuted, as expected +Stale reads/m);
+    expect(stdout).toMatch(/not checked:\n +runs in containers: .*--docker never/);
     expect(exitCode).toBe(0);
     const page = readFileSync(join(nightFolder(), 'index.html'), 'utf8');
     const links = [...page.matchAll(/href="(\S+report\.html)"/g)].map(([, link = '']) => link);

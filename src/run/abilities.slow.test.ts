@@ -29,3 +29,9 @@ it('a system is refused before it starts if its cluster lacks the method of an a
   }
   expect(readdirSync(results)).toEqual([]);
 });
+
+it('a verdict names the faults that the seed could not draw', async () => {
+  const system: System = { ...bundledSystem('sim'), obstacles: { restart: 'it never stops' } };
+  const verdict = await simulate(planRun({ seed: 1, system, durationMs: 10_000, rate: 10 }));
+  expect(verdict.leftOut).toEqual({ restart: 'it never stops' });
+});
