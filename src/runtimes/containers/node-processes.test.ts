@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { eventually, temporaryFolder } from '../../cli/testing/command.ts';
-import { watchContainers } from './node-processes.ts';
+import type { ClusterLayout } from './layout.ts';
+import { NodeProcesses, watchContainers } from './node-processes.ts';
 
 test('watching events ends also if docker is a script that starts the real command', async () => {
   const { path, remove } = temporaryFolder();
@@ -23,4 +24,14 @@ test('watching events ends also if docker is a script that starts the real comma
   expect(await readState()).toMatch(/^[^Z]/);
   stop();
   await expect.poll(readState, { timeout: 50_000 }).toMatch(/^(Z|$)/);
+});
+
+test('a node whose start Docker reports late is not taken for one that has exited', async () => {
+  const layout: Partial<ClusterLayout> = { project: 'p', nodes: [1, 2], services: new Map() };
+  const processes = new NodeProcesses(layout as ClusterLayout, { control: vi.fn() }, vi.fn());
+  processes.handle({ kind: 'start', container: 'p-n1', exitCode: 0 });
+  processes.handle({ kind: 'die', container: 'p-n1', exitCode: 1 });
+  setImmediate(() => processes.handle({ kind: 'start', container: 'p-n2', exitCode: 0 }));
+  await processes.waitForFirstStarts();
+  expect([processes.state(1), processes.state(2)]).toEqual(['down', 'running']);
 });

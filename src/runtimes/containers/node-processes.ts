@@ -99,6 +99,14 @@ export class NodeProcesses {
     return this.#process(node).starts;
   }
 
+  /**
+   * Waits until Docker has reported the first start of each node. The compose tool may return before
+   * that, and until then a node looks as if it had exited.
+   */
+  async waitForFirstStarts(): Promise<void> {
+    for (const node of this.#processes.keys()) await this.#until(node, () => this.starts(node) > 0);
+  }
+
   /** @param how `stop` gives it the stop signal and the grace period of its service */
   async crash(node: NodeId, how: 'kill' | 'stop' = 'kill'): Promise<void> {
     const process = this.#process(node);

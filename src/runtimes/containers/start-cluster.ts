@@ -124,6 +124,7 @@ export async function startCluster(
     if (dead === undefined || signal.aborted) throw error;
     throw await explainExit({ ...parts, services: layout.services, portWatch }, dead);
   });
+  await processes.waitForFirstStarts();
   const control = controlAddresses(layout, network);
   const clocks = layout.hasClocks ? new Clocks(network.holders) : null;
   const probe = makeProbe(parts, network, portWatch, clocks);
