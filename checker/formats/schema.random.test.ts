@@ -11,7 +11,10 @@ const schema = z.fromJSONSchema(JSON.parse(text));
 /** Whether the reader accepts a line. */
 function isRead(line: string): boolean {
   try {
-    return interpret(line, 'jsonl').length === 1;
+    // A completion with an unknown outcome is accepted, and then skipped because it has no call.
+    const { type, error } = JSON.parse(line);
+    const mayBeInfo = type === 'info' || (type !== 'invoke' && error !== undefined);
+    return interpret(line, 'jsonl').length === 1 || mayBeInfo;
   } catch {
     return false;
   }

@@ -7,7 +7,7 @@ import { expectEvidence } from '../brute-force/evidence.ts';
 import { MAX_FOR_BRUTE_FORCE } from '../brute-force/try-orders.ts';
 import type { Chance } from '../histories/chance.ts';
 import { type RunPlan, smallPlan } from '../histories/random-run.ts';
-import type { TestCase } from './test-case.ts';
+import { TestCase } from './test-case.ts';
 import { outcomeOf, type Trial } from './try-many.ts';
 
 /** Checks a history with the streaming `Checker`. Stops at a violation. */
@@ -33,13 +33,19 @@ export type ByEngine = Map<string, number>;
 export function streamTrial(options: CheckerOptions = {}, counts: ByEngine = new Map()): Trial {
   return (testCase) => {
     const { history, model, checked } = testCase;
-    const result = stream(history, model, options);
+    const checker = new Checker(model, options);
+    const last = history.findIndex((event) => checker.push(event) === 'violation');
+    const result = checker.verdict();
     if (result.verdict !== checked.verdict) {
       throw new Error(`the stream says ${result.verdict}, check says ${checked.verdict}`);
     }
     count(counts, result);
     expectNotExhausted(result);
-    if (result.violation !== null) expectRefuted(result.violation, testCase);
+    if (result.violation !== null) {
+      // Answers that the stream never got can change what earlier ones mean.
+      const received = last < 0 ? testCase : new TestCase(history.slice(0, last + 1), model);
+      expectRefuted(result.violation, received);
+    }
     const calls = history.filter((event) => event.type === 'invoke').length;
     if (result.operations > calls) throw new Error('operations were counted twice');
     return outcomeOf(result.verdict);
