@@ -36,7 +36,11 @@ export class Etcd {
    * recover from a partition: see the README of the example.
    */
   async replacePods(): Promise<void> {
-    await this.#kubectl(['delete', 'pods', ...PODS, '--grace-period=1']);
+    const listIds = async () => (await this.getPods()).map(({ metadata }) => metadata.uid);
+    const old = await listIds();
+    // kubectl can wait forever if a new pod takes the name at once.
+    await this.#kubectl(['delete', 'pods', ...PODS, '--grace-period=1', '--wait=false']);
+    while ((await listIds()).some((id) => old.includes(id))) await sleep(200);
     await this.waitUntilWhole(300_000);
     await this.#kubectl(['wait', '--for=condition=Ready', 'pods', ...PODS, '--timeout', '5m']);
   }
