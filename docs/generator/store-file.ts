@@ -19,7 +19,7 @@ const STORE = {
     'The path of the compose file, or a list of files that are merged in this order. A store on Kubernetes has [`kubernetes`](#kubernetes) instead.',
   nodes: 'The services or pods under test: `[etcd1, etcd2, etcd3]`.',
   roles:
-    'Named groups of `nodes`, which scenarios can use. Each [role](../drivers.md#roles) can have its own `port` (or `none`), `clients: false` and `disk: false`.',
+    'Named groups of `nodes`, which scenarios can use. Each [role](../drivers.md#roles) can have its own `port` (or `none`), `clients: false`, `disk: false` and `replica: false`.',
   port: 'The port on which a node serves clients.',
   client:
     'The path of the [client module](../test-your-store.md#2-write-the-client). Either `client` or `command` is required.',

@@ -9,6 +9,8 @@ export interface Role {
   readonly clients?: boolean;
   /** False if these nodes keep no data, like a proxy. */
   readonly disk?: boolean;
+  /** False if these nodes have no copy of the store's data, like a coordinator. Default: as `disk`. */
+  readonly replica?: boolean;
 }
 
 /** By name, such as `standbys`. A node can have several roles, or none. @internal */
@@ -52,10 +54,13 @@ export function hasDisk(store: WithRoles, node: NodeId): boolean {
 }
 
 /**
- * The nodes that hold the data. Only they can lead, and only they count for a majority. If no node
- * has a disk, the store keeps its data in the memory of all nodes.
+ * The nodes that hold the data. Only they can lead, and only they count for a majority. If none of
+ * those that may hold it has a disk, they all keep it in memory.
  */
 export function listReplicas(store: WithRoles, nodes: readonly NodeId[]): readonly NodeId[] {
-  const replicas = nodes.filter((node) => hasDisk(store, node));
-  return replicas.length > 0 ? replicas : nodes;
+  const isDeclared = (node: NodeId, value: boolean) =>
+    listRoles(store, node).some(({ replica }) => replica === value);
+  const possible = nodes.filter((node) => !isDeclared(node, false));
+  const replicas = possible.filter((node) => hasDisk(store, node) || isDeclared(node, true));
+  return replicas.length > 0 ? replicas : possible;
 }

@@ -1,12 +1,12 @@
 import { z } from 'zod';
-import { hasClients, RESERVED_NAME, type Role, type Roles } from '../../base/roles.ts';
+import { hasClients, listReplicas, RESERVED_NAME, type Role, type Roles } from '../../base/roles.ts';
 import type { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { isPort, textField } from '../definition-file.ts';
 
 /** Describes the value of each key, as the end of the sentence "expected …". */
 const EXPECTED = {
   roles: 'a name for each group of nodes, such as standbys: { nodes: [db2], clients: false }',
-  role: 'nodes and some of port, clients and disk, such as { nodes: [proxy], disk: false }',
+  role: 'nodes and some of port, clients, disk and replica, such as { nodes: [proxy], disk: false }',
   nodes: 'the nodes that have this role, such as [db2, db3]',
   port: 'the port on which these nodes listen, such as 6432, or none',
   flag: 'true or false',
@@ -25,6 +25,7 @@ export const ROLES_FIELD = z.record(
       port: textField(EXPECTED.port, (text) => text === 'none' || isPort(text)).optional(),
       clients: flag,
       disk: flag,
+      replica: flag,
     },
     EXPECTED.role,
   ),
@@ -40,17 +41,22 @@ export function defineRoles(yaml: YamlFile, nodes: readonly string[], chosen: Ch
   const roles: Record<string, Role> = {};
   for (const [name, keys] of Object.entries(chosen)) {
     checkRole(yaml, nodes, name, keys);
-    const { port, clients, disk } = keys;
+    const { port, clients, disk, replica } = keys;
     roles[name] = {
       nodes: nodes.flatMap((node, i) => (keys.nodes.includes(node) ? i + 1 : [])),
       ...(port && { port: port === 'none' ? null : Number(port) }),
       ...(clients && { clients: clients === 'true' }),
       ...(disk && { disk: disk === 'true' }),
+      ...(replica && { replica: replica === 'true' }),
     };
   }
   for (const node of nodes) checkAgreement(yaml, node, chosen);
-  if (!nodes.some((_, i) => hasClients({ roles }, i + 1))) {
+  const numbers = nodes.map((_, i) => i + 1);
+  if (!numbers.some((node) => hasClients({ roles }, node))) {
     throw yaml.error(['roles'], 'roles: no node has clients. At least one must serve them.');
+  }
+  if (listReplicas({ roles }, numbers).length === 0) {
+    throw yaml.error(['roles'], 'roles: no node is a replica. At least one must hold the data.');
   }
   return roles;
 }
@@ -77,7 +83,7 @@ function checkRole(yaml: YamlFile, nodes: readonly string[], name: string, keys:
 /** The roles of one node must not contradict each other. */
 function checkAgreement(yaml: YamlFile, node: string, chosen: ChosenRoles): void {
   const own = Object.entries(chosen).filter(([, { nodes }]) => nodes.includes(node));
-  for (const key of ['port', 'clients', 'disk'] as const) {
+  for (const key of ['port', 'clients', 'disk', 'replica'] as const) {
     const [first, ...rest] = own.filter(([, role]) => role[key] !== undefined);
     const other = rest.find(([, role]) => role[key] !== first?.[1][key]);
     if (first === undefined || other === undefined) continue;
