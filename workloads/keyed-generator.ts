@@ -1,6 +1,7 @@
 import type { Json } from '../checker/history/event.ts';
 import { isList } from '../checker/history/json.ts';
 import type { Random } from '../src/base/random.ts';
+import { drawSlot } from './draw-slot.ts';
 import {
   type Completion,
   type Generator,
@@ -72,6 +73,7 @@ interface LiveKey extends KeyInUse {
  */
 export class KeyedGenerator implements Generator {
   readonly #random: Random;
+  readonly #options: GeneratorOptions;
   readonly #mix: Mix;
   readonly #live: LiveKey[] = [];
   readonly #retired: string[] = [];
@@ -87,11 +89,9 @@ export class KeyedGenerator implements Generator {
   #keysMade = 0;
   #changes = 0;
 
-  constructor(
-    random: Random,
-    { keys, rate = MIN_RESTING_RATE, nowNs = () => 0 }: GeneratorOptions,
-    mix: Mix,
-  ) {
+  constructor(random: Random, options: GeneratorOptions, mix: Mix) {
+    const { keys, rate = MIN_RESTING_RATE, nowNs = () => 0 } = options;
+    this.#options = options;
     this.#restNs = (CYCLE.rest / rate) * 1e9;
     this.#nowNs = nowNs;
     this.#rest = rate < MIN_RESTING_RATE ? 0 : CYCLE.rest;
@@ -101,8 +101,7 @@ export class KeyedGenerator implements Generator {
   }
 
   next(process: number, only?: 'reads' | 'writes'): Invocation {
-    // Lower slots are drawn more often, so their keys are hot.
-    const slot = Math.min(this.#random.int(this.#live.length), this.#random.int(this.#live.length));
+    const slot = drawSlot(this.#random, this.#options);
     if (only === 'writes' && !mayChange(this.#live[slot] as LiveKey)) this.#replace(slot);
     const key = this.#live[slot] as LiveKey;
     const operation = this.#operationOn(key, process, only);

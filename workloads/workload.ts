@@ -106,6 +106,8 @@ export interface Guarantee {
 export interface GeneratorOptions {
   /** How many keys are in use at any time, at least 1. */
   readonly keys: number;
+  /** Whether most of them are there to reach all shards, so that only a few are contended. */
+  readonly hasColdKeys?: boolean | undefined;
   /** Operations a second before and after the faults. */
   readonly rate?: number;
   /** For a store that may be too slow for that rate: the time in ns. */

@@ -1,6 +1,24 @@
 /** Nodes are numbered from 1. */
 export type NodeId = number;
 
+/**
+ * As the end of a link: all services of a cluster that are not nodes, and all that it may reach
+ * beyond itself. Only in clusters that have `otherServices`.
+ * @internal
+ */
+export const OTHER_SERVICES: NodeId = 0;
+
+/** All that a node can be cut off from, besides clients. */
+export function listLinkEnds({
+  nodes,
+  otherServices,
+}: {
+  readonly nodes: readonly NodeId[];
+  readonly otherServices?: readonly string[] | undefined;
+}): readonly NodeId[] {
+  return otherServices === undefined ? nodes : [...nodes, OTHER_SERVICES];
+}
+
 /** The names of nodes 1, 2, and so on, if they have their own. Otherwise they are n1, n2, … */
 export type NodeNames = readonly string[] | undefined;
 

@@ -10,6 +10,11 @@ export class OfferedRequests {
     this.#byNode.set(to, counts);
   }
 
+  /** Forgets all requests so far. */
+  clear(): void {
+    this.#byNode.clear();
+  }
+
   /** A snapshot of the counts for one node, by client host. */
   to(node: NodeId): Readonly<Record<string, number>> {
     return { ...this.#byNode.get(node) };

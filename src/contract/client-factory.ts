@@ -1,5 +1,6 @@
 import type { SessionOptions } from '../../workloads/workload.ts';
 import type { NodeFacts } from '../base/diagnosis.ts';
+import type { ClusterAccess } from './cluster-description.ts';
 import type { LinkSharing } from './link-sharing.ts';
 import type { OutsideConnection } from './outside.ts';
 import type {
@@ -17,19 +18,12 @@ export interface NodeAddress {
   readonly port: number;
 }
 
-/** A port of this machine that the user's compose file publishes. A run does not. */
-export interface PublishedPort {
-  /** Default: all addresses of this machine. */
-  readonly address?: string | undefined;
-  readonly port: number;
-  readonly service: string;
-  /** The port of the service. */
-  readonly target: number;
-}
-
 /** What a runtime tells the clients about a cluster that is starting. */
 export interface RuntimeFacts {
-  readonly published?: readonly PublishedPort[];
+  /** On links that no fault touches. Missing if only the nodes' own ports can be reached. */
+  readonly access?: ClusterAccess | undefined;
+  /** Set if the nodes started with files that may hold data. No key in them begins like this. */
+  readonly keyPrefix?: string;
   /** As `Cluster.inspect`. */
   inspect?(): Promise<readonly NodeFacts[]>;
 }
@@ -68,11 +62,13 @@ export interface ClientFactory {
    *
    * @param addresses of nodes 1, 2, and so on, through the links of this client's host. They must
    *   stay the same during a run, and differ from those of other hosts
+   * @param access of the same host, to all other ports and services
    */
   session(
     addresses: readonly NodeAddress[],
     options: SessionOptions,
     onRequest: (node: NodeId) => void,
+    access?: ClusterAccess,
   ): ClusterSession;
   /**
    * Whether this node leads. Null if it does not answer in time; undefined if the store never

@@ -15,7 +15,7 @@ export interface OutsideConnection {
   /** As `host:port`, or only a name if its lookup was refused. */
   readonly address: string;
   /** Why splitbrain refused it. Missing if it was let through. */
-  readonly refusal?: 'not listed' | 'own copy' | 'internal network';
+  readonly refusal?: 'not listed' | 'own copy' | 'internal network' | 'no address';
 }
 
 const NAME = /^(?![\d.]+$)[a-z\d_]([a-z\d_.-]*[a-z\d])?$/;

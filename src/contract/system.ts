@@ -8,6 +8,7 @@ import type { DiskProblem } from '../base/disk-problem.ts';
 import type { ClientHost, Endpoint, Link, NodeId } from '../base/network.ts';
 import type { Random } from '../base/random.ts';
 import type { Roles } from '../base/roles.ts';
+import type { CopiedPath } from './copied-path.ts';
 import type { LinkSharing } from './link-sharing.ts';
 import type { OutsideConnection } from './outside.ts';
 import type { RuntimeName } from './runtime.ts';
@@ -113,6 +114,8 @@ export interface NodeStatus {
    * holds no data.
    */
   readonly role?: string;
+  /** Set on leaders if the store has several at a time, such as one for each shard. */
+  readonly leadsShard?: true;
   /** Increases with each new leader. */
   readonly term?: number;
   /** Whether this leader took over because the old one handed leadership to it. */
@@ -346,6 +349,8 @@ export interface System {
   readonly operationTimeoutMs: number;
   /** Whether the key `timeouts` of its `splitbrain.yaml` changes that. */
   readonly canSetTimeouts?: boolean;
+  /** Whether some clients choose the nodes themselves, so that each key may be on other nodes. */
+  readonly hasDriver?: boolean;
   /** Whether its clients always choose the nodes themselves, and so ignore `pinnedTo`. */
   readonly hasOnlyDriver?: boolean;
   /**
@@ -454,6 +459,12 @@ export interface RepeatedRequest {
 export interface Cluster {
   readonly clock: Clock;
   readonly nodes: readonly NodeId[];
+  /**
+   * The names of its running services that are not nodes, once it has started. If it has this property,
+   * `block` and `hold` also get links between nodes and the number 0, which stands for all these
+   * services and for the world outside. A node counts what was stopped there as `requestsOffered`.
+   */
+  readonly otherServices?: readonly string[] | undefined;
   /**
    * Resolves with the error if the cluster itself breaks, or if a node exits unexpectedly and its
    * traces will not explain why. The message then has the node's last log lines. It is a
@@ -571,6 +582,8 @@ export interface Cluster {
    * `stop`, and after a start that failed.
    */
   listOutsideConnections?(): Promise<readonly OutsideConnection[]>;
+  /** The user's files and folders that it has replaced. It also works after `stop`. */
+  listCopies?(): readonly CopiedPath[];
   /** Hides the secrets that the store was given, in a message that a run stores. */
   mask?(text: string): string;
   /** Null unless the client is the user's. */

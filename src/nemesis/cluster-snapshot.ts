@@ -36,9 +36,22 @@ export class Snapshot {
     return this.#byNode.get(node)?.status ?? null;
   }
 
-  /** The leader with the highest term. An older leader may still believe that it leads. */
+  /**
+   * The leader with the highest term. An older leader may still believe that it leads. With shards,
+   * it is the one that has led longest, so that faults hit one shard after the other.
+   */
   get leader(): NodeStatus | null {
-    return this.leaders[0] ?? null;
+    return this.leaders.at(this.hasShards ? -1 : 0) ?? null;
+  }
+
+  /** Whether this node is the leader, or one of them. */
+  leads(node: NodeId): boolean {
+    return this.hasShards ? this.status(node)?.role === 'leader' : this.leader?.node === node;
+  }
+
+  /** Whether several nodes are meant to lead at the same time. */
+  get hasShards(): boolean {
+    return this.statuses.some(({ leadsShard }) => leadsShard);
   }
 
   /** All nodes that believe they lead, highest term first. */
@@ -83,19 +96,24 @@ export function windows(
 }
 
 /**
- * Whether `later` shows a leader with a higher term than `before`. Null if nodes do not report
+ * Whether `later` shows a leader with a higher term than `before`, or a new leader of a shard. Null if nodes do not report
  * their roles.
  */
 export function leaderChanged(before: Snapshot, later: readonly Snapshot[]): boolean | null {
   if (![before, ...later].every(({ knowsRoles }) => knowsRoles)) return null;
+  if (before.hasShards) {
+    const isNew = ({ node }: NodeStatus) => before.status(node)?.role === 'follower';
+    return later.some(({ leaders }) => leaders.some(isNew));
+  }
   const term = before.leader?.term ?? before.highestTerm;
   return later.some((snapshot) => (snapshot.leader?.term ?? 0) > term);
 }
 
 /** The first node of `order` that votes and does not lead. Null if there is none, or no leader. */
-export function successorIn(order: readonly NodeId[], { leader }: Snapshot): NodeId | null {
+export function successorIn(order: readonly NodeId[], snapshot: Snapshot): NodeId | null {
+  const { leader } = snapshot;
   if (leader === null) return null;
-  return order.find((each) => each !== leader.node && canVote(each, leader)) ?? null;
+  return order.find((each) => !snapshot.leads(each) && canVote(each, leader)) ?? null;
 }
 
 /**

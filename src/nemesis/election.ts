@@ -53,7 +53,7 @@ async function tryElection(
   const behind = others.slice(0, Math.floor((replicas.length - 1) / 2));
   if (behind.length === 0) return true;
   const majority = [node, ...others.slice(0, Math.floor(replicas.length / 2))];
-  const cuts = new Cuts(replicas, context);
+  const cuts = new Cuts(context);
   try {
     await cuts.separate(`${id}a`, behind);
     if (!(await write(before, findDeadlineNs(context)))) return false;
@@ -68,18 +68,16 @@ async function tryElection(
 
 /** One partition after the other, without a moment in which all links are open. */
 class Cuts {
-  readonly #replicas: readonly NodeId[];
   readonly #context: FaultContext;
   #last: { readonly force: FaultInForce; readonly measured: Promise<void> } | null = null;
 
-  constructor(replicas: readonly NodeId[], context: FaultContext) {
-    this.#replicas = replicas;
+  constructor(context: FaultContext) {
     this.#context = context;
   }
 
-  /** Separates these nodes from the other replicas, and heals the previous cut. */
+  /** Separates these nodes from the others, and heals the previous cut. */
   async separate(id: string, nodes: readonly NodeId[]): Promise<void> {
-    const groups = [nodes, this.#replicas.filter((node) => !nodes.includes(node))];
+    const groups = [nodes, this.#context.cluster.nodes.filter((node) => !nodes.includes(node))];
     const fault = { id, kind: 'partition', groups, atMs: 0, forMs: Infinity } as const;
     const force = await FaultInForce.begin(fault, this.#context);
     const next = force && { force, measured: force.watch() };

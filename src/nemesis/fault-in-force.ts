@@ -1,6 +1,7 @@
 import { messageOf } from '../base/errors.ts';
 import type { FaultTimes } from '../base/fault-times.ts';
-import { listReplicas } from '../base/roles.ts';
+import { OTHER_SERVICES } from '../base/network.ts';
+import { hasClients, listReplicas } from '../base/roles.ts';
 import { formatSeconds, NS_PER_MS } from '../base/time.ts';
 import type { Link, NodeId } from '../contract/system.ts';
 import type { Changes } from './changes/changes.ts';
@@ -15,13 +16,15 @@ import {
   observeDuring,
 } from './observe-fault.ts';
 import { isAimedAtLeader } from './targets/fault-aim.ts';
-import { listStreams, streamName } from './targets/links.ts';
+import { endpointNames, listStreams, streamName } from './targets/links.ts';
 import type { StopSignal } from './wait.ts';
 
 /** What all faults of a run share. */
 export interface FaultContext extends ObservationContext {
   readonly changes: Changes;
   readonly electionTimeoutMs: number;
+  /** As in `System`. */
+  readonly hasOnlyDriver?: boolean | undefined;
   /** The start of the run, on the cluster's clock. Times in records are relative to it. */
   readonly runStartNs: number;
   readonly note: (note: NemesisNote) => void;
@@ -205,7 +208,9 @@ export function skipFault(fault: Fault, why: string, context: FaultContext): voi
 /** The event for the start or the end of a fault. */
 function toNote(phase: 'start' | 'end', fault: Fault, plan: Plan): NemesisNote {
   const { what, nodes } = plan;
-  const links = plan.links?.map(({ from, to, carries }) => ({ from, to, carries }));
+  const links = plan.links
+    ?.filter(({ from, to }) => from !== OTHER_SERVICES && to !== OTHER_SERVICES)
+    .map(({ from, to, carries }) => ({ from, to, carries }));
   const value = { id: fault.id, phase, what, nodes, ...(links === undefined ? {} : { links }) };
   return { f: fault.kind, value };
 }
@@ -236,16 +241,25 @@ function measuredRecord(
   plan: Plan,
   seen: FaultSnapshots,
   lastedNs: number,
-  { cluster, roles, electionTimeoutMs }: FaultContext,
+  { cluster, roles, nodeNames, electionTimeoutMs, hasOnlyDriver }: FaultContext,
 ): FaultRecord {
   const changed = leaderChanged(seen.before, seen.during);
   const longestElectionNs = 2 * electionTimeoutMs * NS_PER_MS;
   const replicas = listReplicas({ roles }, cluster.nodes);
   const required =
     plan.unseatsLeader &&
+    // Nobody knows which nodes could take over a shard.
+    !seen.before.hasShards &&
     canElect(seen.before, replicas, plan.nodes) &&
     lastedNs >= 3 * longestElectionNs;
-  const effect = plan.effect(seen);
+  const { hadEffect, evidence } = plan.effect(seen);
+  const isUnused = (node: NodeId) =>
+    replicas.includes(node) && hasClients({ roles }, node) && wasNeverAsked(node, seen);
+  const unused =
+    hasOnlyDriver && plan.nodes.length > 0 && plan.nodes.every(isUnused)
+      ? `; it may have hit no data in use, because the driver had sent nothing to ${endpointNames(plan.nodes, nodeNames)}`
+      : '';
+  const effect = { hadEffect, evidence: evidence + unused };
   const isMissed = required && changed === false;
   const silent = replicas.filter((node) => seen.during.some((one) => one.status(node) === null));
   const couldElect = canElect(seen.before, replicas, [...plan.nodes, ...silent]);
@@ -256,6 +270,14 @@ function measuredRecord(
     ...(isMissed && couldElect && effect.hadEffect === true && { missedTakeover: true }),
     leaderChanged: changed,
   };
+}
+
+/** A follower is not meant: it has the data that its leader was given. */
+function wasNeverAsked(node: NodeId, { before, during }: FaultSnapshots): boolean {
+  const offered = (during.at(-1) ?? before).observation(node)?.offeredByClients ?? {};
+  return (
+    before.status(node)?.role !== 'follower' && Object.values(offered).every((count) => count === 0)
+  );
 }
 
 /**

@@ -43,11 +43,11 @@ export async function findTarget(
   context: ObservationContext,
 ): Promise<Scene | string> {
   const { cluster, nodeNames, roles, endNs, stop, oldLeader, round } = context;
-  const { clock, nodes } = cluster;
+  const { clock, nodes, otherServices } = cluster;
   const giveUpNs = clock.nowNs() + TARGET_WAIT_MS * NS_PER_MS;
   while (!stop.stopped && clock.nowNs() < endNs) {
     const snapshot = await Snapshot.of(cluster);
-    const scene = { nodes, nodeNames, roles, snapshot, oldLeader, round };
+    const scene = { nodes, nodeNames, otherServices, roles, snapshot, oldLeader, round };
     if (isPossible(fault, scene)) return scene;
     if (clock.nowNs() >= giveUpNs) return 'no node matched the target';
     await clock.sleep(POLL_MS);

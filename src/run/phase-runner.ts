@@ -109,7 +109,12 @@ export class PhaseRunner {
     const { concurrency, operationTimeoutMs, rate, keys } = config;
     const random = new Random(config.seed).fork('workload');
     const nowNs = getTraits(config).hasVirtualTime ? undefined : () => cluster.clock.nowNs();
-    const generator = workload.generator(random.fork('generator'), { keys, rate, nowNs });
+    const generator = workload.generator(random.fork('generator'), {
+      keys,
+      rate,
+      nowNs,
+      hasColdKeys: config.system.hasDriver,
+    });
     const getOrdersEndNs = () => this.#getEndsNs().faults;
     const steering = new Steering({ clock: cluster.clock, concurrency, rate, getOrdersEndNs });
     this.#steering = steering;
@@ -324,6 +329,7 @@ export class PhaseRunner {
       cluster: this.#cluster,
       nodeNames: this.#config.system.nodeNames,
       roles: this.#config.system.roles,
+      hasOnlyDriver: this.#config.system.hasOnlyDriver,
       electionTimeoutMs: this.#config.electionTimeoutMs,
       runStartNs: this.#startNs,
       stop,
@@ -370,7 +376,7 @@ export class PhaseRunner {
       elapsedMs: (this.#cluster.clock.nowNs() - this.#startNs) / NS_PER_MS,
       totalMs: this.#config.durationMs + this.#delayMs,
       ...this.#recorder.counts,
-      leader: evidence.includes('leader') ? (watch.leader?.node ?? null) : undefined,
+      leader: evidence.includes('leader') ? watch.leader : undefined,
       ...(nodeNames === undefined ? {} : { nodeNames }),
       faults: [...this.#inForce.values()],
     });

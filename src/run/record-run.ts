@@ -110,6 +110,8 @@ export async function recordRun(
   try {
     requireAbilities(orders.system, cluster);
     await cluster.start();
+    const copies = cluster.listCopies?.() ?? [];
+    if (copies.length > 0) recorder.observe({ type: 'copies', copies });
     phases = new PhaseRunner(config, scenario, cluster, recorder, onProgress, workload);
     await phases.connect(stop);
     startNs = cluster.clock.nowNs();

@@ -1,7 +1,7 @@
 import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster, NodeId, Observation } from '../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../nemesis/wait.ts';
-import type { RunObservation } from './records/records.ts';
+import { ofType, type RunObservation } from './records/records.ts';
 import type { LeaderRecord } from './records/results.ts';
 
 export const WATCH_INTERVAL_MS = 250;
@@ -15,6 +15,8 @@ export class Watch {
   readonly #startNs: number;
   readonly #observe: (observation: RunObservation) => void;
   #leader: LeaderRecord | null = null;
+  /** Null unless the store has several leaders at a time. */
+  #shardLeaders: readonly NodeId[] | null = null;
   readonly #last = new Map<NodeId, Observation>();
   /** When each node last answered, and its incarnation then. Null if restarts are not recorded. */
   readonly #lastSeen: Map<NodeId, { readonly atNs: number; readonly incarnation: number }> | null;
@@ -33,9 +35,9 @@ export class Watch {
     this.#observe = observe;
   }
 
-  /** The leader at the last observation. */
-  get leader(): LeaderRecord | null {
-    return this.#leader;
+  /** The leader at the last observation. Undefined if the store has several. */
+  get leader(): NodeId | null | undefined {
+    return this.#shardLeaders === null ? (this.#leader?.node ?? null) : undefined;
   }
 
   /** Observes the nodes until `stop` is set. Calls `onLook` each time. */
@@ -49,7 +51,9 @@ export class Watch {
   }
 
   #note(observations: readonly Observation[]): void {
-    this.#noteLeader(observations);
+    const hasShards = this.#shardLeaders ?? observations.some(({ status }) => status?.leadsShard);
+    if (hasShards) this.#noteShardLeaders(observations);
+    else this.#noteLeader(observations);
     for (const observation of observations) this.#noteRestart(observation);
     const nowNs = this.#cluster.clock.nowNs();
     if (nowNs - this.#lastClocksNs < CLOCK_INTERVAL_NS) return;
@@ -75,6 +79,20 @@ export class Watch {
       ...(former !== undefined && { former: claimOf(former) }),
     };
     this.#observe({ type: 'leader', ...this.#leader });
+  }
+
+  #noteShardLeaders(observations: readonly Observation[]): void {
+    const before = this.#shardLeaders;
+    const nodes = observations.flatMap((seen) => {
+      const claim = claimOf(seen);
+      return claim === 'leads' || (claim === 'unknown' && before?.includes(seen.node))
+        ? seen.node
+        : [];
+    });
+    this.#shardLeaders = nodes;
+    if (`${nodes}` === `${before}`) return;
+    const atNs = this.#cluster.clock.nowNs() - this.#startNs;
+    this.#observe({ type: 'shard leaders', atNs, nodes });
   }
 
   #noteRestart({ node, atNs, status }: Observation): void {
@@ -122,4 +140,15 @@ export function leaderChanges(
     const last = known[i - 1];
     return last !== undefined && (last.node !== node || last.term !== term) && isDuring(atNs);
   }).length;
+}
+
+/** The same for a run with or without shards. */
+export function countTakeovers(
+  observations: readonly RunObservation[],
+  isDuring: (atNs: number) => boolean,
+): number {
+  const ofShards = ofType(observations, 'shard leaders').flatMap(({ atNs, nodes }, i, all) =>
+    isDuring(atNs) ? nodes.filter((node) => all[i - 1]?.nodes.includes(node) === false) : [],
+  );
+  return leaderChanges(ofType(observations, 'leader'), isDuring) + ofShards.length;
 }

@@ -1,5 +1,13 @@
 import type { Random } from '../../src/base/random.ts';
-import type { Completion, Generator, Invocation, Session, Workload } from '../workload.ts';
+import { drawSlot } from '../draw-slot.ts';
+import type {
+  Completion,
+  Generator,
+  GeneratorOptions,
+  Invocation,
+  Session,
+  Workload,
+} from '../workload.ts';
 
 /** The error if a process releases a lock that it has acquired, but another process holds it. */
 const LOCK_LOST = 'lock_lost';
@@ -31,7 +39,7 @@ export const lock: Workload = {
   impossibleErrors: {
     [LOCK_LOST]: 'it had acquired the lock, and only the holder may release a lock',
   },
-  generator: (random, { keys }) => new LockGenerator(random, keys),
+  generator: (random, options) => new LockGenerator(random, options),
   client: (store, process) => ({ invoke: (operation) => perform(store, process, operation) }),
 };
 
@@ -56,15 +64,17 @@ interface Lock {
 /** Makes processes acquire several locks, and release only those that they hold. */
 class LockGenerator implements Generator {
   readonly #random: Random;
+  readonly #options: GeneratorOptions;
   readonly #locks: Lock[];
   /** The locks that each process holds and is not releasing. */
   readonly #held = new Map<number, string[]>();
   readonly #processOf = new WeakMap<Invocation, number>();
   #made = 0;
 
-  constructor(random: Random, locks: number) {
+  constructor(random: Random, options: GeneratorOptions) {
+    this.#options = options;
     this.#random = random;
-    this.#locks = Array.from({ length: locks }, () => this.#newLock());
+    this.#locks = Array.from({ length: options.keys }, () => this.#newLock());
   }
 
   next(process: number): Invocation {
@@ -96,7 +106,9 @@ class LockGenerator implements Generator {
     if (held.length > 0 && this.#random.chance(RELEASE_PERCENT)) {
       return { f: 'release', key: held.shift() as string };
     }
-    const at = this.#random.int(this.#locks.length);
+    const at = this.#options.hasColdKeys
+      ? drawSlot(this.#random, this.#options)
+      : this.#random.int(this.#locks.length);
     const lock = this.#locks[at] as Lock;
     // A process must not acquire a lock that it already holds.
     if (held.includes(lock.name)) {

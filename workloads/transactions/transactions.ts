@@ -1,7 +1,8 @@
 import type { TransactionStep } from '../../checker/history/steps.ts';
 import { TXN } from '../../checker/history/steps.ts';
 import type { Random } from '../../src/base/random.ts';
-import type { Completion, Generator, Invocation, Workload } from '../workload.ts';
+import { drawSlot } from '../draw-slot.ts';
+import type { Completion, Generator, GeneratorOptions, Invocation, Workload } from '../workload.ts';
 
 const MAX_STEPS = 4;
 /**
@@ -23,7 +24,7 @@ export const transactions: Workload = {
   needs: 'transact',
   reads: [],
   writes: [TXN],
-  generator: (random, { keys }) => new TransactionGenerator(random, keys),
+  generator: (random, options) => new TransactionGenerator(random, options),
 };
 
 /** The same under the name that Maelstrom uses. */
@@ -48,6 +49,7 @@ interface LiveKey {
  */
 class TransactionGenerator implements Generator {
   readonly #random: Random;
+  readonly #options: GeneratorOptions;
   readonly #live: LiveKey[];
   /**
    * Keys that may have changed and wait for their last read, oldest first; and those whose read is
@@ -58,9 +60,10 @@ class TransactionGenerator implements Generator {
   #keysMade = 0;
   #appends = 0;
 
-  constructor(random: Random, keys: number) {
+  constructor(random: Random, options: GeneratorOptions) {
+    this.#options = options;
     this.#random = random;
-    this.#live = Array.from({ length: keys }, () => this.#freshKey());
+    this.#live = Array.from({ length: options.keys }, () => this.#freshKey());
   }
 
   next(_process: number, only?: 'reads' | 'writes'): Invocation {
@@ -91,8 +94,7 @@ class TransactionGenerator implements Generator {
   }
 
   #step(only?: 'reads' | 'writes'): TransactionStep {
-    // Lower slots are drawn more often, so their keys are hot.
-    const slot = Math.min(this.#random.int(this.#live.length), this.#random.int(this.#live.length));
+    const slot = drawSlot(this.#random, this.#options);
     const key = this.#live[slot] as LiveKey;
     if (only === undefined ? this.#random.chance(50) : only === 'reads')
       return ['r', key.name, null];

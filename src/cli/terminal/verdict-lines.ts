@@ -1,5 +1,6 @@
 import { plural } from '../../../checker/plural.ts';
 import { addCases } from '../../contract/rule-cases.ts';
+import { describeCopies } from '../../run/findings/copy-wording.ts';
 import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
 import { describeBlindness } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
@@ -34,6 +35,7 @@ export function verdictLines(verdict: VerdictFile): string[] {
       : quoteLines(`  restarts    ${verdict.disturbance}`)),
     ...(verdict.victim === undefined ? [] : quoteLines(`  damage      ${verdict.victim}`)),
     ...describeOutside(listOutside(verdict)).flatMap((one) => quoteLines(`  outside     ${one}`)),
+    ...describeCopies(verdict.copies).flatMap((one) => quoteLines(`  files       ${one}`)),
     ...(verdict.assumptions ?? []).flatMap((one) => quoteLines(`  assumed     ${one}`)),
     ...(verdict.verdict === 'violation' ? [] : blindLines([verdict])),
     ...(verdict.invariants?.limits ?? []).flatMap((one) => quoteLines(`  unchecked   ${one}`)),

@@ -74,7 +74,7 @@ export function drawScenario(random: Random, all: DrawOptions): Scenario {
   const jitter = random.fork('jitter');
   const replicas = listReplicas(options.system ?? {}, options.nodes);
   const aimed = withBlackout(faults, options)
-    .map((fault) => (reportsLeader ? fault : aimByNumber(aim, fault, replicas)))
+    .map((fault) => (reportsLeader ? fault : aimByNumber(aim, fault, replicas, options.nodes)))
     .map((fault) => withJitter(jitter, fault, options));
   const fixed = outages.filter(({ item }) => item.keepsTimes);
   const moments = aimAtMoments(random.fork('moments'), aimed, options, fixed);
@@ -169,8 +169,13 @@ function parallelSpan(timing: Timing, isAlone: boolean): Span {
 /**
  * Replaces `leader` and `follower` by random replicas, for systems that do not report their leader.
  */
-function aimByNumber(random: Random, fault: Fault, replicas: readonly NodeId[]): Fault {
-  const other = getFaultType(fault).drawing.withoutLeader?.(fault, replicas) ?? fault;
+function aimByNumber(
+  random: Random,
+  fault: Fault,
+  replicas: readonly NodeId[],
+  nodes: readonly NodeId[],
+): Fault {
+  const other = getFaultType(fault).drawing.withoutLeader?.(fault, replicas, nodes) ?? fault;
   const fields: Readonly<Record<string, unknown>> = { ...other };
   const aimed = TARGET_FIELDS.filter((field) =>
     ['leader', 'follower'].includes(String(fields[field])),

@@ -188,7 +188,7 @@ export interface Drawing<F> {
    * The same fault for a system that does not report its leader. Default: its `target` becomes a
    * random node.
    */
-  withoutLeader?(fault: F, replicas: readonly NodeId[]): F;
+  withoutLeader?(fault: F, replicas: readonly NodeId[], nodes: readonly NodeId[]): F;
 }
 
 /** Draws the leader, or half of the time a random node if the aim allows it. */

@@ -4,7 +4,7 @@ import type { Changes } from '../changes/changes.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
 import { endpointNames } from '../targets/links.ts';
 import { nodesPhrase, resolve, type Scene, type Target } from '../targets/target.ts';
-import type { Effect, Plan, Timed } from './fault-type.ts';
+import type { Effect, FaultSnapshots, Plan, Timed } from './fault-type.ts';
 
 /** How a kind of outage is done and described. */
 export interface OutageMethod {
@@ -15,7 +15,7 @@ export interface OutageMethod {
 
 /**
  * Takes nodes down and restarts them. It had an effect if each of them restarted as a new
- * incarnation. Nodes that another fault had already taken down do not count.
+ * incarnation, or stopped answering and is slow to start. Nodes that another fault had already taken down do not count.
  */
 export function planOutage(
   fault: Timed & { readonly target: Target },
@@ -31,8 +31,8 @@ export function planOutage(
     unseatsLeader: fault.target === 'leader',
     apply: () => changes.takeDown(fault.id, nodes, how),
     heal: () => changes.bringUp(fault.id),
-    effect: ({ before, after }) => {
-      if (running.length > 0) return outageEffect(running, before, after, scene.nodeNames);
+    effect: (seen) => {
+      if (running.length > 0) return outageEffect(running, seen, scene.nodeNames);
       const evidence = `another fault had already taken down ${endpointNames(nodes, scene.nodeNames)}`;
       return { hadEffect: false, evidence };
     },
@@ -63,15 +63,18 @@ export function hasRestarted(node: NodeId, before: Snapshot, now: Snapshot): boo
 /** Measures whether nodes that were taken down really went down. */
 export function outageEffect(
   running: readonly NodeId[],
-  before: Snapshot,
-  after: Snapshot | null,
+  { before, during, after }: FaultSnapshots,
   names: NodeNames,
 ): Effect {
   const restarted = running.filter((node) => after !== null && hasRestarted(node, before, after));
   const unknown = running.filter((node) => before.status(node) === null);
-  const missing = running.filter((node) => !restarted.includes(node) && !unknown.includes(node));
+  const others = running.filter((node) => !restarted.includes(node) && !unknown.includes(node));
+  const isSilent = (node: NodeId) => [during.at(-1), after].every((seen) => !seen?.status(node));
+  const starting = others.filter(isSilent);
+  const missing = others.filter((node) => !isSilent(node));
   const phrases = [
     { nodes: restarted, phrase: 'went down and started again' },
+    { nodes: starting, phrase: 'went down and had not yet answered again' },
     { nodes: missing, phrase: 'did not report a restart in time' },
     { nodes: unknown, phrase: 'did not answer before the fault' },
   ].filter(({ nodes }) => nodes.length > 0);

@@ -47,12 +47,12 @@ export const restart: FaultType<RestartFault> = {
         work.catch(() => {});
       },
       heal: () => work,
-      effect: ({ before, after }) => {
+      effect: (seen) => {
         const names = (some: readonly NodeId[]) => endpointNames(some, scene.nodeNames);
         if (stopped.length === 0) {
           return { hadEffect: false, evidence: `another fault had stopped ${names(nodes)}` };
         }
-        const { hadEffect, evidence } = outageEffect(stopped, before, after, scene.nodeNames);
+        const { hadEffect, evidence } = outageEffect(stopped, seen, scene.nodeNames);
         const others = nodes.filter((node) => !stopped.includes(node));
         const phrases = [
           evidence,

@@ -111,14 +111,15 @@ function handOver(to: NodeId): Goal {
   let accepting: NodeStatus | null = null;
   return {
     shownBy: (snapshot) => {
-      const now = snapshot.leader;
-      if (accepting === null || now?.node !== to) return null;
-      const isLater = (now.term ?? 0) > (accepting.term ?? 0);
+      const now = snapshot.status(to);
+      if (accepting === null || now === null || !snapshot.leads(to)) return null;
+      const isLater = snapshot.hasShards || (now.term ?? 0) > (accepting.term ?? 0);
       return isLater && now.electedByTransfer !== false ? `term ${now.term}` : null;
     },
-    orders: ({ leader }) => {
+    orders: (snapshot) => {
+      const { leader } = snapshot;
       asked = leader;
-      if (leader === null || leader.node === to) return [];
+      if (leader === null || snapshot.leads(to)) return [];
       return [{ node: leader.node, order: { type: 'transfer', to } }];
     },
     onAccepted: () => {
@@ -134,7 +135,7 @@ export async function makeLead(
   untilNs: number,
   stop: StopSignal,
 ): Promise<string | null> {
-  if ((await Snapshot.of(cluster)).leader?.node === node) return null;
+  if ((await Snapshot.of(cluster)).leads(node)) return null;
   const operator = new Operator(cluster, { endNs: untilNs, stop });
   const attempt = await operator.pursue(handOver(node), Number.POSITIVE_INFINITY, 0);
   return attempt.isDone ? null : String(attempt);

@@ -3,15 +3,18 @@ import { PROXY } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, Evidence, NodeId, NodeStatus } from '../../contract/system.ts';
 import { stableConfiguration } from '../changes/roster.ts';
-import { Snapshot } from '../cluster-snapshot.ts';
+import { leaderChanged, Snapshot } from '../cluster-snapshot.ts';
 import type { StopSignal } from '../wait.ts';
 
 /** A state of the cluster that a scenario can wait for or expect. */
 interface Condition {
   /** What a system must report. */
   readonly evidence: readonly Evidence[];
-  /** @param oldLeader the leader that the last fault hit */
-  holds(snapshot: Snapshot, oldLeader: NodeId | null): boolean;
+  /**
+   * @param oldLeader the leader that the last fault hit
+   * @param first when the wait began
+   */
+  holds(snapshot: Snapshot, oldLeader: NodeId | null, first?: Snapshot): boolean;
 }
 
 /** What a scenario can wait for or expect. @internal */
@@ -42,7 +45,10 @@ const CONDITIONS: Readonly<Record<GeneralCondition, Condition>> = {
   },
   'another node leads': {
     evidence: LEADER,
-    holds: ({ leader }, oldLeader) => leader !== null && leader.node !== oldLeader,
+    holds: (now, oldLeader, first = now) =>
+      now.hasShards
+        ? leaderChanged(first, [now]) === true
+        : now.leader !== null && now.leader.node !== oldLeader,
   },
   'two nodes claim to lead': {
     evidence: LEADER,
@@ -84,7 +90,7 @@ export const generalConditions: readonly GeneralCondition[] = Object.keys(
 export function getCondition(name: ConditionName): Condition {
   const node = nodeIn(name);
   if (node === null) return CONDITIONS[name as GeneralCondition];
-  return { evidence: LEADER, holds: ({ leader }) => leader?.node === node };
+  return { evidence: LEADER, holds: (snapshot) => snapshot.leads(node) };
 }
 
 /** The condition with the user's name for its node: `kv2 leads`. */
@@ -126,9 +132,12 @@ export async function waitForCondition(
   const { clock } = cluster;
   const condition = getCondition(name);
   const needsState = condition.evidence.includes('state');
+  let first: Snapshot | undefined;
   while (!stop.stopped) {
     const askedNs = clock.nowNs();
-    if (condition.holds(await Snapshot.of(cluster, false, needsState), oldLeader())) return true;
+    const now = await Snapshot.of(cluster, false, needsState);
+    first ??= now;
+    if (condition.holds(now, oldLeader(), first)) return true;
     // Without a pause, frequent observations would slow real nodes down.
     const pauseMs = Math.max(POLL_MS, (clock.nowNs() - askedNs) / NS_PER_MS);
     if (clock.nowNs() + pauseMs * NS_PER_MS >= untilNs) return false;

@@ -88,7 +88,8 @@ export class RoundFaults {
   async scene(): Promise<Scene> {
     const { cluster, nodeNames, roles, round } = this.#context;
     const snapshot = await Snapshot.of(cluster);
-    return { nodes: cluster.nodes, nodeNames, roles, snapshot, oldLeader: this.oldLeader, round };
+    const { nodes, otherServices } = cluster;
+    return { nodes, nodeNames, otherServices, roles, snapshot, oldLeader: this.oldLeader, round };
   }
 
   #makeFault(action: FaultAction): Fault {

@@ -21,6 +21,8 @@ export type Target =
 export interface Scene extends WithRoles {
   readonly nodes: readonly NodeId[];
   readonly nodeNames: NodeNames;
+  /** As in `Cluster`. */
+  readonly otherServices?: readonly string[] | undefined;
   readonly snapshot: Snapshot;
   /**
    * Before the first fault, who led when the round began. Null if nobody did, or if the system does

@@ -1,4 +1,5 @@
 import { nodeName } from '../../base/network.ts';
+import { describeCopies } from '../../run/findings/copy-wording.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { describeLatencies, describeMessages } from '../../run/findings/propagation-wording.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
@@ -99,6 +100,7 @@ export function runSection(run: RunFile, verdict: VerdictFile, scenario: unknown
       ['Seed', h('code', null, config.seed)],
       ['System', systemPhrase(run)],
       ['Nodes', config.nodes.map((node) => nodeName(node, config.system.nodeNames)).join(' ')],
+      ...describeCopies(verdict.copies).map((phrase): Fact => ['Mounts', phrase]),
       ['Workload', config.workload],
       ...settingsFacts(config),
       ['Requested faults', config.faults.join(', ') || 'none'],

@@ -3,9 +3,10 @@ import type { VerdictFile } from '../records/results.ts';
 
 const MAX_NAMED = 5;
 const REASONS = {
-  'own copy': 'your own copy of the store publishes that port',
+  'own copy': 'that would reach your own copy of the store',
   'not listed': "to allow it, list it under 'outside' in splitbrain.yaml",
   'internal network': 'its networks are internal, so Compose would refuse it too',
+  'no address': "'outside' lists it, but neither this machine nor Docker knows its address",
 } as const;
 
 /** The outside connections of a run. Older runs have stored only those of the client. */
@@ -18,7 +19,8 @@ export function listOutside({
 
 /** What left a run or tried to, in one phrase for each sender and outcome. Refusals come first. */
 export function describeOutside(connections: readonly OutsideConnection[]): string[] {
-  return (['own copy', 'not listed', 'internal network', undefined] as const).flatMap((refusal) => {
+  const refusals = Object.keys(REASONS) as (keyof typeof REASONS)[];
+  return [...refusals, undefined].flatMap((refusal) => {
     const alike = connections.filter((one) => one.refusal === refusal);
     const senders = new Map<string, string[]>();
     for (const from of new Set(alike.map((one) => one.from))) {

@@ -2,6 +2,7 @@ import { TXN } from '../../../checker/history/steps.ts';
 import { MIN_RESTING_RATE } from '../../../workloads/keyed-generator.ts';
 import { findWorkload } from '../../../workloads/own/own.ts';
 import { Random } from '../../base/random.ts';
+import { RUN_OPTIONS } from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Latency, NodeId, Settings, System } from '../../contract/system.ts';
 import { minoritySize } from '../../nemesis/changes/roster.ts';
@@ -51,6 +52,8 @@ const SCOUTS = 3;
 const LATENCY_PERCENT = 40;
 const MAJORITIES_PERCENT = 60;
 const KEYS = [1, 2, 5, 10, 20, 50];
+/** A driver may send each key to another shard. With so many, each node gets several. */
+const DRIVER_KEYS_PER_NODE = 10;
 /** Clients must write after the faults. At usual rates, they may first read 150 times in a row. */
 const MIN_HEALED_OPERATIONS = { low: 50, usual: 250 };
 const FEW_KINDS_PERCENT = 25;
@@ -127,7 +130,8 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
   );
   const workload = fixed.workload ?? pick('workload', system.workloads);
   const { writes, generator, guarantee } = findWorkload(workload, system.ownOperations);
-  const keys = fixed.keys ?? pick('keys', KEYS);
+  const manyKeys = Math.min(DRIVER_KEYS_PER_NODE * nodes.length, RUN_OPTIONS.keys.max);
+  const keys = fixed.keys ?? (system.hasDriver ? manyKeys : pick('keys', KEYS));
   // Transactions need others to conflict with, also on a single node.
   const homes = Math.max(nodes.length, writes.includes(TXN) ? 5 : 1);
   const workers = homes * (homes < MANY_NODES ? pick('concurrency', CLIENTS_PER_NODE) : 2);

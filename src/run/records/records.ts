@@ -1,6 +1,7 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
+import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
 import type { Situations } from '../../contract/situations.ts';
 import type { ClientTraffic, RepeatedRequest } from '../../contract/system.ts';
@@ -48,6 +49,10 @@ export type RunObservation =
       readonly testsReading?: true;
     }
   | ({ readonly type: 'leader' } & LeaderRecord)
+  /** Instead of `leader`, if several nodes lead: those that did when they last answered. */
+  | { readonly type: 'shard leaders'; readonly atNs: number; readonly nodes: readonly number[] }
+  /** Only if there were any. */
+  | { readonly type: 'copies'; readonly copies: readonly CopiedPath[] }
   | ({ readonly type: 'clock' } & ClockRecord)
   /** A node has a new process, for whatever reason. Only where others can restart nodes too. */
   | ({ readonly type: 'restart' } & RestartRecord)

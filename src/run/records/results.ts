@@ -1,4 +1,5 @@
 import type { ProcessIdentity } from '../../base/process-identity.ts';
+import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
 import type { Situations } from '../../contract/situations.ts';
 import type {
@@ -171,6 +172,8 @@ export interface VerdictFile {
   readonly otherAddresses?: readonly string[];
   /** The connections that left the run, or tried to. Missing if there were none. */
   readonly outside?: readonly OutsideConnection[];
+  /** The user's files and folders that the run has replaced. Missing if there were none. */
+  readonly copies?: readonly CopiedPath[];
   /** What nodes tried to use, although it cannot be simulated. Missing if there is nothing. */
   readonly refusals?: readonly string[];
   /** The phases that the run reached, in order, with the operations that ended in each. */
@@ -199,7 +202,7 @@ export interface VerdictFile {
   >;
   /** Null if the system cannot tell who leads. */
   readonly leaderChanges: { readonly total: number; readonly duringFaults: number } | null;
-  /** Each change of leader. */
+  /** Each change of leader. Empty if the store has several leaders at a time. */
   readonly leaders: readonly LeaderRecord[];
   /** Measurements of the nodes' clocks. */
   readonly clocks: readonly ClockRecord[];

@@ -7,7 +7,7 @@ import type { AnswerFacts } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { expectedBy, findMissedWrite, isMismatch, writtenBy } from '../findings/advice.ts';
 import { ofType, type RunRecords } from '../records/records.ts';
-import { leaderChanges } from '../watch.ts';
+import { countTakeovers } from '../watch.ts';
 
 type Records = Pick<RunRecords, 'history' | 'observations'>;
 
@@ -144,6 +144,6 @@ function isCalmUntil(
   const starts = [...faults, ...ofType(observations, 'restart')].map(({ startNs }) => startNs);
   return (
     starts.every((startNs) => startNs === null || startNs > untilNs) &&
-    leaderChanges(ofType(observations, 'leader'), (atNs) => atNs <= untilNs) === 0
+    countTakeovers(observations, (atNs) => atNs <= untilNs) === 0
   );
 }

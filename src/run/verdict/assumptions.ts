@@ -1,6 +1,7 @@
 import { nodeName } from '../../base/network.ts';
 import { formatSeconds } from '../../base/time.ts';
 import type { RepeatedRequest } from '../../contract/system.ts';
+import { endpointNames } from '../../nemesis/targets/links.ts';
 import type { RunConfig } from '../plan/config.ts';
 import type { RunFacts } from './judge.ts';
 import { takesDown } from './restarts.ts';
@@ -56,4 +57,10 @@ export function listAssumptions(
     );
   }
   return assumptions;
+}
+
+/** What a run has made of several leaders before its first fault. */
+export function describeShards(leaders: readonly number[], { system }: RunConfig): string {
+  const names = endpointNames(leaders, system.nodeNames);
+  return `The store has shards, because ${names} all led at the start. So no fault had to be followed by a new leader.`;
 }

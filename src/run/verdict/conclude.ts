@@ -4,9 +4,9 @@ import type { Evidence } from '../../contract/system.ts';
 import { describeOtherRestarts } from '../findings/wording.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
 import type { PhaseRecord, VerdictFile } from '../records/results.ts';
-import { leaderChanges } from '../watch.ts';
+import { countTakeovers } from '../watch.ts';
 import { listSuspectRepeats } from './answer-facts.ts';
-import { listAssumptions } from './assumptions.ts';
+import { describeShards, listAssumptions } from './assumptions.ts';
 import type { HistoryCheckOptions } from './check-history.ts';
 import { explain } from './explain.ts';
 import { type GatheredFacts, gatherFacts } from './gather-facts.ts';
@@ -48,8 +48,11 @@ function assembleVerdict(
   });
   const repeated = listSuspectRepeats(records, contradiction.answers, workload.reads);
   const sharing = findLast(observations, 'client traffic')?.linkSharing;
+  const [shards] = ofType(observations, 'shard leaders');
+  const copies = findLast(observations, 'copies')?.copies;
   const assumptions = listAssumptions(facts, config, repeated).concat(
     sharing === undefined ? [] : describeSharing(sharing),
+    shards === undefined ? [] : describeShards(shards.nodes, config),
   );
   const messages = findLast(observations, 'messages')?.count;
   const propagation = measurePropagation(history, workload, messages);
@@ -70,6 +73,7 @@ function assembleVerdict(
     rateShortfall: rateShortfall(history, phases, config),
     ...(otherAddresses.length === 0 ? {} : { otherAddresses }),
     ...(outside === undefined ? {} : { outside }),
+    ...(copies === undefined ? {} : { copies }),
     ...(refusals.length === 0 ? {} : { refusals }),
     phases,
     rounds,
@@ -77,11 +81,11 @@ function assembleVerdict(
     ...(restarts.length === 0 ? {} : { restarts }),
     ...(disturbance === null ? {} : { disturbance }),
     ...(victim === null ? {} : { victim }),
-    leaderChanges: knowsLeaders ? countLeaderChanges(leaders, phases) : null,
+    leaderChanges: knowsLeaders ? countLeaderChanges(records, phases) : null,
     leaders: leadersSeen(leaders, config.system.evidence),
     clocks: ofType(observations, 'clock').map(({ type, ...clock }) => clock),
     situations: {
-      ...(knowsLeaders && findLeaderSituations({ history, reads, faults, leaders })),
+      ...(knowsLeaders && !shards && findLeaderSituations({ history, reads, faults, leaders })),
       'bare-majority-serves': hasEachServedInMajority(records),
       ...traces.situations,
       ...findLast(observations, 'situations')?.situations,
@@ -108,15 +112,15 @@ function assembleVerdict(
 }
 
 function countLeaderChanges(
-  leaders: VerdictFile['leaders'],
+  { observations }: RunRecords,
   phases: readonly PhaseRecord[],
 ): VerdictFile['leaderChanges'] {
   const faultPhase = phases.find(({ name }) => name === 'faults');
   const isDuringFaults = (atNs: number) =>
     faultPhase !== undefined && atNs >= faultPhase.startNs && atNs < faultPhase.endNs;
   return {
-    total: leaderChanges(leaders, () => true),
-    duringFaults: leaderChanges(leaders, isDuringFaults),
+    total: countTakeovers(observations, () => true),
+    duringFaults: countTakeovers(observations, isDuringFaults),
   };
 }
 

@@ -101,6 +101,8 @@ function adviseOnRoles(
   healedNs: number,
 ): Advice | null {
   const roles = listLastRoles(records);
+  // Only the store knows which nodes a shard needs.
+  if (findLast(records.observations, 'shard leaders') !== undefined) return null;
   if (roles.length === 0 || healedNs === Infinity || hasWritten(records, reads, healedNs))
     return null;
   const name = ({ node }: NodeRoles[number]) => nodeName(node, records.run.config.system.nodeNames);

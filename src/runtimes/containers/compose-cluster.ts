@@ -9,6 +9,7 @@ import { RealClock } from '../../base/real-clock.ts';
 import { listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { ClientFactory } from '../../contract/client-factory.ts';
+import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
 import type {
   AdminCommand,
@@ -74,7 +75,7 @@ export class ComposeCluster implements Cluster {
 
   /** @param config next to its `nodesFolder`, the file `docker/compose.json` is created */
   constructor(config: ClusterConfig, definition: ComposeProject, clients: ClientFactory) {
-    const layout = planCluster(definition, config);
+    const layout = planCluster(definition, config, clients.setUpStore !== undefined);
     const containers = new Containers(layout);
     this.nodes = config.nodes;
     this.#nodesFolder = resolve(config.nodesFolder);
@@ -100,6 +101,12 @@ export class ComposeCluster implements Cluster {
       this.#fail = resolve;
     });
     this.failure = Promise.race([broken, this.#toxiproxyWatch.failure]);
+  }
+
+  get otherServices(): readonly string[] | undefined {
+    const names = this.#running?.description.services.map(({ name }) => name);
+    const { definition, processes } = this.#parts;
+    return names?.filter((name) => !definition.nodes.includes(name) && processes.running.has(name));
   }
 
   async start(): Promise<void> {
@@ -152,7 +159,8 @@ export class ComposeCluster implements Cluster {
     const addresses = this.nodes.map((node) =>
       findAddress(layout, running, node, proxyName(host, node)),
     );
-    return clients.session(addresses, options, (node) => offered.add(host, node));
+    const access = running.gateway?.getAccess(host);
+    return clients.session(addresses, options, (node) => offered.add(host, node), access);
   }
 
   async crash(node: NodeId): Promise<void> {
@@ -285,6 +293,10 @@ export class ComposeCluster implements Cluster {
     return this.nodes.map(this.#requireRunning().inspect);
   }
 
+  listCopies(): readonly CopiedPath[] {
+    return this.#running?.copies ?? [];
+  }
+
   mask(text: string): string {
     return this.#parts.containers.mask(text);
   }
@@ -298,12 +310,12 @@ export class ComposeCluster implements Cluster {
     const { clients, layout } = this.#parts;
     const otherAddresses = clients.listOtherAddresses?.();
     if (otherAddresses === undefined) return null;
-    const { holders } = this.#requireRunning();
+    const { holders, gateway } = this.#requireRunning();
     const traffic = await Promise.all(this.nodes.map((node) => holders.traffic(node)));
     const counts = traffic.flatMap((one) =>
       layout.clientHosts.map((host) => one.clients[host] ?? 0),
     );
-    const requests = counts.reduce((sum, count) => sum + count, 0);
+    const requests = counts.reduce((sum, count) => sum + count, gateway?.otherRequests ?? 0);
     return { requests, otherAddresses, linkSharing: clients.linkSharing };
   }
 

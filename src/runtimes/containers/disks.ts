@@ -4,6 +4,7 @@ import { HarnessError, messageOf } from '../../base/errors.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { RemoteShell } from '../remote/shell.ts';
 import { docker } from './engine/docker-cli.ts';
+import { formatLabels } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
 import { openShell } from './network/holders.ts';
 import type { Volume } from './project/read-project.ts';
@@ -74,7 +75,7 @@ export class Disks {
     try {
       await docker([
         ...['run', '--detach', '--name', name, '--restart', 'no'],
-        ...Object.entries(labels).flatMap(([label, value]) => ['--label', `${label}=${value}`]),
+        ...formatLabels(labels),
         ...[...DISK_RIGHTS, image, 'sleep', 'infinity'],
       ]);
       return await Disks.createIn(name, volumes);

@@ -17,11 +17,6 @@ export interface Route {
   readonly proxyPort: number;
 }
 
-/** The route from one node to a port of another, through Toxiproxy. */
-export interface PeerRoute extends Route {
-  readonly from: NodeId;
-}
-
 /** Linux uses only lower ports for outgoing connections, so these are always free. */
 export const FIRST_PROXY_PORT = 61_000;
 export const LAST_PROXY_PORT = 65_535;
@@ -39,6 +34,8 @@ export interface ClusterLayout extends Layout {
   readonly hasClocks: boolean;
   /** Whether the run may cut the power. */
   readonly hasPowerCuts: boolean;
+  /** Whether the client is the user's, which may need any port of any service. */
+  readonly hasGateway: boolean;
   /** Null if nodes write none. */
   readonly trace: NodeTrace | null;
 }
@@ -47,6 +44,7 @@ export interface ClusterLayout extends Layout {
 export function planCluster(
   project: Omit<ComposeProject, 'name' | 'composeFile'>,
   config: Pick<ClusterConfig, 'runId' | 'nodes' | 'clients' | 'clockProfiles' | 'powerCuts'>,
+  hasGateway = false,
 ): ClusterLayout {
   const { nodes: services, adminPort, trace } = project;
   const { runId, nodes, clients, clockProfiles, powerCuts } = config;
@@ -63,6 +61,7 @@ export function planCluster(
     ...layout,
     services: new Map(nodes.map((node) => [node, services[node - 1] ?? ''])),
     hasPowerCuts: powerCuts,
+    hasGateway,
     trace: trace ?? null,
     hasClocks: Object.values(clockProfiles).some((profile) => profile !== 'none'),
     published: routes.map((route, i) => ({ ...route, proxyPort: FIRST_PROXY_PORT + i })),

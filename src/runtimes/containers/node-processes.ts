@@ -33,6 +33,8 @@ interface NodeProcess {
 
 /** Starts, crashes and pauses the nodes' processes, and knows the state of each. */
 export class NodeProcesses {
+  /** The services that run now, whether they are nodes or not. */
+  readonly running: Set<string | undefined> = new Set();
   readonly #containers: Pick<Containers, 'control'>;
   readonly #onExit: (exit: Exit) => void;
   readonly #names: ClusterLayout['services'];
@@ -58,7 +60,9 @@ export class NodeProcesses {
   }
 
   /** Must be called for every event of the run's containers. */
-  handle({ kind, container, exitCode }: ContainerEvent): void {
+  handle({ kind, container, service, exitCode }: ContainerEvent): void {
+    if (kind === 'start') this.running.add(service);
+    if (kind === 'die') this.running.delete(service);
     const node = this.#byContainer.get(container);
     if (node === undefined) return;
     const process = this.#process(node);
@@ -159,6 +163,7 @@ const EVENT_KINDS = ['start', 'die', 'oom', 'pause', 'unpause'] as const;
 interface ContainerEvent {
   readonly kind: (typeof EVENT_KINDS)[number];
   readonly container: string;
+  readonly service?: string | undefined;
   /** Only for `die`. */
   readonly exitCode: number;
 }
@@ -175,7 +180,12 @@ export function watchContainers(
   onEvent: (event: ContainerEvent) => void,
   onEnd: () => void,
 ): () => void {
-  const fields = ['.Action', '.Actor.Attributes.name', '.Actor.Attributes.exitCode'];
+  const fields = [
+    '.Action',
+    '.Actor.Attributes.name',
+    'index .Actor.Attributes "com.docker.compose.service"',
+    '.Actor.Attributes.exitCode',
+  ];
   const process: ChildProcess = spawn(
     'docker',
     [
@@ -191,9 +201,10 @@ export function watchContainers(
   process.on('exit', onEnd);
   if (process.stdout !== null) {
     createInterface({ input: process.stdout }).on('line', (line) => {
-      const [kind, container = '', exitCode] = line.split(' ');
+      const [kind, container = '', service, exitCode] = line.split(' ');
       const known = EVENT_KINDS.find((each) => each === kind);
-      if (known !== undefined) onEvent({ kind: known, container, exitCode: Number(exitCode) });
+      if (known !== undefined)
+        onEvent({ kind: known, container, service, exitCode: Number(exitCode) });
     });
   }
   return () => {

@@ -5,6 +5,7 @@ import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import type { OfferedRequests } from '../../base/offered-requests.ts';
 import { getPort, hasClients } from '../../base/roles.ts';
 import type { ClientFactory, NodeAddress } from '../../contract/client-factory.ts';
+import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { type NodeProbe, Observer } from '../remote/observer.ts';
 import { CLOCK_FOLDER, Clocks } from './clocks.ts';
@@ -15,6 +16,7 @@ import { docker, engineVersion } from './engine/docker-cli.ts';
 import { controlProxyName, nodeContainer } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
 import type { Border } from './network/border.ts';
+import { GATEWAY_SERVICE } from './network/gateway.ts';
 import { PortWatch } from './network/port-watch.ts';
 import { type Network, startNetwork } from './network/start-network.ts';
 import { type NodeProcesses, watchContainers } from './node-processes.ts';
@@ -75,6 +77,7 @@ export interface RunningCluster extends Network {
   readonly clocks: Clocks | null;
   /** Null if the power will not be cut. */
   readonly disks: Disks | null;
+  readonly copies: readonly CopiedPath[];
   inspect(node: NodeId): NodeFacts;
 }
 
@@ -93,8 +96,7 @@ export async function startCluster(
   await engineVersion();
   hooks.onCreating();
   const project = await prepareProject(parts, hooks);
-  const { disks } = project;
-  if (disks !== null) onOpened(() => disks.close());
+  const { disks, copies } = project;
   signal.throwIfAborted();
   const onEnd = () => onFailure(new HarnessError('the Docker engine stopped during the run'));
   onOpened(watchContainers(layout.runId, (event) => processes.handle(event), onEnd));
@@ -103,15 +105,14 @@ export async function startCluster(
     [...layout.services].map(([node, name]) => [node, project.services[name] ?? {}]),
   );
   const ours = [TOXIPROXY_SERVICE, ...project.hosts.map(({ holder }) => holder)];
-  await startServices(
-    project,
-    project.outside === undefined ? ours : [...ours, NAME_SERVICE],
-    signal,
-  );
+  if (project.outside !== undefined) ours.push(NAME_SERVICE);
+  if (layout.hasGateway) ours.push(GATEWAY_SERVICE);
+  await startServices(project, ours, signal);
   const network = await startNetwork(layout, containers, project, (holders, border) => {
     onOpened(() => holders.close());
     hooks.onBorder(border);
   });
+  onOpened(() => network.gateway?.close());
   for (const node of layout.nodes) await network.links.openPorts(node, definition.peerPorts ?? []);
   const portWatch = new PortWatch(network.holders, network.links);
   onOpened(() => portWatch.stop());
@@ -138,7 +139,8 @@ export async function startCluster(
   );
   const inspect = (node: NodeId) => inspectNode(starting, node);
   const runtime = {
-    published: project.published.tcp,
+    access: network.gateway?.getAccess('control'),
+    ...(copies.digest !== null && { keyPrefix: `${copies.digest.slice(0, 8)}-` }),
     inspect: async () => layout.nodes.map(inspect),
   };
   await clients.setUpStore?.(served, signal, runtime);
@@ -150,7 +152,16 @@ export async function startCluster(
   // the disk.
   await disks?.sync();
   portWatch.onStarted();
-  return { ...network, observer, portWatch, restarting, clocks, disks, inspect };
+  return {
+    ...network,
+    observer,
+    portWatch,
+    restarting,
+    clocks,
+    disks,
+    copies: copies.paths,
+    inspect,
+  };
 }
 
 function makeProbe(

@@ -71,14 +71,19 @@ interface RawObservation extends Answer {
 /** Finds out what nodes do, as far as this is visible from outside, and gives them orders. */
 export class Observer {
   readonly #options: ObserverOptions;
-  readonly #terms = new LeaderTerms();
+  readonly #terms: LeaderTerms;
+  #hasObserved = false;
 
   constructor(options: ObserverOptions) {
     this.#options = options;
+    this.#terms = new LeaderTerms(options.clients.setUpStore !== undefined);
   }
 
   async observe(hasTraffic: boolean, hasState: boolean): Promise<readonly Observation[]> {
     const { control, offered } = this.#options;
+    // What came before the run, such as the first write, says nothing about the keys that it uses.
+    if (!this.#hasObserved) offered.clear();
+    this.#hasObserved = true;
     const all = await Promise.all(
       [...control.keys()].map((node) => this.#observeNode(node, hasTraffic, hasState)),
     );
@@ -174,8 +179,9 @@ export class Observer {
     const status = { node, incarnation, ...traffic, ...clock };
     if (leads === undefined) return { ...status, ...report };
     if (leads === null) return { ...status, role: 'unknown' };
+    const shard = this.#terms.hasShards && ({ leadsShard: true } as const);
     return leads
-      ? { ...status, role: 'leader', term: term ?? 0, ...report }
+      ? { ...status, role: 'leader', term: term ?? 0, ...shard, ...report }
       : { ...status, role: 'follower', term: this.#terms.latest, ...report };
   }
 }

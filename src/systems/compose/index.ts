@@ -3,7 +3,7 @@ import { ComposeCluster } from '../../runtimes/containers/compose-cluster.ts';
 import { findCompose } from '../../runtimes/containers/engine/compose-tool.ts';
 import { docker } from '../../runtimes/containers/engine/docker-cli.ts';
 import { ensurePulled } from '../../runtimes/containers/engine/images.ts';
-import { checkProject, findOwnPorts } from '../../runtimes/containers/project/prepare-project.ts';
+import { checkProject, locateOwnCopy } from '../../runtimes/containers/project/prepare-project.ts';
 import {
   type ClientFinding,
   checkStore,
@@ -59,14 +59,9 @@ export async function checkComposeSystem(
   });
 }
 
-/** Its module may connect while it is imported, before a cluster has named the published ports. */
+/** Its module may connect while it is imported, before a cluster has found the user's own copy. */
 function loadComposeClient(definition: SystemDefinition): Promise<UserClient> {
-  return loadClient(definition, async () => {
-    const tool = await findCompose();
-    const settings = chooseSettings(definition, {});
-    const project = await checkProject(tool, definition, settings);
-    return (await findOwnPorts(tool, definition, project, settings)).tcp;
-  });
+  return loadClient(definition, () => locateOwnCopy(definition, chooseSettings(definition, {})));
 }
 
 /** A cluster whose `start` also waits until the user's client can write to it. */

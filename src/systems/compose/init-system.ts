@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
-import { findOverrideFile } from '../../runtimes/containers/project/published-ports.ts';
+import { findOverrideFile } from '../../runtimes/containers/description/own-copy.ts';
 import { inline, type NewStore, writeNewStore } from '../own-store/new-store.ts';
 import { readServices } from './compose-services.ts';
 import { type Guess, guessNodes } from './guess-nodes.ts';

@@ -1,5 +1,11 @@
 import { z } from 'zod';
-import { hasClients, listReplicas, RESERVED_NAME, type Role, type Roles } from '../../base/roles.ts';
+import {
+  hasClients,
+  listReplicas,
+  RESERVED_NAME,
+  type Role,
+  type Roles,
+} from '../../base/roles.ts';
 import type { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { isPort, textField } from '../definition-file.ts';
 

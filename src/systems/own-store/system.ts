@@ -41,6 +41,7 @@ export async function describeStore(
     electionTimeoutMs: definition.electionTimeoutMs,
     operationTimeoutMs: definition.timeouts.operationMs,
     canSetTimeouts: true,
+    hasDriver: client.connectCluster !== undefined,
     hasOnlyDriver: client.connect === undefined,
     chooseSettings: (chosen) => chooseSettings(definition, chosen),
     ...listClientCapabilities(client, runtime),

@@ -33,7 +33,11 @@ export function describeProject(
   const named = ['.env', ...values.flatMap((value) => listNamedFiles(value, false))]
     .map((name) => resolve(folder, name))
     .filter((path) => isFile(path) && !isIgnoredByGit(path));
-  const mounted = services.flatMap(listBindMounts).filter((path) => isNear(path, folder));
+  // What a service writes and Git ignores is the data of the user's own copy.
+  const mounted = services
+    .flatMap(listBindMounts)
+    .filter(({ path, isReadOnly }) => isNear(path, folder) && (isReadOnly || !isIgnoredByGit(path)))
+    .map(({ path }) => path);
   // The nodes usually share one build.
   const builds = new Map(
     services.flatMap(({ build }) => (build ? [[hashValue(build), build]] : [])),

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { isNode, MAX_CLIENT_HOSTS } from '../../../base/network.ts';
+import { isNode, listLinkEnds, MAX_CLIENT_HOSTS } from '../../../base/network.ts';
 import { clientHostOf, type Endpoint, type Link, type NodeId } from '../../../contract/system.ts';
 import { aroundEach, oneWay } from '../../targets/links.ts';
 import { nodesPhrase, resolve, type Scene, type Target } from '../../targets/target.ts';
@@ -41,12 +41,12 @@ export function chooseLinks({ target, from, to }: LinkChoice, scene: Scene): Cho
   if (target !== undefined) {
     const nodes = resolve(target, scene);
     const phrase = `from and to ${nodesPhrase(nodes, target, scene)}`;
-    return { links: aroundEach(nodes, scene.nodes), nodes, phrase };
+    return { links: aroundEach(nodes, listLinkEnds(scene)), nodes, phrase };
   }
   const senders = from && resolveEnd(from, scene);
   const receivers = to && resolveEnd(to, scene);
   const others = (ends: readonly Endpoint[] = []) =>
-    scene.nodes.filter((node) => !ends.includes(node));
+    listLinkEnds(scene).filter((node) => !ends.includes(node));
   const phrases = [
     ...(from && senders ? [`from ${endPhrase(senders, from, scene)}`] : []),
     ...(to && receivers ? [`to ${endPhrase(receivers, to, scene)}`] : []),

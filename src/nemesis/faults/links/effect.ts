@@ -1,5 +1,5 @@
 import { plural } from '../../../../checker/plural.ts';
-import { isNode, type NodeNames } from '../../../base/network.ts';
+import { isNode, type NodeNames, OTHER_SERVICES } from '../../../base/network.ts';
 import type { ClientHost, NodeId, NodeStatus, TrafficCounters } from '../../../contract/system.ts';
 import { type Snapshot, windows } from '../../cluster-snapshot.ts';
 import { endpointName, type Stream } from '../../targets/links.ts';
@@ -74,11 +74,22 @@ function measureTraffic(
   streams: readonly Stream[],
   during: readonly Snapshot[],
 ): readonly Traffic[] {
-  return streams.map((stream) => ({
-    stream,
-    offered: countOffered(stream, during),
-    arrived: countArrived(stream, during),
-  }));
+  const isOther = ({ from, to }: Stream) => from === OTHER_SERVICES || to === OTHER_SERVICES;
+  const ends = new Set(streams.filter(isOther).flatMap(({ from, to }) => [from, to]));
+  // One counter of a node has all that was stopped between it and the other services.
+  const stopped = [...ends].flatMap((from): Traffic[] => {
+    const stream = { from, to: OTHER_SERVICES, carries: 'requests' } as const;
+    const offered = from === OTHER_SERVICES ? null : countOffered(stream, during);
+    return offered ? [{ stream, offered, arrived: 0 }] : [];
+  });
+  const counted = streams
+    .filter((stream) => !isOther(stream))
+    .map((stream) => ({
+      stream,
+      offered: countOffered(stream, during),
+      arrived: countArrived(stream, during),
+    }));
+  return [...counted, ...stopped];
 }
 
 /**

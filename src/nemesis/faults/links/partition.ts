@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { plural } from '../../../../checker/plural.ts';
-import { isNode, type NodeNames } from '../../../base/network.ts';
+import { isNode, listLinkEnds, type NodeNames, OTHER_SERVICES } from '../../../base/network.ts';
 import type { Random } from '../../../base/random.ts';
-import { listReplicas, type Roles, type WithRoles } from '../../../base/roles.ts';
+import { hasClients, listReplicas, type Roles, type WithRoles } from '../../../base/roles.ts';
 import type { Endpoint, Link, NodeId } from '../../../contract/system.ts';
 import { minoritySize } from '../../changes/roster.ts';
 import {
@@ -28,14 +28,15 @@ export interface PartitionFault extends Timed, PartitionShape, Return {
 export interface PartitionShape extends LinkChoice {
   /**
    * `leader-minority`: the leader and as many others as still make a minority, against the rest.
-   * Proxies are on neither side, and reach both.
+   * Other services join the rest.
    */
   readonly split?: 'halves' | 'leader-minority' | undefined;
   /**
    * The order in which nodes join the first side of a `split`. The seed decides it before the run.
+   * A node that is no replica joins it if it comes before the first replica.
    */
   readonly order?: readonly NodeId[] | undefined;
-  /** Nodes that are in no group can reach all others. */
+  /** Nodes that are in no group can reach all others. If there is none, other services join the largest group. */
   readonly groups?: readonly (readonly Endpoint[])[] | undefined;
   readonly links?: readonly Link[] | undefined;
 }
@@ -66,13 +67,17 @@ export const partition: FaultType<PartitionFault> = {
     const { what, nodes, links } = resolveCut(fault, scene);
     const streams = listStreams(links);
     const quietFromNs = changes.links.quietFromNs(streams);
-    const replicas = listReplicas(scene, scene.nodes);
-    const voters = scene.snapshot.leader?.configuration?.voters ?? replicas;
+    const { leader, hasShards } = scene.snapshot;
+    const voters = leader?.configuration?.voters ?? listReplicas(scene, scene.nodes);
+    const ends = scene.otherServices?.length ? listLinkEnds(scene) : scene.nodes;
     return {
       what,
       nodes,
       links,
-      withoutMajority: withoutMajority(links, scene.nodes, voters, replicas),
+      // A minority of all nodes may be the majority of a shard.
+      withoutMajority: hasShards
+        ? []
+        : withoutMajority(links, ends, voters).filter((node) => node !== OTHER_SERVICES),
       cutClients: findCutClients(links),
       // A leader that hears nothing may well continue to lead, because its heartbeats arrive.
       unseatsLeader: fault.split === 'leader-minority' || silencesLeader(fault),
@@ -88,18 +93,18 @@ export const partition: FaultType<PartitionFault> = {
     begin:
       (_, { nodes, electionTimeoutMs, system = {} }) =>
       (random, aim) => {
-        const split = listSplitNodes(system, nodes);
+        const split = () => drawOrder(random, system, nodes);
         return {
           kind: 'partition',
           ...(random.chance(30) ? { lag: random.between(1, electionTimeoutMs / 4) } : {}),
           ...(aim === 'leader' ? drawLeaderShape(random, split) : drawShape(random, nodes, split)),
         };
       },
-    withoutLeader: (fault, replicas) => {
+    withoutLeader: (fault, replicas, nodes) => {
       const { split, order = replicas, ...rest } = fault;
       if (split !== 'leader-minority') return fault;
-      const size = minoritySize(order.length);
-      return { ...rest, groups: [order.slice(0, size), order.slice(size)] };
+      const divided = replicas.length > 1 ? replicas : order;
+      return { ...rest, groups: divide(order, divided, minoritySize(divided.length), nodes) };
     },
   },
 };
@@ -119,20 +124,17 @@ function listSplitNodes(system: WithRoles, nodes: readonly NodeId[]): readonly N
 
 /** Resolves a partition to the links that it cuts. */
 function resolveCut(shape: PartitionShape, scene: Scene): Cut {
-  const { target, split, order = listSplitNodes(scene, scene.nodes), groups, links } = shape;
-  if (split === 'halves') return splitAt(order, Math.floor(order.length / 2), scene);
-  if (split === 'leader-minority') {
-    const leader = resolve('leader', scene);
-    const others = order.filter((node) => !leader.includes(node));
-    return splitAt([...leader, ...others], minoritySize(order.length), scene);
+  const divided = listSplitNodes(scene, scene.nodes);
+  const { target, split, order = divided, groups, links } = shape;
+  if (split !== undefined) {
+    const size = split === 'halves' ? Math.floor(divided.length / 2) : minoritySize(divided.length);
+    const first = split === 'halves' ? [] : resolve('leader', scene);
+    const sides = divide(order, divided, size, scene.nodes, first);
+    const leader = scene.snapshot.leader?.node;
+    return { ...separate(sides, scene, { rest: 1, leader }), nodes: sides[0] };
   }
-  if (groups !== undefined) {
-    const names = groups.map((group) =>
-      group.map((each) => endpointName(each, scene.nodeNames)).join(' '),
-    );
-    const nodes = groups.flat().filter(isNode);
-    return { what: `split ${names.join(' | ')}`, nodes, links: between(groups) };
-  }
+  if (groups !== undefined)
+    return separate(groups, scene, { rest: findLargestGroup(groups, scene) });
   if (links !== undefined) {
     const nodes = new Set(links.flatMap(({ from, to }) => [from, to]).filter(isNode));
     return { what: `cut ${plural(links.length, 'link')}`, nodes: [...nodes], links };
@@ -142,28 +144,73 @@ function resolveCut(shape: PartitionShape, scene: Scene): Cut {
   return { what: `isolated ${nodesPhrase(chosen.nodes, target, scene)}`, ...chosen };
 }
 
-/** Separates the first `size` nodes of `order` from the rest. */
-function splitAt(order: readonly NodeId[], size: number, { snapshot, nodeNames }: Scene): Cut {
-  const groups = [order.slice(0, size), order.slice(size)];
-  const leader = snapshot.leader?.node;
-  const names = groups.map((group) =>
-    group
-      .map((node) => endpointName(node, nodeNames) + (node === leader ? ' (leader)' : ''))
-      .join(' '),
+/**
+ * The two sides of a split. The first has `size` of the divided nodes, beginning with `first`, and the
+ * other nodes that come before all those in `order`.
+ */
+function divide(
+  order: readonly NodeId[],
+  divided: readonly NodeId[],
+  size: number,
+  nodes: readonly NodeId[],
+  first: readonly NodeId[] = [],
+): readonly [NodeId[], NodeId[]] {
+  const ranked = order.filter((node) => divided.includes(node));
+  const joining = order.slice(0, order.indexOf(ranked[0] ?? 0));
+  const side = [...[...new Set([...first, ...ranked])].slice(0, size), ...joining];
+  return [side, [...new Set([...ranked, ...nodes])].filter((node) => !side.includes(node))];
+}
+
+/** The last of the groups with the most nodes. Undefined if a node is in none, and so reaches all. */
+function findLargestGroup(
+  groups: readonly (readonly Endpoint[])[],
+  { nodes }: Scene,
+): number | undefined {
+  if (!nodes.every((node) => groups.flat().includes(node))) return undefined;
+  const sizes = groups.map((group) => group.filter(isNode).length);
+  return sizes.lastIndexOf(Math.max(...sizes));
+}
+
+/**
+ * Cuts all links between groups, and names the nodes and other services that still connect them.
+ *
+ * @param rest the group that the services join which are not nodes. Default: none
+ */
+function separate(
+  groups: readonly (readonly Endpoint[])[],
+  scene: Scene,
+  { rest, leader }: { readonly rest: number | undefined; readonly leader?: NodeId | undefined },
+): Cut {
+  const { nodes, nodeNames, otherServices } = scene;
+  const name = (end: Endpoint) =>
+    endpointName(end, nodeNames) + (end === leader ? ' (leader)' : '');
+  const sides = groups.map((group, i) =>
+    [...group.map(name), ...(i === rest ? (otherServices ?? []) : [])].join(' '),
   );
-  return { what: `split ${names.join(' | ')}`, nodes: groups[0] ?? [], links: between(groups) };
+  const open = [
+    ...nodes.filter((node) => !groups.flat().includes(node)).map(name),
+    ...(rest === undefined ? (otherServices ?? []) : []),
+  ];
+  const dividesNodes = groups.filter((group) => group.some(isNode)).length > 1;
+  const path = dividesNodes && open.length > 0 ? `, with a path through ${open.join(' ')}` : '';
+  const others =
+    otherServices === undefined || rest === undefined ? [] : groups.filter((_, i) => i !== rest);
+  return {
+    what: `split ${sides.join(' | ')}${path}`,
+    nodes: groups.flat().filter(isNode),
+    links: [...between(groups), ...between([others.flat().filter(isNode), [OTHER_SERVICES]])],
+  };
 }
 
 /**
  * The nodes that can exchange messages only with less than a majority of the voters while these
- * links are cut, even if other replicas pass them on. A node that reaches only the leader can
+ * links are cut, even if other nodes or services pass them on. A node that reaches only the leader can
  * still have a write acknowledged.
  */
 export function withoutMajority(
   links: readonly Link[],
   nodes: readonly NodeId[],
   voters: readonly NodeId[] = nodes,
-  replicas: readonly NodeId[] = nodes,
 ): readonly NodeId[] {
   const streams = new Set(listStreams(links).map(streamName));
   // Data can also travel in replies.
@@ -174,7 +221,6 @@ export function withoutMajority(
     const reached = new Set([node]);
     // The loop also visits the nodes that are added meanwhile.
     for (const from of reached) {
-      if (from !== node && !replicas.includes(from)) continue;
       for (const to of open.get(from) ?? []) reached.add(to);
     }
     return reached;
@@ -201,7 +247,9 @@ export function partitionProblem(
     return "it says in two ways what to cut. Keep one: a target, 'from' and 'to', 'split', 'groups' or 'links'.";
   }
   const divided = listSplitNodes({ roles }, nodes);
-  if (order !== undefined && !isPermutation(order, divided)) {
+  const isValid = (listed: readonly NodeId[]) =>
+    new Set(listed).size === listed.length && divided.every((node) => listed.includes(node));
+  if (order !== undefined && !isValid(order)) {
     return `'order' must list each of the nodes ${divided.map(name).join(', ')} once`;
   }
   if (split !== undefined) return null;
@@ -219,27 +267,42 @@ export function partitionProblem(
   return `there is no link from ${name(bad.from)} to ${name(bad.to)}`;
 }
 
-function isPermutation(order: readonly NodeId[], nodes: readonly NodeId[]): boolean {
-  return order.length === nodes.length && nodes.every((node) => order.includes(node));
+/**
+ * Draws the `order` of a split. A proxy may be on either side. Of a tier without clients, such as
+ * coordinators, only a minority joins the first side: the other side could not fail over without it.
+ */
+function drawOrder(random: Random, system: WithRoles, nodes: readonly NodeId[]): NodeId[] {
+  const divided = random.shuffle(listSplitNodes(system, nodes));
+  const joining: NodeId[] = [];
+  const staysMajority = (node: NodeId) =>
+    Object.values(system.roles ?? {})
+      .filter((role) => role.nodes.includes(node))
+      .every(
+        (role) =>
+          2 * (1 + role.nodes.filter((one) => joining.includes(one)).length) < role.nodes.length,
+      );
+  for (const node of random.shuffle(nodes.filter((one) => !divided.includes(one)))) {
+    if (random.chance(50) && (hasClients(system, node) || staysMajority(node))) joining.push(node);
+  }
+  return [...joining, ...divided];
 }
 
 /** A shape that leaves the leader without a majority. */
-function drawLeaderShape(random: Random, nodes: readonly NodeId[]): PartitionShape {
+function drawLeaderShape(random: Random, drawOrder: () => readonly NodeId[]): PartitionShape {
   return random.chance(50)
     ? { target: 'leader' }
-    : { split: 'leader-minority', order: random.shuffle(nodes) };
+    : { split: 'leader-minority', order: drawOrder() };
 }
 
-/** @param split the nodes that a `split` divides */
 function drawShape(
   random: Random,
   nodes: readonly NodeId[],
-  split: readonly NodeId[],
+  drawOrder: () => readonly NodeId[],
 ): PartitionShape {
   const draw = random.int(12);
   if (draw < 1) return { target: { node: random.pick(nodes) } };
-  if (draw < 3) return { split: 'halves', order: random.shuffle(split) };
-  if (draw < 4) return drawLeaderShape(random, split);
+  if (draw < 3) return { split: 'halves', order: drawOrder() };
+  if (draw < 4) return drawLeaderShape(random, drawOrder);
   if (draw < 8 && nodes.length > 2) return drawBridge(random, nodes);
   // This follower starts elections, although all others hear from the leader.
   if (draw < 9) return { from: 'leader', to: 'follower' };

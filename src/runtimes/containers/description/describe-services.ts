@@ -30,15 +30,25 @@ function listNetworks(service: Service): readonly string[] {
   return names.length > 0 ? names : ['default'];
 }
 
-function listNames({ services }: Project, name: string, service: Service): readonly string[] {
-  const links = Object.values(services).flatMap(({ links = [] }) => links);
+/** All names that Docker's name server would have for a service. */
+function listNames(project: Project, name: string, service: Service): readonly string[] {
+  const { hostname, domainname, container_name: container } = service;
+  const prefix = typeof project.name === 'string' ? project.name : null;
+  // The new compose tool and the old one name containers differently.
+  const containers = container ?? (prefix ? [`${prefix}-${name}-1`, `${prefix}_${name}_1`] : []);
+  const links = Object.values(project.services).flatMap(({ links = [] }) => links);
+  const networks = listNetworks(service).flatMap(
+    (network) => project.networks[network]?.name ?? (prefix ? `${prefix}_${network}` : []),
+  );
+  const own = [name].concat(containers);
   const names = [
-    name,
-    service.container_name ?? name,
+    ...own,
     ...attachments(service).flatMap(([, { aliases = [] }]) => aliases),
     ...links
       .map((link) => link.split(':'))
       .flatMap(([to, alias = name]) => (to === name ? alias : [])),
+    ...(hostname ? [hostname, ...(domainname ? [`${hostname}.${domainname}`] : [])] : []),
+    ...own.flatMap((one) => networks.map((network) => `${one}.${network}`)),
   ];
-  return [...new Set(names.map((one) => one.toLowerCase()))];
+  return [...new Set(names)].filter((one) => one === name || one !== 'localhost');
 }

@@ -100,12 +100,11 @@ export class Containers {
   }
 
   /**
-   * Maps the ports in Toxiproxy's container to the published ports on this machine.
+   * Maps the ports in a container to the published ports on this machine.
    *
    * @throws HarnessError if the engine fails
    */
-  async publishedPorts(): Promise<ReadonlyMap<number, number>> {
-    const name = toxiproxyContainer(this.#layout);
+  async publishedPorts(name: string): Promise<ReadonlyMap<number, number>> {
     const json = await docker(['inspect', '--format', '{{json .NetworkSettings.Ports}}', name]);
     const bindings = JSON.parse(json) as Record<string, { HostPort: string }[] | null>;
     const ports = Object.entries(bindings).map(([inside, outside]): [number, number] => [

@@ -83,6 +83,10 @@ export function nameServerContainer({ project }: Layout): string {
   return `${project}-names`;
 }
 
+export function gatewayContainer({ project }: Layout): string {
+  return `${project}-gateway`;
+}
+
 function projectName(runId: string): string {
   return `splitbrain-${runId.toLowerCase().replaceAll(/[^a-z0-9_-]+/g, '-')}`;
 }
@@ -106,7 +110,12 @@ export function makeLabels({ runId, harness, runFolder }: RunOwner): Record<stri
   };
 }
 
-/** The same labels, for a compose file. */
+/** Labels as options of `docker`. */
+export function formatLabels(labels: Readonly<Record<string, string>>): readonly string[] {
+  return Object.entries(labels).flatMap(([label, value]) => ['--label', `${label}=${value}`]);
+}
+
+/** The labels of `makeLabels`, for a compose file. */
 export function makeComposeLabels(owner: RunOwner): Record<string, string> {
   return Object.fromEntries(
     Object.entries(makeLabels(owner)).map(([name, value]) => [name, escapeDollars(value)]),

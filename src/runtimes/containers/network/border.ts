@@ -1,10 +1,11 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import type { PublishedPort } from '../../../contract/client-factory.ts';
+import type { OwnCopy } from '../../../contract/cluster-description.ts';
 import type { AllowedAddress, OutsideConnection } from '../../../contract/outside.ts';
 import { docker } from '../engine/docker-cli.ts';
 import { NAME_SERVER_ADDRESS } from '../project/name-server.ts';
+import { MACHINE_NAMES } from './engine-names.ts';
 import type { AttachedHost, Bridge } from './fixed-addresses.ts';
 
 const TABLE = 'inet splitbrain_border';
@@ -25,8 +26,9 @@ const OUTCOMES = {
 export interface BorderPolicy {
   /** Missing: everything but the user's own copy. */
   readonly outside?: readonly AllowedAddress[] | undefined;
-  /** The ports of the user's own copy. */
-  readonly published: Readonly<Record<'tcp' | 'udp', readonly PublishedPort[]>>;
+  readonly ownCopy: OwnCopy;
+  /** Looks names up as a container of the user's would. Returns lines as in `/etc/hosts`. */
+  askEngine(names: readonly string[]): Promise<string>;
 }
 
 /** The container that answers all lookups of unknown names in a sealed run. */
@@ -58,12 +60,17 @@ export class Border {
    * @throws HarnessError if the kernel refuses them
    */
   async close(): Promise<void> {
+    const { outside = [], ownCopy, askEngine } = this.#policy;
+    const listed = outside.map(({ host }) => host).filter(isName);
+    const isNeeded = listed.length + ownCopy.ports.length > 0;
+    const ofEngine = parseHostsFile(isNeeded ? await askEngine([...MACHINE_NAMES, ...listed]) : '');
     const lookups = new Map<string, Promise<readonly string[]>>();
-    const resolve = (name: string) => {
-      if (!lookups.has(name)) lookups.set(name, lookUpHere(name));
-      return lookups.get(name) as Promise<readonly string[]>;
+    const resolve = async (name: string) => {
+      if (!ofEngine.has(name) && !lookups.has(name)) lookups.set(name, lookUpHere(name));
+      return ofEngine.get(name) ?? (await lookups.get(name)) ?? [];
     };
-    await Promise.all(this.#bridge.hosts.map((host) => this.#closeFor(host, resolve)));
+    const machine = listMachineEntries(ofEngine);
+    await Promise.all(this.#bridge.hosts.map((host) => this.#closeFor(host, resolve, machine)));
   }
 
   /** What has left the run so far, or tried to. A holder that is gone adds nothing. */
@@ -75,33 +82,36 @@ export class Border {
     return (await Promise.all([...lists, this.#listLookups()])).flat();
   }
 
-  async #closeFor(host: AttachedHost, resolve: (name: string) => Promise<readonly string[]>) {
+  async #closeFor(
+    host: AttachedHost,
+    resolve: (name: string) => Promise<readonly string[]>,
+    machine: readonly string[],
+  ) {
     const known = parseHostsFile(await runIn(host.container, 'cat /etc/hosts'));
     const allowed: AllowedAddress[] = [];
     const pinned = new Set<string>();
     for (const { host: name, port } of this.#policy.outside ?? []) {
-      const isName = isIP(name.split('/')[0] ?? '') === 0;
-      for (const address of isName ? (known.get(name) ?? (await resolve(name))) : [name]) {
+      for (const address of isName(name) ? (known.get(name) ?? (await resolve(name))) : [name]) {
         // Only the client can use IPv6, and the loopback address of this machine.
         if (/:|^127\./.test(address)) continue;
         allowed.push({ host: address, port });
-        if (isName) this.#names.set(address, name);
-        if (isName && !known.has(name)) pinned.add(`${address} ${name}`);
+        if (isName(name)) this.#names.set(address, name);
+        if (isName(name) && !known.has(name)) pinned.add(`${address} ${name}`);
       }
     }
-    const machine = [...known].flatMap(([name, all]) => (name.endsWith('.internal') ? all : []));
-    const rules = this.#makeRules(host, allowed, machine);
+    const rules = this.#makeRules(host, allowed, [...machine, ...listMachineEntries(known)]);
     const pins = [...pinned].map((line) => `echo '${line}' >>/etc/hosts && `).join('');
     await runIn(host.container, `${pins}nft --file - <<'END'\n${rules}\nEND`);
   }
 
-  /** @param machine the addresses under which the host's `extra_hosts` name this machine */
+  /** @param machine the addresses under which the engine, or the host's `extra_hosts`, name this machine */
   #makeRules(host: AttachedHost, allowed: readonly AllowedAddress[], machine: readonly string[]) {
     const { range, gateway } = this.#bridge;
-    const { outside, published } = this.#policy;
+    const { outside, ownCopy } = this.#policy;
     const inside = ['127.0.0.0/8', range, host.fixedAddress ?? host.address, '224.0.0.0/3'];
     const ownAddresses = [gateway, DESKTOP_RANGE, ...machine, ...listMachineAddresses()];
-    const toOwnCopy = Object.entries(published).flatMap(([protocol, ports]) => {
+    const toOwnCopy = ['tcp', 'udp'].flatMap((protocol) => {
+      const ports = ownCopy.ports.filter((one) => one.protocol === protocol);
       const numbers = [...new Set(ports.map(({ port }) => port))].join(', ');
       const bound = ports.flatMap(({ address = '' }) => (isIP(address) === 4 ? address : []));
       return [...new Set(ports.length === 0 ? [] : [...ownAddresses, ...bound])].map(
@@ -119,6 +129,9 @@ export class Border {
       'meta nfproto ipv6 accept',
       ...inside.map((address) => `ip daddr != ${gateway} ip daddr ${address} accept`),
       ...toOwnCopy,
+      ...ownCopy.addresses.flatMap((one) =>
+        isIP(one) === 4 ? `ip daddr ${one} goto own_copy` : [],
+      ),
       ...(outside === undefined ? ['meta l4proto { tcp, udp } th dport 53 accept'] : []),
       ...(host.isInternal ? ['goto internal'] : toAllowed),
       `goto ${outside === undefined ? 'allowed' : 'not_listed'}`,
@@ -146,9 +159,13 @@ ${rules.join('\n')}
       .flatMap((line) => {
         const [from, name = ''] = line.split(' ');
         const host = this.#bridge.hosts.find(({ address }) => address === from);
-        // A listed name that this machine cannot resolve is unknown under Compose, too.
-        if (host === undefined || this.#policy.outside?.some((one) => one.host === name)) return [];
-        const refusal = host.isInternal ? 'internal network' : 'not listed';
+        if (host === undefined) return [];
+        const isListed = this.#policy.outside?.some((one) => one.host === name);
+        const refusal = host.isInternal
+          ? 'internal network'
+          : isListed
+            ? 'no address'
+            : 'not listed';
         return [{ from: host.service, address: name, refusal }];
       });
   }
@@ -207,6 +224,14 @@ function parseHostsFile(text: string): ReadonlyMap<string, readonly string[]> {
     for (const name of names) addresses.set(name, [...(addresses.get(name) ?? []), address]);
   }
   return addresses;
+}
+
+function listMachineEntries(hosts: ReadonlyMap<string, readonly string[]>): string[] {
+  return [...hosts].flatMap(([name, all]) => (name.endsWith('.internal') ? all : []));
+}
+
+function isName(host: string): boolean {
+  return isIP(host.split('/')[0] ?? '') === 0;
 }
 
 async function lookUpHere(name: string): Promise<readonly string[]> {

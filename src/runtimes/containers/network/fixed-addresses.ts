@@ -8,6 +8,8 @@ import type { FixedSubnet, Host } from '../project/hosts.ts';
 
 /** A host, with the address that Docker has given its holder. */
 export interface AttachedHost extends Host {
+  /** The name of the run's network. */
+  readonly network: string;
   readonly address: string;
 }
 

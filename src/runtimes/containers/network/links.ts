@@ -1,10 +1,19 @@
 import { HarnessError } from '../../../base/errors.ts';
+import { OTHER_SERVICES } from '../../../base/network.ts';
 import { hashOf } from '../../../base/random.ts';
-import type { Link, NodeId } from '../../../contract/system.ts';
-import { proxyName } from '../engine/names.ts';
-import { FIRST_PROXY_PORT, LAST_PROXY_PORT, type PeerRoute, type Route } from '../layout.ts';
+import type { ClientHost, Link, NodeId } from '../../../contract/system.ts';
+import { controlProxyName, proxyName } from '../engine/names.ts';
+import { FIRST_PROXY_PORT, LAST_PROXY_PORT, type Route } from '../layout.ts';
 import type { Holders } from './holders.ts';
-import { acceptRules, cutRules, delayRules, NO_DELAYS, redirectRule } from './rules.ts';
+import {
+  acceptRules,
+  cutRules,
+  delayRules,
+  harnessRules,
+  NO_DELAYS,
+  otherServicesRules,
+  redirectRule,
+} from './rules.ts';
 import {
   faultKey,
   findStreams,
@@ -37,7 +46,7 @@ export class Links {
   readonly #inForce = new Map<string, readonly [Stream, LinkFault]>();
   /** How often connections were delayed. */
   #delays = 0;
-  #turn: Promise<void> = Promise.resolve();
+  #turn: Promise<unknown> = Promise.resolve();
 
   constructor(options: LinksOptions) {
     this.#options = options;
@@ -78,6 +87,26 @@ export class Links {
       });
       await Promise.all(redirect);
       for (const port of fresh) this.#openPorts.add(`${to}:${port}`);
+    });
+  }
+
+  /**
+   * Opens the route from this machine to a port of a node, unless it exists.
+   *
+   * @returns where it begins in the run's network, as `address:port`
+   */
+  openFromMachine(from: ClientHost | 'control', to: NodeId, port: number): Promise<string> {
+    return this.#inTurn(async () => {
+      const { holders, toxiproxyAddress } = this.#options;
+      let route = this.#routes.find(
+        (one) => one.from === from && one.to === to && one.port === port,
+      );
+      if (route === undefined) {
+        route = this.#addProxyPort({ from, to, port }, 0);
+        await holders.setRules(to, harnessRules(route));
+        await this.#open([route]);
+      }
+      return `${toxiproxyAddress}:${route.proxyPort}`;
     });
   }
 
@@ -154,16 +183,21 @@ export class Links {
     await Promise.all(delays);
   }
 
-  #addProxyPort(route: Pick<PeerRoute, 'from' | 'to' | 'port'>, offset: number): PeerRoute {
+  #addProxyPort<R extends Pick<Route, 'from' | 'to' | 'port'>>(
+    route: R,
+    offset: number,
+  ): R & Route {
     const proxyPort = FIRST_PROXY_PORT + this.#routes.length + offset;
     if (proxyPort > LAST_PROXY_PORT) {
       throw new HarnessError(`the nodes listen on too many ports; the last one is ${route.port}`);
     }
-    return { ...route, name: `${proxyName(route.from, route.to)}:${route.port}`, proxyPort };
+    const { from, to, port } = route;
+    const link = from === 'control' ? controlProxyName(to) : proxyName(from, to);
+    return { ...route, name: `${link}:${port}`, proxyPort };
   }
 
   async #setCutRules(): Promise<void> {
-    const { holders } = this.#options;
+    const { holders, toxiproxyAddress } = this.#options;
     const listFaults = (from: NodeId, to: NodeId, stream: Stream['stream']) =>
       (['block', 'hold', 'slow'] as const).filter((kind) =>
         this.#inForce.has(faultKey({ proxy: proxyName(from, to), stream }, kind)),
@@ -186,7 +220,16 @@ export class Links {
         onRequests: listFaults(node, peer.node, 'upstream'),
         onReplies: listFaults(peer.node, node, 'downstream'),
       }));
-      return holders.setRules(node, cutRules(cuts));
+      const isStopped = (from: NodeId, to: NodeId) =>
+        listFaults(from, to, 'upstream').some((kind) => kind !== 'slow');
+      const others = otherServicesRules(
+        [toxiproxyAddress, ...peers.map(({ address }) => address)],
+        {
+          isSendingCut: isStopped(node, OTHER_SERVICES),
+          isReceivingCut: isStopped(OTHER_SERVICES, node),
+        },
+      );
+      return holders.setRules(node, `${cutRules(cuts)}\n${others}`);
     });
     await Promise.all(setRules);
   }
@@ -195,7 +238,7 @@ export class Links {
    * Makes one change at a time. Otherwise a route that is opened while its link is cut could escape
    * the fault.
    */
-  #inTurn(work: () => Promise<void>): Promise<void> {
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
     const done = this.#turn.then(work);
     this.#turn = done.catch(() => {});
     return done;

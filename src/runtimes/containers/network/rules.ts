@@ -1,3 +1,4 @@
+import { OTHER_SERVICES } from '../../../base/network.ts';
 import { hashOf } from '../../../base/random.ts';
 import type { NodeId } from '../../../contract/system.ts';
 import { TABLE } from '../../remote/traffic.ts';
@@ -38,6 +39,9 @@ table ${TABLE} {
   chain sent { type filter hook output priority 0; }
   chain direct { type filter hook output priority 1; }
   chain received { type filter hook input priority 0; }
+  chain to_other_services { type filter hook postrouting priority 200; }
+  chain from_other_services { type filter hook input priority -1; }
+  counter requests_offered_${OTHER_SERVICES} {}
 }
 ${peers.map(peerRules).join('')}
 ${fromHarness.map(harnessRules).join('')}
@@ -82,7 +86,8 @@ function anyAddress({ address, knownAddress }: NetworkNode): string {
   return address === knownAddress ? address : `{ ${address}, ${knownAddress} }`;
 }
 
-function harnessRules({ from, port, proxyPort }: Route): string {
+/** For the node that accepts the connections of a route from this machine. */
+export function harnessRules({ from, port, proxyPort }: Route): string {
   return `
 table ${TABLE} {
   counter client_${from} {}
@@ -190,6 +195,37 @@ export function cutRules(cuts: readonly Cut[]): string {
       (chain) => `flush chain ${TABLE} ${chain}`,
     ),
     ...rules.map((rule) => `add rule ${TABLE} ${rule}`),
+  ].join('\n');
+}
+
+/**
+ * The rules that cut a node off from all that is not a node or a client: the other services, and
+ * whatever the run may reach beyond itself. They replace the earlier ones. Acknowledgements and
+ * lookups of names pass. One counter has what was stopped, in both directions.
+ *
+ * @param spared the addresses of Toxiproxy and of the other nodes, which have rules of their own
+ */
+export function otherServicesRules(
+  spared: readonly string[],
+  { isSendingCut, isReceivingCut }: Readonly<Record<'isSendingCut' | 'isReceivingCut', boolean>>,
+): string {
+  const stop = (chain: string, isCut: boolean, peer: string, verdict: string) => {
+    const rules = [
+      `${peer} { ${spared.join(', ')} } accept`,
+      ...['sport', 'dport'].map((port) => `meta l4proto { tcp, udp } th ${port} 53 accept`),
+      `tcp flags & (syn | psh | fin | rst) == 0 ip length <= ${MAX_ACK_BYTES} accept`,
+      `meta nfproto ipv4 counter name requests_offered_${OTHER_SERVICES} ${verdict}`,
+    ];
+    const all = isCut ? [`meta ${chain.startsWith('to') ? 'oif' : 'iif'} lo accept`, ...rules] : [];
+    return [
+      `flush chain ${TABLE} ${chain}`,
+      ...all.map((one) => `add rule ${TABLE} ${chain} ${one}`),
+    ];
+  };
+  return [
+    // The sender of a dropped datagram would get an error. Nobody accepts one with this address.
+    ...stop('to_other_services', isSendingCut, 'ip daddr', 'ip daddr set 0.0.0.0'),
+    ...stop('from_other_services', isReceivingCut, 'ip saddr', 'drop'),
   ].join('\n');
 }
 

@@ -1,12 +1,19 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError, messageOf } from '../../../base/errors.ts';
+import type { ClusterDescription, KnownService } from '../../../contract/cluster-description.ts';
 import type { Containers } from '../engine/containers.ts';
 import { docker } from '../engine/docker-cli.ts';
-import { nameServerContainer, TOXIPROXY_API_PORT, toxiproxyContainer } from '../engine/names.ts';
+import {
+  gatewayContainer,
+  nameServerContainer,
+  TOXIPROXY_API_PORT,
+  toxiproxyContainer,
+} from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
 import { formatRange, type Hosts } from '../project/hosts.ts';
 import { Border, type BorderPolicy, type NameServer, runIn } from './border.ts';
 import { type AttachedHost, type Bridge, takeFixedAddress } from './fixed-addresses.ts';
+import { GATEWAY_PORT, Gateway } from './gateway.ts';
 import { Holders } from './holders.ts';
 import { Links } from './links.ts';
 import { initialRules } from './rules.ts';
@@ -18,6 +25,9 @@ const POLL_MS = 50;
 
 /** The running network of a cluster. */
 export interface Network {
+  readonly description: ClusterDescription;
+  /** Null unless the client is the user's. The caller must close it. */
+  readonly gateway: Gateway | null;
   readonly toxics: Toxics;
   readonly holders: Holders;
   readonly links: Links;
@@ -39,9 +49,10 @@ export async function startNetwork(
   project: Hosts & BorderPolicy,
   onCreated: (holders: Holders, border: Border) => void,
 ): Promise<Network> {
-  const [{ bridge, nameServer }, published] = await Promise.all([
+  const [{ bridge, nameServer }, published, entrance] = await Promise.all([
     inspectBridge(layout, project),
-    containers.publishedPorts(),
+    containers.publishedPorts(toxiproxyContainer(layout)),
+    layout.hasGateway ? containers.publishedPorts(gatewayContainer(layout)) : null,
   ]);
   const nodes = layout.nodes.map((node) => {
     const host = bridge.hosts.find(({ service }) => service === layout.services.get(node));
@@ -69,7 +80,20 @@ export async function startNetwork(
     name,
     published.get(proxyPort) ?? 0,
   ]);
-  return { toxics, holders, links, ports: new Map(ports) };
+  const description = { services: bridge.hosts.map(describeHost), ownCopy: project.ownCopy };
+  const port = entrance?.get(GATEWAY_PORT);
+  const gateway = port ? new Gateway({ description, port, nodes: layout.services, links }) : null;
+  return { description, gateway, toxics, holders, links, ports: new Map(ports) };
+}
+
+/** Adds what Docker has given a service in this run. A reverse lookup shows its holder's name. */
+function describeHost(host: AttachedHost): KnownService {
+  const { service, names, container, fixedAddress, address, network } = host;
+  return {
+    name: service,
+    names: [...names, container, `${container}.${network}`],
+    addresses: fixedAddress === undefined ? [address] : [fixedAddress, address],
+  };
 }
 
 /** Asks Docker which addresses it has chosen. */
@@ -81,11 +105,11 @@ async function inspectBridge(
   const names = [toxiproxyContainer(layout), ...hosts.map((host) => host.container)];
   if (outside !== undefined) names.push(container);
   const format =
-    '{{range .NetworkSettings.Networks}}{{.IPAddress}} {{.Gateway}} {{.IPPrefixLen}}{{end}}';
+    '{{range $name, $_ := .NetworkSettings.Networks}}{{.IPAddress}} {{.Gateway}} {{.IPPrefixLen}} {{$name}}{{end}}';
   const lines = (await docker(['inspect', '--format', format, ...names])).trim().split('\n');
   const [toxiproxy = '', ...addresses] = lines.map((line) => line.split(' ')[0] ?? '');
-  const [, gateway = '', prefixLength] = lines[0]?.split(' ') ?? [];
-  const attached = hosts.map((host, i) => ({ ...host, address: addresses[i] ?? '' }));
+  const [, gateway = '', prefixLength, network = ''] = lines[0]?.split(' ') ?? [];
+  const attached = hosts.map((host, i) => ({ ...host, network, address: addresses[i] ?? '' }));
   return {
     bridge: {
       range: formatRange(gateway, Number(prefixLength)),

@@ -4,6 +4,7 @@ import type { NodeId } from '../../../contract/system.ts';
 import { CLOCK_FOLDER } from '../clocks.ts';
 import {
   escapeDollars,
+  gatewayContainer,
   nameServerContainer,
   nodeContainer,
   SECRETS_VARIABLE,
@@ -12,6 +13,7 @@ import {
   toxiproxyContainer,
 } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
+import { GATEWAY_COMMAND, GATEWAY_PORT, GATEWAY_SERVICE } from '../network/gateway.ts';
 import { pickKeys } from './compose-keys.ts';
 import type { Host } from './hosts.ts';
 import { type ImageCommand, prefixLauncher } from './launcher.ts';
@@ -58,6 +60,7 @@ export function deriveProject(inputs: DerivedInputs): object {
   const derived: Record<string, object> = {
     [TOXIPROXY_SERVICE]: deriveToxiproxy(inputs),
     ...(inputs.isSealed && { [NAME_SERVICE]: deriveNameServer(inputs) }),
+    ...(layout.hasGateway && { [GATEWAY_SERVICE]: deriveGateway(inputs) }),
   };
   const nodes = new Map([...layout.services].map(([node, name]) => [name, node]));
   for (const host of inputs.hosts) {
@@ -136,6 +139,19 @@ function deriveNameServer({ layout, labels, holderImage }: DerivedInputs): objec
     cap_drop: ['ALL'],
     cap_add: ['NET_BIND_SERVICE'],
     networks: { [NETWORK]: {} },
+  };
+}
+
+function deriveGateway({ layout, labels, holderImage }: DerivedInputs): object {
+  return {
+    image: holderImage,
+    command: GATEWAY_COMMAND,
+    container_name: gatewayContainer(layout),
+    labels,
+    restart: 'no',
+    cap_drop: ['ALL'],
+    networks: { [NETWORK]: {} },
+    ports: [`127.0.0.1::${GATEWAY_PORT}`],
   };
 }
 

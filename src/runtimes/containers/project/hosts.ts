@@ -1,22 +1,19 @@
 import { HarnessError } from '../../../base/errors.ts';
+import { describeServices, type ServiceDescription } from '../description/describe-services.ts';
 import { networkContainer, networkService } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
 import { networksWithFixedAddresses } from './check-services.ts';
-import { attachments, type Project, type Service } from './read-project.ts';
+import type { Project } from './read-project.ts';
 
 /** How the holders of services that are not nodes are named. */
 export const HOLDER_PREFIX = 'splitbrain-net-';
 
 /** A service with a network of its own. Its *holder* is the container that owns that network. */
-export interface Host {
+export interface Host extends Pick<ServiceDescription, 'names' | 'isInternal'> {
   readonly service: string;
   /** The holder's service and container. */
   readonly holder: string;
   readonly container: string;
-  /** All names under which the user's project reaches it. */
-  readonly names: readonly string[];
-  /** Whether all its networks are `internal`, so that Compose gives it no way out. */
-  readonly isInternal: boolean;
   /** Its address in the user's subnet. Missing if the project has no fixed addresses. */
   readonly fixedAddress?: string | undefined;
 }
@@ -41,51 +38,32 @@ export interface Hosts {
  * others get free ones in the same subnet, because a store may accept only those.
  */
 export function planHosts(project: Project, layout: ClusterLayout): Hosts {
-  const owners = Object.entries(project.services).filter(
-    ([, { network_mode: mode = 'bridge' }]) => mode === 'bridge',
-  );
-  const { subnet, free } = findSubnet(project);
-  const hosts = owners.map(([service, keys]): Host => {
+  const owners = describeServices(project).filter(({ hasOwnNetwork }) => hasOwnNetwork);
+  const fixed = owners.flatMap(({ addresses }) => addresses);
+  const { subnet, free } = findSubnet(project, fixed);
+  const hosts = owners.map(({ name: service, names, isInternal, addresses }): Host => {
     const [node] = [...layout.services].find(([, name]) => name === service) ?? [];
-    const networks = attachments(keys).map(([name]) => name);
     return {
       service,
       holder: node === undefined ? HOLDER_PREFIX + service : networkService(node),
       container:
         node === undefined ? `${layout.project}-${service}.net` : networkContainer(layout, node),
-      names: listNames(project, service, keys),
-      isInternal: (networks.length > 0 ? networks : ['default']).every(
-        (name) => project.networks[name]?.internal === true && keys.network_mode === undefined,
-      ),
-      fixedAddress: subnet === null ? undefined : (findFixedAddress(keys) ?? free()),
+      names,
+      isInternal,
+      fixedAddress: subnet === null ? undefined : (addresses[0] ?? free()),
     };
   });
   return { hosts, subnet };
 }
 
-function listNames({ services }: Project, name: string, service: Service): readonly string[] {
-  const links = Object.values(services).flatMap(({ links = [] }) => links);
-  const names = [
-    name,
-    service.container_name ?? name,
-    ...attachments(service).flatMap(([, { aliases = [] }]) => aliases),
-    ...links
-      .map((link) => link.split(':'))
-      .flatMap(([to, alias = name]) => (to === name ? alias : [])),
-  ];
-  return [...new Set(names)];
-}
-
-function findFixedAddress(service: Service): string | undefined {
-  return attachments(service).flatMap(([, { ipv4_address: address }]) => address ?? [])[0];
-}
-
 /** `free` returns an unused address of the subnet, the highest first. */
-function findSubnet(project: Project): { subnet: FixedSubnet | null; free: () => string } {
+function findSubnet(
+  project: Project,
+  fixed: readonly string[],
+): { subnet: FixedSubnet | null; free: () => string } {
   const [name] = networksWithFixedAddresses(project);
   if (name === undefined) return { subnet: null, free: () => '' };
   const { driver = 'bridge', ipam } = project.networks[name] ?? {};
-  const fixed = Object.values(project.services).flatMap((one) => findFixedAddress(one) ?? []);
   const config = ipam?.config?.find(({ subnet }) => subnet?.includes('.'));
   // An external network has no subnet in this file.
   const [base = '', bits = ''] = (config?.subnet ?? `${fixed[0]}/24`).split('/');

@@ -1,6 +1,8 @@
+import { realpathSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import type { NodeId } from '../../../contract/system.ts';
 import type { NodeVolume } from '../disks.ts';
+import { unescapeDollars } from '../engine/names.ts';
 import type { ComposeFile } from './check-services.ts';
 import type { Mount, Project, Service } from './read-project.ts';
 
@@ -8,7 +10,15 @@ import type { Mount, Project, Service } from './read-project.ts';
 interface ParsedMount {
   readonly kind: 'folder' | 'volume' | 'empty' | 'unknown';
   readonly source: string | undefined;
+  readonly target: string | undefined;
   readonly isReadOnly: boolean;
+}
+
+/** A volume that replaces bind mounts, and who mounts what of it. */
+interface CopyUse {
+  readonly volume: string;
+  readonly services: readonly string[];
+  readonly parts: readonly string[];
 }
 
 /**
@@ -18,11 +28,14 @@ interface ParsedMount {
 const ENGINE_SOCKET = /\/(?:docker|podman|containerd)\.sock$/;
 /** The folders that usually hold one. */
 const SOCKET_FOLDERS = ['/', '/run', '/var', '/var/run', '/run/containerd', '/run/podman'];
+/** What is in these is the state of this machine, which no copy can stand for. */
+const KERNEL_FOLDER = /^\/(?:dev|proc|sys)(?:\/|$)/;
 /** Mounts that are empty at the start, or cannot be written to. */
 const EMPTY_TYPES = ['tmpfs', 'image'];
 
 /**
- * Refuses mounts through which a service could change real data, and volumes that nodes share.
+ * Refuses mounts through which a service could change real data, and volumes that nodes share. Files
+ * and folders are safe, because a run copies them.
  *
  * @throws UsageError with line and fix
  */
@@ -54,12 +67,14 @@ export function checkMounts(project: Project, nodes: readonly string[], file: Co
  * The volumes in which nodes keep their data.
  *
  * @param nodes service names by node
+ * @param copies the volumes that replace bind mounts. One counts if a single node mounts all of it
  * @throws UsageError with line and fix, if a node has none, or does not have it for itself
  */
 export function findNodeVolumes(
   { services }: Project,
   nodes: ReadonlyMap<NodeId, string>,
   file: ComposeFile,
+  copies: readonly CopyUse[] = [],
 ): NodeVolume[] {
   const mounted = Object.entries(services).flatMap(([service, { volumes = [] }]) =>
     volumes.map(parseMount).flatMap(({ kind, source, isReadOnly }) => {
@@ -68,9 +83,13 @@ export function findNodeVolumes(
   );
   return [...nodes].flatMap(([node, name]) => {
     const written = mounted.filter(({ service, isReadOnly }) => service === name && !isReadOnly);
-    const own = [...new Set(written.map(({ source }) => source))];
+    const copied = copies.filter((one) => one.parts.length === 0 && `${one.services}` === name);
+    const own = [
+      ...new Set(written.map(({ source }) => source)),
+      ...copied.map((one) => one.volume),
+    ];
     if (own.length === 0) {
-      const fix = `Mount a named volume where ${name} keeps its data, such as ${name}-data:/data. If it has none, give it a role with 'disk: false'.`;
+      const fix = `Mount a named volume, or a folder that no other service mounts, where ${name} keeps its data, such as ${name}-data:/data. If it has none, give it a role with 'disk: false'.`;
       throw file.error(['services', name], `a power cut needs to know the data of ${name}. ${fix}`);
     }
     return own.map((volume) => {
@@ -94,10 +113,8 @@ function findProblem(project: Project, service: string, mount: ParsedMount): str
   if (isReadOnly || kind === 'empty') return null;
   const readOnly = `If ${service} only reads it, add ':ro' to the mount.`;
   if (kind === 'folder') {
-    return (
-      `${service} can write to ${source}, which may hold real data. Use a named volume instead: ` +
-      `it is empty at the start of each run. ${readOnly}`
-    );
+    if (canBeCopied(unescapeDollars(source))) return null;
+    return `${service} can write to ${source}, which is a socket, a device or a part of the kernel, and so cannot be copied. Remove this mount. ${readOnly}`;
   }
   if (kind === 'volume' && !isStoredElsewhere(project, source)) return null;
   return (
@@ -106,11 +123,26 @@ function findProblem(project: Project, service: string, mount: ParsedMount): str
   );
 }
 
+/** A path that is missing, or that this user cannot see, is left to the container that copies. */
+function canBeCopied(path: string): boolean {
+  if (KERNEL_FOLDER.test(path)) return false;
+  try {
+    const stat = statSync(path);
+    return (stat.isFile() || stat.isDirectory()) && !KERNEL_FOLDER.test(realpathSync(path));
+  } catch {
+    return true;
+  }
+}
+
 /** The files and folders of this machine that a service mounts. */
-export function listBindMounts({ volumes = [] }: Service): readonly string[] {
+export function listBindMounts({
+  volumes = [],
+}: Service): readonly { readonly path: string; readonly isReadOnly: boolean }[] {
   return volumes
     .map(parseMount)
-    .flatMap(({ kind, source = '' }) => (kind === 'folder' ? [source] : []));
+    .flatMap(({ kind, source: path = '', isReadOnly }) =>
+      kind === 'folder' ? { path, isReadOnly } : [],
+    );
 }
 
 /** Whether a named volume may hold data from before the run. */
@@ -122,21 +154,23 @@ export function isStoredElsewhere(project: Project, name: string): boolean {
   return options.device !== undefined && options.type !== 'tmpfs';
 }
 
-function parseMount(mount: Mount): ParsedMount {
+/** Reads a mount in the form of either compose tool. */
+export function parseMount(mount: Mount): ParsedMount {
   if (typeof mount !== 'string') {
-    const { type, source, read_only: isReadOnly = false, bind } = mount;
-    if (EMPTY_TYPES.includes(type)) return { kind: 'empty', source, isReadOnly };
-    if (type === 'volume') return { kind: 'volume', source, isReadOnly };
-    if (type !== 'bind') return { kind: 'unknown', source, isReadOnly };
+    const { type, source, target, read_only: isReadOnly = false, bind } = mount;
+    if (EMPTY_TYPES.includes(type)) return { kind: 'empty', source, target, isReadOnly };
+    if (type === 'volume') return { kind: 'volume', source, target, isReadOnly };
+    if (type !== 'bind') return { kind: 'unknown', source, target, isReadOnly };
     // Otherwise, other disks that are mounted below the folder stay writable.
     const isAllReadOnly = isReadOnly && bind?.recursive !== 'writable';
-    return { kind: 'folder', source: normalize(source), isReadOnly: isAllReadOnly };
+    return { kind: 'folder', source: normalize(source), target, isReadOnly: isAllReadOnly };
   }
   const [first = '', target, mode = ''] = mount.split(':');
-  if (target === undefined) return { kind: 'volume', source: undefined, isReadOnly: false };
+  if (target === undefined)
+    return { kind: 'volume', source: undefined, target: first, isReadOnly: false };
   const isReadOnly = mode.split(',').includes('ro');
-  if (!first.startsWith('/')) return { kind: 'volume', source: first, isReadOnly };
-  return { kind: 'folder', source: normalize(first), isReadOnly };
+  if (!first.startsWith('/')) return { kind: 'volume', source: first, target, isReadOnly };
+  return { kind: 'folder', source: normalize(first), target, isReadOnly };
 }
 
 /** Without a slash at the end. */

@@ -1,15 +1,20 @@
 import { mkdir, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { thisProcess } from '../../../base/process-identity.ts';
 import { hasDisk } from '../../../base/roles.ts';
 import { createMask, type Mask } from '../../../base/secrets.ts';
+import type { OwnCopy } from '../../../contract/cluster-description.ts';
 import type { Settings } from '../../../contract/system.ts';
 import type { ComposeProject } from '../compose-project.ts';
+import { type MadeCopies, makeCopies, shortenPath } from '../copies/make-copies.ts';
+import { mountCopies, planCopies } from '../copies/plan-copies.ts';
+import { findOwnCopy } from '../description/own-copy.ts';
 import { Disks } from '../disks.ts';
 import { type ComposeTool, compose, findCompose } from '../engine/compose-tool.ts';
 import { makeComposeLabels, makeLabels } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
 import type { BorderPolicy } from '../network/border.ts';
+import { askEngine } from '../network/engine-names.ts';
 import { checkServices, openComposeFiles } from './check-services.ts';
 import { checkKeys } from './compose-keys.ts';
 import { type DerivedInputs, deriveImageName, deriveProject } from './derive-project.ts';
@@ -20,7 +25,6 @@ import { ensureClusterImages, type ImageNeeds } from './images.ts';
 import { readImageCommands } from './launcher.ts';
 import { checkMounts, findNodeVolumes } from './mounts.ts';
 import { addNoProxy } from './no-proxy.ts';
-import { findOverrideFile, findRunningCopies, listPublishedPorts } from './published-ports.ts';
 import { type Project, readProject, restartPolicy } from './read-project.ts';
 import { findSecrets, hideSecrets } from './secrets.ts';
 
@@ -39,6 +43,7 @@ export interface PreparedProject extends Hosts, BorderPolicy {
   readonly disks: Disks | null;
   readonly services: Project['services'];
   readonly mask: Mask;
+  readonly copies: MadeCopies;
 }
 
 /**
@@ -57,7 +62,13 @@ export async function checkProject(
   checkServices(project, definition.nodes, file);
   checkKeys(project, file);
   checkMounts(project, definition.nodes, file);
-  return expandServices(project);
+  return expandServices({ name: nameProject(definition), ...project });
+}
+
+/** The name of the user's project, from which those of its containers derive. The old tool omits it. */
+function nameProject({ composeFile }: ComposeProject): string {
+  const name = process.env.COMPOSE_PROJECT_NAME || basename(dirname(composeFile));
+  return name.toLowerCase().replaceAll(/[^\w-]/g, '');
 }
 
 function listFiles({ composeFile, overrideFiles = [] }: ComposeProject): readonly string[] {
@@ -82,7 +93,11 @@ export interface ProjectParts {
  */
 export async function prepareProject(
   { definition, settings, layout, workFolder }: ProjectParts,
-  { signal, onDelay }: Pick<ImageNeeds, 'signal' | 'onDelay'>,
+  {
+    signal,
+    onDelay,
+    onOpened,
+  }: Pick<ImageNeeds, 'signal' | 'onDelay'> & { onOpened(close: () => void): void },
 ): Promise<PreparedProject> {
   await definition.prepare?.({ signal, onDelay });
   const found = await findCompose();
@@ -98,7 +113,8 @@ export async function prepareProject(
 
   const { runId, hasClocks, hasPowerCuts } = layout;
   const withDisks = new Map([...layout.services].filter(([node]) => hasDisk(definition, node)));
-  const volumes = hasPowerCuts ? findNodeVolumes(project, withDisks, files) : [];
+  const planned = planCopies(project);
+  const volumes = hasPowerCuts ? findNodeVolumes(project, withDisks, files, planned) : [];
   const needs = { hasClocks, hasPowerCuts, signal, onDelay };
   const { diskImage, ...images } = await ensureClusterImages(project, needs);
   const owner = { runId, harness: thisProcess(), runFolder: dirname(workFolder) };
@@ -106,9 +122,25 @@ export async function prepareProject(
     diskImage === null
       ? null
       : await Disks.create(layout, volumes, { image: diskImage, labels: makeLabels(owner) });
+  if (disks !== null) onOpened(() => disks.close());
+  await mkdir(workFolder, { recursive: true });
+  const sources = planned.flatMap(({ kind, source }) =>
+    kind === 'missing' ? [] : shortenPath(source, folder),
+  );
+  if (sources.length > 0) onDelay(`copying ${sources.join(', ')}`);
+  const copies = await makeCopies(planned, {
+    project: layout.project,
+    image: images.holderImage,
+    labels: makeLabels(owner),
+    disks: disks?.volumes ?? new Map(),
+    folder,
+    runFolder: owner.runFolder,
+    signal,
+  });
+  const safe = mountCopies(project, copies.volumes);
 
   let inputs: DerivedInputs = {
-    project: await addNoProxy(project, hosts),
+    project: await addNoProxy(safe, hosts),
     layout,
     hosts,
     secrets,
@@ -136,7 +168,7 @@ export async function prepareProject(
       .map((named) => [named[0], deriveImageName(definition.name, ...named)] as const);
     inputs = { ...inputs, imageCommands: await readImageCommands(nodeImages) };
   }
-  const shown = hideSecrets(project, files.text, secrets);
+  const shown = hideSecrets(safe, files.text, secrets);
   await saveProject(workFolder, { ...inputs, project: shown, secrets: [] });
 
   const restarting = services.filter(([, service]) => restartPolicy(service) !== 'no');
@@ -145,41 +177,34 @@ export async function prepareProject(
     hosts,
     subnet,
     outside: definition.outside,
-    published: await findOwnPorts(tool, definition, project, settings),
+    ownCopy: await findOwnCopy(tool, listFiles(definition), environment, project),
+    askEngine: (names) => askEngine(names, images.holderImage, makeLabels(owner)),
     restarting: new Set(restarting.map(([service]) => service)),
     disks,
     services: project.services,
     mask,
+    copies,
   };
 }
 
 async function saveProject(folder: string, inputs: DerivedInputs): Promise<void> {
-  await mkdir(folder, { recursive: true });
   const text = JSON.stringify(deriveProject(inputs), null, 2);
   await writeFile(join(folder, 'compose.json'), `${text}\n`);
 }
 
 /**
- * The ports of the user's own copy: by its files, by their override file, and as it runs now.
+ * Finds the user's own copy before a run has begun.
  *
+ * @throws UsageError if the project cannot be tested
  * @throws HarnessError if the engine fails
  */
-export async function findOwnPorts(
-  tool: ComposeTool,
+export async function locateOwnCopy(
   definition: ComposeProject,
-  project: Project,
   settings: Settings,
-): Promise<BorderPolicy['published']> {
-  const { composeFile } = definition;
-  const override = findOverrideFile(composeFile);
-  // If the tool refuses these files, the user has no such copy.
-  const usual =
-    override === null || listFiles(definition).includes(override)
-      ? []
-      : await readProject(tool, [composeFile, override], toEnvironment(settings)).catch(() => []);
-  const copies = [project, usual, await findRunningCopies(composeFile, project)].flat();
-  const list = (protocol: string) => copies.flatMap((copy) => listPublishedPorts(copy, protocol));
-  return { tcp: list('tcp'), udp: list('udp') };
+): Promise<OwnCopy> {
+  const tool = await findCompose();
+  const project = await checkProject(tool, definition, settings);
+  return await findOwnCopy(tool, listFiles(definition), toEnvironment(settings), project);
 }
 
 /**

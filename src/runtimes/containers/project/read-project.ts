@@ -105,6 +105,7 @@ export type Mount =
       readonly source?: string | undefined;
       readonly target?: string | undefined;
       readonly read_only?: boolean | undefined;
+      readonly volume?: { readonly nocopy?: boolean | undefined } | undefined;
       readonly bind?: { readonly recursive?: string | undefined } | undefined;
     };
 

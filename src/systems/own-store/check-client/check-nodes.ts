@@ -7,7 +7,10 @@ import type { ClientFinding } from './check-client.ts';
 
 const POLL_MS = 100;
 
-/** Waits until exactly one node says that it leads. Returns null if the client has no `leads`. */
+/**
+ * Waits until a node says that it leads. A store with shards has several. Returns null if the client
+ * has no `leads`.
+ */
 export async function checkLeads(
   clients: Pick<ClientFactory, 'leads'>,
   nodes: readonly NodeAddress[],
@@ -18,11 +21,17 @@ export async function checkLeads(
   for (;;) {
     const answers = await Promise.all(nodes.map((node) => clients.leads?.(node)));
     if (answers.includes(undefined)) return null;
-    if (answers.filter((leads) => leads).length === 1) return { name, problem: null };
-    if (performance.now() > untilMs) {
-      const said = nodes.map((node, i) => `${node.name}: ${answers[i] ?? 'no answer'}`).join(', ');
-      return { name, problem: `leads returned ${said}. It must be true for the leader only.` };
+    const leaders = answers.filter((leads) => leads).length;
+    const said = `leads returned ${nodes.map((node, i) => `${node.name}: ${answers[i] ?? 'no answer'}`).join(', ')}.`;
+    const rule = 'It must be true only for a leader, or for the primary of a shard.';
+    if (leaders === 1) return { name, problem: null };
+    if (leaders > 1) {
+      const detail = `${said} Runs will assume that the store has shards.`;
+      const several = { name: 'several nodes say that they lead' };
+      if (leaders < nodes.length) return { ...several, problem: null, detail };
+      return { ...several, problem: `${detail} ${rule}`, isWarning: true };
     }
+    if (performance.now() > untilMs) return { name, problem: `${said} ${rule}` };
     await sleep(POLL_MS);
   }
 }

@@ -13,9 +13,11 @@ import { join } from 'node:path';
 import { visible } from '../../../../checker/history/visible.ts';
 import type { SessionOptions } from '../../../../workloads/workload.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
+import { listLinkEnds } from '../../../base/network.ts';
 import { Random } from '../../../base/random.ts';
 import { listNodesWithClients, listReplicas } from '../../../base/roles.ts';
 import type { ClientFactory, NodeAddress, RuntimeFacts } from '../../../contract/client-factory.ts';
+import type { ClusterAccess } from '../../../contract/cluster-description.ts';
 import type {
   Cluster,
   ClusterConfig,
@@ -25,6 +27,7 @@ import type {
   Settings,
 } from '../../../contract/system.ts';
 import { listClusterNodes } from '../client/driver/cluster-nodes.ts';
+import { withNames } from '../client/driver/names.ts';
 import { UserClientFactory } from '../client/factory.ts';
 import { anyWrite, waitForFirstWrite } from '../client/first-write.ts';
 import type { ConnectOptions, UserClient } from '../client/user-client.ts';
@@ -38,7 +41,7 @@ import {
   type TrialFinding,
 } from './check-client.ts';
 import { addGuardFindings } from './check-guard.ts';
-import { checkAddresses } from './check-names.ts';
+import { checkAddresses, Detours } from './check-names.ts';
 import { checkConnect, checkLeads, checkState } from './check-nodes.ts';
 
 const LOG_LINES = 5;
@@ -97,7 +100,8 @@ export async function checkStore(
   };
   const cluster = runtime.makeCluster(config, finder);
   const judgeNames = (errors: readonly string[]) =>
-    checkAddresses(client, definition, finder.guard.addresses, errors) ?? [];
+    checkAddresses(client, definition, finder.guard.addresses, errors, finder.access?.services) ??
+    [];
   try {
     onCluster(cluster);
     const failure = await findStartFailure(cluster, finder, definition);
@@ -173,27 +177,39 @@ async function checkRunningStore(
   const cutOff = (i: number) => isolate(cluster, served[i] ?? 1);
   const connect =
     mayInjectFaults && client.connect !== undefined
-      ? await checkConnect(client, toOptions(served), cutOff, PATIENCE * timeouts.connectMs)
+      ? await withNames(
+          [],
+          () => checkConnect(client, toOptions(served), cutOff, PATIENCE * timeouts.connectMs),
+          finder.access,
+        )
       : null;
   return [...findings, own, connect, leads, state].filter((each) => each !== null);
 }
 
 /** Checks each way in which the client connects. */
 async function checkConnections(
-  { definition, client, settings }: RunningStore,
-  nodes: readonly ConnectOptions[],
+  { definition, client, settings, finder }: RunningStore,
+  addresses: readonly ConnectOptions[],
 ): Promise<readonly TrialFinding[]> {
   const { operationMs, connectMs } = definition.timeouts;
   const patience = { operationMs: PATIENCE * operationMs, connectMs: PATIENCE * connectMs };
   const transacts = usesTransactions(definition);
   const findings: TrialFinding[] = [];
+  const { access } = finder;
   if (client.connect !== undefined) {
+    const detours = new Detours(definition);
+    const nodes = addresses.map((node) => ({ ...node, access: detours.watch(node.name, access) }));
     findings.push(...(await checkClient(client, nodes, patience, transacts)));
     // If reads fail everywhere, that has been reported.
     if (findings.length > 1) findings.push(await checkRefusals(client, nodes, patience, transacts));
+    findings.push(...detours.judge());
   }
   if (client.connectCluster === undefined) return findings;
-  const cluster = { nodes: listClusterNodes(definition, nodes), settings };
+  const cluster = {
+    nodes: listClusterNodes(definition, addresses, access?.services),
+    settings,
+    access,
+  };
   const prefix = client.connect === undefined ? '' : 'connectCluster: ';
   for (const finding of await checkClient(client, [cluster], patience, transacts)) {
     findings.push({ ...finding, name: `${prefix}${finding.name}` });
@@ -204,6 +220,7 @@ async function checkConnections(
 /** Notes what a cluster tells only its clients: the addresses of its nodes, and why `setup` failed. */
 class AddressFinder extends UserClientFactory {
   addresses: readonly NodeAddress[] = [];
+  access: ClusterAccess | undefined;
   setupError: unknown = null;
 
   override async setUpStore(
@@ -227,9 +244,11 @@ class AddressFinder extends UserClientFactory {
     addresses: readonly NodeAddress[],
     options: SessionOptions,
     onRequest: (node: NodeId) => void,
+    access?: ClusterAccess,
   ): ClusterSession {
     this.addresses = addresses;
-    return super.session(addresses, options, onRequest);
+    this.access = access;
+    return super.session(addresses, options, onRequest, access);
   }
 }
 
@@ -246,7 +265,7 @@ async function knowsWrites(cluster: Cluster, definition: StoreDefinition): Promi
 }
 
 async function isolate(cluster: Cluster, node: NodeId): Promise<void> {
-  const others = cluster.nodes.filter((other) => other !== node);
+  const others = listLinkEnds(cluster).filter((other) => other !== node);
   const links = others.flatMap((other): Link[] => [
     { from: node, to: other, carries: 'both' },
     { from: other, to: node, carries: 'both' },

@@ -4,7 +4,8 @@ import { sameJson } from '../../../../checker/history/json.ts';
 import type { TransactionStep } from '../../../../checker/history/steps.ts';
 import { createTransaction } from '../../../../workloads/transactions/transactions.ts';
 import type { Completion, Invocation, Session } from '../../../../workloads/workload.ts';
-import type { NodeAddress, Timeouts } from '../../../contract/client-factory.ts';
+import type { Timeouts } from '../../../contract/client-factory.ts';
+import type { ClusterAccess, LocalLink } from '../../../contract/cluster-description.ts';
 import { DriverHost } from '../client/driver/driver-host.ts';
 import { anyWrite } from '../client/first-write.ts';
 import { ClientSession } from '../client/session/session.ts';
@@ -29,7 +30,9 @@ export interface Check {
 }
 
 /** What a trial uses: one node through `connect`, or all nodes through `connectCluster`. */
-export type TrialConnection = ConnectOptions | ClusterOptions;
+export type TrialConnection = (ConnectOptions | ClusterOptions) & {
+  readonly access?: ClusterAccess | undefined;
+};
 
 /** How long a trial waits. */
 export type Patience = Pick<Timeouts, 'operationMs' | 'connectMs'>;
@@ -55,7 +58,7 @@ export class Trial {
 
   static async on(client: UserClient, target: TrialConnection, patience: Patience): Promise<Trial> {
     const wire = new Wire();
-    const disturb = async <T extends NodeAddress>(node: T) => ({
+    const disturb = async <T extends LocalLink>(node: T) => ({
       ...node,
       host: '127.0.0.1',
       port: await wire.open(node),
@@ -64,7 +67,13 @@ export class Trial {
       'nodes' in target
         ? { ...target, nodes: await Promise.all(target.nodes.map(disturb)) }
         : await disturb(target);
-    return new Trial(client, disturbed, wire, patience);
+    const given = target.access;
+    const access = given && {
+      ...given,
+      openLink: async (service: string, port: number) =>
+        await disturb(await given.openLink(service, port)),
+    };
+    return new Trial(client, { ...disturbed, access }, wire, patience);
   }
 
   /** The first operation. It decides whether this trial is about transactions. */
@@ -163,7 +172,14 @@ export class Trial {
       const host = new DriverHost({ ...shared, ...this.#target });
       return { ...host.session(timeoutMs), close: () => host.close() };
     }
-    const addresses = [this.#target];
-    return new ClientSession({ ...shared, addresses, home: 1, isPinned: true, timeoutMs });
+    const { access, ...node } = this.#target;
+    return new ClientSession({
+      ...shared,
+      addresses: [node],
+      access,
+      home: 1,
+      isPinned: true,
+      timeoutMs,
+    });
   }
 }

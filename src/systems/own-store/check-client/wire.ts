@@ -23,7 +23,7 @@ export class Wire {
   /** @returns the port that leads to this node */
   async open({ host, port }: { readonly host: string; readonly port: number }): Promise<number> {
     const server = createServer((client) => this.#join(client, connect({ host, port })));
-    this.#servers.push(server);
+    this.#servers.push(server.unref());
     await once(server.listen(0, '127.0.0.1'), 'listening');
     return (server.address() as AddressInfo).port;
   }

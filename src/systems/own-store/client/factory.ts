@@ -9,6 +9,7 @@ import type {
   NodeReport,
   RuntimeFacts,
 } from '../../../contract/client-factory.ts';
+import type { ClusterAccess } from '../../../contract/cluster-description.ts';
 import type { LinkSharing } from '../../../contract/link-sharing.ts';
 import type { OutsideConnection } from '../../../contract/outside.ts';
 import type {
@@ -21,7 +22,9 @@ import type { StoreDefinition } from '../definition.ts';
 import { listClusterNodes } from './driver/cluster-nodes.ts';
 import { DriverHost } from './driver/driver-host.ts';
 import { withNames } from './driver/names.ts';
+import { NO_COPY } from './guard/address-guard.ts';
 import { ClientGuard } from './guard/client-guard.ts';
+import { withKeyPrefix } from './key-prefix.ts';
 import { errorText } from './session/client-error.ts';
 import { ClientSession } from './session/session.ts';
 import { setUpStore } from './set-up-store.ts';
@@ -55,7 +58,7 @@ export class UserClientFactory implements ClientFactory {
   readonly guard: ClientGuard;
   readonly status?: NonNullable<ClientFactory['status']>;
   readonly state?: NonNullable<ClientFactory['state']>;
-  readonly #client: UserClient;
+  #client: UserClient;
   readonly #store: Store;
   readonly #settings: ConnectOptions['settings'];
   readonly #sessions: ClientSession[] = [];
@@ -63,6 +66,8 @@ export class UserClientFactory implements ClientFactory {
   readonly #hosts = new Map<string, DriverHost>();
   /** From `setUpStore` until an operation succeeds. Connections may be older than the cluster. */
   #isStarting = false;
+  /** For `setup` and the questions to nodes. */
+  #control: ClusterAccess | undefined;
 
   constructor(unguarded: UserClient, settings: ConnectOptions['settings'], store: Store) {
     this.guard = new ClientGuard(unguarded.name, store);
@@ -89,9 +94,10 @@ export class UserClientFactory implements ClientFactory {
     addresses: readonly NodeAddress[],
     options: SessionOptions,
     onRequest: (node: NodeId) => void,
+    access?: ClusterAccess,
   ): ClusterSession {
     this.guard.addHost(addresses);
-    const session = this.#openSession(addresses, options, onRequest);
+    const session = this.#openSession(addresses, options, onRequest, access);
     return {
       connect: async () => await session.connect?.(),
       invoke: async (operation) => {
@@ -131,16 +137,18 @@ export class UserClientFactory implements ClientFactory {
     addresses: readonly NodeAddress[],
     { pinnedTo, home, timeoutMs }: SessionOptions,
     onRequest: (node: NodeId) => void,
+    access: ClusterAccess | undefined,
   ): ClusterSession {
     const { connect, connectCluster } = this.#client;
     if (connectCluster !== undefined && (pinnedTo === undefined || connect === undefined)) {
-      return this.#findHost(addresses, onRequest).session(timeoutMs);
+      return this.#findHost(addresses, onRequest, access).session(timeoutMs);
     }
     const session = new ClientSession({
       client: this.#client,
       addresses: addresses.map((address, i) =>
         hasClients(this.#store, i + 1) ? this.#optionsFor(address) : null,
       ),
+      access,
       home: pinnedTo ?? home,
       isPinned: pinnedTo !== undefined,
       timeoutMs,
@@ -154,16 +162,18 @@ export class UserClientFactory implements ClientFactory {
   async setUpStore(
     controls: readonly NodeAddress[],
     signal: AbortSignal,
-    { published = [], inspect }: RuntimeFacts = {},
+    { access, keyPrefix, inspect }: RuntimeFacts = {},
   ): Promise<void> {
-    this.guard.addresses.published = published;
+    this.guard.addresses.ownCopy = access?.ownCopy ?? NO_COPY;
+    this.#control = access;
+    if (keyPrefix !== undefined) this.#client = withKeyPrefix(this.#client, keyPrefix);
     this.#isStarting = true;
-    const nodes = listClusterNodes(this.#store, controls);
+    const nodes = listClusterNodes(this.#store, controls, access?.services);
     const options = controls.map((control) => ({ ...this.#optionsFor(control), nodes }));
     const setUp = () =>
       setUpStore(this.#client, options, this.#store.timeouts.setupMs, signal, inspect);
     try {
-      await (this.#client.connectCluster === undefined ? setUp() : withNames(nodes, setUp));
+      await withNames(this.#client.connectCluster === undefined ? [] : nodes, setUp, access);
     } catch (error) {
       throw this.guard.addresses.explain(error);
     }
@@ -213,24 +223,34 @@ export class UserClientFactory implements ClientFactory {
   /** If the client throws or takes too long, the order counts as refused. */
   async #runAdminCall(order: () => Promise<unknown>): Promise<AdminCommandReply> {
     try {
-      await within(Promise.resolve(order()), this.#store.timeouts.operationMs);
+      await within(
+        Promise.resolve(withNames([], order, this.#control)),
+        this.#store.timeouts.operationMs,
+      );
       return { ok: true };
     } catch (error) {
       return { ok: false, error: errorText(error) };
     }
   }
 
-  #findHost(addresses: readonly NodeAddress[], onRequest: (node: NodeId) => void): DriverHost {
+  #findHost(
+    addresses: readonly NodeAddress[],
+    onRequest: (node: NodeId) => void,
+    access: ClusterAccess | undefined,
+  ): DriverHost {
     const key = addresses.map(({ host, port }) => `${host}:${port}`).join();
     const host =
       this.#hosts.get(key) ??
       new DriverHost({
         client: this.#client,
-        nodes: listClusterNodes(this.#store, addresses),
+        nodes: listClusterNodes(this.#store, addresses, access?.services),
+        access,
         settings: this.#settings,
         connectMs: this.#store.timeouts.connectMs,
         isStarting: () => this.#isStarting,
-        onRequest: (name) => onRequest(this.#store.nodes.indexOf(name) + 1),
+        onRequest: (name) => {
+          if (this.#store.nodes.includes(name)) onRequest(this.#store.nodes.indexOf(name) + 1);
+        },
       });
     this.#hosts.set(key, host);
     return host;
@@ -291,12 +311,11 @@ export class UserClientFactory implements ClientFactory {
     ask: (options: ConnectOptions) => Promise<T>,
     control: NodeAddress,
   ): Promise<T | null> {
-    return within(call(ask, this.#optionsFor(control)), this.#store.timeouts.connectMs).catch(
-      (error: unknown) => {
-        this.leadsError = errorText(error);
-        return null;
-      },
-    );
+    const answer = withNames([], () => call(ask, this.#optionsFor(control)), this.#control);
+    return within(answer, this.#store.timeouts.connectMs).catch((error: unknown) => {
+      this.leadsError = errorText(error);
+      return null;
+    });
   }
 
   #optionsFor(address: NodeAddress): ConnectOptions {

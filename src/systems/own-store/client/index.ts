@@ -1,12 +1,12 @@
 import { bypassProxy } from '../../../base/bypass-proxy.ts';
 import { requireProcessGroups } from '../../../base/process-groups.ts';
-import type { PublishedPort } from '../../../contract/client-factory.ts';
+import type { OwnCopy } from '../../../contract/cluster-description.ts';
 import type { Settings } from '../../../contract/system.ts';
 import type { StoreDefinition } from '../definition.ts';
 import { chooseSettings } from '../settings.ts';
 import { CommandClient } from './command/command-client.ts';
 import { UserClientFactory } from './factory.ts';
-import type { FindPublished } from './guard/address-guard.ts';
+import type { FindOwnCopy } from './guard/address-guard.ts';
 import { guardModule } from './guard/client-guard.ts';
 import { scopes } from './guard/scope.ts';
 import { loadModuleClient } from './module-client.ts';
@@ -18,16 +18,16 @@ export type { UserClient } from './user-client.ts';
 /**
  * Loads the client that a system's definition names. It reaches the nodes without a proxy.
  *
- * @param findPublished called only if the module connects somewhere before a cluster has started
+ * @param findOwnCopy called only if the module connects somewhere before a cluster has started
  * @throws UsageError if its module cannot be loaded, or this system cannot stop its command
  */
 export async function loadClient(
   definition: StoreDefinition,
-  findPublished?: FindPublished,
+  findOwnCopy?: FindOwnCopy,
 ): Promise<UserClient> {
   const { client, folder, timeouts, nodes } = definition;
   bypassProxy(nodes);
-  if ('module' in client) return await loadGuarded(client.module, definition, findPublished);
+  if ('module' in client) return await loadGuarded(client.module, definition, findOwnCopy);
   requireProcessGroups(
     `the client '${client.command}'`,
     "write the client as a module and name it under 'client'",
@@ -38,11 +38,11 @@ export async function loadClient(
 async function loadGuarded(
   path: string,
   definition: StoreDefinition,
-  findPublished: FindPublished | undefined,
+  findOwnCopy: FindOwnCopy | undefined,
 ): Promise<UserClient> {
-  let published: Promise<readonly PublishedPort[]> | undefined;
+  let found: Promise<OwnCopy> | undefined;
   // The search runs Compose, which is not the client's doing.
-  const findOnce = findPublished && (() => (published ??= scopes.run(undefined, findPublished)));
+  const findOnce = findOwnCopy && (() => (found ??= scopes.run(undefined, findOwnCopy)));
   const guard = guardModule(path, definition, findOnce);
   try {
     return await guard.watch(() => loadModuleClient(path));

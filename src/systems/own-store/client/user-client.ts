@@ -11,6 +11,8 @@ export interface ConnectOptions extends NodeAddress {
 export interface ClusterNode extends NodeAddress {
   /** Its name and port inside the cluster, such as `mongo2:27017`. */
   readonly advertised: string;
+  /** The same with its other names and its IP addresses, such as `172.18.0.3:27017`. */
+  readonly aliases?: readonly string[];
 }
 
 /** The addresses of all nodes that serve clients, and the values of the system's settings. */

@@ -1,6 +1,6 @@
-import { once } from 'node:events';
-import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
-import type { NodeAddress } from '../../../../contract/client-factory.ts';
+import { connect } from 'node:net';
+import { openRelay, type Relay } from '../../../../base/relay.ts';
+import type { ClusterAccess, LocalLink } from '../../../../contract/cluster-description.ts';
 import type { ClusterSession } from '../../../../contract/system.ts';
 import { toFailure } from '../session/attempt.ts';
 import type { ClusterNode, ClusterOptions, UserClient } from '../user-client.ts';
@@ -9,29 +9,36 @@ import { Driver, type DriverOptions } from './driver.ts';
 /** What the drivers of one client host need to reach the cluster. */
 export interface DriverHostOptions extends ClusterOptions {
   readonly client: UserClient;
+  readonly access?: ClusterAccess | undefined;
   readonly connectMs: number;
   readonly isStarting?: DriverOptions['isStarting'];
-  /** Called with the name of a node whenever a driver sends something to it. */
-  readonly onRequest: (node: string) => void;
+  /** Called with the name of a service whenever a driver sends something to it. */
+  readonly onRequest: (service: string) => void;
 }
 
 /** The drivers of one client host, and their ways to the nodes. */
 export class DriverHost {
   readonly #options: DriverHostOptions;
-  readonly #relays: Promise<readonly (ClusterNode & Relay)[]>;
+  readonly #nodes: Promise<readonly ClusterNode[]>;
+  readonly #access: ClusterAccess | undefined;
+  /** By the service and the port of the link that each passes traffic to. */
+  readonly #relays = new Map<string, Promise<Relay>>();
+  #isClosed = false;
   readonly #all: Driver[] = [];
   /** Drivers whose process has ended. The next process continues with one of them. */
   readonly #free: Driver[] = [];
 
   constructor(options: DriverHostOptions) {
-    const { nodes, onRequest } = options;
+    const { nodes, access } = options;
     this.#options = options;
-    this.#relays = Promise.all(
-      nodes.map(async (node) => ({
-        ...node,
-        ...(await openRelay(node, () => onRequest(node.name))),
-      })),
+    this.#nodes = Promise.all(
+      nodes.map(async (node) => ({ ...node, ...(await this.#countRequests(node.name, node)) })),
     );
+    this.#access = access && {
+      ...access,
+      openLink: async (service, port) =>
+        await this.#countRequests(service, await access.openLink(service, port)),
+    };
   }
 
   /** One process of the history. Its outcomes name no node, because only the driver knows it. */
@@ -61,53 +68,30 @@ export class DriverHost {
 
   async close(): Promise<void> {
     for (const driver of this.#all) driver.close();
-    for (const relay of await this.#relays) relay.close();
+    this.#isClosed = true;
+    for (const relay of await Promise.all(this.#relays.values())) relay.close();
+  }
+
+  /**
+   * Only a driver knows where it sends its requests, so they are counted on their way. That is how
+   * the effect of a fault between clients and nodes is measured.
+   */
+  async #countRequests(service: string, link: LocalLink): Promise<LocalLink> {
+    if (this.#isClosed) return link;
+    const key = `${service} ${link.port}`;
+    const connectOnward = () => connect({ host: link.host, port: link.port, noDelay: true });
+    const relay =
+      this.#relays.get(key) ?? openRelay(connectOnward, () => this.#options.onRequest(service));
+    this.#relays.set(key, relay);
+    const { host, port } = await relay;
+    return { host, port };
   }
 
   #addDriver(): Driver {
     const { client, connectMs, settings, isStarting } = this.#options;
-    const cluster = this.#relays.then((relays) => ({
-      nodes: relays.map(({ close, ...node }) => node),
-      settings,
-    }));
-    const driver = new Driver({ client, connectMs, cluster, isStarting });
+    const cluster = this.#nodes.then((nodes) => ({ nodes: [...nodes], settings }));
+    const driver = new Driver({ client, connectMs, cluster, isStarting, access: this.#access });
     this.#all.push(driver);
     return driver;
   }
-}
-
-/** A port of this machine that leads to one node. */
-interface Relay {
-  readonly host: string;
-  readonly port: number;
-  /** Also ends its connections. */
-  close(): void;
-}
-
-/**
- * Passes traffic to a node unchanged. Only a driver knows where it sends its requests, so they are
- * counted here. That is how the effect of a fault between clients and nodes is measured.
- */
-async function openRelay(node: NodeAddress, onRequest: () => void): Promise<Relay> {
-  const sockets = new Set<Socket>();
-  const forward = (from: Socket, to: Socket) => {
-    sockets.add(from);
-    from.pipe(to);
-    from.on('error', () => to.destroy());
-    from.on('close', () => {
-      sockets.delete(from);
-      to.destroySoon();
-    });
-  };
-  const server = createServer({ noDelay: true }, (driver) => {
-    const upstream = connect({ host: node.host, port: node.port, noDelay: true });
-    forward(driver.on('data', onRequest), upstream);
-    forward(upstream, driver);
-  });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  const close = () => {
-    server.close();
-    for (const socket of sockets) socket.destroy();
-  };
-  return { host: '127.0.0.1', port: (server.address() as AddressInfo).port, close };
 }

@@ -1,5 +1,6 @@
 import type { Completion, Invocation } from '../../../../../workloads/workload.ts';
 import { within } from '../../../../base/within.ts';
+import type { ClusterAccess } from '../../../../contract/cluster-description.ts';
 import { awaitConnection, closeQuietly, openConnection } from '../session/attempt.ts';
 import { perform } from '../session/perform.ts';
 import type { ClusterOptions, Connection, UserClient } from '../user-client.ts';
@@ -13,6 +14,7 @@ export interface DriverOptions {
   readonly client: UserClient;
   /** Resolves when the nodes can be reached. */
   readonly cluster: Promise<ClusterOptions>;
+  readonly access?: ClusterAccess | undefined;
   readonly connectMs: number;
   /**
    * Whether the cluster has yet to accept a write. Until then, a driver is replaced after an error:
@@ -46,7 +48,7 @@ export class Driver {
       await within(this.#unfinished, connectMs).catch(() => this.#disconnect());
     }
     const connection = this.#connection ?? (await awaitConnection(this.#open(cluster), connectMs));
-    const outcome = withNames(cluster.nodes, () => perform(client, connection, operation));
+    const outcome = this.#withNames(() => perform(client, connection, operation));
     const finish = () => {
       if (this.#connection === connection) this.#unfinished = null;
     };
@@ -82,16 +84,20 @@ export class Driver {
       if (this.#isClosed) this.#disconnect();
       return connection;
     };
-    this.#connecting ??= withNames(cluster.nodes, connect).finally(() => {
+    this.#connecting ??= this.#withNames(connect).finally(() => {
       this.#connecting = null;
     });
     return this.#connecting;
   }
 
+  #withNames<T>(action: () => T): T {
+    return withNames(this.#nodes, action, this.#options.access);
+  }
+
   #disconnect(): void {
     const connection = this.#connection;
     // A driver may connect once more to say goodbye.
-    if (connection !== null) void withNames(this.#nodes, () => closeQuietly(connection));
+    if (connection !== null) void this.#withNames(() => closeQuietly(connection));
     this.#connection = null;
     this.#unfinished = null;
   }

@@ -1,7 +1,9 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
 import { syncBuiltinESMExports } from 'node:module';
+import { isIP } from 'node:net';
 import { bypassProxy } from '../../../../base/bypass-proxy.ts';
+import type { ClusterAccess, KnownService } from '../../../../contract/cluster-description.ts';
 import { isNameOf, isThisMachine } from '../guard/hosts.ts';
 import { type Route, scopes, type Target } from '../guard/scope.ts';
 import { interceptSockets, systemLookup } from '../guard/sockets.ts';
@@ -9,48 +11,64 @@ import type { ClusterNode } from '../user-client.ts';
 import { type PoolUser, separateAgents, separateFetch } from './pools.ts';
 
 /**
- * Drivers connect to the addresses that nodes advertise, which only the cluster's own network knows.
- * So these are translated when a socket connects, for each driver to its own links.
+ * Clients connect to the names and addresses that nodes advertise, which only the cluster's own
+ * network knows. So these are translated when a socket connects, for each host to its own links.
  */
 
-/** The nodes as one driver reaches them. */
+/** The cluster as one host reaches it. */
 interface Names extends PoolUser {
+  /** Those that a driver was given. None for the functions of a client that get one node. */
   readonly nodes: readonly ClusterNode[];
+  readonly services: readonly KnownService[];
+  readonly access: ClusterAccess | undefined;
 }
 
 /**
  * Lookups are answered from a reserved range that leads nowhere (RFC 1112), unlike 127.0.0.0/8. The
- * last byte is the node. The others differ by driver, because grpc-js pools connections by address.
+ * last byte is the service. The others differ by driver, because grpc-js pools connections by address.
  */
 const ANSWER = /^253\.\d+\.\d+\.(\d+)$/;
 
 /** Follows a driver into its timers and callbacks, so that each keeps the links of its host. */
-const reachable = new AsyncLocalStorage<Names>();
-const known = new WeakMap<readonly ClusterNode[], Names>();
+const reachable = new AsyncLocalStorage<Names | undefined>();
+const known = new WeakMap<object, Names>();
 const findNames = () => reachable.getStore();
 let drivers = 0;
 let isInstalled = false;
 
 /**
- * Lets `action`, and all that it starts, reach these nodes by their advertised names. Only calls
- * with the same array share pooled connections.
+ * Lets `action`, and all that it starts, reach these nodes by their advertised names, and with
+ * `access` every service by all its names and addresses. Only calls with the same array, or without
+ * nodes with the same access, share pooled connections.
  */
-export function withNames<T>(nodes: readonly ClusterNode[], action: () => T): T {
+export function withNames<T>(
+  nodes: readonly ClusterNode[],
+  action: () => T,
+  access?: ClusterAccess,
+): T {
+  const key = nodes.length > 0 ? nodes : access;
+  if (key === undefined) return action();
   installTranslation();
   separateFetch(findNames);
-  return (known.get(nodes) ?? addDriver(nodes)).run(action);
+  const names = known.get(key) ?? createNames(nodes, access);
+  known.set(key, names);
+  return names.run(action);
 }
 
-function addDriver(nodes: readonly ClusterNode[]): Names {
+function createNames(nodes: readonly ClusterNode[], access: ClusterAccess | undefined): Names {
+  const services =
+    access?.services ?? nodes.map(({ name }) => ({ name, names: [name], addresses: [] }));
   // The client may have set a proxy since it was loaded, for example from a `.env` file.
-  bypassProxy(nodes.map(({ name }) => name));
+  bypassProxy(services.flatMap(({ names, addresses }) => [...names, ...addresses]));
   const names: Names = {
     nodes,
+    services,
+    access,
     id: ++drivers,
     run: (inner) => reachable.run(names, inner),
-    mayBeNode: (host) => findByName(nodes, host) !== undefined || isThisMachine(host),
+    mayBeNode: (host) =>
+      findServices(names, host).length > 0 || (nodes.length > 0 && isThisMachine(host)),
   };
-  known.set(nodes, names);
   return names;
 }
 
@@ -67,40 +85,79 @@ export function installTranslation(): void {
   syncBuiltinESMExports();
 }
 
-function findByName(nodes: readonly ClusterNode[], host: string): ClusterNode | undefined {
-  const matches = nodes.filter(({ name }) => isNameOf(name, host));
-  // The services `db` and `db.b` both match the host `db.b`.
-  return matches.sort((a, b) => b.name.length - a.name.length)[0];
+/** The services that a host stands for, the best match first. */
+function findServices({ nodes, services }: Names, host: string): readonly KnownService[] {
+  const answered = services[Number(ANSWER.exec(host)?.[1]) - 1];
+  if (answered !== undefined) return [answered];
+  const wanted = host.toLowerCase().replace(/\.$/, '');
+  const isNode = (name: string) => nodes.some((node) => node.name === name);
+  return [
+    ...services.filter(({ name }) => name.toLowerCase() === wanted),
+    // Docker may have given one service the address that another has as its fixed one.
+    ...services.filter(({ addresses }) => addresses[0] === wanted),
+    ...services.filter(({ names, addresses }) =>
+      [...names, ...addresses].some((one) => one.toLowerCase() === wanted),
+    ),
+    // The services `db` and `db.b` both match the host `db.b.test`.
+    ...services
+      .filter(({ name }) => isNode(name) && isIP(host) === 0 && isNameOf(name, host))
+      .sort((a, b) => b.name.length - a.name.length),
+  ];
 }
 
 function route(target: Target): Route | undefined {
   const scope = scopes.getStore();
-  if (target.protocol !== 'tcp') return scope?.route(target, []);
+  const names = findNames();
+  if (target.protocol !== 'tcp' || names === undefined) return scope?.route(target);
   const { port } = target;
-  const nodes = findNames()?.nodes ?? [];
+  const { nodes, access } = names;
   const address = target.host.replace(/^::ffff:(?=\d+\.)/i, '');
-  const answered = nodes[Number(ANSWER.exec(address)?.[1]) - 1];
-  const host = answered?.name ?? address;
-  const onPort = nodes.filter(({ name, advertised }) => advertised === `${name}:${port}`);
-  const node = findByName(onPort, host);
-  if (node !== undefined) return { type: 'link', host: node.host, port: node.port };
-  const found = scope?.route({ ...target, host }, nodes);
-  if (answered === undefined) return found ?? (nodes.length > 0 ? { type: 'outside' } : undefined);
-  if (found?.type === 'link' || found?.type === 'refused') return found;
-  // Only so that the attempt is recorded.
+  const [service] = findServices(names, address);
+  // With the names in `/etc/hosts`, users reach their own copy by name and published port.
+  const published = access?.ownCopy.ports.find(
+    (one) => one.service === service?.name && one.port === port && one.protocol !== 'udp',
+  );
+  const link =
+    service &&
+    (findGivenLink(names, service.name, port) ??
+      findLink(names, service.name, published?.target ?? port));
+  if (link !== undefined) return link;
+  if (service === undefined || !ANSWER.test(address)) {
+    const toPublished = nodes.length > 0 ? findLink.bind(null, names) : undefined;
+    return scope?.route({ ...target, host: address }, toPublished) ?? { type: 'outside' };
+  }
+  // Our answer leads nowhere. This is only so that the attempt is recorded.
+  const found = scope?.route({ ...target, host: service.name });
   if (found?.type === 'undecided') void found.check(async () => []).catch(() => {});
-  const reason = `splitbrain refused ${host}:${port}: clients can reach only ${answered.advertised}`;
-  return { type: 'refused', reason };
+  const given = nodes.find(({ name }) => name === service.name)?.advertised;
+  const reason = `splitbrain refused ${service.name}:${port}: clients can reach only ${given}`;
+  return found?.type === 'refused' ? found : { type: 'refused', reason };
+}
+
+function findGivenLink({ nodes }: Names, service: string, port: number): Route | undefined {
+  const node = nodes.find(({ advertised }) => advertised === `${service}:${port}`);
+  return node && { type: 'link', host: node.host, port: node.port };
+}
+
+function findLink(names: Names, service: string, port: number): Route | undefined {
+  const given = findGivenLink(names, service, port);
+  const { access } = names;
+  if (given !== undefined || !access?.services.some(({ name }) => name === service)) return given;
+  // What it takes to open a link is not the client's doing.
+  const open = () => reachable.run(undefined, () => access.openLink(service, port));
+  return { type: 'opening', link: scopes.run(undefined, open) };
 }
 
 function findAnswer(host: unknown, options?: unknown): LookupAddress | LookupAddress[] | undefined {
-  const { nodes = [], id = 0 } = findNames() ?? {};
-  const node = typeof host === 'string' ? findByName(nodes, host) : undefined;
-  if (node === undefined) return undefined;
+  const names = findNames();
+  if (names === undefined || typeof host !== 'string' || isIP(host) !== 0) return undefined;
+  const [service] = findServices(names, host);
+  if (service === undefined) return undefined;
   const { family, all } = (
     typeof options === 'number' ? { family: options } : (options ?? {})
   ) as LookupOptions;
-  const address = `253.${(id >> 8) & 255}.${id & 255}.${nodes.indexOf(node) + 1}`;
+  const { id, services } = names;
+  const address = `253.${(id >> 8) & 255}.${id & 255}.${services.indexOf(service) + 1}`;
   const isV6 = family === 6 || family === 'IPv6';
   const answer = isV6 ? { address: `::ffff:${address}`, family: 6 } : { address, family: 4 };
   return all ? [answer] : answer;

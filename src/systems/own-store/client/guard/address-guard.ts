@@ -1,16 +1,18 @@
+import { isIP } from 'node:net';
 import { UsageError } from '../../../../base/errors.ts';
-import type { PublishedPort } from '../../../../contract/client-factory.ts';
+import type { OwnCopy, PublishedPort } from '../../../../contract/cluster-description.ts';
 import type { OutsideConnection } from '../../../../contract/outside.ts';
 import type { StoreDefinition } from '../../definition.ts';
-import type { ClusterNode } from '../user-client.ts';
 import { AllowList, isInRanges, isLoopback, isNameOf, isThisMachine } from './hosts.ts';
-import { formatTarget, type Resolve, type Route, type Target } from './scope.ts';
+import { type FindLink, formatTarget, type Resolve, type Route, type Target } from './scope.ts';
 
 /** A client may open any number of addresses, and the verdict stores them. For each outcome. */
 const MAX_ADDRESSES = 20;
 
-/** Finds the ports of the user's own copy before a cluster has named them. */
-export type FindPublished = () => Promise<readonly PublishedPort[]>;
+/** Finds the user's own copy before a cluster has described it. */
+export type FindOwnCopy = () => Promise<OwnCopy>;
+
+export const NO_COPY: OwnCopy = { ports: [], addresses: [] };
 
 /** What the guard needs to know of a store. */
 export type GuardedStore = Pick<StoreDefinition, 'nodes' | 'outside'>;
@@ -18,26 +20,26 @@ export type GuardedStore = Pick<StoreDefinition, 'nodes' | 'outside'>;
 /**
  * Decides which addresses a JavaScript client may reach, and records those beyond the run. A run
  * publishes none of the compose file's ports, so whatever listens there is something else, such as
- * the user's own copy of the store.
+ * the user's own copy of the store. No list allows those ports, or the addresses of that copy.
  */
 export class AddressGuard {
-  /** Null until a cluster names them. */
-  published: readonly PublishedPort[] | null = null;
+  /** Null until a cluster describes it. */
+  ownCopy: OwnCopy | null = null;
   /** The addresses that the client was given, as `host:port`. */
   readonly links: Set<string> = new Set();
-  /** What the client tried over TCP besides these and the published ports: hosts by `host:port`. */
+  /** What the client tried over TCP besides these and the user's own copy: hosts by `host:port`. */
   readonly others: Map<string, string> = new Map();
   /** Why connections were refused, in a sentence each. */
   readonly refusals: Set<string> = new Set();
   readonly #connections = new Map<OutsideConnection['refusal'], Set<string>>();
   readonly #nodes: readonly string[];
   readonly #allowed: AllowList | undefined;
-  readonly #findPublished: FindPublished | undefined;
+  readonly #findOwnCopy: FindOwnCopy | undefined;
 
-  constructor({ nodes, outside }: GuardedStore, findPublished?: FindPublished) {
+  constructor({ nodes, outside }: GuardedStore, findOwnCopy?: FindOwnCopy) {
     this.#nodes = nodes;
     this.#allowed = outside && new AllowList(outside);
-    this.#findPublished = findPublished;
+    this.#findOwnCopy = findOwnCopy;
   }
 
   listConnections(): readonly OutsideConnection[] {
@@ -62,19 +64,27 @@ export class AddressGuard {
     return isLink ? { type: 'link', ...link } : undefined;
   }
 
-  /** @param nodes those to which a published port may be redirected */
-  route(target: Target, nodes: readonly ClusterNode[]): Route {
+  /** As `Scope.route`. */
+  route(target: Target, findLink?: FindLink): Route {
     const link = this.findLink(target);
     if (link !== undefined) return link;
-    const onPort = this.published?.filter(({ port }) => port === target.port) ?? [];
-    if (onPort.length > 0 && this.#isLocal(target.host)) {
-      const found = choosePublished(onPort, target.host, nodes);
-      if (typeof found !== 'string') return { type: 'link', host: found.host, port: found.port };
-      return { type: 'refused', reason: this.#refuseOwnCopy(target, found) };
+    const { protocol, host } = target;
+    const { ports, addresses } = this.ownCopy ?? NO_COPY;
+    const onPort = ports.filter((one) => isOnPort(one, target));
+    if (onPort.length > 0 && this.#isLocal(host)) {
+      const found = choosePublished(onPort, host, findLink);
+      if (typeof found !== 'string') return found;
+      return { type: 'refused', reason: this.#refuseOwnPort(target, found) };
+    }
+    if (isInRanges(host, addresses)) {
+      return { type: 'refused', reason: this.#refuseOwnAddress(target) };
     }
     const isAllowed = this.#allowed === undefined || this.#allowed.allows(target);
-    const mayBePublished = this.published ? onPort.length > 0 : this.#findPublished !== undefined;
-    if (isAllowed === undefined || (mayBePublished && target.protocol !== 'unix')) {
+    const mayBeOwn =
+      this.ownCopy === null
+        ? this.#findOwnCopy !== undefined
+        : onPort.length > 0 || (isAllowed && addresses.length > 0 && isIP(host) === 0);
+    if (isAllowed === undefined || (mayBeOwn && protocol !== 'unix')) {
       return { type: 'undecided', check: (resolve) => this.#check(target, resolve) };
     }
     if (!isAllowed) return { type: 'refused', reason: this.#refuseUnlisted(target) };
@@ -92,32 +102,34 @@ export class AddressGuard {
   }
 
   async #check(target: Target, resolve: Resolve): Promise<string | null> {
-    const onPort = await this.#findOwnCopy(target, resolve);
-    if (onPort.length > 0) {
-      return this.#refuseOwnCopy(target, `${nameTargets(onPort)}. ${USE_GIVEN}`);
+    const { host } = target;
+    const { ports, addresses } = await this.#awaitOwnCopy(target, resolve);
+    const onPort = ports.filter((one) => isOnPort(one, target));
+    const bound = onPort.flatMap(({ address }) => address ?? []);
+    const isBound = (address: string) => isThisMachine(address) || isInRanges(address, bound);
+    if (onPort.length > 0 && (this.#isLocal(host) || (await resolve()).some(isBound))) {
+      return this.#refuseOwnPort(target, `${nameTargets(onPort)}. ${USE_GIVEN}`);
     }
+    if (isInRanges(host, addresses)) return this.#refuseOwnAddress(target);
     const list = this.#allowed;
     const isAllowed =
       !list || (list.allows(target) ?? (await list.allowsByLookup(target, resolve)));
     if (!isAllowed) return this.#refuseUnlisted(target);
+    if (addresses.length > 0 && (await resolve()).some((one) => isInRanges(one, addresses))) {
+      return this.#refuseOwnAddress(target);
+    }
     this.note(target);
     return null;
   }
 
-  /** The published ports that a target leads to, under whatever name. */
-  async #findOwnCopy({ host, port }: Target, resolve: Resolve): Promise<readonly PublishedPort[]> {
-    const published =
-      this.published ??
-      (await this.#findPublished?.().catch(async (error: unknown) => {
-        // Any port of this machine may then be one of them.
+  async #awaitOwnCopy({ host }: Target, resolve: Resolve): Promise<OwnCopy> {
+    const found =
+      this.ownCopy ??
+      (await this.#findOwnCopy?.().catch(async (error: unknown) => {
+        // Any port of this machine may then be one of its ports.
         if (this.#isLocal(host) || (await resolve()).some(isThisMachine)) throw error;
-      })) ??
-      [];
-    const onPort = published.filter((one) => one.port === port);
-    if (onPort.length === 0 || this.#isLocal(host)) return onPort;
-    const bound = onPort.flatMap(({ address }) => address ?? []);
-    const isOwn = (address: string) => isThisMachine(address) || isInRanges(address, bound);
-    return (await resolve()).some(isOwn) ? onPort : [];
+      }));
+    return found ?? NO_COPY;
   }
 
   /** Users add the names of nodes to `/etc/hosts`, to reach their own copy. */
@@ -125,7 +137,12 @@ export class AddressGuard {
     return isThisMachine(host) || this.#nodes.some((name) => isNameOf(name, host));
   }
 
-  #refuseOwnCopy(target: Target, services: string): string {
+  #refuseOwnAddress(target: Target): string {
+    const why = `which is an address of your own copy of the store. ${USE_GIVEN}`;
+    return this.#refuse(target, 'own copy', why);
+  }
+
+  #refuseOwnPort(target: Target, services: string): string {
     return this.#refuse(target, 'own copy', `which the compose file publishes for ${services}`);
   }
 
@@ -143,18 +160,23 @@ export class AddressGuard {
 
 const USE_GIVEN = 'Use the host and port that the function gets';
 
-/** The node that a published port stands for, or why there is none and what to do. */
+function isOnPort({ port, protocol = 'tcp' }: PublishedPort, target: Target): boolean {
+  return port === target.port && protocol === target.protocol;
+}
+
+/** The route to the service that a published port stands for, or why there is none and what to do. */
 function choosePublished(
   onPort: readonly PublishedPort[],
   host: string,
-  nodes: readonly ClusterNode[],
-): ClusterNode | string {
+  findLink: FindLink | undefined,
+): Route | string {
   const exact = onPort.filter((one) => one.address === host.replace(/^localhost$/, '127.0.0.1'));
-  const named = nameTargets(exact.length > 0 ? exact : onPort);
-  if (nodes.length === 0) return `${named}. ${USE_GIVEN}, or export connectCluster`;
+  const chosen = exact.length > 0 ? exact : onPort;
+  const named = nameTargets(chosen);
+  if (findLink === undefined) return `${named}. ${USE_GIVEN}, or export connectCluster`;
   if (named.includes(' ')) return `${named}. Let the nodes advertise their names`;
-  const node = nodes.find(({ advertised }) => advertised === named);
-  return node ?? `${named}. Clients can reach only the nodes, on the port in splitbrain.yaml`;
+  const [route] = chosen.map(({ service, target }) => findLink(service, target));
+  return route ?? `${named}. Clients can reach only the services of the run`;
 }
 
 function nameTargets(published: readonly PublishedPort[]): string {

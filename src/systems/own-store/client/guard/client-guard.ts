@@ -7,7 +7,7 @@ import type { StoreDefinition } from '../../definition.ts';
 import { installTranslation } from '../driver/names.ts';
 import { errorText } from '../session/client-error.ts';
 import type { Connection, UserClient } from '../user-client.ts';
-import { AddressGuard, type FindPublished, type GuardedStore } from './address-guard.ts';
+import { AddressGuard, type FindOwnCopy, type GuardedStore } from './address-guard.ts';
 import { type Destination, formatAddress, type Scope, scopes } from './scope.ts';
 import { catchStrayErrors, suspects } from './stray-errors.ts';
 
@@ -29,15 +29,15 @@ interface HostScope extends Scope {
  */
 class ModuleGuard {
   readonly addresses: AddressGuard;
-  readonly findPublished: FindPublished | undefined;
+  readonly findOwnCopy: FindOwnCopy | undefined;
   /** The runs that use the module now. */
   readonly runs: Set<ClientGuard> = new Set();
   /** Errors that escaped while there was no run. The next run takes them. */
   readonly errors: unknown[] = [];
 
-  constructor(store: GuardedStore, findPublished?: FindPublished) {
-    this.addresses = new AddressGuard(store, findPublished);
-    this.findPublished = findPublished;
+  constructor(store: GuardedStore, findOwnCopy?: FindOwnCopy) {
+    this.addresses = new AddressGuard(store, findOwnCopy);
+    this.findOwnCopy = findOwnCopy;
   }
 
   /** Runs `action`, and all that it starts, under this guard. */
@@ -46,7 +46,7 @@ class ModuleGuard {
     catchStrayErrors();
     const findGuard = () => [...this.runs].at(-1)?.addresses ?? this.addresses;
     const scope: Scope = {
-      route: (target, nodes) => findGuard().route(target, nodes),
+      route: (target, findLink) => findGuard().route(target, findLink),
       noteUse: (destination) => {
         if (!destination.isLink) findGuard().note(destination);
       },
@@ -66,9 +66,9 @@ const modules = new Map<string, ModuleGuard>();
 export function guardModule(
   path: string,
   store: GuardedStore,
-  findPublished?: FindPublished,
+  findOwnCopy?: FindOwnCopy,
 ): ModuleGuard {
-  const guard = modules.get(path) ?? new ModuleGuard(store, findPublished);
+  const guard = modules.get(path) ?? new ModuleGuard(store, findOwnCopy);
   modules.set(path, guard);
   return guard;
 }
@@ -97,7 +97,7 @@ export class ClientGuard {
     const module = client && 'module' in client ? modules.get(client.module) : undefined;
     installTranslation();
     catchStrayErrors();
-    this.addresses = new AddressGuard(store, module?.findPublished);
+    this.addresses = new AddressGuard(store, module?.findOwnCopy);
     this.#name = name;
     this.#module = module;
     module?.runs.add(this);
@@ -188,7 +188,8 @@ export class ClientGuard {
   #createScope(): HostScope {
     const scope: HostScope = {
       links: new Set(),
-      route: (target, nodes) => this.addresses.findLink(target) ?? this.#heir.route(target, nodes),
+      route: (target, findLink) =>
+        this.addresses.findLink(target) ?? this.#heir.route(target, findLink),
       noteUse: (destination) => {
         if (!scope.links.has(destination.address)) this.#noteForeignUse(scope, destination);
       },

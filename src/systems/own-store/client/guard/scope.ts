@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import type { ClusterNode } from '../user-client.ts';
+import type { LocalLink } from '../../../../contract/cluster-description.ts';
 
 /** Where a socket leads. For a Unix socket, `host` is its path and `port` is 0. */
 export interface Target {
@@ -22,15 +22,20 @@ export type Resolve = () => Promise<readonly string[]>;
 /** What happens to a connection. */
 export type Route =
   | { readonly type: 'link'; readonly host: string; readonly port: number }
+  /** It leads to a service of the run, over a link that has yet to be opened. */
+  | { readonly type: 'opening'; readonly link: Promise<LocalLink> }
   | { readonly type: 'outside' }
   | { readonly type: 'refused'; readonly reason: string }
   /** It depends on the addresses behind the name. `check` returns the reason to refuse, or null. */
   | { readonly type: 'undecided'; check(resolve: Resolve): Promise<string | null> };
 
+/** The route of a driver to a port of a service. Undefined if there is none. */
+export type FindLink = (service: string, port: number) => Route | undefined;
+
 /** On whose behalf the code of a user's client runs. It hears what this code does. */
 export interface Scope {
-  /** @param nodes those that the code may reach by name; none for a client of one node */
-  route(target: Target, nodes: readonly ClusterNode[]): Route;
+  /** @param findLink only for a driver, whose published ports lead to the run's services */
+  route(target: Target, findLink?: FindLink): Route;
   /** Called whenever the code sends something, whoever opened the connection. */
   noteUse(destination: Destination): void;
   /** Called with an uncaught exception or an unhandled rejection of the code. */

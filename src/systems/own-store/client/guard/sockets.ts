@@ -2,6 +2,7 @@ import dgram from 'node:dgram';
 import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
 import http2 from 'node:http2';
 import { isIP, type LookupFunction, Socket, type TcpNetConnectOpts } from 'node:net';
+import { messageOf } from '../../../../base/errors.ts';
 import { RefusedError } from '../session/client-error.ts';
 import { type Destination, formatTarget, type Route, scopes, type Target } from './scope.ts';
 
@@ -58,6 +59,20 @@ function interceptStreams(route: Router, lookUp: LookupFunction): void {
       case 'link':
         mark({ protocol: 'tcp', host: found.host, port: found.port }, true);
         return connectWith({ host: found.host, port: found.port });
+      case 'opening': {
+        // A socket may be connected again after its end. Meanwhile, it keeps what is written.
+        const isReused = this.destroyed;
+        Object.assign(this, { connecting: true });
+        found.link.then(
+          ({ host, port }) => {
+            if (this.destroyed && !isReused) return;
+            mark({ protocol: 'tcp', host, port }, true);
+            connectWith({ host, port });
+          },
+          (error) => this.destroy(new RefusedError(messageOf(error))),
+        );
+        return this;
+      }
       case 'outside':
         mark(target, false);
         return path ? Reflect.apply(connect, this, given) : connectWith({ lookup });

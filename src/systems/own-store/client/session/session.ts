@@ -1,7 +1,9 @@
 import { TXN } from '../../../../../checker/history/steps.ts';
 import type { Completion, Invocation } from '../../../../../workloads/workload.ts';
 import { within } from '../../../../base/within.ts';
+import type { ClusterAccess } from '../../../../contract/cluster-description.ts';
 import type { ClusterSession, NodeId } from '../../../../contract/system.ts';
+import { withNames } from '../driver/names.ts';
 import type { Connection, ConnectOptions, UserClient } from '../user-client.ts';
 import { closeQuietly, openConnection, toFailure } from './attempt.ts';
 import { isDefinite } from './client-error.ts';
@@ -15,6 +17,8 @@ export interface ClientSessionOptions {
   readonly client: UserClient;
   /** The addresses of nodes 1, 2, and so on. Null for a node without clients. */
   readonly addresses: readonly (ConnectOptions | null)[];
+  /** For a client that follows a redirect, or needs another port. */
+  readonly access?: ClusterAccess | undefined;
   readonly home: NodeId;
   readonly isPinned: boolean;
   /** For one operation. Connecting is not part of it. */
@@ -63,21 +67,29 @@ export class ClientSession implements ClusterSession {
   close(): void {
     const connection = this.#connection;
     this.#connection = null;
-    if (connection !== null) closeQuietly(connection);
+    if (connection !== null) void this.#withNames(() => closeQuietly(connection));
   }
 
   async #attempt(operation: Invocation): Promise<Completion> {
     const { client, timeoutMs } = this.#options;
     const connection = this.#connection ?? (await this.#open());
-    return await within(perform(client, connection, operation), timeoutMs);
+    return await within(
+      this.#withNames(() => perform(client, connection, operation)),
+      timeoutMs,
+    );
   }
 
   async #open(): Promise<Connection> {
     const { client, addresses, timeoutMs, connectMs = timeoutMs } = this.#options;
     const address = addresses[this.#node - 1];
     if (!address) throw new Error(`node ${this.#node} has no clients`);
-    this.#connection = await openConnection(() => client.connect?.(address), connectMs);
+    const connect = () => this.#withNames(() => client.connect?.(address));
+    this.#connection = await openConnection(connect, connectMs);
     return this.#connection;
+  }
+
+  #withNames<T>(action: () => T): T {
+    return withNames([], action, this.#options.access);
   }
 
   /**

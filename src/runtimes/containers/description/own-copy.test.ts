@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { listPublishedPorts } from './published-ports.ts';
-import type { PortMapping } from './read-project.ts';
+import type { PortMapping } from '../project/read-project.ts';
+import { listPublishedPorts } from './own-copy.ts';
 
 test.each<[PortMapping, string[]]>([
   [{ host_ip: '127.0.0.1', published: '7001', target: 6379 }, ['127.0.0.1 7001 6379']],
@@ -8,7 +8,7 @@ test.each<[PortMapping, string[]]>([
   ['127.0.0.1:7001:6379/tcp', ['127.0.0.1 7001 6379']],
   ['[::1]:7001:6379', ['::1 7001 6379']],
   ['7001-7002:8001-8002', [' 7001 8001', ' 7002 8002']],
-  ['53:53/udp', []],
+  ['53:53/udp', [' 53 53']],
   ['127.0.0.1::6379', []],
   [{ target: 6379 }, []],
   [6379, []],
