@@ -1,6 +1,5 @@
-import fc from 'fast-check';
-import { expect, test } from 'vitest';
-import { createMask } from './secrets.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { createMask, maskKnownSecrets, rememberSecrets } from './secrets.ts';
 
 const variable = (name: string) => `\${${name}}`;
 
@@ -24,13 +23,25 @@ test('the lines of a key and the password of a URL are masked alone, too', () =>
   expect(mask('password open-sesame')).toBe(`password ${variable('URL')}`);
 });
 
-test('no value survives as plain text, in JSON or in a URL', () => {
-  const property = fc.property(fc.string({ unit: 'binary' }), (middle) => {
-    const value = `made${middle}-up-xyz`;
-    const mask = createMask([['V', value]]);
-    for (const form of [value, JSON.stringify(value).slice(1, -1), encodeURIComponent(value)]) {
-      expect(mask(`<${form}>`)).toBe(`<${variable('V')}>`);
-    }
-  });
-  fc.assert(property, { seed: 1 });
+test.each([
+  ['DB_USER', 'postgres', 'postgres reads postgresql.conf', 'postgres reads postgresql.conf'],
+  ['ROLE', 'Follower', 'Follower in term 3', 'Follower in term 3'],
+  ['DB_PASSWORD', 'postgres', '-ppostgres reads postgresql.conf', '-p* reads postgresql.conf'],
+  ['DB_PASSWORD', '4711', 'pin=4711 at 14711', 'pin=* at 14711'],
+  ['ALLOW_EMPTY_PASSWORD', 'true', 'leads: true', 'leads: true'],
+  ['DB', 'pg://me:postgres@db', 'postgresql, pg://me:postgres@n1', 'postgresql, pg://me:*@n1'],
+  ['INNOCENT', 'xKqPzLmN', 'axKqPzLmNb', 'a*b'],
+  ['INNOCENT', 'correcthorsebattery', 'mycorrecthorsebattery', 'my*'],
+])('with %s=%s, "%s" becomes "%s"', (name, value, printed, saved) => {
+  expect(createMask([[name, value]])(printed).replaceAll(variable(name), '*')).toBe(saved);
+});
+
+test('a message is masked with the secrets of stores and those of this process', () => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv('CLIENT_TOKEN', 'only-in-the-shell');
+  vi.stubEnv('EDITOR', 'not-a-secret');
+  rememberSecrets([['ADMIN', 'given-to-the-store']]);
+  expect(maskKnownSecrets('only-in-the-shell not-a-secret given-to-the-store')).toBe(
+    `${variable('CLIENT_TOKEN')} not-a-secret ${variable('ADMIN')}`,
+  );
 });

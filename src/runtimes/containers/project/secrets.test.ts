@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
@@ -57,4 +57,36 @@ test('the saved project has none of them, however short', () => {
     entrypoint: `start ${name('INCLUDED')}`,
     environment: { DATA: null, ROOT_PASSWORD: null, READS: null, IN_FILE: null },
   });
+});
+
+/** A project of one service, in a folder whose name Compose has put into it. */
+function makeProject(own: string, environment: Record<string, string>): Project {
+  const volumes = [`${own}/postgresql.conf:/etc/postgresql.conf:ro`];
+  return {
+    name: 'raft-store',
+    services: { db: { volumes, environment } },
+    volumes: {},
+    networks: {},
+  };
+}
+
+test("npm's variables and the project's folder are no secrets, and .env may be a folder", () => {
+  const own = join(folder, 'raft-store');
+  mkdirSync(join(own, '.env'), { recursive: true });
+  vi.stubEnv('npm_package_name', 'raft-store');
+  vi.stubEnv('npm_package_version', '1.0.0-beta.1');
+  vi.stubEnv('CI_PROJECT_NAME', 'raft-store');
+  vi.stubEnv('PWD', own);
+  const text = 'image: db:$npm_package_version\nvolumes: [$PWD/postgresql.conf]';
+  expect(findSecrets(makeProject(own, {}), text, own, {})).toEqual([]);
+});
+
+test('a password that is also a user name stays a secret, and changes no path', () => {
+  const environment = { DB_PASSWORD: 'postgres', DB_USER: 'postgres' };
+  const project = makeProject(folder, environment);
+  const secrets = findSecrets(project, '', folder, {});
+  expect(Object.fromEntries(secrets)).toMatchObject(environment);
+  expect(hideSecrets(project, '', secrets).services.db?.volumes).toEqual(
+    project.services.db?.volumes,
+  );
 });
