@@ -229,11 +229,13 @@ export interface ClusterConfig {
    * An existing folder for the nodes' logs and traces: `<folder>/<node>.log` and `<node>.jsonl`,
    * with the node's number. The run gives each log the name of its node, too.
    * Copies of what nodes had on their disks are `<node>-<name>.tar.gz`. The run keeps them only if
-   * it found a problem.
+   * it found a problem, and the user has asked for them.
    */
   readonly nodesFolder: string;
   /** Called if the start is slow, with the reason, such as `pulling redis:7.0`. */
   readonly onDelay?: (reason: string) => void;
+  /** Called for each line of a log in which a secret was masked. Both forms begin with the time. */
+  readonly onMaskedLine?: (saved: string, printed: string) => void;
 }
 
 /** How an unreliable network treats messages between nodes. @internal */

@@ -1,5 +1,6 @@
 import { messageOf, UsageError } from '../../base/errors.ts';
 import type { NodeId } from '../../base/network.ts';
+import { maskKnownSecrets } from '../../base/secrets.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { TraceLine } from '../events.ts';
 import { isRecord } from './message-fields.ts';
@@ -91,5 +92,8 @@ function findAll(node: NodeId, lines: Iterable<string>, readLine: LogLineReader)
 }
 
 function makeError(problem: string, line: string): UsageError {
-  return new UsageError(`the client's raftEvent ${problem} for this line: ${line.slice(0, 300)}`);
+  const shown = maskKnownSecrets(line).slice(0, 300);
+  return new UsageError(
+    `the client's raftEvent ${maskKnownSecrets(problem)} for this line: ${shown}`,
+  );
 }

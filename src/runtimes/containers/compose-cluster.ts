@@ -7,6 +7,7 @@ import { clientHostOf } from '../../base/network.ts';
 import { OfferedRequests } from '../../base/offered-requests.ts';
 import { RealClock } from '../../base/real-clock.ts';
 import { listReplicas } from '../../base/roles.ts';
+import { maskKnownSecrets } from '../../base/secrets.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { ClientFactory } from '../../contract/client-factory.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
@@ -55,6 +56,7 @@ export class ComposeCluster implements Cluster {
   readonly #nodesFolder: string;
   readonly #clockProfiles: ClusterConfig['clockProfiles'];
   readonly #onDelay: (reason: string) => void;
+  readonly #onMaskedLine: ClusterConfig['onMaskedLine'];
   readonly #toxiproxyWatch: ToxiproxyWatch;
   readonly #abort = new AbortController();
   /** Closes what this process has opened. */
@@ -82,6 +84,7 @@ export class ComposeCluster implements Cluster {
     this.#clockProfiles = config.clockProfiles;
     this.#mayDamage = config.faults?.includes('damage') === true;
     this.#onDelay = config.onDelay ?? (() => {});
+    this.#onMaskedLine = config.onMaskedLine;
     this.#parts = {
       definition,
       settings: config.settings,
@@ -298,7 +301,7 @@ export class ComposeCluster implements Cluster {
   }
 
   mask(text: string): string {
-    return this.#parts.containers.mask(text);
+    return maskKnownSecrets(text);
   }
 
   async listOutsideConnections(): Promise<readonly OutsideConnection[]> {
@@ -362,7 +365,7 @@ export class ComposeCluster implements Cluster {
     await clients.close();
     if (!this.#hasContainers) return;
     try {
-      await saveNodes(layout, this.#nodesFolder, containers.mask);
+      await saveNodes(layout, this.#nodesFolder, containers.mask, this.#onMaskedLine);
     } finally {
       this.#outside = (await this.#border?.listConnections()) ?? this.#outside;
       this.#border = null;

@@ -6,7 +6,7 @@ import { pipeline } from 'node:stream/promises';
 import { constants, createGzip } from 'node:zlib';
 import { linkLog } from '../../base/link-log.ts';
 import type { Mask } from '../../base/secrets.ts';
-import type { NodeId } from '../../contract/system.ts';
+import type { ClusterConfig, NodeId } from '../../contract/system.ts';
 import { CLOCK_FOLDER } from './clocks.ts';
 import { docker, tryDocker } from './engine/docker-cli.ts';
 import { networkService, RUN_LABEL } from './engine/names.ts';
@@ -21,14 +21,21 @@ import { NAME_SERVICE } from './project/name-server.ts';
 const MAX_SIZE = 256 * 1024 * 1024;
 
 /**
- * Kills all services and saves their logs, and the files of nodes. For node 1, these are
- * `<folder>/1.log`, its trace in `<folder>/1.jsonl` if it writes one, and, for example,
- * `<folder>/1-var-lib-redis.tar.gz` for `/var/lib/redis`. Each log also has the name of its
- * service. If a folder is too large, a text file says so instead.
+ * Kills all services and saves their logs. For node 1, these are `<folder>/1.log`, and its trace in
+ * `<folder>/1.jsonl` if it writes one. Each log also has the name of its service.
+ *
+ * If the user has asked for the files of nodes, it also saves those, such as
+ * `<folder>/1-var-lib-redis.tar.gz` for `/var/lib/redis`. If a folder is too large, a text file says
+ * so instead.
  *
  * @throws HarnessError if the engine fails
  */
-export async function saveNodes(layout: ClusterLayout, folder: string, mask: Mask): Promise<void> {
+export async function saveNodes(
+  layout: ClusterLayout,
+  folder: string,
+  mask: Mask,
+  onMaskedLine?: ClusterConfig['onMaskedLine'],
+): Promise<void> {
   const { trace } = layout;
   const notData = [CLOCK_FOLDER, ...(trace === null ? [] : [posix.dirname(trace.file)])];
   const nodes = new Map([...layout.services].map(([node, name]) => [name, node]));
@@ -43,7 +50,7 @@ export async function saveNodes(layout: ClusterLayout, folder: string, mask: Mas
       // A name that is a number may be that of a node's log.
       const name = /^\d+$/.test(service) ? `service-${service}` : service;
       const log = join(folder, `${node ?? name}.log`);
-      await saveLog(container, log, mask);
+      await saveLog(container, log, mask, onMaskedLine);
       if (node === undefined) return;
       linkLog(log, service, true);
       if (trace !== null) await copyTrace(container, trace.file, join(folder, `${node}.jsonl`));

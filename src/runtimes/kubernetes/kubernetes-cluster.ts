@@ -8,6 +8,7 @@ import { clientHostOf } from '../../base/network.ts';
 import { OfferedRequests } from '../../base/offered-requests.ts';
 import { RealClock } from '../../base/real-clock.ts';
 import { hasClients } from '../../base/roles.ts';
+import { maskKnownSecrets } from '../../base/secrets.ts';
 import type { ClientFactory, NodeAddress } from '../../contract/client-factory.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
 import type {
@@ -109,6 +110,10 @@ export class KubernetesCluster implements Cluster {
   async stop(): Promise<void> {
     this.#stopping ??= this.#stop();
     await this.#stopping;
+  }
+
+  mask(text: string): string {
+    return maskKnownSecrets(text);
   }
 
   session(i: number, options: SessionOptions): ClusterSession {
@@ -321,6 +326,7 @@ export class KubernetesCluster implements Cluster {
       node,
       owner,
       logFile: join(this.#config.nodesFolder, `${node}.log`),
+      onMaskedLine: this.#config.onMaskedLine,
       listPeers: () => this.#links.listPeers(node),
       fail: this.#fail,
     });

@@ -9,7 +9,8 @@ test('a log that is followed again has each line once, whatever the time zone', 
   const { path, remove } = temporaryFolder();
   onTestFinished(remove);
   const kubectl = new FakeKubectl();
-  const log = new PodLog(kubectl, 'db-0', join(path, '1.log'));
+  const masked = new Map<string, string>();
+  const log = new PodLog(kubectl, 'db-0', join(path, '1.log'), (...line) => masked.set(...line));
   log.follow('db');
   log.follow('db');
   kubectl.last.print('2026-03-01T10:00:00.100000000Z voted for a');
@@ -29,5 +30,7 @@ test('a log that is followed again has each line once, whatever the time zone', 
     /^The end of its log:\nvoted for a\nvoted for b\nleads \$.TOKEN.$/,
   );
   expect(readFileSync(join(path, '1.log'), 'utf8')).not.toContain('made-up');
+  const last = readFileSync(join(path, '1.log'), 'utf8').trim().split('\n').at(-1);
+  expect([...masked]).toEqual([[last, expect.stringMatching(/ leads made-up-token$/)]]);
   expect(readFileSync(join(path, 'db-0.log'), 'utf8').trim().split('\n')).toHaveLength(3);
 });

@@ -1,8 +1,9 @@
 import { createWriteStream, type WriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import { linkLog } from '../../base/link-log.ts';
-import { createMask, type Secret } from '../../base/secrets.ts';
+import { createMask, rememberSecrets, type Secret } from '../../base/secrets.ts';
 import { SEARCHED_LINES } from '../../base/uncaught.ts';
+import type { ClusterConfig } from '../../contract/system.ts';
 import { describeLogEnd } from '../remote/log-end.ts';
 import type { Kubectl, Stream } from './api/kubectl.ts';
 
@@ -14,15 +15,22 @@ export class PodLog {
   readonly #kubectl: Pick<Kubectl, 'follow'>;
   readonly #pod: string;
   readonly #file: WriteStream;
+  readonly #onMaskedLine: ClusterConfig['onMaskedLine'];
   readonly #tail: string[] = [];
   #stream: Stream | null = null;
   #hasFollowed = false;
   /** The time of the last line, as Kubernetes wrote it. */
   #lastTime: string | null = null;
 
-  constructor(kubectl: Pick<Kubectl, 'follow'>, pod: string, file: string) {
+  constructor(
+    kubectl: Pick<Kubectl, 'follow'>,
+    pod: string,
+    file: string,
+    onMaskedLine?: ClusterConfig['onMaskedLine'],
+  ) {
     this.#kubectl = kubectl;
     this.#pod = pod;
+    this.#onMaskedLine = onMaskedLine;
     this.#file = createWriteStream(file, { flags: 'a' })
       .on('open', () => linkLog(file, pod, false))
       .on('error', () => {});
@@ -35,6 +43,7 @@ export class PodLog {
    */
   follow(container: string, secrets: readonly Secret[] = []): void {
     if (this.#stream !== null) return;
+    rememberSecrets(secrets);
     const mask = createMask(secrets);
     const since = this.#lastTime;
     const first = this.#hasFollowed ? [] : [`--tail=${TAIL_LINES}`];
@@ -49,7 +58,9 @@ export class PodLog {
       if (atNs === null || (savedNs !== null && atNs <= savedNs)) return;
       this.#lastTime = time;
       const text = mask(line.slice(time.length + 1));
-      this.#file.write(`${time} ${text}\n`);
+      const saved = `${time} ${text}`;
+      if (saved !== line) this.#onMaskedLine?.(saved, line);
+      this.#file.write(`${saved}\n`);
       this.#tail.push(text);
       this.#tail.splice(0, this.#tail.length - SEARCHED_LINES);
     });

@@ -3,7 +3,7 @@ import { advise, describeNode, type NodeFacts } from '../../base/diagnosis.ts';
 import { HarnessError } from '../../base/errors.ts';
 import { blameFailedRestart } from '../../base/failed-restart.ts';
 import { getPort } from '../../base/roles.ts';
-import type { NodeId } from '../../contract/system.ts';
+import type { ClusterConfig, NodeId } from '../../contract/system.ts';
 import type { NodeState } from '../remote/observer.ts';
 import { Agent } from './agent/agent.ts';
 import type { Peer } from './agent/rules.ts';
@@ -34,6 +34,7 @@ export interface PodNodeOptions {
   readonly store: KubernetesStore;
   readonly node: NodeId;
   readonly logFile: string;
+  readonly onMaskedLine?: ClusterConfig['onMaskedLine'];
   /** Identifies the run to agents. Null if it injects no faults, so that pods get no agent. */
   readonly owner: string | null;
   listPeers(): readonly Peer[];
@@ -63,7 +64,7 @@ export class PodNode {
     this.#options = options;
     this.name = store.nodes[node - 1] ?? '';
     this.port = getPort(store, node);
-    this.log = new PodLog(kubectl, this.name, logFile);
+    this.log = new PodLog(kubectl, this.name, logFile, options.onMaskedLine);
   }
 
   /** Null while the node has no pod. */

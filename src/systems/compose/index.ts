@@ -11,8 +11,9 @@ import {
 } from '../own-store/check-client/check-system.ts';
 import { requireFirstWrite } from '../own-store/client/first-write.ts';
 import { loadClient, makeClientFactory, type UserClient } from '../own-store/client/index.ts';
+import { LogEvents } from '../own-store/log-events.ts';
 import { chooseSettings } from '../own-store/settings.ts';
-import { type Capabilities, describeStore, saveRaftEvents } from '../own-store/system.ts';
+import { type Capabilities, describeStore } from '../own-store/system.ts';
 import { describeProject } from '../version/describe-project.ts';
 import type { SystemDefinition } from './definition.ts';
 import { readDefinition } from './read-definition.ts';
@@ -68,17 +69,17 @@ function loadComposeClient(definition: SystemDefinition): Promise<UserClient> {
 class WritableCluster extends ComposeCluster {
   readonly #config: ClusterConfig;
   readonly #definition: SystemDefinition;
-  readonly #client: UserClient;
+  readonly #logEvents: LogEvents;
   readonly #refusals: ReadonlySet<string>;
-  #hasSavedEvents = false;
 
   constructor(config: ClusterConfig, definition: SystemDefinition, client: UserClient) {
     const clients = makeClientFactory(definition, client, config.settings);
-    super(config, definition, clients);
+    const logEvents = new LogEvents(client, definition.nodes, config);
+    super(logEvents.config, definition, clients);
     this.#refusals = clients.guard.addresses.refusals;
     this.#config = config;
     this.#definition = definition;
-    this.#client = client;
+    this.#logEvents = logEvents;
   }
 
   override async start(): Promise<void> {
@@ -90,9 +91,7 @@ class WritableCluster extends ComposeCluster {
   /** Also saves the events of Raft that the client finds in the nodes' logs. */
   override async stop(): Promise<void> {
     await super.stop();
-    if (this.#hasSavedEvents) return;
-    this.#hasSavedEvents = true;
-    saveRaftEvents(this.#client, this.#definition.nodes, this.#config.nodesFolder);
+    this.#logEvents.save();
   }
 }
 

@@ -25,7 +25,8 @@ import {
   type UserClient,
   withKeyPrefix,
 } from '../own-store/client/index.ts';
-import { describeStore, saveRaftEvents } from '../own-store/system.ts';
+import { LogEvents } from '../own-store/log-events.ts';
+import { describeStore } from '../own-store/system.ts';
 import { type KubernetesDefinition, readKubernetesDefinition } from './read-definition.ts';
 
 const ABILITIES: Readonly<Record<PodFault, Ability>> = {
@@ -81,20 +82,20 @@ export function drawKeyPrefix(): string {
 class WritableCluster extends KubernetesCluster {
   readonly #config: ClusterConfig;
   readonly #definition: KubernetesDefinition;
-  readonly #client: UserClient;
+  readonly #logEvents: LogEvents;
   readonly #keyPrefix: string;
-  #hasSavedEvents = false;
 
   constructor(config: ClusterConfig, definition: KubernetesDefinition, client: UserClient) {
     const keyPrefix = drawKeyPrefix();
+    const logEvents = new LogEvents(client, definition.nodes, config);
     super(
-      config,
+      logEvents.config,
       definition,
       makeClientFactory(definition, withKeyPrefix(client, keyPrefix), config.settings),
     );
     this.#config = config;
     this.#definition = definition;
-    this.#client = client;
+    this.#logEvents = logEvents;
     this.#keyPrefix = keyPrefix;
   }
 
@@ -109,9 +110,7 @@ class WritableCluster extends KubernetesCluster {
   /** Also saves the events of Raft that the client finds in the nodes' logs. */
   override async stop(): Promise<void> {
     await super.stop();
-    if (this.#hasSavedEvents) return;
-    this.#hasSavedEvents = true;
-    saveRaftEvents(this.#client, this.#definition.nodes, this.#config.nodesFolder);
+    this.#logEvents.save();
   }
 }
 

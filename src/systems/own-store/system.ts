@@ -1,9 +1,7 @@
-import { join } from 'node:path';
 import { OWN_WORKLOAD } from '../../../workloads/own/own-operations.ts';
 import type { Ability, Evidence, System } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
-import { ObservedEvents, readLines, readObservedEvents } from '../../invariants/observed-events.ts';
-import { readLogEvents } from '../../invariants/sources/log-source.ts';
+import { readObservedEvents } from '../../invariants/observed-events.ts';
 import type { UserClient } from './client/index.ts';
 import { type OptionalMessage, type StoreDefinition, usesTransactions } from './definition.ts';
 import { loadOperations } from './operations/load-operations.ts';
@@ -81,19 +79,6 @@ export function listClientCapabilities(
     abilities: new Set([...runtime.abilities, ...offered(abilities)]),
     evidence: new Set([...runtime.evidence, ...offered(evidence)]),
   };
-}
-
-/** Saves the events of Raft that the client finds in the nodes' logs. Call it once for a run. */
-export function saveRaftEvents(
-  { raftEvent }: UserClient,
-  nodes: readonly string[],
-  nodesFolder: string,
-): void {
-  if (raftEvent === undefined) return;
-  const logs = new Map(nodes.map((_, i) => [i + 1, readLines(join(nodesFolder, `${i + 1}.log`))]));
-  const events = new ObservedEvents(nodesFolder);
-  for (const line of readLogEvents(logs, raftEvent, nodes)) events.add(line);
-  events.flush();
 }
 
 /**

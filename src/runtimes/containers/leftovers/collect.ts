@@ -7,6 +7,7 @@ import { HarnessError, messageOf } from '../../../base/errors.ts';
 import { linkLog } from '../../../base/link-log.ts';
 import { type NodeNames, nodeName } from '../../../base/network.ts';
 import { createMask, type Mask } from '../../../base/secrets.ts';
+import type { ClusterConfig } from '../../../contract/system.ts';
 import { docker, lastLine, tryDocker } from '../engine/docker-cli.ts';
 import { toxiproxyImage } from '../engine/images.ts';
 import { RUN_LABEL, SECRETS_VARIABLE, TRACE_LABEL } from '../engine/names.ts';
@@ -30,7 +31,7 @@ export async function saveTraces(runId: string, nodesFolder: string): Promise<vo
 /**
  * Saves each node's trace as `<folder>/<node>.jsonl` and its output as `<folder>/<node>.log`. Kills
  * the nodes first, so that the copies do not end in the middle of a line. It is not an error if a
- * node never started and so left no trace.
+ * node never started and so left no trace. If the run's secrets are no longer known, no output is saved.
  *
  * @throws HarnessError if something cannot be saved
  */
@@ -45,7 +46,7 @@ export async function collectTraces(run: EngineRun, folder: string): Promise<voi
       nodes.map(async (container) => {
         const node = Number(nodeIn(container));
         const log = join(folder, `${node}.log`);
-        await saveLog(container, log, mask);
+        if (mask !== null) await saveLog(container, log, mask);
         if (names !== null) linkLog(log, nodeName(node, names), true);
       }),
     );
@@ -75,28 +76,44 @@ function nodeIn(name: string): string {
  * Saves a container's output, without secrets. Each line begins with its time, such as
  * 2026-01-02T03:04:05.123456789Z.
  */
-export async function saveLog(container: string, file: string, mask: Mask): Promise<void> {
+export async function saveLog(
+  container: string,
+  file: string,
+  mask: Mask,
+  onMaskedLine?: ClusterConfig['onMaskedLine'],
+): Promise<void> {
   // Both streams share a pipe, so they stay in order. They may be larger than this process's memory.
   // The name of a container needs no quotes.
   const command = `docker logs --timestamps ${container} 2>&1`;
   const logs = spawn(command, { shell: true, stdio: ['ignore', 'pipe', 'ignore'] });
   logs.on('error', (error) => logs.stdout.destroy(error));
+  const maskLine = (printed: string) => {
+    const saved = mask(printed);
+    if (saved !== printed) onMaskedLine?.(saved, printed);
+    return saved;
+  };
   const maskLines = async function* (chunks: AsyncIterable<string>): AsyncGenerator<string> {
     let open = '';
     for await (const chunk of chunks) {
       const end = chunk.lastIndexOf('\n') + 1;
-      if (end > 0) yield mask(open + chunk.slice(0, end));
+      if (end > 0) yield (open + chunk.slice(0, end)).split('\n').map(maskLine).join('\n');
       open = (end > 0 ? '' : open) + chunk.slice(end);
     }
-    yield mask(open);
+    yield maskLine(open);
   };
   await pipeline(logs.stdout.setEncoding('utf8'), maskLines, createWriteStream(file));
 }
 
-/** The mask that a killed run had. */
-async function readMask({ containers }: EngineRun): Promise<Mask> {
+/** The mask that a killed run had. Null if the container that knows its secrets is gone. */
+async function readMask({ containers }: EngineRun): Promise<Mask | null> {
   const toxiproxy = [...containers.keys()].filter((name) => name.endsWith('-toxiproxy'));
-  const { stdout } = await tryDocker(['inspect', '--format', '{{json .Config.Env}}', ...toxiproxy]);
+  const { ok, stdout } = await tryDocker([
+    'inspect',
+    '--format',
+    '{{json .Config.Env}}',
+    ...toxiproxy,
+  ]);
+  if (!ok) return null;
   const start = `${SECRETS_VARIABLE}=`;
   const listed = (JSON.parse(stdout.trim() || '[]') as string[] | null)?.find((one) =>
     one.startsWith(start),

@@ -2,7 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { thisProcess } from '../../../base/process-identity.ts';
 import { hasDisk } from '../../../base/roles.ts';
-import { createMask, type Mask } from '../../../base/secrets.ts';
+import { createMask, type Mask, rememberSecrets } from '../../../base/secrets.ts';
 import type { OwnCopy } from '../../../contract/cluster-description.ts';
 import type { Settings } from '../../../contract/system.ts';
 import type { ComposeProject } from '../compose-project.ts';
@@ -108,6 +108,7 @@ export async function prepareProject(
   const project = await checkProject(tool, definition, settings);
   const files = openComposeFiles(listFiles(definition));
   const secrets = findSecrets(project, files.text, folder, settings);
+  rememberSecrets(secrets);
   const mask = createMask(secrets);
   const { hosts, subnet } = planHosts(project, layout);
 

@@ -4,6 +4,7 @@ import { basename, extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { importUserModule } from '../../../../checker/workers/import-module.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
+import { maskKnownSecrets } from '../../../base/secrets.ts';
 import { OPTIONAL_MESSAGES } from '../definition.ts';
 import type { UserClient } from './user-client.ts';
 
@@ -56,7 +57,9 @@ async function load(path: string): Promise<Exports> {
     // A CommonJS module may have all its exports in `default`.
     return { ...(exports.default as Exports | undefined), ...exports };
   } catch (error) {
-    throw new UsageError(`${placeOf(error, path)}: ${messageOf(error)}${fixOf(error)}`);
+    throw new UsageError(
+      `${placeOf(error, path)}: ${maskKnownSecrets(messageOf(error))}${fixOf(error)}`,
+    );
   }
 }
 

@@ -4,6 +4,7 @@ import type { Readable, Writable } from 'node:stream';
 import type { Json } from '../../../../../checker/history/event.ts';
 import { UsageError } from '../../../../base/errors.ts';
 import { killGroup } from '../../../../base/process-groups.ts';
+import { maskKnownSecrets } from '../../../../base/secrets.ts';
 import { within } from '../../../../base/within.ts';
 import type { Timeouts } from '../../../../contract/client-factory.ts';
 import { toEnvironment } from '../../../../runtimes/containers/project/environment.ts';
@@ -284,7 +285,11 @@ class CommandProcess {
       reply === null
         ? 'which is not a message as JSON. Print logs to standard error.'
         : 'which answers no request. Copy the msg_id of the request to in_reply_to.';
-    this.#fail(new UsageError(`'${this.#command}' printed '${line.slice(0, 100)}', ${problem}`));
+    this.#fail(
+      new UsageError(
+        `'${this.#command}' printed '${maskKnownSecrets(line).slice(0, 100)}', ${problem}`,
+      ),
+    );
   }
 
   #onExit(status: number | string | null): void {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { rememberSecrets } from '../../../../base/secrets.ts';
 import { errorText, RefusedError } from './client-error.ts';
 
 test('an error is one line, with its cause', () => {
@@ -20,4 +21,15 @@ test('a bug in the client is reported with its file and line', () => {
     text = errorText(error);
   }
   expect(text).toMatch(/^Cannot read properties of undefined .* \(client-error\.test\.ts:\d+\)$/);
+});
+
+test('a secret is masked before the error is shortened', () => {
+  rememberSecrets([['ADMIN', 'made-up-password']]);
+  expect(errorText(new Error(`${'x'.repeat(190)} made-up-password`))).toMatch(/x \$.ADMIN.$/);
+  expect(errorText(new Error('no', { cause: new Error('made-up-password') }))).toMatch(/^no: \$/);
+});
+
+test('an error that the checker reads is never masked', () => {
+  rememberSecrets([['PASSWORD', 'mismatch']]);
+  expect(errorText(new Error('mismatch'))).toBe('mismatch');
 });

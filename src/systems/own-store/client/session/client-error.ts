@@ -1,6 +1,10 @@
+import { NOT_SUPPORTED } from '../../../../../workloads/workload.ts';
 import { messageOf } from '../../../../base/errors.ts';
+import { maskKnownSecrets } from '../../../../base/secrets.ts';
 
 const MAX_LENGTH = 200;
+/** Checks and reports look for these errors, so they are never masked. */
+const RESERVED = ['mismatch', 'timeout', NOT_SUPPORTED];
 
 /** A connection that splitbrain has refused. To a driver, it looks like one to a closed port. */
 export class RefusedError extends Error {
@@ -17,13 +21,14 @@ export function isDefinite(error: unknown): boolean {
 
 /**
  * One line for the history: the message, its cause, and the place in the code if the client has a
- * bug.
+ * bug. Secrets are masked, so that no file or page of the run can show them.
  */
 export function errorText(error: unknown): string {
   const cause = error instanceof Error ? error.cause : undefined;
   // The message of `fetch` is only `fetch failed`. The reason is in the cause.
   const reason = cause instanceof Error ? `: ${codeOf(cause) ?? cause.message}` : '';
-  const [line = ''] = `${messageOf(error)}${reason}`.split('\n');
+  const text = `${messageOf(error)}${reason}`;
+  const [line = ''] = (RESERVED.includes(text) ? text : maskKnownSecrets(text)).split('\n');
   return `${line || 'unknown error'}${placeOf(error)}`.slice(0, MAX_LENGTH);
 }
 
