@@ -9,6 +9,8 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
       'The image on which the images of a run are built. Default: `node:24-bookworm-slim`',
     SPLITBRAIN_TOXIPROXY_IMAGE:
       'The image of Toxiproxy. Default: `ghcr.io/shopify/toxiproxy:2.12.0`',
+    SPLITBRAIN_NODE_FILES:
+      'If it is `1`, a run that finds a problem saves the files of its nodes. They may hold [secrets](../test-your-store.md#secrets).',
     SPLITBRAIN_NODE:
       'The settings of one node of the bundled store, as JSON. Set it only to [start a node by hand](../../docker/README.md#start-the-store-by-hand).',
     COMPOSE_API_VERSION:

@@ -38,8 +38,10 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
     'For a simulated JavaScript node: the lines of source that sent the messages and answers around a violation, as {Senders}.',
   'nodes/raft.jsonl':
     'The [events of Raft](../../src/invariants/README.md#the-events) that were observed in your own store.',
-  'nodes/<n>-….tar.gz': 'A volume of a node in a container, if the run found a problem.',
-  'nodes/<n>-data/': 'The data folder of a node, if the run found a problem.',
+  'nodes/<n>-….tar.gz':
+    'A volume of a node in a container, if the run found a problem and `SPLITBRAIN_NODE_FILES=1` is set.',
+  'nodes/<n>-data/':
+    'The data folder of a node, if the run found a problem and `SPLITBRAIN_NODE_FILES=1` is set.',
   'docker/': 'The compose file that the run started, without the values of variables.',
   'shrunk/':
     'The [simplest run](../read-a-report.md#the-simplest-run-that-fails) that fails in the same way, its `scenario.json`, and `shrunk.json`: {ShrunkFile}',

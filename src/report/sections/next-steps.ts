@@ -42,6 +42,7 @@ export function nextSteps(
   ].filter(Boolean);
   const parts = [
     files.length > 0 && h('p', null, files),
+    describeNodeFiles(run, verdict),
     ...commands,
     commands.length > 0 &&
       h('p', { class: 'note' }, 'Run commands in the folder where splitbrain is installed.'),
@@ -49,6 +50,17 @@ export function nextSteps(
       longText('Copy a bug report', 'Show it', formatBugReport(run, verdict, simplest)),
   ];
   return parts.some(Boolean) && section('next', 'Next steps', ...parts);
+}
+
+/** How to get the files of the nodes, if the run has found a problem and can save them. */
+function describeNodeFiles({ config }: RunFile, { verdict }: VerdictFile): Html | null {
+  const hasFiles = config.cluster === 'docker' || config.cluster === 'processes';
+  if (!hasFiles || (verdict !== 'violation' && verdict !== 'error')) return null;
+  return h('p', { class: 'note' }, [
+    'The files of the nodes may hold secrets. A run saves them in its folder nodes only if you set ',
+    h('code', null, 'SPLITBRAIN_NODE_FILES=1'),
+    '.',
+  ]);
 }
 
 export const ISOLATION_HINT =

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Random } from '../../base/random.ts';
 import type { ClusterConfig, Link, NodeId, Observation } from '../../contract/system.ts';
 import { ComposeCluster } from './compose-cluster.ts';
@@ -228,6 +228,8 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
   });
 
   test('stop saves logs and data, and removes everything that the run created', async () => {
+    vi.stubEnv('SPLITBRAIN_NODE_FILES', '1');
+    onTestFinished(() => void vi.unstubAllEnvs());
     await cluster.stop();
     expect(readFileSync(join(nodesFolder, '1.log'), 'utf8')).toMatch(
       /^20\S+Z a started 1 times\n20\S+Z a started 2 times\n$/,

@@ -5,6 +5,7 @@ import { dirname, join, posix } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { constants, createGzip } from 'node:zlib';
 import { linkLog } from '../../base/link-log.ts';
+import { wantsNodeFiles } from '../../base/node-files.ts';
 import type { Mask } from '../../base/secrets.ts';
 import type { ClusterConfig, NodeId } from '../../contract/system.ts';
 import { CLOCK_FOLDER } from './clocks.ts';
@@ -54,6 +55,7 @@ export async function saveNodes(
       if (node === undefined) return;
       linkLog(log, service, true);
       if (trace !== null) await copyTrace(container, trace.file, join(folder, `${node}.jsonl`));
+      if (!wantsNodeFiles()) return;
       const paths = (await dataPaths(container)).filter((path) => !notData.includes(path));
       await saveData(node, container, paths, folder);
     }),

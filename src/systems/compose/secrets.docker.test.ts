@@ -22,7 +22,7 @@ const FILES = {
   'store.env': `IN_ENV_FILE=${PLANTED}-in-env-file`,
   'compose.yaml': `x-service: &service
   image: ${baseImage()}
-  volumes: [${JSON.stringify(`${PROBER}:/prober.mjs:ro`)}]
+  volumes: [${JSON.stringify(`${PROBER}:/prober.mjs:ro`)}, /data]
   command: [node, /prober.mjs, --one=$IN_DOT_ENV, --other=$IN_SHELL]
 services: { a: *service, b: *service, app: *service }`,
   'more.yaml': `x-more: &more
@@ -31,7 +31,15 @@ services: { a: *service, b: *service, app: *service }`,
 services: { a: *more, b: *more, app: *more }`,
   'client.mjs': `export function connect({ host, port }) {
   const ask = async (...words) => (await fetch('http://' + host + ':' + port + '/' + words.join('/'))).json();
-  return { read: (key) => ask('read', key), write: (key, value) => ask('write', key, value) };
+  let writes = 0;
+  const write = async (key, value) => {
+    if (++writes % 5 === 0) throw new Error('denied: ' + process.env.IN_SHELL + ' ' + process.env.CLIENT_TOKEN);
+    return await ask('write', key, value);
+  };
+  return { read: (key) => ask('read', key), write };
+}
+export function raftEvent(line) {
+  if (line.includes('$' + '{')) throw new Error('got a masked line');
 }`,
   'splitbrain.yaml': `name: careless
 compose: [compose.yaml, more.yaml]
@@ -53,6 +61,7 @@ function readAll(results: string): Record<string, string> {
 function expectNoSecrets(results: string): void {
   const files = Object.entries(readAll(results));
   expect(files.filter(([, text]) => text.includes(PLANTED)).map(([path]) => path)).toEqual([]);
+  expect(files.filter(([path]) => path.endsWith('.tar.gz'))).toEqual([]);
   for (const log of ['1.log', 'b.log', 'app.log']) {
     const [, text] = files.find(([path]) => path.endsWith(`/${log}`)) ?? [];
     for (const name of NAMES) expect(text).toContain(`\${${name}}`);
@@ -64,6 +73,7 @@ describe.skipIf(isSkipped)('a store that prints its secrets', () => {
     mkdirSync(store);
     for (const [name, text] of Object.entries(FILES)) writeFileSync(join(store, name), text);
     vi.stubEnv('IN_SHELL', `${PLANTED}-in-the-shell`);
+    vi.stubEnv('CLIENT_TOKEN', `${PLANTED}-for-the-client`);
     vi.stubEnv('PASSED_ON', `${PLANTED}-and-$passed-on`);
   });
   afterAll(() => vi.unstubAllEnvs());
@@ -71,10 +81,14 @@ describe.skipIf(isSkipped)('a store that prints its secrets', () => {
 
   it('leaves none in the folder of a run', async () => {
     const results = join(folder, 'run');
-    const load = ['--faults', 'none', '--rate', '20', '--stop-on-violation'];
+    const load = ['--faults', 'none', '--rate', '20', '--concurrency', '2'];
     const { stdout } = await command('run', ...flags, ...load, '--results', results);
     expect(stdout).toMatch(/^violation: /m);
     expectNoSecrets(results);
+    const [, page] =
+      Object.entries(readAll(results)).find(([path]) => path.endsWith('.html')) ?? [];
+    expect(page).toMatch(/denied: \$.IN_SHELL. \$.CLIENT_TOKEN./);
+    expect(page).toContain('SPLITBRAIN_NODE_FILES=1');
   });
 
   it('leaves none in the folder of a night', { tags: 'nightly' }, async () => {

@@ -1,6 +1,7 @@
 import { DEFAULT_CONSISTENCY } from '../../../checker/transactions/consistency.ts';
 import { txnRwRegister } from '../../../workloads/maelstrom/txn-rw-register.ts';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
+import { wantsNodeFiles } from '../../base/node-files.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Ability, ClusterConfig, Evidence, Latency, System } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
@@ -173,7 +174,7 @@ function makeCluster(
     seed,
     syncLatencyMs: latency?.diskMs,
     environment,
-    dataFolder: nodesFolder,
+    dataFolder: wantsNodeFiles() ? nodesFolder : null,
     adaptProgram: config.adaptProgram,
   });
   const { electionTimeoutMs } = definition;
