@@ -13,6 +13,8 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
       'If it is `1`, a run that finds a problem saves the files of its nodes. They may hold [secrets](../test-your-store.md#secrets).',
     SPLITBRAIN_NODE:
       'The settings of one node of the bundled store, as JSON. Set it only to [start a node by hand](../../docker/README.md#start-the-store-by-hand).',
+    COMPOSE_PROJECT_NAME:
+      'The name of your own compose project. The names that Compose derives from it, such as `shop-db-1`, also work in a run.',
     COMPOSE_API_VERSION:
       'The API that `docker-compose` 1.29 asks the engine for. If it is set, splitbrain does not check that the engine accepts this tool.',
     DOCKER_CONFIG:

@@ -37,3 +37,29 @@ test('an old leader keeps its old term while a new one leads', () => {
 test('an old leader that was elected again while it did not answer gets a new term', () => {
   expect(terms('L..', '?L.', 'L..', 'L..')).toEqual(['1..', '.2.', '3..', '3..']);
 });
+
+test('several leaders at the start are shards, and none of them succeeds another', () => {
+  const counted = new LeaderTerms(true);
+  const update = (...leads: boolean[]) => [
+    ...counted.update(new Map(leads.map((one, i) => [i + 1, one]))),
+  ];
+  update(true, true, false);
+  expect(update(true, false, false)).toEqual([[1, 1]]);
+  expect(update(true, false, true)).toEqual([
+    [1, 1],
+    [3, 3],
+  ]);
+  expect(counted.hasShards).toBe(true);
+});
+
+test('a second leader that comes later is a rival', () => {
+  const counted = new LeaderTerms(true);
+  for (const second of [false, true])
+    counted.update(
+      new Map([
+        [1, true],
+        [2, second],
+      ]),
+    );
+  expect(counted.hasShards).toBe(false);
+});

@@ -20,10 +20,6 @@ export interface NodeAddress {
 
 /** What a runtime tells the clients about a cluster that is starting. */
 export interface RuntimeFacts {
-  /** On links that no fault touches. Missing if only the nodes' own ports can be reached. */
-  readonly access?: ClusterAccess | undefined;
-  /** Set if the nodes started with files that may hold data. No key in them begins like this. */
-  readonly keyPrefix?: string;
   /** As `Cluster.inspect`. */
   inspect?(): Promise<readonly NodeFacts[]>;
 }
@@ -46,6 +42,14 @@ export type NodeReport = Omit<Partial<NodeStatus>, 'node' | 'incarnation' | 'lin
 
 /** Creates the clients of a cluster, and talks to its nodes on paths that no fault touches. */
 export interface ClientFactory {
+  /**
+   * Lets the user's client reach every service of a cluster, and nothing of their own copy. Call it
+   * once, before all else. Without it, only the nodes' own ports can be reached.
+   *
+   * @param control on links that no fault touches
+   * @param keyPrefix if the nodes start with files that may hold data. No key there begins like this
+   */
+  joinCluster?(control: ClusterAccess, keyPrefix?: string): void;
   /**
    * Creates what the client needs in the store, on the first of these nodes that can do it. Call it
    * once, when they listen.

@@ -24,6 +24,8 @@ export interface NemesisOptions extends WithRoles, Partial<Clients> {
   /** When every fault must be healed, on the cluster's clock. */
   readonly endNs: number;
   readonly electionTimeoutMs: number;
+  /** As in `System`. */
+  readonly hasOnlyDriver?: boolean | undefined;
   /** Decides which bytes `damage` hits. */
   readonly seed?: number;
   /** The digits of numbers that clients have written, and that nobody overwrites. */
@@ -74,6 +76,7 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
     cluster,
     nodeNames: options.nodeNames,
     roles: options.roles,
+    hasOnlyDriver: options.hasOnlyDriver,
     changes: new Changes(cluster, { endNs, stop }, options, run),
     endNs,
     electionTimeoutMs,

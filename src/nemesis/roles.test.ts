@@ -1,12 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../base/random.ts';
+import { listReplicas } from '../base/roles.ts';
 import { drawScenario } from './draw/draw.ts';
-import { withoutMajority } from './faults/links/partition.ts';
 import { checkScenario } from './scenario/check-scenario.ts';
 import { faultActions, type Step } from './scenario/scenario.ts';
 import { mayHit } from './targets/clock-profiles.ts';
 import { listTargets } from './targets/fault-aim.ts';
-import { between } from './targets/links.ts';
 import { offerOf } from './testing/offer.ts';
 import { at, runFaults } from './testing/run-faults.ts';
 
@@ -18,27 +17,29 @@ const roles = {
 const system = { ...offerOf(), roles };
 
 describe('with three servers behind two proxies', () => {
-  test('a split divides only the servers', async () => {
-    const { only } = await runFaults(
-      [{ kind: 'partition', split: 'leader-minority', ...at(100, 500) }],
+  test('a split counts only the servers, and gives each proxy a side', async () => {
+    const split = { kind: 'partition', split: 'leader-minority' } as const;
+    const { records } = await runFaults(
+      [
+        { ...split, ...at(100, 50, 'f1') },
+        { ...split, order: [5, 1, 2, 3], ...at(200, 50, 'f2') },
+      ],
       { roles },
     );
-    expect(only.what).toBe('split n3 (leader) | n1 n2');
+    expect(records).toMatchObject([
+      { what: 'split n3 (leader) | n1 n2 n4 n5', withoutMajority: [3] },
+      { what: 'split n3 (leader) n5 | n1 n2 n4', withoutMajority: [3, 5] },
+    ]);
   });
 
-  test('a proxy has a majority if it reaches one, but does not pass messages on', () => {
-    const servers = roles.servers.nodes;
-    expect(
-      withoutMajority(
-        between([
-          [1, 4],
-          [2, 3],
-        ]),
-        nodes,
-        servers,
-        servers,
-      ),
-    ).toEqual([1, 4]);
+  test('a proxy that is in no group is named, because it may pass messages on', async () => {
+    const groups = [
+      [1, 4],
+      [2, 3],
+    ];
+    const { only } = await runFaults([{ kind: 'partition', groups, ...at(100, 500) }], { roles });
+    expect(only.what).toBe('split n1 n4 | n2 n3, with a path through n5');
+    expect(only).not.toHaveProperty('withoutMajority');
   });
 
   test('a power cut of all nodes crashes the proxies', async () => {
@@ -86,4 +87,12 @@ describe('with three servers behind two proxies', () => {
     const scenario = { name: 'test', steps: [{ action }], expect: [] };
     expect(() => checkScenario(scenario, { system, nodes })).toThrow(message);
   });
+});
+
+test('coordinators are no replicas, whether the store keeps its data on disk or in memory', () => {
+  const keepers = { nodes: [4, 5], replica: false };
+  const inMemory = { nodes: [1, 2, 3], disk: false };
+  expect(listReplicas({ roles: { keepers } }, nodes)).toEqual([1, 2, 3]);
+  expect(listReplicas({ roles: { keepers, inMemory } }, nodes)).toEqual([1, 2, 3]);
+  expect(listReplicas({ roles: { cache: { ...inMemory, replica: true } } }, nodes)).toEqual(nodes);
 });

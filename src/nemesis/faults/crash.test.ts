@@ -1,4 +1,5 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
+import type { FlawedCluster } from '../testing/flawed-cluster.ts';
 import { at, crash, runFaults } from '../testing/run-faults.ts';
 
 describe('a crash', () => {
@@ -9,16 +10,40 @@ describe('a crash', () => {
     expect(only.evidence).toBe('n2 went down and started again');
   });
 
-  test('had no effect if the node did not start again within 10 s', async () => {
+  test('had an effect if the node went down, and has not answered again after 10 s', async () => {
     const { cluster, only } = await runFaults([{ ...at(500, 1000), ...crash(2) }], {
       flaws: { dead: true },
+    });
+    expect(only).toMatchObject({
+      hadEffect: true,
+      evidence: 'n2 went down and had not yet answered again',
+    });
+    expect(only.endNs).toBe(1500e6);
+    expect(cluster.nowMs).toBeGreaterThanOrEqual(11_500);
+  });
+
+  test('had no effect if the node went on', async () => {
+    const { only } = await runFaults([{ ...at(500, 1000), ...crash(2) }], {
+      meanwhile: (cluster) => vi.spyOn(cluster, 'crash').mockResolvedValue(),
     });
     expect(only).toMatchObject({
       hadEffect: false,
       evidence: 'n2 did not report a restart in time',
     });
-    expect(only.endNs).toBe(1500e6);
-    expect(cluster.nowMs).toBeGreaterThanOrEqual(11_500);
+  });
+
+  test('says so if a driver had sent nothing to the node, unless it is a follower', async () => {
+    const hit = async (node: number, offered: number) => {
+      const meanwhile = (cluster: FlawedCluster) => {
+        const observe = cluster.observe.bind(cluster);
+        cluster.observe = async () =>
+          (await observe()).map((one) => ({ ...one, offeredByClients: { c1: offered } }));
+      };
+      const faults = [{ ...at(500, 200), ...crash(node) }];
+      return (await runFaults(faults, { hasOnlyDriver: true, meanwhile })).only.evidence;
+    };
+    expect(await hit(3, 0)).toMatch(/no data in use, because the driver had sent nothing to n3$/);
+    expect([await hit(3, 1), await hit(2, 0)].join()).not.toContain('no data');
   });
 
   test('of the leader makes another node lead', async () => {

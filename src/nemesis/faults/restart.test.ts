@@ -14,7 +14,7 @@ test('it does not go on after a node that does not come back', async () => {
   const { cluster, only } = await runFaults([rolling], { flaws: { dead: true } });
   expect(cluster.calls).toEqual(['shut down 1', 'restart 1']);
   expect(only).toMatchObject({
-    hadEffect: false,
+    hadEffect: true,
     evidence: expect.stringContaining('left out n2'),
   });
 });

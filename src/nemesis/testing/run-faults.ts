@@ -26,6 +26,7 @@ interface FaultsRun {
 /** The cluster on which a test runs its faults, and for how long. */
 interface Setup extends WithRoles {
   readonly flaws?: Flaws;
+  readonly hasOnlyDriver?: boolean;
   readonly endMs?: number;
   readonly stopAtMs?: number;
   /** Called before time begins to pass. */
@@ -47,6 +48,7 @@ export async function runFaults(faults: readonly Fault[], setup: Setup = {}): Pr
   await runNemesis({
     cluster,
     roles: setup.roles,
+    hasOnlyDriver: setup.hasOnlyDriver,
     scenario: timedScenario('test', faults),
     startNs,
     runStartNs: startNs,

@@ -77,7 +77,7 @@ export class ComposeCluster implements Cluster {
 
   /** @param config next to its `nodesFolder`, the file `docker/compose.json` is created */
   constructor(config: ClusterConfig, definition: ComposeProject, clients: ClientFactory) {
-    const layout = planCluster(definition, config, clients.setUpStore !== undefined);
+    const layout = planCluster(definition, config, clients.joinCluster !== undefined);
     const containers = new Containers(layout);
     this.nodes = config.nodes;
     this.#nodesFolder = resolve(config.nodesFolder);

@@ -112,7 +112,11 @@ export async function startCluster(
     onOpened(() => holders.close());
     hooks.onBorder(border);
   });
-  onOpened(() => network.gateway?.close());
+  const { gateway } = network;
+  if (gateway !== null) {
+    onOpened(() => gateway.close());
+    clients.joinCluster?.(gateway.getAccess('control'), copies.keyPrefix);
+  }
   for (const node of layout.nodes) await network.links.openPorts(node, definition.peerPorts ?? []);
   const portWatch = new PortWatch(network.holders, network.links);
   onOpened(() => portWatch.stop());
@@ -138,12 +142,7 @@ export async function startCluster(
     hasClients(definition, node) ? address : [],
   );
   const inspect = (node: NodeId) => inspectNode(starting, node);
-  const runtime = {
-    access: network.gateway?.getAccess('control'),
-    ...(copies.digest !== null && { keyPrefix: `${copies.digest.slice(0, 8)}-` }),
-    inspect: async () => layout.nodes.map(inspect),
-  };
-  await clients.setUpStore?.(served, signal, runtime);
+  await clients.setUpStore?.(served, signal, { inspect: async () => layout.nodes.map(inspect) });
   await waitForNodes(starting, 'isAnswering', hooks);
   // From now on, Docker must not restart nodes: a crashed node stays down until the fault ends.
   const nodes = layout.nodes.map((node) => nodeContainer(layout, node));

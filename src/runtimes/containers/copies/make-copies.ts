@@ -112,8 +112,8 @@ export interface CopyOptions {
 export interface MadeCopies {
   readonly volumes: readonly (Copy & CopyVolume)[];
   readonly paths: readonly CopiedPath[];
-  /** A hash of the names and sizes of their files. Null if they hold nothing. */
-  readonly digest: string | null;
+  /** Begins no key that they hold, because it is a hash of their sizes. Missing if they are empty. */
+  readonly keyPrefix?: string;
 }
 
 /**
@@ -127,7 +127,7 @@ export async function makeCopies(
   copies: readonly Copy[],
   options: CopyOptions,
 ): Promise<MadeCopies> {
-  if (copies.length === 0) return { volumes: [], paths: [], digest: null };
+  if (copies.length === 0) return { volumes: [], paths: [] };
   const { image, labels, folder, runFolder, signal } = options;
   const volumes = await createVolumes(copies, options);
   const mounts = volumes.flatMap(({ kind, source, name }, i) => [
@@ -169,7 +169,8 @@ export async function makeCopies(
     bytes: kind === 'missing' ? null : (report.sizes[i] ?? 0),
     services,
   }));
-  return { volumes, paths, digest: paths.some(({ bytes }) => bytes) ? report.digest : null };
+  const hasData = paths.some(({ bytes }) => bytes);
+  return { volumes, paths, ...(hasData && { keyPrefix: `k${report.digest.slice(0, 8)}-` }) };
 }
 
 /** `./data`, if the path is in this folder. */

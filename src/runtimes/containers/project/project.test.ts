@@ -1,5 +1,10 @@
-import { describe, expect, test } from 'vitest';
+import { once } from 'node:events';
+import { symlinkSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { UsageError } from '../../../base/errors.ts';
+import { temporaryFolder } from '../../../cli/testing/command.ts';
 import { planCluster } from '../layout.ts';
 import { type ComposeFile, checkServices } from './check-services.ts';
 import { checkKeys } from './compose-keys.ts';
@@ -67,14 +72,14 @@ describe('a project is refused', () => {
       'fixed addresses in the networks x and y',
     ],
     [
-      'with a folder that a service can write to',
-      projectOf({ web: { volumes: ['/srv/data:/data:rw'] } }),
-      'services.web.volumes: web can write to /srv/data, which may hold real data. Use a named volume instead',
+      'with a device that a service can write to',
+      projectOf({ web: { volumes: ['/dev/sdb:/data:rw'] } }),
+      'services.web.volumes: web can write to /dev/sdb, which is a socket, a device or a part of the kernel',
     ],
     [
-      'with such a folder in the format of the newer compose tool',
-      projectOf({ db1: { volumes: [{ type: 'bind', source: '/srv', target: '/data' }] } }),
-      'db1 can write to /srv',
+      'with a part of the kernel in the format of the newer compose tool',
+      projectOf({ db1: { volumes: [{ type: 'bind', source: '/sys/fs', target: '/data' }] } }),
+      'db1 can write to /sys/fs',
     ],
     [
       'with an external volume',
@@ -164,11 +169,11 @@ describe('a project is refused', () => {
       projectOf({
         db1: {
           volumes: [
-            { type: 'bind', source: '/mnt', read_only: true, bind: { recursive: 'writable' } },
+            { type: 'bind', source: '/dev', read_only: true, bind: { recursive: 'writable' } },
           ],
         },
       }),
-      'db1 can write to /mnt',
+      'db1 can write to /dev',
     ],
   ])('%s', (_, project, message) => {
     expect(check(project)).toThrow(message);
@@ -179,6 +184,18 @@ describe('a project is refused', () => {
     expect(() => checkServices(projectOf({}), ['db3'], file)).toThrow(
       'services.db3.profiles: db3 is in a profile that is not active. Set COMPOSE_PROFILES=store',
     );
+  });
+
+  test('with a socket that a service can write to, also behind a link', async () => {
+    const { path, remove } = temporaryFolder();
+    const server = createServer();
+    onTestFinished(() => void server.close(remove));
+    await once(server.listen(join(path, 's')), 'listening');
+    symlinkSync('s', join(path, 'link'));
+    expect(check(projectOf({ web: { volumes: [`${path}/link:/s`] } }))).toThrow(
+      'which is a socket',
+    );
+    expect(check(projectOf({ web: { volumes: [`${path}:/a`, `${path}/new:/b`] } }))).not.toThrow();
   });
 
   test('but not if services only read a mount, or it is empty at the start', () => {
@@ -246,6 +263,18 @@ describe('a power cut', () => {
     expect(find({ db1, db2: { volumes: [...db2.volumes, seed] } })).toThrow(
       "services.db2.volumes: db2 uses the volume 'data1' of db1 too",
     );
+  });
+
+  test('affects the copy of a folder, unless it is shared or mounted in parts', () => {
+    const copies = [
+      { volume: 'own', services: ['db1'], parts: [] },
+      { volume: 'file', services: ['db1'], parts: ['file'] },
+      { volume: 'shared', services: ['db1', 'db2'], parts: [] },
+    ];
+    const find = (name: string) =>
+      findNodeVolumes(projectOf({}), new Map([[1, name]]), FILE, copies);
+    expect(find('db1')).toEqual([{ node: 1, volume: 'own' }]);
+    expect(() => find('db2')).toThrow('a folder that no other service mounts');
   });
 
   test('gives a volume one disk, even if its node mounts it twice', () => {
@@ -330,7 +359,7 @@ describe('the project of a run', () => {
       image: 'h',
       hostname: 'one',
       dns: ['10.0.0.1'],
-      networks: { splitbrain: { aliases: ['db1', 'real-db', 'primary', 'database'] } },
+      networks: { splitbrain: { aliases: ['db1', 'real-db', 'primary', 'database', 'one'] } },
     });
     expect(services.web).toEqual({
       build: { context: '/src' },
@@ -347,6 +376,20 @@ describe('the project of a run', () => {
     expect(services['splitbrain-toxiproxy']?.ports).toEqual(
       [8474, 61_000, 61_001, 61_002, 61_003].map((port) => `127.0.0.1::${port}`),
     );
+  });
+
+  test("keeps the names that Compose derives from the user's project", () => {
+    const db1 = { hostname: 'one', domainname: 'test', networks: ['back'] };
+    const project = projectOf(
+      { db1, db2: { hostname: 'localhost' } },
+      { name: 'shop', networks: { back: { name: 'lan' } } },
+    );
+    const [first, second] = planHosts(project, plain).hosts.map(({ names }) => names);
+    expect(first).toEqual(
+      expect.arrayContaining(['shop-db1-1', 'shop_db1_1', 'one.test', 'db1.lan']),
+    );
+    expect(second).toContain('db2.shop_default');
+    expect(second).not.toContain('localhost');
   });
 
   test('restarts services as compose does, also after an exit with code 0', () => {

@@ -2,7 +2,7 @@ import { connect } from 'node:net';
 import { expect, test } from 'vitest';
 import { ClientGuard } from '../client/guard/client-guard.ts';
 import type { UserClient } from '../client/user-client.ts';
-import { checkAddresses } from './check-names.ts';
+import { checkAddresses, Detours } from './check-names.ts';
 
 /** Judges a client that tries these hosts. Its lookup never answers, so nothing is sent. */
 function judge(hosts: readonly string[], errors: readonly string[], client = {}) {
@@ -37,4 +37,21 @@ test('other hosts get a warning, unless splitbrain gave them to the client', () 
   expect(judge(['other.test'], [])).toMatchObject({ isWarning: true });
   expect(judge(['localhost'], [])?.problem).toMatch(/^the client connected to localhost:7,/);
   expect(judge(['given.test'], [])).toBeNull();
+});
+
+test('a client of one node gets a warning only if it reaches the client port of another', async () => {
+  const detours = new Detours({ nodes: ['db1', 'db2'], port: 7 });
+  const openLink = async () => ({ host: '127.0.0.1', port: 1 });
+  const ownCopy = { ports: [], addresses: [] };
+  const access = detours.watch('db1', { services: [], ownCopy, openLink });
+  await Promise.all([
+    access?.openLink('db1', 7),
+    access?.openLink('db2', 8),
+    access?.openLink('lb', 7),
+  ]);
+  expect(detours.judge()).toEqual([]);
+  await access?.openLink('db2', 7);
+  expect(detours.judge()).toMatchObject([
+    { isWarning: true, problem: expect.stringMatching(/^it also reached db2,/) },
+  ]);
 });

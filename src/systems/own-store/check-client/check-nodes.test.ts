@@ -13,11 +13,17 @@ test('there is no problem if one node leads, or if the client cannot tell', asyn
   expect(await askLeads(() => undefined)).toBeNull();
 });
 
-test('two leaders or none are a problem, reported with the answer of each node', async () => {
-  const two = await askLeads(() => true);
-  expect(two?.problem).toBe(
-    'leads returned a: true, b: true. It must be true for the leader only.',
-  );
+test('several leaders are shards, and only a warning if no node follows', async () => {
+  const nodes = [...NODES, { name: 'c', host: '127.0.0.1', port: 1 }];
+  const some = await checkLeads({ leads: async ({ name }) => name !== 'c' }, nodes, 20);
+  expect(some).toMatchObject({ problem: null, detail: expect.stringContaining('has shards') });
+  expect(await askLeads(() => true)).toMatchObject({
+    problem: expect.stringMatching(/^leads returned a: true, b: true. .* only for a leader/),
+    isWarning: true,
+  });
+});
+
+test('no leader is a problem, reported with the answer of each node', async () => {
   const none = await askLeads((name) => (name === 'a' ? null : false));
   expect(none?.problem).toContain('a: no answer, b: false');
 });

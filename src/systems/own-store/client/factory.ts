@@ -22,7 +22,6 @@ import type { StoreDefinition } from '../definition.ts';
 import { listClusterNodes } from './driver/cluster-nodes.ts';
 import { DriverHost } from './driver/driver-host.ts';
 import { withNames } from './driver/names.ts';
-import { NO_COPY } from './guard/address-guard.ts';
 import { ClientGuard } from './guard/client-guard.ts';
 import { withKeyPrefix } from './key-prefix.ts';
 import { errorText } from './session/client-error.ts';
@@ -88,6 +87,12 @@ export class UserClientFactory implements ClientFactory {
       };
     }
     this.#settings = settings;
+  }
+
+  joinCluster(control: ClusterAccess, keyPrefix?: string): void {
+    this.guard.addresses.ownCopy = control.ownCopy;
+    this.#control = control;
+    if (keyPrefix !== undefined) this.#client = withKeyPrefix(this.#client, keyPrefix);
   }
 
   session(
@@ -162,11 +167,9 @@ export class UserClientFactory implements ClientFactory {
   async setUpStore(
     controls: readonly NodeAddress[],
     signal: AbortSignal,
-    { access, keyPrefix, inspect }: RuntimeFacts = {},
+    { inspect }: RuntimeFacts = {},
   ): Promise<void> {
-    this.guard.addresses.ownCopy = access?.ownCopy ?? NO_COPY;
-    this.#control = access;
-    if (keyPrefix !== undefined) this.#client = withKeyPrefix(this.#client, keyPrefix);
+    const access = this.#control;
     this.#isStarting = true;
     const nodes = listClusterNodes(this.#store, controls, access?.services);
     const options = controls.map((control) => ({ ...this.#optionsFor(control), nodes }));

@@ -5,6 +5,7 @@ import { type Server, Socket } from 'node:net';
 import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { Random } from '../../../../base/random.ts';
+import type { ClusterAccess, PublishedPort } from '../../../../contract/cluster-description.ts';
 import { connectToStore, startStore } from '../../testing/small-store.ts';
 import { deriveTimeouts } from '../../timeouts.ts';
 import { UserClientFactory } from '../factory.ts';
@@ -35,11 +36,12 @@ function start(client: Partial<UserClient>, connect = '30s') {
   /** Each host reaches a store of its own, so that a test can tell whose links were used. */
   const listAddresses = (host: number) =>
     NODES.map((name) => ({ name, host: '127.0.0.1', port: stores[host]?.port ?? 0 }));
-  const open = ({ host = 0, timeoutMs = 30_000, ...pin }: Opening = {}) =>
+  const open = ({ host = 0, timeoutMs = 30_000, access, ...pin }: Opening = {}) =>
     factory.session(
       listAddresses(host),
       { ...pin, home: 1, timeoutMs, random: new Random(1) },
       (node) => requests.push(`${host} to ${node}`),
+      access,
     );
   return { open, requests, listAddresses };
 }
@@ -48,6 +50,25 @@ interface Opening {
   readonly host?: number;
   readonly timeoutMs?: number;
   readonly pinnedTo?: number;
+  readonly access?: ClusterAccess;
+}
+
+const SERVICES = [
+  { name: 'db1', names: ['db1', 'Store-1', 'db'], addresses: ['10.9.0.3', '172.18.0.2'] },
+  { name: 'db2', names: ['db2', 'db'], addresses: ['172.18.0.2', '172.18.0.3'] },
+  { name: 'db3', names: ['db3'], addresses: ['10.9.0.5'] },
+  { name: 'lb', names: ['lb'], addresses: ['10.9.0.6'] },
+];
+
+/** Every link that it opens leads to the second store. */
+function describeCluster(ports: readonly PublishedPort[] = []) {
+  const opened: string[] = [];
+  const openLink = async (service: string, port: number) => {
+    opened.push(`${service}:${port}`);
+    return { host: '127.0.0.1', port: stores[1]?.port ?? 0 };
+  };
+  const ownCopy = { ports, addresses: ['10.9.0.3'] };
+  return { access: { services: SERVICES, ownCopy, openLink }, opened };
 }
 
 const connectByName = (host: string, port: number) =>
@@ -103,12 +124,10 @@ test.each(['127.0.0.1', '127.0.0.2', 'localhost', '::1', '::ffff:127.0.0.1', '0.
   "a published port on '%s' leads to the run's node",
   async (host) => {
     const { port, onConnection } = await startOwnCopy();
-    const { open, requests, listAddresses } = start({
+    const { open, requests } = start({
       connectCluster: () => connectByName(host, port),
     });
-    await factory.setUpStore(listAddresses(0), signal, {
-      published: [{ port, service: 'db2', target: 6432 }],
-    });
+    factory.joinCluster(describeCluster([{ port, service: 'db2', target: 6432 }]).access);
     expect((await open().invoke(WRITE)).type).toBe('ok');
     expect(requests).toEqual(['0 to 2']);
     expect(onConnection).not.toHaveBeenCalled();
@@ -123,25 +142,105 @@ test.each([
   ['connect', ['db1:5432'], 'db1:5432. Use the host and port'],
 ])('%s is refused a port that is published for %s', async (way, targets, reason) => {
   const { port, onConnection } = await startOwnCopy();
-  const { open, listAddresses } = start({ [way]: () => connectByName('127.0.0.1', port) });
+  const { open } = start({ [way]: () => connectByName('127.0.0.1', port) });
   const published = targets.map((one) => ({
     port,
     service: one.slice(0, 3),
     target: Number(one.slice(4)),
   }));
-  await factory.setUpStore(listAddresses(0), signal, { published });
+  factory.joinCluster(describeCluster(published).access);
   const refusal = `splitbrain refused 127.0.0.1:${port}, which the compose file publishes for ${reason}`;
   expect((await open().invoke(WRITE)).error).toContain(refusal);
   expect([...factory.guard.addresses.refusals]).toEqual([expect.stringContaining(refusal)]);
   expect(onConnection).not.toHaveBeenCalled();
 });
 
-test('a port that splitbrain gave to the client works, even if the compose file publishes it', async () => {
-  const { open, listAddresses } = start({ connect: connectToStore });
-  const port = stores[0]?.port ?? 0;
-  await factory.setUpStore(listAddresses(0), signal, {
-    published: [{ port, service: 'db2', target: 1 }],
+test.each([
+  ['store-1.', 5432, '0 to 1', null],
+  ['db', 5432, '0 to 1', null],
+  ['10.9.0.3', 5432, '0 to 1', null],
+  ['::ffff:172.18.0.3', 6432, '0 to 2', null],
+  ['172.18.0.2', 6432, '0 to 2', null],
+  ['db2', 27_002, '0 to 2', null],
+  ['db1', 8008, '0 to 1', 'db1:8008'],
+  ['10.9.0.5', 5432, '0 to 3', 'db3:5432'],
+  ['lb', 80, null, 'lb:80'],
+  ['localhost', 27_080, null, 'lb:80'],
+])('for a driver, %s:%i leads to a service of the run', async (host, port, counted, link) => {
+  const { open, requests } = start({
+    connectCluster: () => connectByName(host, port),
   });
+  const { access, opened } = describeCluster([
+    { port: 27_002, service: 'db2', target: 6432 },
+    { port: 27_080, service: 'lb', target: 80 },
+  ]);
+  factory.joinCluster(access);
+  expect((await open({ access }).invoke(READ)).type).toBe('ok');
+  expect([requests, opened]).toEqual([[counted ?? []].flat(), [link ?? []].flat()]);
+  expect(factory.listOutsideConnections()).toEqual([]);
+});
+
+test('connect and leads reach a service by name too, each over links of its own', async () => {
+  const { open } = start({
+    connect: () => connectByName('Store-1', 5432),
+    leads: async ({ name }) => (await (await connectByName(name, 8008)).read('x')) !== undefined,
+  });
+  const [control, host] = [describeCluster(), describeCluster()];
+  factory.joinCluster(control.access);
+  expect((await open(host).invoke(READ)).type).toBe('ok');
+  expect(await factory.leads({ name: 'db2', host: '127.0.0.1', port: 7 })).toBe(true);
+  expect([host.opened, control.opened]).toEqual([['db1:5432'], ['db2:8008']]);
+});
+
+test('a socket keeps what is written while its link opens, and fails if that fails', async () => {
+  const { access } = describeCluster();
+  const openLink = vi.fn(access.openLink).mockRejectedValueOnce(new Error('stopped'));
+  const write = async () => {
+    const socket = new Socket().connect(80, 'lb');
+    await promisify(socket.write.bind(socket))('\n').finally(() => socket.destroy());
+  };
+  const connect = async () => {
+    const [error] = await once(new Socket().connect(80, 'lb'), 'error');
+    return { read: async () => error.code, write };
+  };
+  const session = start({ connect }).open({ access: { ...access, openLink } });
+  expect((await session.invoke(READ)).value).toBe('ECONNREFUSED');
+  expect((await session.invoke(WRITE)).type).toBe('ok');
+});
+
+test('a host that only begins with the name of another service is not that service', async () => {
+  const lookup = vi.fn();
+  const connectCluster = () => {
+    new Socket().connect({ host: 'lb.example.test', port: 80, lookup }).destroy();
+    return WORKS;
+  };
+  const { access, opened } = describeCluster();
+  await start({ connectCluster }).open({ access }).invoke(READ);
+  expect([opened, factory.listOtherAddresses()]).toEqual([[], ['lb.example.test:80']]);
+});
+
+test('a driver that needs a map gets all names and addresses of each node', async () => {
+  const connectCluster = vi.fn((_: ClusterOptions) => WORKS);
+  await start({ connectCluster }).open(describeCluster()).invoke(READ);
+  expect(connectCluster.mock.calls[0]?.[0].nodes[1]?.aliases).toEqual([
+    'db:6432',
+    '172.18.0.2:6432',
+    '172.18.0.3:6432',
+  ]);
+});
+
+test('keys get a prefix if the nodes may have old data', async () => {
+  const read = vi.fn(async () => null);
+  const { open } = start({ connect: () => ({ ...WORKS, read }) });
+  factory.joinCluster(describeCluster().access, 'new-');
+  await open().invoke(READ);
+  expect(read).toHaveBeenCalledWith('new-x');
+});
+
+test('a port that splitbrain gave to the client works, even if the compose file publishes it', async () => {
+  const { open } = start({ connect: connectToStore });
+  const port = stores[0]?.port ?? 0;
+  factory.joinCluster(describeCluster([{ port, service: 'db2', target: 1 }]).access);
   expect((await open().invoke(WRITE)).type).toBe('ok');
   expect(factory.listOtherAddresses()).toEqual([]);
 });

@@ -6,6 +6,7 @@ import { connect as connectTls } from 'node:tls';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { temporaryFolder } from '../../../../cli/testing/command.ts';
 import { parseAllowedAddress } from '../../../../contract/outside.ts';
+import { AddressGuard } from './address-guard.ts';
 import { ClientGuard } from './client-guard.ts';
 
 /** A server beyond the run, on a port of this machine or on a Unix socket. */
@@ -18,13 +19,12 @@ async function listen(path?: string) {
 }
 
 /** `attempt` runs code as a client, and gives `connected` or the message of its error. */
-function startGuard(listed?: readonly string[], publishedPort?: number) {
+function startGuard(listed?: readonly string[], publishedPort?: number, addresses: string[] = []) {
   const outside = listed?.flatMap((text) => parseAllowedAddress(text) ?? []);
   const guard = new ClientGuard('client.js', { nodes: ['db1'], outside });
   onTestFinished(() => guard.close());
-  guard.addresses.published = publishedPort
-    ? [{ port: publishedPort, service: 'db1', target: 5432 }]
-    : [];
+  const ports = publishedPort ? [{ port: publishedPort, service: 'db1', target: 5432 }] : [];
+  guard.addresses.ownCopy = { ports, addresses };
   const attempt = async (action: () => Promise<unknown>) => {
     const client = guard.protect({ name: 'client.js', close: () => {}, setup: action });
     const given = { name: 'db1', host: '127.0.0.1', port: 7, settings: {}, nodes: [] };
@@ -95,9 +95,33 @@ test.each(['127.0.0.1', '127.1', '2130706433', '::ffff:7f00:1', 'LOCALHOST', 'al
   },
 );
 
+test.each(['127.0.0.1', '127.1', '::ffff:7f00:1', 'alias.test'])(
+  "no list allows a container of the user's own copy as %s",
+  async (host) => {
+    const { port, onConnection } = await listen();
+    for (const listed of [undefined, ['127.0.0.0/8', 'alias.test']]) {
+      const { guard, dial } = startGuard(listed, undefined, ['127.0.0.1']);
+      expect(await dial(toOptions(host, port))).toMatch(/an address of your own copy/);
+      expect(guard.listOutsideConnections()).toMatchObject([{ refusal: 'own copy' }]);
+    }
+    expect(onConnection).not.toHaveBeenCalled();
+  },
+);
+
+test("the addresses of the user's own copy are refused before a cluster has started", async () => {
+  const findOwnCopy = async () => ({ ports: [], addresses: ['10.9.0.3'] });
+  const guard = new AddressGuard({ nodes: [] }, findOwnCopy);
+  const check = (host: string) => {
+    const route = guard.route({ protocol: 'tcp', host, port: 80 });
+    return route.type === 'undecided' && route.check(async () => [host]);
+  };
+  expect(await check('10.9.0.3')).toMatch(/an address of your own copy/);
+  expect(await check('10.9.0.4')).toBeNull();
+});
+
 test('a published port is no reason to refuse the same port of another machine', async () => {
   const { guard } = startGuard(undefined, 5432);
-  const route = guard.addresses.route({ protocol: 'tcp', host: 'far.test', port: 5432 }, []);
+  const route = guard.addresses.route({ protocol: 'tcp', host: 'far.test', port: 5432 });
   expect(route.type === 'undecided' && (await route.check(async () => ['192.0.2.1']))).toBeNull();
 });
 

@@ -12,7 +12,7 @@ const MAX_ADDRESSES = 20;
 /** Finds the user's own copy before a cluster has described it. */
 export type FindOwnCopy = () => Promise<OwnCopy>;
 
-export const NO_COPY: OwnCopy = { ports: [], addresses: [] };
+const NO_COPY: OwnCopy = { ports: [], addresses: [] };
 
 /** What the guard needs to know of a store. */
 export type GuardedStore = Pick<StoreDefinition, 'nodes' | 'outside'>;
