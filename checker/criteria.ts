@@ -70,7 +70,8 @@ export interface Criterion {
  */
 export function chooseCriterion(request: Request): Criterion {
   if (request.consistency !== undefined) return transactions(request, request.consistency);
-  const model = guaranteeModels.find(({ name }) => name === request.model);
+  const wanted = typeof request.model === 'object' ? request.model.guaranteeName : request.model;
+  const model = guaranteeModels.find(({ name }) => name === wanted);
   return model === undefined ? linearizability(request) : guarantee(request, model);
 }
 

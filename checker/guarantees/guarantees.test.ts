@@ -97,7 +97,7 @@ describe('unordered-queue', () => {
     ],
     [
       '0 enqueue 1; 1 drain nil -> []',
-      'violation: lost value: process 1 drained the queue at event 3, but 1, which had been enqueued at event 1, never came out',
+      'violation: lost value: the value 1 never came out, although it had been enqueued at event 1 and process 1 drained the queue at event 3',
     ],
     [
       '0 enqueue 1; 1 drain nil -> [1 1]',

@@ -82,7 +82,9 @@ function judge(
   for (const item of items) findSurplus(item, context, redelivers);
   const select = (f: string, outcome: string) =>
     operations.filter((one) => one.f === f && one.outcome === outcome);
-  const drain = select('drain', 'ok').at(-1);
+  const drains = select('drain', 'ok');
+  // Values may wait for their redelivery, or on another node, until a test calls a drain final.
+  const drain = drains.findLast(({ id }) => context.extras?.get(id)?.['final?'] !== false);
   // What began after the drain cannot have taken a value that the drain did not find.
   const countInfos = (f: string) =>
     select(f, 'info').filter(({ callAt }) => !redelivers && callAt <= (drain?.returnAt ?? Infinity))
@@ -96,10 +98,13 @@ function judge(
   if (drain !== undefined && lost.length > infos) {
     const doubt = `${left}, but a drain with an unknown outcome may have taken any number`;
     if (countInfos('drain') > 0) return { facts, doubt, isVacuous: false };
-    reportLost(drain, lost, infos, context);
+    const unexcused = redelivers ? select('dequeue', 'info').length : 0;
+    reportLost(drain, lost, { infos, unexcused }, context);
   }
   if (missing.length > lost.length) {
-    const why = 'without a drain after the last enqueue, a lost value looks like one that waits';
+    const lack =
+      drains.at(-1) === drain ? 'a drain after the last enqueue' : 'a drain that is final';
+    const why = `without ${lack}, a lost value looks like one that waits`;
     return { facts, doubt: `${left}; ${why}`, isVacuous: false };
   }
   const doubt = dequeued > 0 ? null : 'no value was dequeued, so this proves nothing';
@@ -161,19 +166,24 @@ function listMissing({ enqueues, dequeues }: Item, before: number): Operation[] 
   return acknowledged.slice(taken);
 }
 
+/** @param unexcused the dequeues with an unknown outcome whose values had to come out again */
 function reportLost(
   drain: Operation,
   lost: readonly Operation[],
-  infos: number,
+  { infos, unexcused }: { readonly infos: number; readonly unexcused: number },
   { who, when, report }: Context,
 ): void {
   const first = lost[0] as Operation;
   report('lost value', drain, [first], () => {
     const drained = `${who(drain)} drained the queue at ${when(drain.returnAt)}`;
-    const which = `${valueText(first.input)}, which had been enqueued at ${when(first.returnAt)}`;
-    const more = lost.length === 1 ? '' : `. Nor did ${lost.length - 1} more`;
+    const enqueued = `it had been enqueued at ${when(first.returnAt)}`;
+    const more = lost.length === 1 ? '' : `. ${plural(lost.length, 'value')} are missing in all`;
     const excuse = infos === 0 ? '' : `, and ${describeInfos(infos)} cannot have taken all`;
-    return `${drained}, but ${which}, never came out${more}${excuse}`;
+    const hint =
+      unexcused < lost.length
+        ? ''
+        : `. In total-queue, unlike unordered-queue, ${describeInfos(unexcused)} cannot excuse this: a value must be delivered again`;
+    return `the value ${valueText(first.input)} never came out, although ${enqueued} and ${drained}${more}${excuse}${hint}`;
   });
 }
 

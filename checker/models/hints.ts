@@ -13,6 +13,9 @@ import type { StateOperations } from './state-operations.ts';
  * @internal
  */
 export interface ModelHints<S = Json> {
+  /** Set if this only stands for the guarantee with this name. It has no steps. @internal */
+  readonly guaranteeName?: string;
+
   // Reading a history
 
   /** The operations of a built-in model. Readers, `Recorder` and pages have no lists of their own. */

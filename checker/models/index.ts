@@ -13,6 +13,7 @@ import { casRegister, register } from './register/registers.ts';
 import { revisionKv } from './revision-kv/revision-kv.ts';
 import { semaphore } from './semaphore/semaphore.ts';
 import { set } from './set/set.ts';
+import { OTHER_NAMES, refuseGuarantee, standIns } from './stand-ins.ts';
 import { withUnknownInitialValue } from './unknown-start.ts';
 import { versionedKv } from './versioned-kv/versioned-kv.ts';
 
@@ -50,10 +51,11 @@ export function isBuiltIn(model: Model): boolean {
 /**
  * Looks up a model by name, or wraps a custom model in runtime checks.
  *
- * @throws RangeError if no model has this name
+ * @throws RangeError if no model has this name, or it is a guarantee
  */
-export function modelOf(model: string | Model): Model {
-  if (typeof model === 'string') return modelByName(model);
+export function modelOf(given: string | Model): Model {
+  const model = typeof given === 'string' ? modelByName(given) : given;
+  if (model.guaranteeName !== undefined) refuseGuarantee(model.guaranteeName);
   return isBuiltIn(model) ? model : addRuntimeChecks(model);
 }
 
@@ -154,14 +156,18 @@ function registerVariant(model: Model): Model {
 }
 
 /**
- * Returns the built-in model with this name.
+ * Returns the built-in model with this name. A weaker guarantee, such as `total-queue`, works as the
+ * default export of a module of operations, but not as an argument of `check`.
  *
  * @throws RangeError if there is none. The message lists all models, the most similar name first
  */
 export function modelByName(name: string): Model {
-  const found = namedModels.find((model) => model.name === name);
+  const all = [...namedModels, ...standIns];
+  const found = all.find((model) => model.name === name);
   if (found !== undefined) return found;
-  const names = namedModels.map((model) => model.name);
+  const fix = OTHER_NAMES.get(name);
+  if (fix !== undefined) throw new RangeError(`'${name}' is not a model of one key: ${fix}`);
+  const names = all.map((model) => model.name);
   const nearest = names.toSorted((a, b) => editDistance(name, a) - editDistance(name, b));
   throw new RangeError(
     `no model is called '${name}'; did you mean '${nearest[0]}'? Models: ${nearest.join(', ')}`,
