@@ -33,7 +33,9 @@ export function pairLeniently(history: readonly HistoryEvent[]): Paired {
   for (const event of history) {
     const process = names.get(event.process) ?? event.process;
     if (event.type === 'info' && process !== 'nemesis') names.set(event.process, `${process}'`);
-    pairing.addShaped({ ...event, process });
+    // The file readers do the same with this field.
+    const extras = 'final?' in event && { extras: { 'final?': event['final?'] as Json } };
+    pairing.addShaped({ ...event, ...extras, process });
   }
   return pairing.paired;
 }

@@ -8,6 +8,7 @@ import { UsageError } from '../src/base/errors.ts';
 import { suggest } from '../src/base/suggest.ts';
 import { bank } from './bank/bank.ts';
 import { setFull, unorderedQueue } from './collections/collections.ts';
+import { totalQueue } from './collections/queues.ts';
 import { counter } from './counter/counter.ts';
 import { kv } from './kv/kv.ts';
 import { listAppend } from './list-append/list-append.ts';
@@ -59,7 +60,7 @@ const exercises = [
 /** All workloads. */
 export const workloads: readonly Workload[] = [
   ...[register, kv, listAppend, set, counter, lock, transactions],
-  ...[setFull, unorderedQueue, bank],
+  ...[setFull, unorderedQueue, totalQueue, bank],
   ...exercises,
 ];
 

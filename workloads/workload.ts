@@ -9,6 +9,10 @@ export interface Invocation {
   readonly f: string;
   readonly key?: string;
   readonly value: Json;
+  /** False for a drain after which values may still come out. @internal */
+  readonly 'final?'?: false;
+  /** Set for the store if the operation means what the models of queues say. @internal */
+  readonly isForQueue?: true;
 }
 
 /** The error of an operation that the store does not support, such as `cas`. */
@@ -25,6 +29,20 @@ export interface Completion {
   readonly node?: number;
   readonly logIndex?: number;
   readonly term?: number;
+  /**
+   * After the timeout of a dequeue or a drain: what the client still returns, or null if it fails.
+   * It may never settle.
+   * @internal
+   */
+  readonly lateAnswer?: Promise<Completion | null>;
+}
+
+/** What the clients know about one queue. @internal */
+export interface QueueBalance {
+  /** Acknowledged values that have not come out. */
+  readonly missing: number;
+  /** How many may stay missing, because a dequeue with an unknown outcome may have taken them. */
+  readonly excused: number;
 }
 
 /**
@@ -53,6 +71,8 @@ export interface Generator {
   finalOperations(): readonly Invocation[];
   /** For a guarantee: more final operations, if the answers so far left something unread. */
   remainingOperations?(): readonly Invocation[];
+  /** Only if the final operations are drains that must be repeated while values are missing. */
+  findBalance?(key: string): QueueBalance;
 }
 
 /** The connection of one process, with one operation at a time. After an `info`, it is replaced. */
@@ -124,7 +144,7 @@ export interface Workload {
   /** What must hold instead of linearizability. */
   readonly guarantee?: Guarantee;
   /** What a store must support besides reads and writes. */
-  readonly needs?: 'cas' | 'append' | 'transact' | 'perform';
+  readonly needs?: 'cas' | 'append' | 'transact' | 'perform' | 'enqueue';
   /**
    * The operations (`f`) that count as reads. Each phase needs a minimum of successful reads,
    * unless this list is empty.

@@ -27,6 +27,8 @@ const STORE = {
     'A command that starts a [client in another language](../test-your-store.md#clients-in-other-languages): `python3 client.py`.',
   operations:
     'The path of a module with a generator and a model. Clients then do [your own operations](../own-operations.md), as the workload `own`.',
+  workload:
+    '`total-queue` or `unordered-queue`, if the client has `enqueue`, `dequeue` and `drain`. Runs then [test its queues](../test-a-queue.md) by default, and `doctor` checks these methods.',
   timeouts:
     'Durations for some of `operation`, `connect`, `setup`, `start` and `restart`: `{ operation: 5s }`. The [defaults](../drivers.md#timeouts) follow from `electionTimeout`.',
   outside:

@@ -37,7 +37,7 @@ async function isPrimary(redis) {
 }
 
 /** A connection for one command at a time. Values are JSON, so each fits on a line. */
-function open({ host, port }) {
+export function open({ host, port }) {
   const socket = createConnection({ host, port });
   const reader = createInterface({ input: socket, crlfDelay: Infinity });
   const lines = reader[Symbol.asyncIterator]();

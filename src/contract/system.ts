@@ -332,6 +332,8 @@ export interface System {
   readonly workloadsOnRequest?: readonly string[];
   /** The user's generator and model. Required for the workload `own`. */
   readonly ownOperations?: OwnOperations | undefined;
+  /** Whether its sessions know `enqueue`, `dequeue` and `drain`, so that no `cas` has to imitate them. */
+  readonly hasQueues?: boolean;
   /**
    * The consistency that it promises, if its usual workload has transactions. A run or a claim can
    * override it.
@@ -432,6 +434,8 @@ export interface ClusterSession extends Session {
    * a failure, the first operation tries again.
    */
   connect?(): Promise<void>;
+  /** Closes its connection, so that a queue takes back the values that it has fetched ahead. */
+  disconnect?(): void;
 }
 
 /** A cluster whose nodes keep their traces in memory. @internal */

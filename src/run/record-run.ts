@@ -86,7 +86,8 @@ export async function recordRun(
   const { config, scenario, onProgress } = orders;
   const beganMs = performance.now();
   const stop = new Stop(orders.stop);
-  const workload = findWorkload(config.workload, orders.system.ownOperations);
+  const { ownOperations, hasQueues } = orders.system;
+  const workload = findWorkload(config.workload, ownOperations, hasQueues);
   const end = (foundNs: number) => {
     if (!stop.stopped) orders.onViolation?.(foundNs);
     stop.set();

@@ -141,8 +141,14 @@ export function runFileOf(
   return {
     format: RUN_FORMAT,
     ...chosen,
-    model: describeWorkload(chosen.config.workload).model,
-    ...(own && { operations: { digest: own.digest, read: own.read } }),
+    model: describeWorkload(chosen.config.workload, own).model,
+    ...(own && {
+      operations: {
+        digest: own.digest,
+        read: own.read ?? '',
+        ...(own.guarantee && { guarantee: own.guarantee }),
+      },
+    }),
     versions: { splitbrain: packageVersion(), node: process.versions.node },
   };
 }

@@ -2,8 +2,9 @@ import { setFull as setModel } from '../../checker/guarantees/set-full.ts';
 import { unorderedQueue as queueModel } from '../../checker/guarantees/unordered-queue.ts';
 import type { Random } from '../../src/base/random.ts';
 import { SETTLE_MS, toGuarantee } from '../guarantee.ts';
-import { KeyedGenerator, type Mix } from '../keyed-generator.ts';
+import type { Mix } from '../keyed-generator.ts';
 import type { Generator, GeneratorOptions, Workload } from '../workload.ts';
+import { useAllKeys } from './generators.ts';
 import { useStoredLists } from './stored-lists.ts';
 
 /** Like `set`, but a store with stale reads can pass. One that loses a write cannot. */
@@ -32,7 +33,6 @@ export const unorderedQueue: Workload = {
   client: useStoredLists,
 };
 
-/** Only the last operation on a key shows what was lost, so every key gets one. */
 function makeGenerator(
   random: Random,
   options: GeneratorOptions,
@@ -41,15 +41,5 @@ function makeGenerator(
   last: string,
 ): Generator {
   const mix: Mix = { read, change: ({ name: key }, value) => ({ f: write, key, value }) };
-  const keyed = new KeyedGenerator(random, options, mix);
-  const keys = new Set<string>();
-  return {
-    next: (process, only) => {
-      const operation = keyed.next(process, only);
-      keys.add(operation.key ?? '');
-      return operation;
-    },
-    completed: (operation, outcome) => keyed.completed(operation, outcome),
-    finalOperations: () => [...keys].map((key) => ({ f: last, key, value: null })),
-  };
+  return useAllKeys(random, options, mix, last);
 }

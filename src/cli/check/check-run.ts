@@ -53,7 +53,8 @@ function choosesCheck(settings: CheckSettings): boolean {
 }
 
 async function judgeAsRecorded(folder: string, limits: HistoryCheckOptions): Promise<VerdictFile> {
-  if (readRunFile(folder).operations !== undefined) return recallVerdict(folder);
+  const { operations } = readRunFile(folder);
+  if (operations !== undefined && operations.guarantee === undefined) return recallVerdict(folder);
   const run = conclude(await readRecords(folder, findBundledStore), limits);
   return { ...run, sentence: mentionStoredViolation(run, readStoredVerdict(folder)) };
 }

@@ -46,6 +46,12 @@ describe.skipIf(isSkipped)('the examples', () => {
     },
   );
 
+  it('a queue in Redis loses no value in a crash', { tags: 'nightly' }, async () => {
+    const options = ['--faults', 'crash', '--duration', '26s', '--seed', '1', ...LIGHT];
+    const { stdout } = await command('run', '--system', systemOf('redis/queue'), ...options);
+    expect(stdout).toContain('valid: no value is lost or made up');
+  });
+
   it('etcd is valid', async () => {
     const { exitCode, sentence, effects, invariants } = await run('etcd', ...LIGHT);
     expect(invariants.rules.logs).toEqual(

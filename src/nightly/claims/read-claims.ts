@@ -74,7 +74,7 @@ function listClaims(file: string | null, system: System): readonly Claim[] {
   const { claims } = Object(yaml && asWritten(yaml, TEXT_KEYS)) as { readonly claims?: unknown };
   const promised = system.consistency;
   if (yaml === null || (claims === undefined && promised === undefined)) {
-    const guarantee = describeGuarantee(system.workloads[0] ?? 'register');
+    const guarantee = describeGuarantee(system.workloads[0] ?? 'register', system);
     if (guarantee === undefined) return [DEFAULT_CLAIM, PLANTED_BUG];
     const name = guarantee.charAt(0).toUpperCase() + guarantee.slice(1);
     return [{ ...DEFAULT_CLAIM, name, guarantee }, PLANTED_BUG];
@@ -96,6 +96,10 @@ function listClaims(file: string | null, system: System): readonly Claim[] {
   // A client that can only transact cannot run the usual workload.
   if (read.some(({ workload }) => workload === 'bank'))
     return [...read, { ...PLANTED_BUG, workload: 'bank' }];
+  // Nor can one that only has queues.
+  const queue = read.find(({ workload }) => workload === 'total-queue');
+  if (queue?.guarantee !== undefined)
+    return [...read, { ...PLANTED_BUG, workload: 'total-queue', guarantee: queue.guarantee }];
   if (read.some(({ consistency }) => consistency === undefined)) return [...read, PLANTED_BUG];
   // Old values break the order of a session. The weaker promises of transactions allow them.
   const { consistency } = read.find((one) => isForSingleOperations(one.consistency)) ?? {};
@@ -181,7 +185,7 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
     workload === undefined ? system.consistency : at(['workload'], () => plan({})).consistency;
   const { consistency = usual } = entry;
   at(['consistency'], () => consistency && plan({ consistency }));
-  const guarantee = describeGuarantee(workload ?? system.workloads[0] ?? 'register');
+  const guarantee = describeGuarantee(workload ?? system.workloads[0] ?? 'register', system);
   const possible = possibleFaults(system).filter(
     (kind) => kind !== 'partition' || system.nodeCount !== 1,
   );

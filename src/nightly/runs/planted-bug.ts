@@ -27,7 +27,9 @@ export function withPlantedBug(system: System): System {
     makeCluster: (config) => {
       const cluster = system.makeCluster(config);
       const open = cluster.session.bind(cluster);
-      const reads = ['read', 'get', system.ownOperations?.read];
+      const { read, guarantee } = system.ownOperations ?? {};
+      const answers = guarantee === undefined ? [] : ['generate', 'echo'];
+      const reads = ['read', 'get', 'dequeue', read ?? undefined, ...answers];
       const firstRead = new Map<string, Json>();
       const random = new Random(config.seed).fork('planted bug');
       return Object.assign(cluster, {
@@ -68,6 +70,8 @@ function readingOld(
       const { f, key } = operation;
       const { type, value } = completion;
       if (type !== 'ok') return completion;
+      // A drain comes too seldom to be left to chance. It sees the queue without its last value.
+      if (f === 'drain' && isList(value)) return { ...completion, value: value.slice(0, -1) };
       if (f === 'poll') return { ...completion, value: spoilPoll(value) };
       if (f === TXN)
         return { ...completion, value: (value as readonly TransactionStep[]).map(spoilStep) };

@@ -55,6 +55,10 @@ export class Client {
   #session: Session;
   /** The session below what the workload adds. */
   #store: ClusterSession | undefined;
+  /** The sessions that may still have a connection. */
+  readonly #connected: ClusterSession[] = [];
+  readonly #lateAnswers: (readonly [process: number, Invocation, Completion])[] = [];
+  #timeoutMs: number;
 
   constructor(context: ClientContext, index: number, random: Random) {
     const nodes = listNodesWithClients(context, context.cluster.nodes);
@@ -65,6 +69,7 @@ export class Client {
     this.#home = nodes[(index >> 1) % nodes.length] ?? 1;
     this.#pinnedTo = index % 2 === 1 ? this.#home : null;
     this.#process = index;
+    this.#timeoutMs = context.operationTimeoutMs;
     this.#session = this.#openSession();
   }
 
@@ -77,10 +82,40 @@ export class Client {
     return this.#store?.connect?.();
   }
 
-  /** Continues as a new process that uses only this node. */
-  pinTo(node: NodeId): void {
+  /**
+   * Continues as a new process that uses only this node.
+   *
+   * @param timeoutMs for each operation from now on. Default: as before
+   */
+  pinTo(node: NodeId, timeoutMs: number = this.#timeoutMs): void {
     this.#pinnedTo = node;
+    this.#timeoutMs = timeoutMs;
     this.#beginProcess();
+  }
+
+  /** Closes the connections of all its processes. Call `pinTo` before the next operation. */
+  disconnect(): void {
+    for (const store of this.#connected.splice(0)) store.disconnect?.();
+  }
+
+  /**
+   * Records the values that dequeues and drains have returned after their timeouts, each answer as
+   * an operation of its own. The client may have acknowledged them, so they never come out again.
+   */
+  recordLateAnswers(): void {
+    const { recorder, generator } = this.#context;
+    for (const [process, asked, answer] of this.#lateAnswers.splice(0)) {
+      const operation = asked.f === 'drain' ? { ...asked, 'final?': false as const } : asked;
+      recorder.invoke(process, operation);
+      recorder.complete(process, operation, answer);
+      generator.completed(operation, answer);
+    }
+  }
+
+  /** Does an operation once, wherever the scenario had steered this client before. */
+  doOnce(operation: Invocation): Promise<Completion> {
+    this.#obey();
+    return this.#do(operation);
   }
 
   /** Does one operation after another until a time on the cluster's clock, which may move. */
@@ -174,10 +209,21 @@ export class Client {
     if (outcome.error === NOT_SUPPORTED) refuseUnsupported(workload, operation);
     recorder.complete(this.#process, operation, outcome);
     generator.completed(operation, outcome);
+    if (outcome.lateAnswer !== undefined) this.#awaitLateAnswer(operation, outcome.lateAnswer);
     if (outcome.type === 'info') this.#beginProcess();
     else if (this.#context.hasSessions && this.#mayReconnect(operation, outcome))
       this.#process += this.#context.concurrency;
     return outcome;
+  }
+
+  /** Sets a process aside for the answer, because one that has timed out must not go on. */
+  #awaitLateAnswer(operation: Invocation, late: Promise<Completion | null>): void {
+    this.#process += this.#context.concurrency;
+    const process = this.#process;
+    void late.then((answer) => {
+      if (answer?.type !== 'ok' || answer.value === null) return;
+      this.#lateAnswers.push([process, operation, answer]);
+    });
   }
 
   /**
@@ -195,15 +241,16 @@ export class Client {
   }
 
   #openSession(): Session {
-    const { cluster, workload, operationTimeoutMs } = this.#context;
+    const { cluster, workload } = this.#context;
     const only = this.#steeredTo ?? this.#pinnedTo;
     const store = cluster.session(this.#index, {
       ...(only === null ? {} : { pinnedTo: only }),
       home: this.#home,
-      timeoutMs: operationTimeoutMs,
+      timeoutMs: this.#timeoutMs,
       random: this.#random.fork(`process ${this.#process}`),
     });
     this.#store = store;
+    if (store.disconnect !== undefined) this.#connected.push(store);
     return workload.client?.(store, this.#process) ?? store;
   }
 }
@@ -214,7 +261,8 @@ function refuseUnsupported({ name, needs, guarantee }: Workload, { f }: Invocati
     throw new UsageError(`--workload: the nodes do not know '${f}', which '${name}' needs.`);
   }
   if (needs === undefined) return;
+  const method = needs === 'enqueue' ? f : needs;
   throw new UsageError(
-    `--workload: the client has no method '${needs}', which the workload '${name}' needs.`,
+    `--workload: the client has no method '${method}', which the workload '${name}' needs.`,
   );
 }

@@ -9,6 +9,7 @@ import type { SystemRecord } from '../plan/config.ts';
 import { awaitConvergence, type Convergence } from '../verdict/convergence.ts';
 import type { VictimRecord } from '../verdict/damage.ts';
 import type { Client } from './client.ts';
+import { type DrainOptions, drainQueues } from './drain-queues.ts';
 import { findLastingError, readThroughEachNode } from './read-each-node.ts';
 import { readOwnCopy } from './read-victim.ts';
 
@@ -75,6 +76,7 @@ async function checkOwnCopy(options: FinalOptions, victim: NodeId): Promise<bool
   const { guarantee, needs } = workload;
   if (guarantee !== undefined && needs === undefined) return false;
   if (system.evidence.includes('state')) return true;
+  if (generator.finalOperations().length === 0) return false;
   // A guarantee judges the last reads, and would miss the writes that come after them.
   const election = guarantee === undefined ? options.election : null;
   const reads = generator.finalOperations();
@@ -115,6 +117,9 @@ async function readHealthyNodes(
     if (needs === undefined) return await askUntilDone(options, nodes);
   }
   const finalMs = Math.max(FINAL_MS, FINAL_TIMEOUTS * options.operationTimeoutMs);
+  const { findBalance } = generator;
+  if (findBalance !== undefined)
+    return await emptyQueues({ ...options, nodes, finalMs, findBalance });
   const untilNs = cluster.clock.nowNs() + finalMs * NS_PER_MS;
   const reads = generator.finalOperations();
   const queue = [...reads];
@@ -132,10 +137,16 @@ async function readHealthyNodes(
     const replicas = listReplicas(options.system, nodes);
     return await awaitConvergence(cluster, untilNs, stop, options.system.nodeNames, replicas);
   }
-  if (options.system.hasOnlyDriver) {
-    const detail =
-      'the nodes were not compared, because the driver chooses which one it reads from';
-    return { reached: true, diverged: false, detail };
+  if (options.system.hasOnlyDriver || reads.length === 0) {
+    const why =
+      reads.length === 0
+        ? 'the workload has no reads'
+        : 'the driver chooses which one it reads from';
+    return {
+      reached: true,
+      diverged: false,
+      detail: `the nodes were not compared, because ${why}`,
+    };
   }
   const withTime = () => ({
     ...options,
@@ -147,6 +158,28 @@ async function readHealthyNodes(
   const hasTransferred = options.system.abilities.includes('transfer') && unreadKeys === 0;
   const errors = !convergence.reached && hasTransferred ? await findLastingError(withTime()) : null;
   return errors === null ? convergence : { ...convergence, stuck: { lastedMs: finalMs, errors } };
+}
+
+/** Drains the queues of a store, and then compares the states of its nodes if they report any. */
+async function emptyQueues(
+  options: FinalOptions & Pick<DrainOptions, 'nodes' | 'finalMs' | 'findBalance'>,
+): Promise<Convergence> {
+  const { cluster, system, generator, nodes, finalMs, stop } = options;
+  const drains = generator.finalOperations();
+  const { problems, detail } = await drainQueues({ ...options, drains });
+  const drained = {
+    reached: problems.length === 0,
+    diverged: false,
+    detail: problems[0] ?? detail,
+  };
+  if (!system.evidence.includes('state')) return drained;
+  const untilNs = cluster.clock.nowNs() + finalMs * NS_PER_MS;
+  const replicas = listReplicas(system, nodes);
+  const compared = await awaitConvergence(cluster, untilNs, stop, system.nodeNames, replicas);
+  // With states, a missing convergence counts as an outage. The check reports missing values itself.
+  return compared.reached
+    ? { ...compared, detail: `${compared.detail}; ${drained.detail}` }
+    : compared;
 }
 
 /** Asks each node, and again as long as the generator has operations left. */

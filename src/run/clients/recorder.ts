@@ -46,13 +46,19 @@ export class Recorder {
     this.#onEvent = onEvent;
   }
 
-  invoke(process: number, { f, key, value }: Invocation): void {
-    this.#write({ process, type: 'invoke', f, ...(key === undefined ? {} : { key }), value });
+  invoke(process: number, { f, key, value, 'final?': isFinal }: Invocation): void {
+    const call = { f, ...(key === undefined ? {} : { key }), value };
+    this.#write({
+      process,
+      type: 'invoke',
+      ...call,
+      ...(isFinal === false && { 'final?': false }),
+    });
   }
 
   complete(process: number, operation: Invocation, outcome: Completion): void {
     const { f, key } = operation;
-    const { type, value, isRefused: _, ...rest } = outcome;
+    const { type, value, isRefused: _, lateAnswer: __, ...rest } = outcome;
     this.counts[type] += 1;
     this.#write({ process, type, f, ...(key === undefined ? {} : { key }), value, ...rest });
   }

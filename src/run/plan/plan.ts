@@ -203,8 +203,8 @@ function refuseImpossible(kinds: readonly FaultKind[], system: System): void {
 }
 
 /** What a workload checks instead of linearizability: `all ids are unique`. */
-export function describeGuarantee(workload: string): string | undefined {
-  return describeWorkload(workload).guarantee?.describe;
+export function describeGuarantee(workload: string, system: System): string | undefined {
+  return describeWorkload(workload, system.ownOperations).guarantee?.describe;
 }
 
 export function isOwnWorkload(workload: string | undefined): boolean {

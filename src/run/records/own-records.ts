@@ -33,9 +33,9 @@ export function saveStates(
   folder: string,
   history: readonly HistoryEvent[],
   check: CheckSummary | null,
-  { model }: OwnOperations,
+  { model, guarantee }: OwnOperations,
 ): void {
-  if (check === null) return;
+  if (check === null || guarantee !== undefined) return;
   const states = recallDeadline(check).spend((hasTime) =>
     findStoredStates(paired(history), modelOf(model), check.counterexamples, hasTime),
   );
@@ -60,6 +60,7 @@ export function requireSameOperations(
   own: OwnOperations | undefined,
 ): void {
   if (operations === undefined || operations.digest === own?.digest) return;
+  if (operations.guarantee !== undefined && own === undefined) return;
   const problem =
     own === undefined
       ? 'only your own model can judge this run, and splitbrain runs no code from a results folder unless you name it'

@@ -24,8 +24,15 @@ export interface RunFile {
   readonly runId: string;
   readonly config: RunConfig;
   readonly model: string;
-  /** Only if the workload is the user's own. `digest` is the hash of the copy in the folder. */
-  readonly operations?: { readonly digest: string; readonly read: string };
+  /**
+   * Only if the workload is the user's own. `digest` is the hash of the copy in the folder, and
+   * `read` is empty if the model has none. With a built-in `guarantee`, the verdict does not need that copy.
+   */
+  readonly operations?: {
+    readonly digest: string;
+    readonly read: string;
+    readonly guarantee?: string;
+  };
   readonly versions: { readonly splitbrain: string; readonly node: string };
   /** ISO 8601. */
   readonly startedAt: string;

@@ -8,7 +8,7 @@ import {
 } from '../../nemesis/scenario/scenario.ts';
 import { findFirstViolationNs } from '../findings/check-summary.ts';
 import { findWarmUpMs, MIN_DURATION_MS, planPhases, shortestDurationMs } from '../plan/phases.ts';
-import { type PlannedRun, planRun } from '../plan/plan.ts';
+import { describeGuarantee, type PlannedRun, planRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { failsLike } from '../verdict/evidence.ts';
 import { findCalmEndNs } from '../verdict/rule-watch.ts';
@@ -49,9 +49,16 @@ export function canReplace(verdict: VerdictFile, original: VerdictFile): boolean
 }
 
 /** Plans a run of a reduced scenario. It ends at its violation if the original run does. */
-export function planReduced(scenario: WholeScenario, { system, config }: PlannedRun): PlannedRun {
-  const stopOnViolation = config.stopOnViolation === true;
-  return planRun({ seed: scenario.run.seed, system, scenario, stopOnViolation });
+export function planReduced(scenario: WholeScenario, plan: PlannedRun): PlannedRun {
+  const stopOnViolation = stopsOnViolation(plan);
+  return planRun({ seed: scenario.run.seed, system: plan.system, scenario, stopOnViolation });
+}
+
+/** A guarantee is checked only at the end, so its scenario cannot be run with that option. */
+export function stopsOnViolation({ system, config }: PlannedRun): boolean {
+  return (
+    config.stopOnViolation === true && describeGuarantee(config.workload, system) === undefined
+  );
 }
 
 /**

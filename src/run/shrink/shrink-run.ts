@@ -8,7 +8,7 @@ import type { PlannedRun } from '../plan/plan.ts';
 import { RUN_FILES, writeJson } from '../records/folder.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { executeRun, type RunOutcome, type RunRequest } from '../run.ts';
-import { canReplace, planReduced } from './reductions.ts';
+import { canReplace, planReduced, stopsOnViolation } from './reductions.ts';
 import { exactRepeater, RealRepeater, type RunWatcher, type SharedRequest } from './repeat.ts';
 import { type FailedRun, type ShrinkRequest, type Simplest, shrink } from './shrink.ts';
 
@@ -73,7 +73,7 @@ export async function shrinkRun(request: ShrinkRunRequest): Promise<ShrunkOutcom
     '--results',
     forFile.path(results),
   ];
-  const ending = plan.config.stopOnViolation === true ? ['--stop-on-violation'] : [];
+  const ending = stopsOnViolation(plan) ? ['--stop-on-violation'] : [];
   const command = forFile.command('run', ...target, ...paths, ...ending);
   const shared = { results: work, command, target, startedAt, onProgress: () => {} };
   const search = plan.system.makeClusterInMemory === undefined ? searchForReal : searchExactly;

@@ -71,6 +71,14 @@ export function checkHistory(
   } catch (error) {
     // A HistoryError is the model's objection to an operation. Any other error is a bug of ours.
     const isFromModel = error instanceof ModelError || error instanceof HistoryError;
+    if (isFromModel && run.operations?.guarantee !== undefined) {
+      const fix = 'Compare generate and the client with the operations in docs/models.md.';
+      return {
+        check: null,
+        refusal: `your own operations: ${messageOf(error)}. ${fix}`,
+        isMistake: true,
+      };
+    }
     if (own === undefined || !isFromModel) return { check: null, refusal: messageOf(error) };
     const problem = messageOf(error).replace(/\.$/, '');
     const fix = "Fix the model. An operation with the outcome 'info' has no output.";
@@ -122,9 +130,9 @@ function isPlain(value: Json | undefined): boolean {
 export function wordOperations(
   events: readonly HistoryEvent[],
   check: CheckSummary | null,
-  { model }: OwnOperations,
+  { model, guarantee }: OwnOperations,
 ): ReadonlyMap<number, ModelWords> {
-  if (check === null) return new Map();
+  if (check === null || guarantee !== undefined) return new Map();
   const orders = check.counterexamples.map(({ partialLinearization }) => partialLinearization);
   return collectModelWords(paired(events), orders, model);
 }

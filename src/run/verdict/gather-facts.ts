@@ -61,7 +61,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
   const { run, history, observations } = records;
   const { config } = run;
   const { system } = config;
-  const workload = describeWorkload(config.workload, run.operations?.read);
+  const workload = describeWorkload(config.workload, run.operations);
   const { reads } = workload;
   const ending = endingOf(records);
   const hasReads = needsReads(reads, config);

@@ -2,6 +2,7 @@ import {
   type Consistency,
   isForSingleOperations,
 } from '../../../checker/transactions/consistency.ts';
+import type { QUEUE_GUARANTEES } from '../../../workloads/collections/queues.ts';
 import type { Roles } from '../../base/roles.ts';
 import type { Timeouts } from '../../contract/client-factory.ts';
 import type { AllowedAddress } from '../../contract/outside.ts';
@@ -43,6 +44,8 @@ export interface StoreDefinition {
   readonly outside?: readonly AllowedAddress[] | undefined;
   /** Absolute path of the module with the user's own operations. */
   readonly operations?: string | undefined;
+  /** If there is one, its client has queues, and this is what they promise. */
+  readonly workload?: (typeof QUEUE_GUARANTEES)[number] | undefined;
   /** If there is one, its clients run transactions. */
   readonly consistency?: Consistency | undefined;
   /** The values that each setting can have; the first is the default. */

@@ -1,5 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import { z } from 'zod';
+import { QUEUE_GUARANTEES } from '../../../workloads/collections/queues.ts';
 import { durationMsOf } from '../../base/duration.ts';
 import type { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { parseAllowedAddress } from '../../contract/outside.ts';
@@ -17,6 +18,7 @@ const EXPECTED = {
   command: 'a command that starts a client, such as: python3 client.py',
   offers: `the optional messages that the command answers, some of [${OPTIONAL_MESSAGES.join(', ')}]`,
   operations: 'the path of a module with a generator and a model, such as operations.mjs',
+  workload: `${QUEUE_GUARANTEES.join(' or ')}, for a client with enqueue, dequeue and drain`,
   outside:
     'a list of what a run may reach beyond itself, such as [10.0.0.5:443, auth.example.com], or []',
 } as const;
@@ -30,6 +32,7 @@ export const STORE_FIELDS = {
   command: textField(EXPECTED.command).optional(),
   offers: z.array(z.enum(OPTIONAL_MESSAGES, EXPECTED.offers), EXPECTED.offers).optional(),
   operations: textField(EXPECTED.operations).optional(),
+  workload: z.enum(QUEUE_GUARANTEES, EXPECTED.workload).optional(),
   timeouts: TIMEOUTS_FIELD.optional(),
   outside: z
     .array(
@@ -47,7 +50,7 @@ type StoreKeys = z.infer<z.ZodObject<typeof STORE_FIELDS & typeof SHARED_FIELDS>
  * @throws UsageError that names the file, the line and the fix
  */
 export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
-  const { name, nodes, consistency, settings = {} } = keys;
+  const { name, nodes, workload, consistency, settings = {} } = keys;
   const folder = resolve(dirname(yaml.path));
   const twice = nodes.findIndex((node, i) => nodes.indexOf(node) < i);
   if (twice >= 0) {
@@ -57,12 +60,16 @@ export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
   if (operations !== undefined && !isFile(operations)) {
     throw yaml.error(['operations'], `operations: ${keys.operations} does not exist.`);
   }
+  if (workload !== undefined && consistency !== undefined) {
+    throw yaml.error(['workload'], "there is both 'workload' and 'consistency'. Remove one.");
+  }
   const electionTimeoutMs = durationMsOf(keys.electionTimeout) ?? 0;
   return {
     name,
     folder,
     nodes,
     operations,
+    workload,
     electionTimeoutMs,
     consistency,
     settings,

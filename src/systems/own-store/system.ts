@@ -13,6 +13,7 @@ const BUILT_IN = [
   'lock',
   'set-full',
   'unordered-queue',
+  'total-queue',
   'transactions',
   'bank',
 ];
@@ -35,6 +36,7 @@ export async function describeStore(
     nodeNames: definition.nodes,
     roles: definition.roles,
     ...(await loadWorkloads(definition)),
+    hasQueues: definition.workload !== undefined,
     consistency: definition.consistency,
     electionTimeoutMs: definition.electionTimeoutMs,
     operationTimeoutMs: definition.timeouts.operationMs,
@@ -89,8 +91,8 @@ export function listClientCapabilities(
 async function loadWorkloads(
   definition: StoreDefinition,
 ): Promise<Pick<System, 'workloads' | 'workloadsOnRequest' | 'ownOperations'>> {
-  const { operations, consistency } = definition;
-  const usual = usesTransactions(definition) ? 'transactions' : 'register';
+  const { operations, consistency, workload } = definition;
+  const usual = workload ?? (usesTransactions(definition) ? 'transactions' : 'register');
   if (operations === undefined) return { workloads: [usual], workloadsOnRequest: BUILT_IN };
   return {
     // A model is checked for linearizability, so it cannot test another consistency.

@@ -17,7 +17,7 @@ beforeAll(async () => {
 afterAll(() => void server.close());
 
 /** Replaces some methods of a correct client by wrong ones. */
-type Mistake = (correct: Required<Omit<Connection, 'perform'>>) => Partial<Connection>;
+type Mistake = (correct: ReturnType<typeof connectToStore>) => Partial<Connection>;
 
 function check(mistake: Mistake, nodes: readonly ConnectOptions[] = [node], transacts = false) {
   const connect = (options: ConnectOptions): Connection => {

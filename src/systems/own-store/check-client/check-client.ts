@@ -4,8 +4,10 @@ import { NOT_SUPPORTED } from '../../../../workloads/workload.ts';
 import { explainErrors } from '../../../base/diagnosis.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
 import type { ConnectOptions, UserClient } from '../client/user-client.ts';
+import type { StoreDefinition } from '../definition.ts';
 import { ANSWER_CHECKS } from './check-answers.ts';
 import { ERROR_CHECKS } from './check-errors.ts';
+import { QUEUE_CHECKS, REDELIVERY_CHECK } from './check-queues.ts';
 import { TRANSACTION_CHECKS } from './check-transactions.ts';
 import { type Check, type Patience, Trial, type TrialConnection } from './trial.ts';
 
@@ -42,34 +44,42 @@ export interface TrialFinding extends ClientFinding {
  *
  * @param targets all nodes of a running store, one by one or together
  * @param transacts whether to check `transact` instead of the other operations
+ * @param queue what the client's queues promise, if these are to be checked instead
  */
 export async function checkClient(
   client: UserClient,
   targets: readonly TrialConnection[],
   patience: Patience,
   transacts = false,
+  queue?: StoreDefinition['workload'],
 ): Promise<readonly TrialFinding[]> {
-  const found = await findWritable(client, targets, patience, transacts);
+  const found = await findWritable(client, targets, patience, transacts, queue !== undefined);
   if (!('trial' in found)) return [{ name: 'a node accepts writes', problem: found.problem }];
   const { trial } = found;
   const findings: TrialFinding[] = [];
   try {
     const hasCas =
       !transacts &&
+      queue === undefined &&
       (await trial.cas(randomUUID(), 1, 2).then(
         ({ error }) => error !== NOT_SUPPORTED,
         () => true,
       ));
     const checks = [
-      ...(transacts ? TRANSACTION_CHECKS : [...ANSWER_CHECKS, ...ERROR_CHECKS]),
+      ...chooseChecks(transacts, queue),
       ...(targets.some((target) => 'nodes' in target) ? [RECOVERY_CHECK] : []),
     ];
-    for (const { name, needsCas, run } of checks) {
+    for (const { name, needsCas, isWarning, run } of checks) {
       if (needsCas && !hasCas) continue;
       const { disturbances } = trial;
       const problem = await run(trial, randomUUID()).catch(contractProblem);
       const needsOwnLinks = problem !== null && trial.disturbances > disturbances;
-      findings.push({ name, problem, ...(needsOwnLinks && { needsOwnLinks }) });
+      findings.push({
+        name,
+        problem,
+        ...(isWarning && { isWarning }),
+        ...(needsOwnLinks && { needsOwnLinks }),
+      });
       // Without answers, the other checks would all fail.
       if (problem !== null && findings.length === 1) break;
     }
@@ -77,6 +87,12 @@ export async function checkClient(
     trial.close();
   }
   return findings;
+}
+
+function chooseChecks(transacts: boolean, queue: StoreDefinition['workload']): readonly Check[] {
+  if (queue === 'total-queue') return [...QUEUE_CHECKS, REDELIVERY_CHECK];
+  if (queue !== undefined) return QUEUE_CHECKS;
+  return transacts ? TRANSACTION_CHECKS : [...ANSWER_CHECKS, ...ERROR_CHECKS];
 }
 
 /**
@@ -88,9 +104,12 @@ export async function checkRefusals(
   nodes: readonly ConnectOptions[],
   patience: Patience,
   transacts: boolean,
+  hasQueues = false,
 ): Promise<ClientFinding> {
   const key = randomUUID();
-  const read = transacts ? createTransaction(['r', key, null]) : { f: 'read', key, value: null };
+  const f = hasQueues ? 'drain' : 'read';
+  const single = { f, key, value: null, ...(hasQueues && { isForQueue: true as const }) };
+  const read = transacts ? createTransaction(['r', key, null]) : single;
   const errors = await Promise.all(
     nodes.map(async (node) => {
       const trial = await Trial.on(client, node, patience);
@@ -108,8 +127,8 @@ export async function checkRefusals(
   const problem =
     failed.size === 0
       ? null
-      : `a read failed, so runs will be inconclusive. ${explainErrors(failed, [], 'read')}`;
-  return { name: 'each node answers a read, or refuses it', problem, isWarning: true };
+      : `a ${f} failed, so runs ${hasQueues ? 'that lose a value ' : ''}will be inconclusive. ${explainErrors(failed, [], 'read')}`;
+  return { name: `each node answers a ${f}, or refuses it`, problem, isWarning: true };
 }
 
 /** Finds a node that accepts writes. In many stores, followers refuse them. */
@@ -118,11 +137,12 @@ async function findWritable(
   targets: readonly TrialConnection[],
   patience: Patience,
   transacts: boolean,
+  enqueues: boolean,
 ): Promise<{ readonly trial: Trial } | { readonly problem: string }> {
   const refusals: string[] = [];
   for (const target of targets) {
     const trial = await Trial.on(client, target, patience);
-    const write = await trial.begin(transacts).catch((error) => {
+    const write = await trial.begin(transacts, enqueues).catch((error) => {
       return { type: 'fail', error: contractProblem(error) };
     });
     if (write.type === 'ok') return { trial };

@@ -145,7 +145,8 @@ async function findStartFailure(
     return { name: 'setup succeeds', problem: messageOf(error) };
   }
   const transacts = usesTransactions(definition);
-  const problem = await waitForFirstWrite(cluster, { ...definition, transacts });
+  const enqueues = definition.workload !== undefined;
+  const problem = await waitForFirstWrite(cluster, { ...definition, transacts, enqueues });
   return problem === null ? null : { name: 'a node accepts writes', problem };
 }
 
@@ -194,14 +195,16 @@ async function checkConnections(
   const { operationMs, connectMs } = definition.timeouts;
   const patience = { operationMs: PATIENCE * operationMs, connectMs: PATIENCE * connectMs };
   const transacts = usesTransactions(definition);
+  const queue = definition.workload;
   const findings: TrialFinding[] = [];
   const { access } = finder;
   if (client.connect !== undefined) {
     const detours = new Detours(definition);
     const nodes = addresses.map((node) => ({ ...node, access: detours.watch(node.name, access) }));
-    findings.push(...(await checkClient(client, nodes, patience, transacts)));
+    findings.push(...(await checkClient(client, nodes, patience, transacts, queue)));
     // If reads fail everywhere, that has been reported.
-    if (findings.length > 1) findings.push(await checkRefusals(client, nodes, patience, transacts));
+    if (findings.length > 1)
+      findings.push(await checkRefusals(client, nodes, patience, transacts, queue !== undefined));
     findings.push(...detours.judge());
   }
   if (client.connectCluster === undefined) return findings;
@@ -211,7 +214,7 @@ async function checkConnections(
     access,
   };
   const prefix = client.connect === undefined ? '' : 'connectCluster: ';
-  for (const finding of await checkClient(client, [cluster], patience, transacts)) {
+  for (const finding of await checkClient(client, [cluster], patience, transacts, queue)) {
     findings.push({ ...finding, name: `${prefix}${finding.name}` });
   }
   return findings;
@@ -255,6 +258,7 @@ class AddressFinder extends UserClientFactory {
 /** False if the client has only the user's own operations, whose meaning `doctor` cannot know. */
 async function knowsWrites(cluster: Cluster, definition: StoreDefinition): Promise<boolean> {
   if (definition.operations === undefined || usesTransactions(definition)) return true;
+  if (definition.workload !== undefined) return true;
   const timeoutMs = definition.timeouts.operationMs;
   for (const home of listNodesWithClients(definition, cluster.nodes)) {
     const session = cluster.session(0, { home, timeoutMs, random: new Random(1) });

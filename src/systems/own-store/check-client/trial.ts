@@ -22,6 +22,8 @@ export interface Check {
   readonly name: string;
   /** Whether to skip this check if the client has no `cas`. */
   readonly needsCas?: boolean;
+  /** Whether a correct client may fail it. */
+  readonly isWarning?: boolean;
   /**
    * @param key a key that nothing else uses
    * @returns the problem and its fix; null if the check passed
@@ -47,6 +49,7 @@ export class Trial {
   readonly #patience: Patience;
   #session: Session & { close(): unknown };
   #transacts = false;
+  #enqueues = false;
 
   private constructor(client: UserClient, target: TrialConnection, wire: Wire, patience: Patience) {
     this.#client = client;
@@ -76,10 +79,11 @@ export class Trial {
     return new Trial(client, { ...disturbed, access }, wire, patience);
   }
 
-  /** The first operation. It decides whether this trial is about transactions. */
-  begin(transacts: boolean): Promise<Completion> {
+  /** The first operation. It decides whether this trial is about transactions or queues. */
+  begin(transacts: boolean, enqueues: boolean = this.#enqueues): Promise<Completion> {
     this.#transacts = transacts;
-    return this.#session.invoke(anyWrite({ transacts }));
+    this.#enqueues = enqueues;
+    return this.#session.invoke(anyWrite({ transacts, enqueues }));
   }
 
   invoke(operation: Invocation): Promise<Completion> {
@@ -92,6 +96,7 @@ export class Trial {
 
   read(key: string): Promise<Completion> {
     if (this.#transacts) return this.transact(['r', key, null]);
+    if (this.#enqueues) return this.invoke({ f: 'dequeue', key, value: null, isForQueue: true });
     return this.#session.invoke({ f: 'read', key, value: null });
   }
 

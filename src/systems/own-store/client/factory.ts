@@ -105,6 +105,7 @@ export class UserClientFactory implements ClientFactory {
     const session = this.#openSession(addresses, options, onRequest, access);
     return {
       connect: async () => await session.connect?.(),
+      disconnect: () => session.disconnect?.(),
       invoke: async (operation) => {
         this.failAtStrayError();
         if (!this.#isStarting) return await session.invoke(operation);

@@ -1,8 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { relative } from 'node:path';
+import { QUEUE_GUARANTEES } from '../../../../workloads/collections/queues.ts';
 import { workloads } from '../../../../workloads/index.ts';
+import { OWN_WORKLOAD } from '../../../../workloads/own/own-operations.ts';
 import { createTransaction } from '../../../../workloads/transactions/transactions.ts';
-import type { Invocation } from '../../../../workloads/workload.ts';
+import { type Invocation, NOT_SUPPORTED } from '../../../../workloads/workload.ts';
 import { forReader } from '../../../base/command-line.ts';
 import { explainErrors } from '../../../base/diagnosis.ts';
 import { UsageError } from '../../../base/errors.ts';
@@ -12,7 +14,7 @@ import { getPort, listNodesWithClients } from '../../../base/roles.ts';
 import type { Cluster, ClusterConfig } from '../../../contract/system.ts';
 import { waitForWrite } from '../../wait-for-write.ts';
 import type { StoreDefinition } from '../definition.ts';
-import { PROBE } from './session/perform.ts';
+import { PROBE, QUEUE_FIX } from './session/perform.ts';
 
 const POLL_MS = 100;
 
@@ -28,8 +30,11 @@ export async function requireFirstWrite(
   config: ClusterConfig,
   refusals: ReadonlySet<string> = new Set(),
 ): Promise<void> {
-  const transacts = workloads.find(({ name }) => name === config.workload)?.needs === 'transact';
-  const problem = await waitForFirstWrite(cluster, { ...definition, transacts });
+  const needs = workloads.find(({ name }) => name === config.workload)?.needs;
+  const transacts = needs === 'transact';
+  const enqueues =
+    needs === 'enqueue' || (definition.workload !== undefined && needsQueues(config));
+  const problem = await waitForFirstWrite(cluster, { ...definition, transacts, enqueues });
   if (problem === null) return;
   const doctor = forReader.command(
     'doctor',
@@ -40,6 +45,11 @@ export async function requireFirstWrite(
   const [refusal] = refusals;
   const refused = refusal === undefined ? '' : ` ${refusal}.`;
   throw new UsageError(`${problem}${refused} To find the reason, run: ${doctor}`);
+}
+
+/** Whether a run uses the queues of a store that has some. */
+function needsQueues({ workload }: ClusterConfig): boolean {
+  return [OWN_WORKLOAD, ...QUEUE_GUARANTEES].some((name) => name === workload);
 }
 
 /**
@@ -79,21 +89,26 @@ export async function waitForFirstWrite(
       `no node accepted a write on port ${ports} within ${timeouts.startMs / 1000} s (timeouts.start)`,
   });
   if (problem === null) return null;
-  return `${problem}. ${explainErrors(errors, (await cluster.inspect?.()) ?? [], 'write')}`;
+  const cause = explainErrors(errors, (await cluster.inspect?.()) ?? [], 'write');
+  // A command answers so if it does not know the message.
+  const lacksWrite = anyWrite(store).f === 'write' && [...errors.values()].includes(NOT_SUPPORTED);
+  return `${problem}. ${cause}${lacksWrite ? ` ${QUEUE_FIX}.` : ''}`;
 }
 
 /** What decides which operations a client knows. */
 export interface ClientKind extends Partial<Pick<StoreDefinition, 'operations' | 'client'>> {
   readonly transacts?: boolean;
+  readonly enqueues?: boolean;
 }
 
 /**
  * Changes a key that nothing else uses. If the client may know only the user's own operations, this
  * may only connect: one of those could change what the run is about to check.
  */
-export function anyWrite({ transacts, operations, client }: ClientKind): Invocation {
+export function anyWrite({ transacts, enqueues, operations, client }: ClientKind): Invocation {
   const key = randomUUID();
   if (transacts) return createTransaction(['append', key, 1]);
+  if (enqueues) return { f: 'enqueue', key, value: 1, isForQueue: true };
   if (operations === undefined) return { f: 'write', key, value: 1 };
   // Nothing shows which messages a command knows.
   return client && 'command' in client ? { f: PROBE, value: 1 } : { f: PROBE, key, value: 1 };

@@ -32,6 +32,9 @@ function prefixKeys(connection: Connection, prefix: string): Connection {
       const answer = await connection.transact?.(prefixed as Json);
       return Array.isArray(answer) ? answer.map((step) => removePrefix(step, prefix)) : answer;
     },
+    enqueue: async (key, value) => connection.enqueue?.(prefix + key, value),
+    dequeue: async (key) => connection.dequeue?.(prefix + key),
+    drain: async (key) => (await connection.drain?.(prefix + key)) as readonly Json[],
     perform: async ({ key = '', ...rest }) => connection.perform?.({ ...rest, key: prefix + key }),
     close: () => connection.close?.(),
   };

@@ -33,6 +33,15 @@ export interface Connection {
    */
   transact?(steps: Json): Promise<unknown>;
   /**
+   * Adds a value to the queue `key`. A connection that has this, `dequeue` and `drain` needs none of
+   * the methods above.
+   */
+  enqueue?(key: string, value: Json): Promise<unknown>;
+  /** Takes one value from the queue; null if it finds none. */
+  dequeue?(key: string): Promise<Json | undefined>;
+  /** Takes all values that are left in the queue. */
+  drain?(key: string): Promise<readonly Json[]>;
+  /**
    * Does every operation for which there is no method above, and returns its result. Undefined
    * stands for the operation's own value. A connection that has it needs no other method.
    */

@@ -2,6 +2,8 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { guaranteeModels } from '../../../../checker/guarantees/index.ts';
+import type { Model } from '../../../../checker/models/model.ts';
 import { explainWithOwnWords } from '../../../../checker/models/model-words.ts';
 import {
   importUserModule,
@@ -35,24 +37,67 @@ export async function loadOperations(path: string): Promise<OwnOperations> {
   const model = await loadModel(url).catch((error: unknown) => {
     throw new UsageError(messageOf(error));
   });
-  const { generate, read = 'read' } = (await importUserModule(url)) as Partial<OwnOperations>;
+  const exported = (await importUserModule(url)) as Partial<OwnOperations>;
+  const { generate, read = findUsualRead(model) } = exported;
   if (typeof generate !== 'function') {
     const fix = "Write: export const generate = ({ unique }) => ({ f: 'put', value: unique })";
     throw new UsageError(`${file} exports no function 'generate'. ${fix}`);
   }
-  if (typeof read !== 'string' || read === '') {
+  if (read !== null && (typeof read !== 'string' || read === '')) {
     throw new UsageError(
       `${file}: 'read' must be the name of the operation that reads a key. Write: export const read = 'get'`,
     );
   }
+  const guarantee = model.guaranteeName;
+  if (guarantee !== undefined) requireKnownRead(file, model, read);
   const source = await joinModules(path, file);
   const digest = createHash('sha256').update(source).digest('hex');
-  const own = { file, model: explainWithOwnWords(model), read, generate, source, digest };
+  const own = {
+    file,
+    model: explainWithOwnWords(model),
+    read,
+    guarantee,
+    generate,
+    source,
+    digest,
+  };
   const generator = findWorkload(OWN_WORKLOAD, own).generator(new Random(1), {
     keys: TRIAL_OPERATIONS,
   });
-  for (let i = 0; i < TRIAL_OPERATIONS; i++) generator.next(i, 'writes');
+  const drawn = Array.from({ length: TRIAL_OPERATIONS }, (_, i) => generator.next(i, 'writes'));
+  const known = guarantee === undefined ? undefined : listOperations(model);
+  const unknown = known && drawn.find(({ f }) => !known.includes(f));
+  if (unknown !== undefined) {
+    throw new UsageError(
+      `${file}: generate returned '${unknown.f}', which ${guarantee} does not know. Choose from ${known?.join(', ')}.`,
+    );
+  }
   return own;
+}
+
+/** The operations of a built-in model. Undefined for one that the user wrote. */
+function listOperations({ guaranteeName, operations }: Model): readonly string[] | undefined {
+  const guarantee = guaranteeModels.find(({ name }) => name === guaranteeName);
+  return (
+    guarantee?.operationNames ?? (operations instanceof Map ? [...operations.keys()] : undefined)
+  );
+}
+
+/** The read of a module that names none. Null if its model has none, like a lock. */
+function findUsualRead(model: Model): string | null {
+  const known = listOperations(model);
+  if (known === undefined) return 'read';
+  // A client of a guarantee must have a drain, but may lack a dequeue.
+  const take = model.guaranteeName === undefined ? 'dequeue' : 'drain';
+  return ['read', 'get', 'poll', take].find((f) => known.includes(f)) ?? null;
+}
+
+/** @throws UsageError unless a guarantee can use this read. Its final operations depend on that. */
+function requireKnownRead(file: string, model: Model, read: string | null): void {
+  const usual = findUsualRead(model);
+  if (read === usual || (usual === 'drain' && read === 'dequeue')) return;
+  const has = usual === null ? 'has no read' : `reads with '${usual}'`;
+  throw new UsageError(`${file}: ${model.name} ${has}. Remove the export 'read'.`);
 }
 
 /** Makes one file of a module and its imports, which works in any folder. */

@@ -58,7 +58,9 @@ async function ask({ host, port }: ConnectOptions, request: Request): Promise<Js
 }
 
 /** A correct client of the small store. */
-export function connectToStore(options: ConnectOptions): Required<Omit<Connection, 'perform'>> {
+export function connectToStore(
+  options: ConnectOptions,
+): Required<Omit<Connection, 'perform' | 'enqueue' | 'dequeue' | 'drain'>> {
   return {
     read: (key) => ask(options, { f: 'read', key }),
     write: (key, value) => ask(options, { f: 'write', key, value }),

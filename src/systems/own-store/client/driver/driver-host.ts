@@ -50,6 +50,10 @@ export class DriverHost {
     };
     return {
       connect: () => take().connect(),
+      disconnect: () => {
+        for (const one of [driver, ...this.#free.splice(0)]) one?.close();
+        driver = null;
+      },
       invoke: async (operation) => {
         const used = take();
         try {

@@ -1,7 +1,7 @@
 import type { Completion, Invocation } from '../../../../../workloads/workload.ts';
 import { within } from '../../../../base/within.ts';
 import type { ClusterAccess } from '../../../../contract/cluster-description.ts';
-import { awaitConnection, closeQuietly, openConnection } from '../session/attempt.ts';
+import { awaitAnswer, awaitConnection, closeQuietly, openConnection } from '../session/attempt.ts';
 import { perform } from '../session/perform.ts';
 import type { ClusterOptions, Connection, UserClient } from '../user-client.ts';
 import { withNames } from './names.ts';
@@ -57,7 +57,7 @@ export class Driver {
       if (isEarly && this.#connection === connection) this.#disconnect();
       finish();
     });
-    return await within(outcome, timeoutMs);
+    return await awaitAnswer(operation, outcome, timeoutMs);
   }
 
   /** Connects ahead of the first operation. If that fails, the operation tries again. */

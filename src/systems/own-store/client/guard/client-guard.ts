@@ -11,7 +11,17 @@ import { AddressGuard, type FindOwnCopy, type GuardedStore } from './address-gua
 import { type Destination, formatAddress, type Scope, scopes } from './scope.ts';
 import { catchStrayErrors, suspects } from './stray-errors.ts';
 
-const METHODS = ['read', 'write', 'cas', 'transact', 'perform', 'close'] as const;
+const METHODS = [
+  'read',
+  'write',
+  'cas',
+  'transact',
+  'enqueue',
+  'dequeue',
+  'drain',
+  'perform',
+  'close',
+] as const;
 
 const STRAY_ERROR_FIX =
   "Handle it in the client, as in socket.on('error', () => {}). If only the driver could, " +

@@ -37,6 +37,34 @@ export async function awaitConnection(
   }
 }
 
+/** The timeout of an operation that takes values from a queue. The client may still return them. */
+class LateAnswerError extends Error {
+  readonly lateAnswer: Promise<Completion | null>;
+
+  constructor(answer: Promise<Completion>) {
+    super('timeout');
+    this.lateAnswer = answer.catch(() => null);
+  }
+}
+
+/**
+ * Waits for the answer to an operation.
+ *
+ * @throws the error of the client, or `timeout`. Pass either to `toFailure`
+ */
+export async function awaitAnswer(
+  { f, isForQueue }: Invocation,
+  answer: Promise<Completion>,
+  timeoutMs: number,
+): Promise<Completion> {
+  if (!isForQueue || f === 'enqueue') return await within(answer, timeoutMs);
+  const settled = Promise.allSettled([answer]);
+  await within(settled, timeoutMs).catch(() => {
+    throw new LateAnswerError(answer);
+  });
+  return await answer;
+}
+
 /** Ignores errors, because they no longer affect the outcome of any operation. */
 export async function closeQuietly(connection: Connection): Promise<void> {
   try {
@@ -54,5 +82,6 @@ export function toFailure({ f, value }: Invocation, error: unknown): Completion 
   const isRead = f === TXN ? onlyReads(value) : f === 'read';
   const type = isRead || isDefinite(error) ? 'fail' : 'info';
   const isRefused = isDefinite(error) && !(error instanceof NoConnectionError);
-  return { type, value, error: errorText(error), ...(isRefused ? { isRefused } : {}) };
+  const late = error instanceof LateAnswerError && { lateAnswer: error.lateAnswer };
+  return { type, value, error: errorText(error), ...(isRefused ? { isRefused } : {}), ...late };
 }

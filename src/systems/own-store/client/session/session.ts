@@ -1,11 +1,10 @@
 import { TXN } from '../../../../../checker/history/steps.ts';
 import type { Completion, Invocation } from '../../../../../workloads/workload.ts';
-import { within } from '../../../../base/within.ts';
 import type { ClusterAccess } from '../../../../contract/cluster-description.ts';
 import type { ClusterSession, NodeId } from '../../../../contract/system.ts';
 import { withNames } from '../driver/names.ts';
 import type { Connection, ConnectOptions, UserClient } from '../user-client.ts';
-import { closeQuietly, openConnection, toFailure } from './attempt.ts';
+import { awaitAnswer, closeQuietly, openConnection, toFailure } from './attempt.ts';
 import { isDefinite } from './client-error.ts';
 import { perform } from './perform.ts';
 
@@ -64,6 +63,10 @@ export class ClientSession implements ClusterSession {
     await this.#open().catch(() => {});
   }
 
+  disconnect(): void {
+    this.close();
+  }
+
   close(): void {
     const connection = this.#connection;
     this.#connection = null;
@@ -73,10 +76,8 @@ export class ClientSession implements ClusterSession {
   async #attempt(operation: Invocation): Promise<Completion> {
     const { client, timeoutMs } = this.#options;
     const connection = this.#connection ?? (await this.#open());
-    return await within(
-      this.#withNames(() => perform(client, connection, operation)),
-      timeoutMs,
-    );
+    const answer = this.#withNames(() => perform(client, connection, operation));
+    return await awaitAnswer(operation, answer, timeoutMs);
   }
 
   async #open(): Promise<Connection> {
