@@ -1,7 +1,7 @@
 import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
-import { describeRole, initSystem } from '../systems/compose/index.ts';
+import { describeGuess, initSystem, listQuestions } from '../systems/compose/index.ts';
 import { initKubernetesSystem } from '../systems/kubernetes/init-system.ts';
 import { initProgram } from '../systems/maelstrom/index.ts';
 import type { NewStore } from '../systems/own-store/new-store.ts';
@@ -101,12 +101,9 @@ export const initCommand: CommandModule<object, InitArguments> = {
       return;
     }
     if (kubernetes === undefined) {
-      const store = initSystem(folder, compose);
-      const roles = Object.entries(store.roles);
-      showStore(
-        store,
-        roles.map(([name, role]) => `  ${name}: ${describeRole(role)}`),
-      );
+      const store = await initSystem(folder, compose, (warning) => tell(`warning: ${warning}`));
+      showStore(store, describeGuess(store));
+      for (const line of listQuestions(store)) print(line);
     } else {
       const store = await initKubernetesSystem(folder, { ...args, kubernetes });
       showStore(store, [`  to allow tests in its namespace, run: ${store.labelCommand}`]);

@@ -18,7 +18,7 @@ import { describeProject } from '../version/describe-project.ts';
 import type { SystemDefinition } from './definition.ts';
 import { readDefinition } from './read-definition.ts';
 
-export { describeRole } from './guess-nodes.ts';
+export { describeGuess, listQuestions } from './init/wording.ts';
 export { initSystem } from './init-system.ts';
 
 /**

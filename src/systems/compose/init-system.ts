@@ -1,51 +1,51 @@
 import { relative } from 'node:path';
-import { UsageError } from '../../base/errors.ts';
 import { findOverrideFile } from '../../runtimes/containers/description/own-copy.ts';
 import { inline, type NewStore, writeNewStore } from '../own-store/new-store.ts';
-import { readServices } from './compose-services.ts';
-import { type Guess, guessNodes } from './guess-nodes.ts';
+import type { Guess } from './init/guess.ts';
+import { guessNodes } from './init/guess-nodes.ts';
+import { readServices } from './init/read-services.ts';
+import { describeLeftOut, listQuestions } from './init/wording.ts';
 
 /**
  * Describes the store of a compose file in a new folder.
  *
+ * @param warn is told if the compose file had to be read without the compose tool
  * @throws UsageError if one of the files exists, or the compose file cannot be read
  */
-export function initSystem(folder: string, composeFile: string): NewStore & Guess {
+export async function initSystem(
+  folder: string,
+  composeFile: string,
+  warn: (warning: string) => void,
+): Promise<NewStore & Guess> {
   // `docker compose up` merges this file, so the user's store has it.
   const files = [composeFile, findOverrideFile(composeFile) ?? []].flat();
-  const services = readServices(files);
-  if (services === null) {
-    throw new UsageError(
-      `${composeFile} includes other files. Merge them into one first: docker compose config > all.yaml`,
-    );
-  }
-  const guess = guessNodes(services);
-  return {
-    ...writeNewStore(
-      folder,
-      formatNodes(
-        files.map((file) => relative(folder, file)),
-        guess,
-      ),
-    ),
-    ...guess,
-  };
+  const guess = guessNodes(await readServices(files, warn));
+  const paths = files.map((file) => relative(folder, file));
+  return { ...writeNewStore(folder, formatNodes(paths, guess)), ...guess };
 }
 
-function formatNodes(compose: readonly string[], { nodes, port, roles }: Guess): string {
-  return `# Your compose file. It is never changed: each run starts its own containers, networks and volumes.
+function formatNodes(compose: readonly string[], guess: Guess): string {
+  const questions = formatComments(listQuestions(guess));
+  const leftOut = formatComments(guess.leftOut.map((one) => `Left out: ${describeLeftOut(one)}`));
+  return `${questions && `\n${questions}\n`}# Your compose file. It is never changed: each run starts its own containers, networks and volumes.
 compose: ${inline(compose.length > 1 ? compose : compose[0])}
 
-# The services under test. All other services start too, but faults do not affect them.
-nodes: ${inline(nodes)}
+# The services under test. All other services start too. They are never crashed or paused, and in a partition they
+# stay on the side of the majority.
+${leftOut}nodes: ${inline(guess.nodes)}
 # The port on which a node serves clients, inside its container.
-port: ${port ?? ''}
+port: ${guess.port ?? ''}
 
-${formatRoles(roles)}`;
+${formatRoles(guess.roles)}`;
+}
+
+function formatComments(lines: readonly string[]): string {
+  return lines.map((line) => `# ${line}\n`).join('');
 }
 
 function formatRoles(roles: Guess['roles']): string {
-  const keys = 'A role can have its own port, no clients, or no disk. Scenarios can name it.';
+  const keys =
+    'A role can have its own port, no clients, no copy of the data,\n# or no disk. Scenarios can name it.';
   const lines = Object.entries(roles).map(([name, role]) => `  ${name}: ${inline(role)}`);
   if (lines.length > 0) {
     return [`# Guessed from the compose file: please check. ${keys}`, 'roles:', ...lines].join(

@@ -1,10 +1,10 @@
 import { basename, resolve } from 'node:path';
 import { z } from 'zod';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import { listServiceNames } from '../../runtimes/containers/description/read-written-project.ts';
 import { parseDefinition, SHARED_FIELDS, textField } from '../definition-file.ts';
 import { definitionFile, isFile } from '../find-definition.ts';
 import { defineStore, STORE_FIELDS } from '../own-store/read-definition.ts';
-import { readServices } from './compose-services.ts';
 import type { SystemDefinition } from './definition.ts';
 
 const { name, ...sharedFields } = SHARED_FIELDS;
@@ -42,9 +42,9 @@ export function readDefinition(path: string): SystemDefinition {
 }
 
 function checkNodes(yaml: YamlFile, nodes: readonly string[], files: readonly string[]): void {
-  const services = readServices(files)?.map(({ name }) => name);
+  const services = listServiceNames(files);
   for (const [i, node] of nodes.entries()) {
-    if (services === undefined || services.includes(node)) continue;
+    if (services === null || services.includes(node)) continue;
     const names = files.map((file) => basename(file)).join(' with ');
     throw yaml.error(
       ['nodes', i],

@@ -1,0 +1,200 @@
+import { haveSameImage, type Tier, uses } from './find-tiers.ts';
+import { type LeftOut, listNames, type Question, type Reason } from './guess.ts';
+import { APPLICATION, type StoreKind } from './known-programs.ts';
+
+/** A tier of the store under test. */
+export interface StoreTier extends Tier {
+  readonly kind: StoreKind;
+}
+
+/** Which tiers make up the store. */
+export interface Selection {
+  /** The first one is the reason why the others were chosen. */
+  readonly members: readonly Tier[];
+  readonly leftOut: readonly LeftOut[];
+  readonly questions: readonly Question[];
+}
+
+/** What each tier of the store does. */
+export interface Layout {
+  readonly tiers: readonly StoreTier[];
+  /** The one that clients connect to. */
+  readonly entry: StoreTier;
+  readonly questions: readonly Question[];
+}
+
+/** Finds the tier that most likely holds the data, and adds the tiers that work with it. */
+export function selectTiers(tiers: readonly Tier[]): Selection {
+  const core = findBest(tiers, (tier) => [rankAsCore(tier, tiers), countContainers(tier)]);
+  const members = [core];
+  for (let size = 0; size < members.length; ) {
+    size = members.length;
+    members.push(...tiers.filter((one) => !members.includes(one) && belongs(one, members, tiers)));
+  }
+  const others = tiers.filter((tier) => !members.includes(tier));
+  const isLinked = (tier: Tier) =>
+    members.some(
+      (one) => one !== tier && (uses(one, tier) || uses(tier, one) || haveSameImage(one, tier)),
+    );
+  const unlinked = members.slice(1).filter((one) => one.kind === 'coordinator' && !isLinked(one));
+  return {
+    members,
+    leftOut: others.map((tier) => ({
+      services: listNames(tier.services),
+      reason: findReason(tier, members),
+    })),
+    questions: [
+      ...ask(
+        'missing',
+        others.filter((tier) => mayBelong(tier, members)),
+      ),
+      ...ask('unlinked', unlinked),
+    ],
+  };
+}
+
+/** Decides which tiers of a store hold its data, and which one serves its clients. */
+export function arrangeTiers(members: readonly Tier[]): Layout {
+  const known = members.map((tier, i): StoreTier => {
+    const { kind } = tier;
+    return { ...tier, kind: i > 0 && kind !== null && isStoreKind(kind) ? kind : 'server' };
+  });
+  const tiers = known.map((tier) => ({ ...tier, kind: inferKind(tier, known) }));
+  const guessed = tiers.filter(
+    (one, i) => one.kind === 'coordinator' && known[i]?.kind === 'server',
+  );
+  const fronts = tiers.filter(({ kind }) => kind === 'proxy' || kind === 'gateway');
+  const candidates = fronts.length > 0 ? fronts : tiers.filter(({ kind }) => kind === 'server');
+  const entry = findBest(candidates, (tier) => [
+    -candidates.filter((other) => isAbove(other, tier)).length,
+    Number(isPublished(tier)),
+    tier.services.length,
+  ]);
+  // A tier that publishes no port is plainly not meant for clients, if the chosen one does.
+  const rivals = candidates.filter(
+    (tier) => tier !== entry && (isPublished(tier) || !isPublished(entry)),
+  );
+  const others = rivals.flatMap(({ services }) => listNames(services));
+  const doubt: Question = { about: 'clients', services: listNames(entry.services), others };
+  return {
+    tiers,
+    entry,
+    questions: [...(others.length > 0 ? [doubt] : []), ...ask('coordinator', guessed)],
+  };
+}
+
+/** A replicated server comes first. A coordinator is the store only if nothing better needs it. */
+function rankAsCore(tier: Tier, tiers: readonly Tier[]): number {
+  const isReplicated = countContainers(tier) > 1;
+  if (tier.kind === 'server') {
+    const isHelped = tiers.some(
+      (one) => (one.kind === 'coordinator' && uses(tier, one)) || one.kind === 'sentinel',
+    );
+    if (isReplicated) return 8;
+    return isHelped ? 6 : 3;
+  }
+  if (tier.kind === 'coordinator') return isReplicated ? 5 : 1;
+  if (tier.kind !== null) return 0;
+  if (APPLICATION.test(tier.stem)) return isReplicated ? 4 : 1;
+  return isReplicated ? 7 : 2;
+}
+
+function belongs(tier: Tier, members: readonly Tier[], tiers: readonly Tier[]): boolean {
+  const isUsed = members.some((member) => uses(member, tier));
+  const isUser = members.some((member) => uses(tier, member));
+  const hasSameImage = members.some((member) => haveSameImage(member, tier));
+  const isReplicated = countContainers(tier) > 1;
+  switch (tier.kind) {
+    // Mounted settings may link these to the store, so it is enough that nothing else claims them.
+    case 'coordinator':
+      return isUsed || isUser || hasSameImage || !tiers.some((other) => uses(other, tier));
+    case 'sentinel':
+    case 'proxy':
+    case 'gateway':
+      return isUsed || isUser || !tiers.some((other) => uses(tier, other));
+    case 'server':
+    case null: {
+      if (isUsed) return isReplicated || hasSameImage || tier.kind === 'server';
+      if (hasSameImage) return isReplicated || !isUser || hasData(tier) || isPublished(tier);
+      if (tier.program !== null) return members.some(({ program }) => program === tier.program);
+      // What uses a well-known server is an application.
+      const isKnown = members.some((member) => member.kind === 'server');
+      return isUser && isReplicated && !isKnown && !APPLICATION.test(tier.stem);
+    }
+    default:
+      return false;
+  }
+}
+
+function findReason(tier: Tier, members: readonly Tier[]): Reason {
+  if (tier.kind !== null && !isStoreKind(tier.kind)) return tier.kind;
+  if (members.some((member) => uses(member, tier))) return 'needed';
+  return members.some((member) => uses(tier, member)) ? 'user' : 'unrelated';
+}
+
+/** Whether a tier that was left out could still be a part of the store, or the store itself. */
+function mayBelong(tier: Tier, members: readonly Tier[]): boolean {
+  const reason = findReason(tier, members);
+  if (reason === 'needed') return true;
+  if (reason !== 'user' && reason !== 'unrelated') return false;
+  if (countContainers(tier) > 1) return true;
+  const mayBeEntry = isPublished(tier) && !members.some(isPublished);
+  return reason === 'user' && !APPLICATION.test(tier.stem) && (mayBeEntry || hasData(tier));
+}
+
+/** Corrects the kind of a tier by its position: gateways are above the data, and coordinators below. */
+function inferKind(tier: StoreTier, tiers: readonly StoreTier[]): StoreKind {
+  const servers = tiers.filter((other) => other !== tier && other.kind === 'server');
+  const above = servers.filter((other) => isAbove(other, tier));
+  const below = servers.filter((other) => isAbove(tier, other));
+  if (tier.kind === 'coordinator') {
+    // Some stores call the tier for clients a coordinator.
+    const isOnlyNamed = tier.program?.kind !== 'coordinator';
+    return isOnlyNamed && below.length > 0 && above.length === 0 ? 'gateway' : 'coordinator';
+  }
+  if (tier.kind !== 'server') return tier.kind;
+  const isFront = (upper: Tier, lower: Tier) =>
+    !hasData(upper) &&
+    (hasData(lower) || upper.services.length < Math.min(2, lower.services.length));
+  if (below.length > 0) return below.some((other) => isFront(tier, other)) ? 'gateway' : 'server';
+  const isBase =
+    above.length > 0 &&
+    !tiers.some(({ kind }) => kind === 'coordinator') &&
+    above.some(
+      (other) => !servers.concat(tier).some((one) => isAbove(other, one) && isFront(other, one)),
+    );
+  return isBase ? 'coordinator' : 'server';
+}
+
+function isStoreKind(kind: string): kind is StoreKind {
+  return ['server', 'coordinator', 'sentinel', 'gateway', 'proxy'].includes(kind);
+}
+
+function isAbove(tier: Tier, other: Tier): boolean {
+  return uses(tier, other) && !uses(other, tier);
+}
+
+function isPublished({ services }: Tier): boolean {
+  return services.some(({ publishedPorts }) => publishedPorts.length > 0);
+}
+
+function hasData({ services }: Tier): boolean {
+  return services.some(({ hasDataMount }) => hasDataMount);
+}
+
+function countContainers({ services }: Tier): number {
+  return services.reduce((sum, { replicas }) => sum + replicas, 0);
+}
+
+function ask(about: 'missing' | 'unlinked' | 'coordinator', tiers: readonly Tier[]): Question[] {
+  return tiers.map(({ services }) => ({ about, services: listNames(services) }));
+}
+
+/** The first item with the highest scores. A later score decides only if the earlier ones are equal. */
+function findBest<T>(items: readonly T[], score: (item: T) => readonly number[]): T {
+  return items.reduce((best, item) => {
+    const toBeat = score(best);
+    const difference = score(item).map((value, i) => value - (toBeat[i] ?? 0));
+    return (difference.find((value) => value !== 0) ?? 0) > 0 ? item : best;
+  });
+}
