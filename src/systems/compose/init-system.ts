@@ -19,7 +19,19 @@ export async function initSystem(
 ): Promise<NewStore & Guess> {
   // `docker compose up` merges this file, so the user's store has it.
   const files = [composeFile, findOverrideFile(composeFile) ?? []].flat();
-  const guess = guessNodes(await readServices(files, warn));
+  return writeGuess(folder, files, guessNodes(await readServices(files, warn)));
+}
+
+/**
+ * Writes the files of a new store whose nodes were guessed from these compose files.
+ *
+ * @throws UsageError if one of the files exists
+ */
+export function writeGuess(
+  folder: string,
+  files: readonly string[],
+  guess: Guess,
+): NewStore & Guess {
   const paths = files.map((file) => relative(folder, file));
   return { ...writeNewStore(folder, formatNodes(paths, guess)), ...guess };
 }

@@ -22,6 +22,8 @@ export interface ServiceDescription extends KnownService, Mentions {
   readonly command: readonly string[];
   /** The names of its environment variables. */
   readonly variables: readonly string[];
+  /** The values of variables such as `SHARDING_MODE` and `NODE_ROLE`, which choose what an image runs. */
+  readonly modes: readonly string[];
   /** How many containers it has. A node has one. */
   readonly replicas: number;
   readonly publishedPorts: readonly number[];
@@ -68,13 +70,17 @@ export function findDockerfile({ build }: Service): string | null {
   return posix.isAbsolute(dockerfile) ? dockerfile : `${build.context ?? '.'}/${dockerfile}`;
 }
 
+const MODE_VARIABLE = /(^|[_.])(mode|roles?)$/i;
+
 function describeContainer(service: Service) {
   const { image, ports = [], expose, volumes = [], links = [] } = service;
+  const variables = Object.entries(service.environment ?? {});
   const linked = links.map((link) => link.replace(/:.*/, ''));
   return {
     source: image ?? findDockerfile(service) ?? '',
     command: splitCommand(service),
-    variables: Object.keys(service.environment ?? {}),
+    variables: variables.map(([name]) => name),
+    modes: variables.flatMap(([name, value]) => (MODE_VARIABLE.test(name) ? String(value) : [])),
     replicas: countReplicas(service),
     publishedPorts: listTargets(ports),
     exposedPorts: listTargets(Array.isArray(expose) ? expose : []),

@@ -44,8 +44,14 @@ export function findMentions(
       .map((one) => one.name);
   const namedPorts: NamedPort[] = [];
   const references: Reference[] = [];
-  for (const [label, value] of listSettings(service)) {
-    if (PORT_LABEL.test(label) && /^\d+$/.test(value)) namedPorts.push({ port: +value, label });
+  const settings = listSettings(service);
+  for (const [label, value] of settings) {
+    if (PORT_LABEL.test(label) && /^\d+$/.test(value)) {
+      const port = Number(value);
+      const other = findOwners(findHost(label, settings)).find((owner) => owner !== name);
+      if (other === undefined) namedPorts.push({ port, label });
+      else references.push({ service: other, port });
+    }
     const addresses = [...value.matchAll(ADDRESS)].map(([, scheme = '', host = '', port]) => {
       const owners = OWN_HOSTS.includes(host) ? [name] : findOwners(host);
       return { scheme, owners, port: Number(port) };
@@ -61,6 +67,12 @@ export function findMentions(
     for (const other of others) if (other !== name) references.push({ service: other, port: null });
   }
   return { namedPorts: namedPorts.filter(({ port }) => port > 0 && port < 65_536), references };
+}
+
+/** The value of `DB_HOST` for `DB_PORT`, or of `-h` for `-p`. Empty if there is none. */
+function findHost(portLabel: string, settings: readonly Setting[]): string {
+  const wanted = portLabel.replace(/port([-_]?num(ber)?)?$/, 'host').replace(/-p$/, '-h');
+  return settings.find(([label]) => label === wanted)?.[1] ?? '';
 }
 
 /** The words of a service's entrypoint and command, also those of a script that it passes to a shell. */

@@ -104,14 +104,14 @@ function merge(base: Service, more: Service): Service {
 /** Gives the keys that describe a service the form that the compose tool would. */
 function toService(keys: Keys, folder: string): Service {
   const replicas = asText(asMap(keys.deploy).replicas ?? keys.scale) ?? '';
-  const { context = asText(keys.build) ?? '.', dockerfile } = asMap(keys.build);
+  const { context = asText(keys.build) ?? '.', ...build } = asMap(keys.build);
   const attached = Object.entries(toMap(keys.networks)).map(([name, how]) => {
     const { aliases, ipv4_address: address } = asMap(how);
     return [name, { aliases: asTexts(aliases), ipv4_address: asText(address) }];
   });
   return {
     image: asText(keys.image),
-    build: keys.build ? { context: resolve(folder, String(context)), dockerfile } : undefined,
+    build: keys.build ? { ...build, context: resolve(folder, String(context)) } : undefined,
     entrypoint: asText(keys.entrypoint) ?? asTexts(keys.entrypoint),
     command: asText(keys.command) ?? asTexts(keys.command),
     container_name: asText(keys.container_name),

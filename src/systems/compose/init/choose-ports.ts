@@ -27,7 +27,8 @@ const COMPANION_OFFSETS = [10_000, 20_000];
 
 /** How much each kind of evidence counts for a port. */
 const WEIGHTS = {
-  mainLabel: 6,
+  /** A flag or variable such as `--port` names it. */
+  main: 6,
   published: 5,
   exposed: 4,
   /** The program's default. It counts twice if the compose file has it too. */
@@ -58,8 +59,10 @@ export function choosePorts(
   const own = choices.filter(isOwn).map(({ choice }) => choice);
   const port = findCommonest(own.map((choice) => choice.port));
   const usual = own.find((choice) => choice.port === port);
+  const any = choices.find(({ choice }) => choice.port !== null)?.choice;
+  const inherit = (choice: PortChoice) => usual ?? (choice.port === null ? any : null) ?? choice;
   return new Map(
-    choices.map((one) => [one.service.name, isOwn(one) ? one.choice : (usual ?? one.choice)]),
+    choices.map((one) => [one.service.name, isOwn(one) ? one.choice : inherit(one.choice)]),
   );
 }
 
@@ -69,64 +72,60 @@ export function findCommonest<T>(values: readonly T[]): T | undefined {
   return values.toSorted((a, b) => count(b) - count(a))[0];
 }
 
+/** The ports of one service, by the kind of evidence for them. */
+type Evidence = Readonly<Record<keyof typeof WEIGHTS | 'own' | 'other', readonly number[]>>;
+
 function choosePort(
   service: InspectedService,
   tier: Tier,
   tiers: readonly Tier[],
   serverPorts: readonly number[],
 ): PortChoice {
-  const { publishedPorts, exposedPorts, imagePorts, namedPorts } = service;
-  const defaults = tier.program?.ports ?? [];
-  const own = listOwnPorts(service);
-  const usual = [...defaults, ...serverPorts];
-  const used = listUsedPorts(service, tier, tiers);
-  const main = namedPorts.filter(({ label }) => isMainLabel(label)).map(({ port }) => port);
-  const all = [
-    ...new Set([
-      ...own
-        .filter((port) => usual.includes(port))
-        .sort((a, b) => usual.indexOf(a) - usual.indexOf(b)),
-      ...own,
-      ...usual,
-      ...used,
-      ...imagePorts,
-    ]),
-  ];
-  const isRejected = (port: number) => {
-    if (COMPANION_OFFSETS.some((offset) => own.includes(port - offset)))
-      return !usual.includes(port);
-    if (main.includes(port) || usual.includes(port)) return false;
-    if ([...(tier.program?.otherPorts ?? []), ...MANAGEMENT_PORTS].includes(port)) return true;
-    return namedPorts.some((one) => one.port === port && OTHER_LABEL.test(one.label));
+  const { ports: defaults = [], otherPorts = [] } = tier.program ?? {};
+  const listNamed = (test: (label: string) => boolean) =>
+    service.namedPorts.filter(({ label }) => test(label)).map(({ port }) => port);
+  const evidence: Evidence = {
+    own: listOwnPorts(service),
+    main: listNamed(isMainLabel),
+    published: service.publishedPorts,
+    exposed: service.exposedPorts,
+    usual: [...defaults, ...serverPorts],
+    used: listUsedPorts(service, tier, tiers),
+    named: listNamed(() => true),
+    image: service.imagePorts,
+    other: [...otherPorts, ...MANAGEMENT_PORTS, ...listNamed((label) => OTHER_LABEL.test(label))],
   };
-  const score = (port: number) => {
-    const weigh = (ports: readonly number[], weight: number) => (ports.includes(port) ? weight : 0);
-    return (
-      Math.max(weigh(publishedPorts, WEIGHTS.published), weigh(exposedPorts, WEIGHTS.exposed)) +
-      Math.max(
-        weigh(main, WEIGHTS.mainLabel),
-        weigh(
-          namedPorts.map((one) => one.port),
-          WEIGHTS.named,
-        ),
-      ) +
-      weigh(usual, WEIGHTS.usual * (own.includes(port) ? 2 : 1)) +
-      weigh(used, WEIGHTS.used) +
-      weigh(imagePorts, WEIGHTS.image)
-    );
-  };
+  const { own, main, published, exposed, usual, used, image } = evidence;
+  const all = [...new Set([...usual, ...own, ...used, ...image])];
+  const rejected = all.filter((port) => isRejected(port, evidence));
   const [port = null, ...others] = all
-    .filter((one) => !isRejected(one))
-    .sort((a, b) => score(b) - score(a));
-  const rejected = all.filter(isRejected);
+    .filter((one) => !rejected.includes(one))
+    .sort((a, b) => score(b, evidence) - score(a, evidence));
   if (port === null) return { port, isCertain: false, others, rejected };
-  const isDeclared = [...publishedPorts, ...exposedPorts, ...imagePorts, ...used].includes(port);
+  const isDeclared = [...published, ...exposed, ...image, ...used].includes(port);
   const isCertain =
     defaults.includes(port) ||
-    (usual.includes(port) && isDeclared) ||
     (main.includes(port) && !others.some((other) => main.includes(other))) ||
-    (isDeclared && others.every((other) => serverPorts.includes(other)));
+    (isDeclared && (usual.includes(port) || others.every((one) => serverPorts.includes(one))));
   return { port, isCertain, others, rejected };
+}
+
+/** Whether a port seems to be for peers, management or metrics. */
+function isRejected(port: number, { own, main, usual, other }: Evidence): boolean {
+  if (usual.includes(port)) return false;
+  if (COMPANION_OFFSETS.some((offset) => own.includes(port - offset))) return true;
+  return other.includes(port) && !main.includes(port);
+}
+
+function score(port: number, evidence: Evidence): number {
+  const weigh = (kind: keyof typeof WEIGHTS) => (evidence[kind].includes(port) ? WEIGHTS[kind] : 0);
+  return (
+    Math.max(weigh('published'), weigh('exposed')) +
+    Math.max(weigh('main'), weigh('named')) +
+    weigh('usual') * (evidence.own.includes(port) ? 2 : 1) +
+    weigh('used') +
+    weigh('image')
+  );
 }
 
 function isMainLabel(label: string): boolean {

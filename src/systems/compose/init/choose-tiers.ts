@@ -32,11 +32,8 @@ export function selectTiers(tiers: readonly Tier[]): Selection {
     members.push(...tiers.filter((one) => !members.includes(one) && belongs(one, members, tiers)));
   }
   const others = tiers.filter((tier) => !members.includes(tier));
-  const isLinked = (tier: Tier) =>
-    members.some(
-      (one) => one !== tier && (uses(one, tier) || uses(tier, one) || haveSameImage(one, tier)),
-    );
-  const unlinked = members.slice(1).filter((one) => one.kind === 'coordinator' && !isLinked(one));
+  const unlinked = members.slice(1).filter((tier) => isUnlinked(tier, members));
+  const doubtful = others.flatMap((tier) => (mayBelong(tier, members) ? tier.services : []));
   return {
     members,
     leftOut: others.map((tier) => ({
@@ -44,10 +41,9 @@ export function selectTiers(tiers: readonly Tier[]): Selection {
       reason: findReason(tier, members),
     })),
     questions: [
-      ...ask(
-        'missing',
-        others.filter((tier) => mayBelong(tier, members)),
-      ),
+      ...(doubtful.length > 0
+        ? [{ about: 'missing', services: listNames(doubtful) } as const]
+        : []),
       ...ask('unlinked', unlinked),
     ],
   };
@@ -100,42 +96,59 @@ function rankAsCore(tier: Tier, tiers: readonly Tier[]): number {
 }
 
 function belongs(tier: Tier, members: readonly Tier[], tiers: readonly Tier[]): boolean {
-  const isUsed = members.some((member) => uses(member, tier));
+  const isUsed = (one: Tier) => members.some((member) => uses(member, one));
   const isUser = members.some((member) => uses(tier, member));
-  const hasSameImage = members.some((member) => haveSameImage(member, tier));
-  const isReplicated = countContainers(tier) > 1;
+  // Mounted settings may link a helper to the store, so it is enough that nothing speaks against it.
   switch (tier.kind) {
-    // Mounted settings may link these to the store, so it is enough that nothing else claims them.
-    case 'coordinator':
-      return isUsed || isUser || hasSameImage || !tiers.some((other) => uses(other, tier));
+    case 'coordinator': {
+      if (isUsed(tier) || isUser || members.some((one) => haveSameImage(one, tier))) return true;
+      const hasOther = tiers.some((one) => one.kind === 'coordinator' && isUsed(one));
+      return !hasOther && !tiers.some((other) => uses(other, tier));
+    }
     case 'sentinel':
     case 'proxy':
     case 'gateway':
-      return isUsed || isUser || !tiers.some((other) => uses(tier, other));
+      return isUsed(tier) || isUser || !tiers.some((other) => uses(tier, other));
     case 'server':
-    case null: {
-      if (isUsed) return isReplicated || hasSameImage || tier.kind === 'server';
-      if (hasSameImage) return isReplicated || !isUser || hasData(tier) || isPublished(tier);
-      if (tier.program !== null) return members.some(({ program }) => program === tier.program);
-      // What uses a well-known server is an application.
-      const isKnown = members.some((member) => member.kind === 'server');
-      return isUser && isReplicated && !isKnown && !APPLICATION.test(tier.stem);
-    }
+    case null:
+      return isFurtherServer(tier, members);
     default:
       return false;
   }
 }
 
+function isFurtherServer(tier: Tier, members: readonly Tier[]): boolean {
+  const isUser = members.some((member) => uses(tier, member));
+  const hasSameImage = members.some((member) => haveSameImage(member, tier));
+  const isReplicated = countContainers(tier) > 1;
+  if (members.some((member) => uses(member, tier))) {
+    return isReplicated || hasSameImage || tier.kind === 'server';
+  }
+  if (hasSameImage) return isReplicated || mayListen(tier) || (isUser && hasData(tier));
+  if (tier.program !== null) return members.some(({ program }) => program === tier.program);
+  // What uses a well-known server is an application.
+  const isKnown = members.some((member) => member.kind === 'server');
+  return isUser && isReplicated && !isKnown && !APPLICATION.test(tier.stem);
+}
+
+/** Whether only its name ties a tier to the store. A sentinel or a connection pool can serve nothing else. */
+function isUnlinked(tier: Tier, members: readonly Tier[]): boolean {
+  const isSpecific = tier.kind !== 'coordinator' && (tier.program?.ports.length ?? 0) > 0;
+  const isLinked = (one: Tier) => uses(one, tier) || uses(tier, one) || haveSameImage(one, tier);
+  return !isSpecific && !members.some((one) => one !== tier && isLinked(one));
+}
+
 function findReason(tier: Tier, members: readonly Tier[]): Reason {
   if (tier.kind !== null && !isStoreKind(tier.kind)) return tier.kind;
   if (members.some((member) => uses(member, tier))) return 'needed';
+  if (members.some((member) => haveSameImage(member, tier))) return 'client';
   return members.some((member) => uses(tier, member)) ? 'user' : 'unrelated';
 }
 
 /** Whether a tier that was left out could still be a part of the store, or the store itself. */
 function mayBelong(tier: Tier, members: readonly Tier[]): boolean {
   const reason = findReason(tier, members);
-  if (reason === 'needed') return true;
+  if (reason === 'needed' || (reason === 'client' && tier.kind !== 'client')) return true;
   if (reason !== 'user' && reason !== 'unrelated') return false;
   if (countContainers(tier) > 1) return true;
   const mayBeEntry = isPublished(tier) && !members.some(isPublished);
@@ -153,17 +166,18 @@ function inferKind(tier: StoreTier, tiers: readonly StoreTier[]): StoreKind {
     return isOnlyNamed && below.length > 0 && above.length === 0 ? 'gateway' : 'coordinator';
   }
   if (tier.kind !== 'server') return tier.kind;
-  const isFront = (upper: Tier, lower: Tier) =>
-    !hasData(upper) &&
-    (hasData(lower) || upper.services.length < Math.min(2, lower.services.length));
-  if (below.length > 0) return below.some((other) => isFront(tier, other)) ? 'gateway' : 'server';
-  const isBase =
-    above.length > 0 &&
-    !tiers.some(({ kind }) => kind === 'coordinator') &&
-    above.some(
-      (other) => !servers.concat(tier).some((one) => isAbove(other, one) && isFront(other, one)),
-    );
-  return isBase ? 'coordinator' : 'server';
+  if (below.length > 0) return isGateway(tier, tiers) ? 'gateway' : 'server';
+  const hasCoordinator = tiers.some(({ kind }) => kind === 'coordinator');
+  return !hasCoordinator && above.some((one) => !isGateway(one, tiers)) ? 'coordinator' : 'server';
+}
+
+/** Whether a tier mounts no data, and uses servers that do. Or it is one service that uses many. */
+function isGateway(tier: Tier, tiers: readonly StoreTier[]): boolean {
+  const below = tiers.filter((other) => other.kind === 'server' && isAbove(tier, other));
+  const isSingle = tier.services.length === 1;
+  return (
+    !hasData(tier) && below.some((one) => hasData(one) || (isSingle && one.services.length > 1))
+  );
 }
 
 function isStoreKind(kind: string): kind is StoreKind {
@@ -178,6 +192,12 @@ function isPublished({ services }: Tier): boolean {
   return services.some(({ publishedPorts }) => publishedPorts.length > 0);
 }
 
+function mayListen({ services }: Tier): boolean {
+  return services.some(
+    (one) => [...one.publishedPorts, ...one.exposedPorts, ...one.namedPorts].length > 0,
+  );
+}
+
 function hasData({ services }: Tier): boolean {
   return services.some(({ hasDataMount }) => hasDataMount);
 }
@@ -186,7 +206,7 @@ function countContainers({ services }: Tier): number {
   return services.reduce((sum, { replicas }) => sum + replicas, 0);
 }
 
-function ask(about: 'missing' | 'unlinked' | 'coordinator', tiers: readonly Tier[]): Question[] {
+function ask(about: 'unlinked' | 'coordinator', tiers: readonly Tier[]): Question[] {
   return tiers.map(({ services }) => ({ about, services: listNames(services) }));
 }
 

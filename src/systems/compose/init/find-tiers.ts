@@ -24,7 +24,7 @@ export const STANDBY: RegExp = /(standby|replica|secondary|slave|follower)[-_]?\
 const MEMBER_WORD =
   /^(standby|replica|secondary|slave|follower|primary|master|leader|main|source|seed|bootstrap|node|one|two|three|four|five|first|second|third|[a-z])$/;
 const JOB =
-  /(^|-)(init|initiali[sz]er?|initiator|setup|create\w*|creator|configure|configurator|migrate|migrations?|job|certs?)(-|$)/;
+  /(^|-)(\w*init|initiali[sz]er?|initiator|\w*setup|create\w*|creator|configure|configurator|migrate|migrations?|job|certs?)(-|$)/;
 /** The name of a job, or of the node that the others join. */
 const JOB_OR_FIRST_NODE = /(^|-)(seed|bootstrap)(-|$)/;
 const SHELL = /^(\w{0,2}sh|exec|env|tini|gosu|(docker-)?entrypoint(-sh)?)$/;
@@ -76,22 +76,26 @@ function hasPorts({ publishedPorts, exposedPorts }: InspectedService): boolean {
   return publishedPorts.length + exposedPorts.length > 0;
 }
 
-/** The tier of a single service. Its command says more than its name, and that more than its image. */
+/** The tier of a single service, as far as its command, image and name tell. */
 function recognize(service: InspectedService): Tier {
   const stem = findStem(service.name);
   const [name, image, verb] = [toWords(service.name), findImageName(service), findVerb(service)];
-  const flags = service.command.filter((word) => MODE_FLAGS.includes(word)).map(toWords);
-  const find = (table: readonly KnownProgram[], ...texts: readonly string[]) =>
-    texts.flatMap((text) => table.filter(({ pattern }) => pattern.test(text)));
-  const [tool] = find(TOOLS, name, image, verb);
-  // A tier may have the name of its store, as `tidb-pd` has. Then its image says more.
-  const programs = find(PROGRAMS, ...flags, verb, image, name);
-  const named = find(PROGRAMS, ...flags, verb, name).find(({ kind }) => kind !== 'server');
-  const [first = null] = programs;
+  const flags = service.command.filter((word) => MODE_FLAGS.includes(word));
+  // A service with several modes, such as `broker,controller`, is a server.
+  const modes = [...flags, ...service.modes].map(toWords).filter((mode) => !mode.includes('-'));
+  const [tool] = match(TOOLS, [name, image, verb]);
+  const [first = null] = match(PROGRAMS, [...modes, verb, image, name]);
+  // The image of a server may hold other programs too, as that of Redis holds Sentinel.
+  const named = match(PROGRAMS, [name]).find(({ kind }) => kind !== 'server');
   const program = first?.kind === 'server' ? (named ?? first) : first;
-  const [word] =
-    (program?.kind ?? 'server') === 'server' ? find(ROLE_WORDS, stem, image, verb) : [];
+  const isSpecial = program !== null && program.kind !== 'server';
+  const [word] = isSpecial ? [] : match(ROLE_WORDS, [stem, image, verb, ...modes]);
   return { services: [service], stem, program, kind: (tool ?? word ?? program)?.kind ?? null };
+}
+
+/** The programs that the texts name. Those of an earlier text come first. */
+function match(table: readonly KnownProgram[], texts: readonly string[]): readonly KnownProgram[] {
+  return texts.flatMap((text) => table.filter(({ pattern }) => pattern.test(text)));
 }
 
 function mergeAll(tiers: readonly Tier[], areAlike: (a: Tier, b: Tier) => boolean): Tier[] {
@@ -128,7 +132,8 @@ function haveSameName(a: Tier, b: Tier): boolean {
 
 /** As `east` and `west` with one image and one command. Two numbered groups must also be set up alike. */
 function runSameProgram(a: Tier, b: Tier): boolean {
-  if (!haveSameKind(a, b) || !haveSameImage(a, b)) return false;
+  const areServers = [a, b].every(({ kind }) => kind === null || kind === 'server');
+  if (!areServers || !haveSameImage(a, b)) return false;
   const verbs = a.services.map(findSubcommand);
   if (!b.services.some((service) => verbs.includes(findSubcommand(service)))) return false;
   if (a.services.length === 1 || b.services.length === 1 || a.program !== null) return true;
@@ -162,7 +167,7 @@ function findRepository({ source }: InspectedService): string {
   return source.replace(/@.*/, '').replace(/:[^/]*$/, '');
 }
 
-/** Without registry, owner and tag. For a build, the name of its folder is not a reliable hint. */
+/** Without registry, owner and tag. For a build, the name of its Dockerfile. */
 function findImageName(service: InspectedService): string {
   return toWords(findRepository(service).split('/').at(-1) ?? '');
 }

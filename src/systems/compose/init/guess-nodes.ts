@@ -25,11 +25,8 @@ const ROLE_NAMES: Readonly<Record<StoreKind, string>> = {
 };
 
 /** What keeps a service from being a node, even if it is a part of the store. */
-const OBSTACLES = {
-  profile: ({ isActive }: InspectedService) => !isActive,
-  network: ({ hasOwnNetwork }: InspectedService) => !hasOwnNetwork,
-  replicas: ({ replicas }: InspectedService) => replicas !== 1,
-} as const;
+const OBSTACLES = ['profile', 'network', 'replicas'] as const;
+type Obstacle = (typeof OBSTACLES)[number];
 
 /**
  * Guesses the nodes of the store, their roles and their ports. Every service ends up as a node, or is
@@ -88,22 +85,24 @@ function preferSome(services: Services, test: (service: InspectedService) => boo
   return services.some(test) ? services.filter(test) : services;
 }
 
-function findObstacle(service: InspectedService) {
-  return (['profile', 'network', 'replicas'] as const).find((name) => OBSTACLES[name](service));
+function findObstacle({ isActive, hasOwnNetwork, replicas }: InspectedService): Obstacle | null {
+  if (!isActive) return 'profile';
+  if (!hasOwnNetwork) return 'network';
+  return replicas === 1 ? null : 'replicas';
 }
 
-function findUnfit(services: Services) {
-  return (['profile', 'network', 'replicas'] as const)
-    .map((about) => ({
-      about,
-      services: listNames(services.filter((one) => findObstacle(one) === about)),
-    }))
-    .filter((one) => one.services.length > 0);
+function findUnfit(
+  services: Services,
+): readonly { about: Obstacle; services: readonly string[] }[] {
+  return OBSTACLES.flatMap((about) => {
+    const unfit = services.filter((service) => findObstacle(service) === about);
+    return unfit.length > 0 ? [{ about, services: listNames(unfit) }] : [];
+  });
 }
 
 /** Removes the services that cannot be nodes. The first tier stays, because there is no store without it. */
 function dropUnfit(tiers: readonly Tier[]): readonly Tier[] {
-  const isFit = (service: InspectedService) => findObstacle(service) === undefined;
+  const isFit = (service: InspectedService) => findObstacle(service) === null;
   return tiers
     .map(({ services, ...rest }, i) => ({
       ...rest,
@@ -173,7 +172,8 @@ function listRoles(layout: Layout, ports: Ports, storePort: number | null): read
   return tiers.flatMap((tier) => {
     const nodes = listNames(tier.services);
     const isEntry = tier === layout.entry;
-    const findPort = (node: string) => ports.get(node)?.port ?? (isEntry ? storePort : 'none');
+    const findPort = (node: string): number | 'none' | null =>
+      ports.get(node)?.port ?? (isEntry ? storePort : 'none');
     const all = [...new Set(nodes.map(findPort))];
     const own = all.flatMap((port) => (port === null || port === storePort ? [] : [port]));
     const [shared] = all.length === 1 ? own : [];

@@ -40,7 +40,7 @@ export const TOOLS: readonly KnownProgram[] = [
   ),
   define(
     'client',
-    'clients?$|cli|ctl|\\w*bench\\w*|ycsb|workload|loadgen|tests?$|tester|tools?$|toolbox|box$|shell$|backup$|producer|consumer|\\w*spark|flink|connect$|schema-registry|ksql\\w*|rest-proxy|toxiproxy|mc|curl|psql|mongosh|cqlsh',
+    'clients?$|cli|ctl|\\w*bench\\w*|ycsb|workload|loadgen|tests?$|tester|tools?$|toolbox|box$|shell$|[a-z]+-backup|producer|consumer|\\w*spark|flink|connect$|schema-registry|ksql\\w*|rest-proxy|toxiproxy|mc|curl|psql|mongosh|cqlsh',
   ),
   define('web-server', 'nginx|traefik|caddy|envoy|httpd'),
 ];
@@ -93,6 +93,7 @@ export const PROGRAMS: readonly KnownProgram[] = [
   define('server', 'rethinkdb', [28015], [8080, 29015]),
   define('server', 'hazelcast', [5701]),
   define('server', 'aerospike', [3000], [3001, 3002, 3003]),
+  define('server', 'bookie|bookkeeper', [3181]),
   define('server', 'solr', [8983]),
 ];
 
