@@ -124,7 +124,8 @@ function isFurtherServer(tier: Tier, members: readonly Tier[]): boolean {
   if (members.some((member) => uses(member, tier))) {
     return isReplicated || hasSameImage || tier.kind === 'server';
   }
-  if (hasSameImage) return isReplicated || mayListen(tier) || (isUser && hasData(tier));
+  const isWaiting = isUser || tier.services.some(({ dependencies }) => dependencies.length > 0);
+  if (hasSameImage) return isReplicated || mayListen(tier) || (isWaiting && hasData(tier));
   if (tier.program !== null) return members.some(({ program }) => program === tier.program);
   // What uses a well-known server is an application.
   const isKnown = members.some((member) => member.kind === 'server');

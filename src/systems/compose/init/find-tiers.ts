@@ -80,11 +80,14 @@ function hasPorts({ publishedPorts, exposedPorts }: InspectedService): boolean {
 function recognize(service: InspectedService): Tier {
   const stem = findStem(service.name);
   const [name, image, verb] = [toWords(service.name), findImageName(service), findVerb(service)];
-  const flags = service.command.filter((word) => MODE_FLAGS.includes(word));
+  const flags = service.command.filter((word) => /^--[a-z]+$/.test(word)).map(toWords);
   // A service with several modes, such as `broker,controller`, is a server.
-  const modes = [...flags, ...service.modes].map(toWords).filter((mode) => !mode.includes('-'));
+  const modes = service.modes.map(toWords).filter((mode) => !mode.includes('-'));
   const [tool] = match(TOOLS, [name, image, verb]);
-  const [first = null] = match(PROGRAMS, [...modes, verb, image, name]);
+  const [first = null] = [
+    ...match(MODE_FLAGS, flags),
+    ...match(PROGRAMS, [...modes, verb, image, name]),
+  ];
   // The image of a server may hold other programs too, as that of Redis holds Sentinel.
   const named = match(PROGRAMS, [name]).find(({ kind }) => kind !== 'server');
   const program = first?.kind === 'server' ? (named ?? first) : first;

@@ -117,6 +117,7 @@ describe('services that are not nodes', () => {
 describe('the port for clients', () => {
   test.each([
     ['image: rabbitmq', 5672],
+    ['image: mongo, command: mongod --shardsvr', 27018],
     ['image: rabbitmq, ports: [15672]', 5672],
     ['image: redis, command: redis-server --port 7001', 7001],
     ['image: db, ports: [17001, 7001]', 7001],

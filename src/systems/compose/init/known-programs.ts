@@ -64,7 +64,7 @@ export const PROGRAMS: readonly KnownProgram[] = [
   define('coordinator', 'zookeeper|zoo|zk', [2181], [2888, 3888, 7000, 8080]),
   define('coordinator', 'clickhouse-keeper', [9181, 2181], [9234]),
   define('coordinator', 'consul', [8500], [8300, 8301, 8302, 8502, 8600]),
-  define('coordinator', 'configsvr', [27019, 27017]),
+  define('coordinator', 'configsvr', [27017, 27019]),
   define('coordinator', 'yb-master', [7100], [7000]),
   define('coordinator', 'metad', [9559]),
   define('coordinator', 'ndb-mgmd', [1186]),
@@ -103,15 +103,19 @@ export const ROLE_WORDS: readonly KnownProgram[] = [
   define('gateway', 'gateway'),
   define(
     'coordinator',
-    '(\\w*keeper|coordinator|controller|config|configs|cfg|meta|metadata|arbiter|witness|agency|monitor)(-?(server|srv|svr))?$',
+    '(keeper|coordinator|controller|config|configs|cfg|meta|metadata|arbiter|witness|agency|monitor)(-?(server|srv|svr))?$',
   ),
 ];
 
 /** Words for an application. They count only if its image is not that of the store. */
 export const APPLICATION: RegExp = /(^|-)(\w*app|application|web|api|frontend|backend|worker)$/;
 
-/** Flags that turn a server into another program of `PROGRAMS`. */
-export const MODE_FLAGS: readonly string[] = ['--sentinel', '--configsvr'];
+/** Flags that change what a server does, and its default port. */
+export const MODE_FLAGS: readonly KnownProgram[] = [
+  define('sentinel', 'sentinel', [26379]),
+  define('coordinator', 'configsvr', [27019]),
+  define('server', 'shardsvr', [27018]),
+];
 
 /** Ports that many programs use for metrics, profiling or SSH. */
 export const MANAGEMENT_PORTS: readonly number[] = [22, 2112, 6060, 9090, 9100, 9404];

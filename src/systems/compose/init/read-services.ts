@@ -100,7 +100,9 @@ function readDockerfilePorts(service: Service): readonly number[] {
 
 /** From lines such as `port 7001` in the settings that a service mounts. */
 function readConfiguredPorts(service: Service): readonly NamedPort[] {
-  const files = listBindMounts(service).filter((file) => SETTINGS_FILE.test(file));
+  const files = listBindMounts(service)
+    .map(({ path }) => path)
+    .filter((file) => SETTINGS_FILE.test(file));
   const lines = files.flatMap((file) => [...readSmallFile(file).matchAll(PORT_SETTING)]);
   return listTargets(lines.map(([, port = '']) => port)).map((port) => ({ port, label: 'port' }));
 }
