@@ -125,8 +125,9 @@ function isFurtherServer(tier: Tier, members: readonly Tier[]): boolean {
     return isReplicated || hasSameImage || tier.kind === 'server';
   }
   const isWaiting = isUser || tier.services.some(({ dependencies }) => dependencies.length > 0);
-  if (hasSameImage) return isReplicated || mayListen(tier) || (isWaiting && hasData(tier));
-  if (tier.program !== null) return members.some(({ program }) => program === tier.program);
+  const mayServe = isReplicated || mayListen(tier) || (isWaiting && hasData(tier));
+  if (hasSameImage) return mayServe;
+  if (tier.program !== null) return mayServe && members.some((one) => one.program === tier.program);
   // What uses a well-known server is an application.
   const isKnown = members.some((member) => member.kind === 'server');
   return isUser && isReplicated && !isKnown && !APPLICATION.test(tier.stem);
