@@ -57,7 +57,8 @@ export function findLocalDefinition(): string | null {
   return null;
 }
 
-function listFoldersUpward(folder: string): readonly string[] {
+/** A folder and all that contain it, the closest first. */
+export function listFoldersUpward(folder: string): readonly string[] {
   const above = dirname(folder);
   return above === folder ? [folder] : [folder, ...listFoldersUpward(above)];
 }

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
+import { listFoldersUpward } from '../../systems/find-definition.ts';
 import { toSlashes } from './lab-files.ts';
 
 /** The lock file and the commands of a package manager. */
@@ -63,7 +64,7 @@ export interface Project {
  */
 export function findProject(given: string): Project {
   const path = resolve(given);
-  const upwards = listUpwards(path);
+  const upwards = listFoldersUpward(path);
   const root = upwards.find((one) => existsSync(join(one, '.git'))) ?? path;
   const { manager, lockPath } = findLockFile(upwards.slice(0, upwards.indexOf(root) + 1));
   const fromRoot = (to: string) => toSlashes(relative(root, to));
@@ -110,12 +111,6 @@ function findLockFile(folders: readonly string[]) {
     'there is no lock file of npm, pnpm or Yarn here, so GitHub cannot install splitbrain',
     NPM,
   );
-}
-
-/** A folder and all that contain it, the closest first. */
-function listUpwards(folder: string): readonly string[] {
-  const above = dirname(folder);
-  return above === folder ? [folder] : [folder, ...listUpwards(above)];
 }
 
 function notInstalledError(problem: string, { add }: PackageManager): UsageError {

@@ -40,7 +40,7 @@ export function findMentions(
 ): Mentions {
   const findOwners = (host: string) =>
     known
-      .filter((one) => [one.name.toLowerCase(), ...one.names, ...one.addresses].includes(host))
+      .filter((one) => [...one.names, ...one.addresses].some((each) => each.toLowerCase() === host))
       .map((one) => one.name);
   const namedPorts: NamedPort[] = [];
   const references: Reference[] = [];

@@ -1,8 +1,8 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { parseEnv } from 'node:util';
 import { YamlFile } from '../../../base/yaml/yaml-file.ts';
 import type { Mount, PortMapping, Project, Service } from '../project/read-project.ts';
+import { readEnvFile } from '../project/secrets.ts';
 
 type Keys = Readonly<Record<string, unknown>>;
 type Variables = Readonly<Record<string, string | undefined>>;
@@ -50,9 +50,7 @@ export function readWrittenProject(files: readonly string[]): Project {
 
 /** The variables that the compose files in a folder can use. */
 export function readVariables(folder: string): Variables {
-  const file = join(folder, '.env');
-  const isFile = statSync(file, { throwIfNoEntry: false })?.isFile();
-  return { ...(isFile && parseEnv(readFileSync(file, 'utf8'))), ...process.env };
+  return { ...readEnvFile(join(folder, '.env')), ...process.env };
 }
 
 function readServiceKeys(file: string, variables: Variables): Keys {

@@ -73,7 +73,7 @@ function usesVariable(text: string, name: string): boolean {
 }
 
 /** Empty if there is no such file. A folder of this name is often an environment of Python. */
-function readEnvFile(file: string): NodeJS.Dict<string> {
+export function readEnvFile(file: string): NodeJS.Dict<string> {
   const isFile = statSync(file, { throwIfNoEntry: false })?.isFile() === true;
   return isFile ? parseEnv(readFileSync(file, 'utf8')) : {};
 }
