@@ -136,6 +136,17 @@ describe('a generator of operations on keys', () => {
     expect(new Set(final.map((each) => each.key)).size).toBe(final.length);
   });
 
+  test('with shards, also reads the keys that had data when a fault retired them', () => {
+    const generator = register.generator(new Random(9), { keys: 1, hasColdKeys: true });
+    const write = (type: 'ok' | 'info') => complete(generator, generator.next(0, 'writes'), type);
+    write('ok');
+    for (let i = 0; i < 2 * INFO_WRITES_PER_KEY; i++) write('info');
+    draw(generator, 200 * 60);
+    const keys = generator.finalOperations().map(({ key }) => key);
+    expect(keys).toContain('k1');
+    expect(keys).not.toContain('k2');
+  });
+
   test('ignores an outcome if its key has been retired', () => {
     const generator = make(10, 1);
     const first = generator.next(0);

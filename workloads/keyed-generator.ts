@@ -21,6 +21,11 @@ export const OPERATIONS_PER_KEY = 200;
 export const INFO_WRITES_PER_KEY = 5;
 /** How many of the last retired keys also get a final read. */
 export const RETIRED_KEYS_READ = 32;
+/**
+ * The same for keys that a fault has hit after an acknowledged write. With shards, the other keys
+ * go on, and would push these out of the last retired ones.
+ */
+const HIT_KEYS_READ = 128;
 
 const READ_PERCENT = 40;
 /**
@@ -61,6 +66,7 @@ export interface KeyInUse {
 /** A key in use, with the counts that decide when it is replaced. */
 interface LiveKey extends KeyInUse {
   operations: number;
+  okWrites: number;
   infoWrites: number;
   /** Writes and cas that are in progress. Each may still end in `info`. */
   openWrites: number;
@@ -77,6 +83,7 @@ export class KeyedGenerator implements Generator {
   readonly #mix: Mix;
   readonly #live: LiveKey[] = [];
   readonly #retired: string[] = [];
+  readonly #hit: string[] = [];
   readonly #kept: string[] = [];
   /** The `f`s that the store does not support. */
   readonly #unsupported = new Set<string>();
@@ -119,6 +126,7 @@ export class KeyedGenerator implements Generator {
     if (outcome.type === 'ok') key.lastValue = knownValue(operation, outcome, key.lastValue);
     if (operation.f === this.#mix.read) return;
     key.openWrites -= 1;
+    if (outcome.type === 'ok') key.okWrites += 1;
     if (outcome.type === 'info') key.infoWrites += 1;
     if (key.infoWrites >= INFO_WRITES_PER_KEY) this.#replace(slot);
   }
@@ -128,7 +136,10 @@ export class KeyedGenerator implements Generator {
    * lost a write that was acknowledged just before its key was retired.
    */
   finalOperations(): readonly Invocation[] {
-    const retired = this.#retired.slice(-RETIRED_KEYS_READ);
+    const retired = new Set([
+      ...this.#hit.slice(-HIT_KEYS_READ),
+      ...this.#retired.slice(-RETIRED_KEYS_READ),
+    ]);
     const names = [...this.#live.map((key) => key.name), ...retired, ...this.#kept];
     return names.map((key) => this.readOf(key));
   }
@@ -171,7 +182,9 @@ export class KeyedGenerator implements Generator {
   }
 
   #replace(slot: number): void {
-    this.#retired.push((this.#live[slot] as LiveKey).name);
+    const { name, okWrites, infoWrites } = this.#live[slot] as LiveKey;
+    this.#retired.push(name);
+    if (this.#options.hasColdKeys && okWrites > 0 && infoWrites > 0) this.#hit.push(name);
     this.#live[slot] = this.#freshKey();
   }
 
@@ -179,7 +192,15 @@ export class KeyedGenerator implements Generator {
     this.#keysMade += 1;
     const number = this.#keysMade;
     const name = this.#mix.nameOf?.(number) ?? `k${number}`;
-    return { name, number, operations: 0, infoWrites: 0, openWrites: 0, lastValue: null };
+    return {
+      name,
+      number,
+      operations: 0,
+      okWrites: 0,
+      infoWrites: 0,
+      openWrites: 0,
+      lastValue: null,
+    };
   }
 }
 
