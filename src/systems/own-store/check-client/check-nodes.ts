@@ -25,13 +25,14 @@ export async function checkLeads(
     const said = `leads returned ${nodes.map((node, i) => `${node.name}: ${answers[i] ?? 'no answer'}`).join(', ')}.`;
     const rule = 'It must be true only for a leader, or for the primary of a shard.';
     if (leaders === 1) return { name, problem: null };
-    if (leaders > 1) {
-      const detail = `${said} Runs will assume that the store has shards.`;
-      const several = { name: 'several nodes say that they lead' };
-      if (leaders < nodes.length) return { ...several, problem: null, detail };
+    const several = { name: 'several nodes say that they lead' };
+    const detail = `${said} Runs will assume that the store has shards.`;
+    if (leaders > 1 && leaders < nodes.length) return { ...several, problem: null, detail };
+    // All nodes may lead until some have been made replicas.
+    if (performance.now() > untilMs) {
+      if (leaders === 0) return { name, problem: `${said} ${rule}` };
       return { ...several, problem: `${detail} ${rule}`, isWarning: true };
     }
-    if (performance.now() > untilMs) return { name, problem: `${said} ${rule}` };
     await sleep(POLL_MS);
   }
 }

@@ -108,6 +108,7 @@ export async function checkStore(
     if (failure === null) {
       const store = { definition, client: finder.guard.protect(client), settings, cluster, finder };
       const findings = await checkRunningStore(store, runtime.mayInjectFaults);
+      finder.guard.addresses.forgetUnlisted();
       const names = judgeNames(findings.flatMap(({ problem }) => problem ?? []));
       return addGuardFindings(findings, finder.guard, definition).concat(names);
     }

@@ -81,6 +81,15 @@ test.each([
   expect(onConnection).not.toHaveBeenCalled();
 });
 
+test('a store that works excuses the refusal of an unlisted address, but not that of the own copy', async () => {
+  const [unlisted, own] = await Promise.all([listen(), listen()]);
+  const { guard, dial } = startGuard([], own.port);
+  for (const { port } of [unlisted, own]) await dial(toOptions('127.0.0.1', port));
+  guard.addresses.forgetUnlisted();
+  expect([...guard.addresses.refusals]).toEqual([expect.stringContaining('publishes for db1')]);
+  expect(guard.listOutsideConnections()).toHaveLength(2);
+});
+
 test.each(['127.0.0.1', '127.1', '2130706433', '::ffff:7f00:1', 'LOCALHOST', 'alias.test'])(
   "the user's own copy is refused as %s, with any list",
   async (host) => {

@@ -57,6 +57,14 @@ export class AddressGuard {
     return error;
   }
 
+  /**
+   * Forgets why unlisted addresses were refused, once the store works without them. A cluster that is
+   * still forming may advertise wrong ones. The connections stay recorded.
+   */
+  forgetUnlisted(): void {
+    for (const reason of this.refusals) if (reason.endsWith(UNLISTED)) this.refusals.delete(reason);
+  }
+
   /** The link that a target stands for, if it is one. */
   findLink({ protocol, host, port }: Target): Route | undefined {
     const link = { host: isLoopback(host) ? '127.0.0.1' : host, port };
@@ -147,7 +155,7 @@ export class AddressGuard {
   }
 
   #refuseUnlisted(target: Target): string {
-    return this.#refuse(target, 'not listed', "which 'outside' in splitbrain.yaml does not list");
+    return this.#refuse(target, 'not listed', UNLISTED);
   }
 
   #refuse(target: Target, refusal: OutsideConnection['refusal'], why: string): string {
@@ -158,6 +166,7 @@ export class AddressGuard {
   }
 }
 
+const UNLISTED = "which 'outside' in splitbrain.yaml does not list";
 const USE_GIVEN = 'Use the host and port that the function gets';
 
 function isOnPort({ port, protocol = 'tcp' }: PublishedPort, target: Target): boolean {
