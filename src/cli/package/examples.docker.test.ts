@@ -76,6 +76,13 @@ describe.skipIf(isSkipped)('the examples', () => {
     expect((await run('redis', '--stop-on-violation')).exitCode).toBe(1);
   });
 
+  it('Redis Cluster loses acknowledged writes', { tags: 'nightly' }, async () => {
+    const patience = ['--duration', '200s', '--stop-on-violation'];
+    const { exitCode, assumptions } = await run('redis/cluster', ...patience);
+    expect(assumptions).toContainEqual(expect.stringContaining('The store has shards'));
+    expect(exitCode).toBe(1);
+  });
+
   it('PostgreSQL is serializable through crashes, but not with READ COMMITTED', {
     tags: 'nightly',
   }, async () => {

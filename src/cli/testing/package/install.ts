@@ -4,7 +4,7 @@ import { execa } from 'execa';
 import { packageFolder } from '../../../base/package-folder.ts';
 
 /** The packages that users install next to splitbrain. */
-const USER_PACKAGES = ['vitest', 'typescript', '@types/node', 'pg', 'mongodb'];
+const USER_PACKAGES = ['vitest', 'typescript', '@types/node', 'pg', 'mongodb', 'ioredis'];
 
 /**
  * Installs the result of `npm pack` in a folder, with links to the dependencies that it declares and to no others.
