@@ -72,9 +72,10 @@ const FAULT_FIELDS = {
   to: 'Instead of `target`: affects only what this target receives. Default: all other nodes',
   groups:
     'Cuts the links between groups: `[[n1, n2], [n3, n4]]`. A node that is in no group reaches all others.',
-  split: '`halves`, or `leader-minority`, which cuts off the leader with the largest minority.',
+  split:
+    '`halves`, or `leader-minority`, which cuts off the leader with the largest minority. [Every service has a side](../drivers.md#every-service-has-a-side).',
   order:
-    'A list of nodes. In a `split`, they join the first side in this order. `transfer` chooses the first one that does not lead yet.',
+    'A list of nodes. In a `split`, the replicas join the first side in this order, and so do other nodes that come before them. `transfer` chooses the first one that does not lead yet.',
   links: 'Cuts exactly these [links](#links).',
   type: 'For `hold`: only messages of this type are held, and all others pass. Not in containers.',
   lag: 'The links heal one by one, with this duration between them.',
