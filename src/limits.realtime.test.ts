@@ -5,6 +5,7 @@ import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import { packageFolder } from './base/package-folder.ts';
 import { command, temporaryFolder, workInTemporaryFolder } from './cli/testing/command.ts';
 import { commandHere } from './cli/testing/command-here.ts';
+import { makeCopies } from './runtimes/containers/copies/make-copies.ts';
 import type { ClusterLayout } from './runtimes/containers/layout.ts';
 import { saveNodes } from './runtimes/containers/save-nodes.ts';
 import { VolumeFiles } from './runtimes/containers/volume-files.ts';
@@ -187,6 +188,19 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
       'It had 960 MiB of memory, and an allocation beyond the limit of 1 GiB',
     );
   },
+  'the [mounted files and folders](test-your-store.md#mounted-files-and-folders) that a run copies: 1 GiB in all':
+    async () => {
+      mkdirSync(join(folder, 'from/0'), { recursive: true });
+      truncateSync(write('from/0/data', ''), 1024 * MIB + 1);
+      // Runs the container's program, which is the last argument but one, on this machine.
+      fakeDocker(
+        `shift $(($# - 2)); node --eval "$(printf %s "$1" | sed "s|/from/|${folder}&|g")" "$2"`,
+      );
+      const paths = { source: folder, realPath: folder };
+      const copy = { ...paths, kind: 'folder', volume: 'v', services: ['db'], parts: [] };
+      const options = { labels: {}, disks: new Map(), folder, runFolder: process.cwd() };
+      await expect(makeCopies([copy] as never, options as never)).rejects.toThrow('1 GiB in all');
+    },
   'the files of a node that `damage` reads: 1 GiB; it needs up to four times their size in memory':
     async () => {
       const files = write('files.gz', repeatCompressed('\0'.repeat(MIB), 1_025));

@@ -163,9 +163,8 @@ describe('an interrupted run', () => {
   it('checks and reports what was recorded', async () => {
     const child = start(['run', '--results', results, '--seed', '9', '--duration', '1h', '--json']);
     await eventually('the run records', () => recordedEvents(results, 'seed9') > 500);
-    // `timeout` and npm report a single request to stop twice.
-    child.kill('SIGINT');
-    child.kill('SIGTERM');
+    // `timeout` and npm report a single request to stop twice. Both arrive with SIGCONT.
+    for (const signal of ['SIGSTOP', 'SIGINT', 'SIGTERM', 'SIGCONT'] as const) child.kill(signal);
     const { exitCode, stdout, stderr } = await child.ended;
     expect(exitCode).toBe(2);
     const outcome = JSON.parse(stdout);

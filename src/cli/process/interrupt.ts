@@ -53,7 +53,8 @@ export class Interrupt {
   readonly #texts: StopTexts;
   readonly #npm = watchNpm(() => this.#stopEarly());
   #cluster: Cluster | null = null;
-  #firstMs = 0;
+  /** Whether a signal may still be a copy of the first one. */
+  #mayBeCopy = false;
   #isSecond = false;
 
   /** @param onFirst called before the first message is printed, to clear the progress bar */
@@ -81,7 +82,7 @@ export class Interrupt {
 
   #onSignal = (): void => {
     if (!this.stop.stopped) this.#stopEarly();
-    else if (performance.now() - this.#firstMs > SAME_SIGNAL_MS) this.#stopAtOnce();
+    else if (!this.#mayBeCopy) this.#stopAtOnce();
   };
 
   /** Never counts as a second signal: the kernel and the shell both report a closed terminal. */
@@ -92,7 +93,9 @@ export class Interrupt {
   #stopEarly(): void {
     if (this.stop.stopped) return;
     this.stop.set();
-    this.#firstMs = performance.now();
+    this.#mayBeCopy = true;
+    // A busy process gets to a signal late. It reads all that are waiting before an immediate.
+    setTimeout(() => setImmediate(() => (this.#mayBeCopy = false)), SAME_SIGNAL_MS).unref();
     this.#onFirst();
     tell(`${this.#texts.first} Press Ctrl-C again to stop at once.`);
   }

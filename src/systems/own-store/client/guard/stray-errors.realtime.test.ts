@@ -46,7 +46,7 @@ async function runTwice(top: string, read: string, program: Program = {}) {
     import { loadClient, makeClientFactory } from ${built('systems/own-store/client/index.js')};
     import { main } from ${built('cli/main.js')};
     const store = { ...${JSON.stringify(definition)}, timeouts: { connectMs: 60_000 } };
-    const client = await loadClient(store, async () => ${JSON.stringify(published)});
+    const client = await loadClient(store, async () => (${JSON.stringify({ ports: published, addresses: [] })}));
     for (let run = 0; run < 2; run++) {
       const factory = makeClientFactory(store, client, {});
       const session = factory.session([{ host: '127.0.0.1', port: 1 }], { home: 1, timeoutMs: 60_000 }, () => {});
