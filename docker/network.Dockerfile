@@ -8,13 +8,15 @@ RUN apt-get update \
  && rm -rf /var/lib/apt/lists/*
 CMD ["sleep", "infinity"]
 
-# Only for runs that skew clocks. Docker copies /splitbrain into a volume, which the node mounts too. Loading
+# Only for runs that skew clocks or watch crash points. Docker copies /splitbrain into a volume, which the node mounts too. Loading
 # clock.so once shows if a symbol is missing.
 FROM network AS clock
-COPY clock /source
+COPY clock /source/clock
+COPY points /source/points
 RUN apt-get update \
  && apt-get install --yes --no-install-recommends gcc libc6-dev \
- && sh /source/build /splitbrain \
+ && sh /source/clock/build /splitbrain \
+ && sh /source/points/build /splitbrain \
  && LD_BIND_NOW=1 LD_PRELOAD=/splitbrain/clock.so /bin/true \
  && apt-get purge --yes --auto-remove gcc libc6-dev \
  && rm -rf /var/lib/apt/lists/*

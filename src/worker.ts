@@ -1,5 +1,5 @@
 /**
- * The entry point of the threads that run the simulator, for `SimulatorPool`, series and nights. A
+ * The entry point of the threads that make runs, for `SimulatorPool`, series and nights. A
  * `System` cannot be sent to a thread, so each task loads its own.
  */
 
@@ -7,7 +7,14 @@ import { loadSource } from './cli/nightly/load-source.ts';
 import { type FolderTask, judgeSeed, recordSeed, type SeedTask } from './cli/run/seed-task.ts';
 import type { System } from './contract/system.ts';
 import type { RunResult, Study } from './nightly/records.ts';
-import { runTask, type ShrinkTask, type SimTask, shrinkTask } from './nightly/runs/tasks.ts';
+import {
+  type ClusterTask,
+  runClusterTask,
+  runTask,
+  type ShrinkTask,
+  type SimTask,
+  shrinkTask,
+} from './nightly/runs/tasks.ts';
 import type { StoreSource } from './nightly/store-identity.ts';
 import { planRun } from './run/plan/plan.ts';
 import type { Verdict } from './run/records/results.ts';
@@ -29,6 +36,15 @@ export async function simulateSeed(options: SimulationOptions): Promise<Simulati
 /** Makes one run of a night, in a worker thread. */
 export async function runForNight(task: SimTask): Promise<RunResult> {
   return await runTask(task, await loadStore(task.source));
+}
+
+/** Makes one run of a night in containers, in a worker thread. */
+export async function runClusterForNight(task: ClusterTask): Promise<RunResult> {
+  try {
+    return await runClusterTask(task, await loadStore(task.source));
+  } catch (error) {
+    throw packError(error);
+  }
 }
 
 /** Shrinks a failed run of a night, in a worker thread. */

@@ -202,3 +202,23 @@ test('the stretch of reads ends after its usual time if the store is slow', () =
   expect(countReadsInARow(1e7)).toBeGreaterThanOrEqual(149);
   expect(countReadsInARow(1e8)).toBeLessThan(30);
 });
+
+test('a key that a fault has retired is read again once the store serves, until that succeeds', () => {
+  const generator = register.generator(new Random(9), { keys: 1, rereadsHitKeys: true });
+  const write = (type: 'ok' | 'info') => {
+    const operation = generator.next(0, 'writes');
+    generator.completed(operation, { type, value: operation.value });
+  };
+  const read = (type: 'ok' | 'fail') => {
+    const operation = generator.next(0, 'reads');
+    generator.completed(operation, { type, value: null });
+    return operation.key;
+  };
+  write('ok');
+  for (let i = 0; i < 12; i++) write('info');
+  expect(read('ok')).toBe('k3');
+  write('ok');
+  expect([read('fail'), read('ok')]).toEqual(['k1', 'k3']);
+  write('ok');
+  expect([read('ok'), read('ok')]).toEqual(['k1', 'k3']);
+});

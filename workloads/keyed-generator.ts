@@ -85,6 +85,11 @@ export class KeyedGenerator implements Generator {
   readonly #retired: string[] = [];
   readonly #hit: string[] = [];
   readonly #kept: string[] = [];
+  /** The keys of `rereadsHitKeys` that are yet to be read, and those that are being read. */
+  readonly #unread: string[] = [];
+  readonly #rereading = new Set<Invocation['key']>();
+  /** Whether the last write has succeeded. */
+  #isServing = false;
   /** The `f`s that the store does not support. */
   readonly #unsupported = new Set<string>();
   readonly #rest: number;
@@ -108,6 +113,11 @@ export class KeyedGenerator implements Generator {
   }
 
   next(process: number, only?: 'reads' | 'writes'): Invocation {
+    const unread = this.#isServing && only !== 'writes' ? this.#unread.shift() : undefined;
+    if (unread !== undefined) {
+      this.#rereading.add(unread);
+      return this.readOf(unread);
+    }
     const slot = drawSlot(this.#random, this.#options);
     if (only === 'writes' && !mayChange(this.#live[slot] as LiveKey)) this.#replace(slot);
     const key = this.#live[slot] as LiveKey;
@@ -120,6 +130,11 @@ export class KeyedGenerator implements Generator {
 
   completed(operation: Invocation, outcome: Completion): void {
     if (outcome.error === NOT_SUPPORTED) this.#unsupported.add(operation.f);
+    if (operation.f !== this.#mix.read) this.#isServing = outcome.type === 'ok';
+    else if (this.#rereading.delete(operation.key) && outcome.type !== 'ok') {
+      this.#unread.push(String(operation.key));
+      this.#isServing = false;
+    }
     const slot = this.#live.findIndex((key) => key.name === operation.key);
     const key = this.#live[slot];
     if (key === undefined) return;
@@ -184,7 +199,9 @@ export class KeyedGenerator implements Generator {
   #replace(slot: number): void {
     const { name, okWrites, infoWrites } = this.#live[slot] as LiveKey;
     this.#retired.push(name);
-    if (this.#options.hasColdKeys && okWrites > 0 && infoWrites > 0) this.#hit.push(name);
+    const isHit = okWrites > 0 && infoWrites > 0;
+    if (isHit && this.#options.hasColdKeys) this.#hit.push(name);
+    if (isHit && this.#options.rereadsHitKeys) this.#unread.push(name);
     this.#live[slot] = this.#freshKey();
   }
 

@@ -128,6 +128,11 @@ export interface GeneratorOptions {
   readonly keys: number;
   /** Whether most of them are there to reach all shards, so that only a few are contended. */
   readonly hasColdKeys?: boolean | undefined;
+  /**
+   * Whether a key that a fault has retired is read again as soon as the store takes writes. In a long
+   * run, the final reads cover only the last few. @internal
+   */
+  readonly rereadsHitKeys?: boolean | undefined;
   /** Operations a second before and after the faults. */
   readonly rate?: number;
   /** For a store that may be too slow for that rate: the time in ns. */

@@ -21,7 +21,7 @@ const FILE = {
   run: '[Settings of the run](#run).',
   every: 'Starts the steps again after this duration. Default: they run once',
   'follow-cluster':
-    'With `true`, steps with `at` [wait for the store](../../src/nemesis/README.md#faults-follow-the-cluster) before they stop or isolate nodes.',
+    'With `true`, steps with `at` [wait for the store](../../src/nemesis/README.md#faults-follow-the-cluster) before they stop or isolate nodes. If a step has `until`, they also begin early whenever the store serves again.',
   steps: 'A list of [steps](#steps). One pass through them is a *round*.',
   majorities:
     'After the last round, the store [must serve](../choose-faults.md#bare-majorities) without each of these minorities: `{ by: crash, without: [[n1], [n2]] }`. `by` is `crash`, `partition` or `pause`. With `leaders: true`, the leader changes places with the first node of each minority that lacks it.',
@@ -43,6 +43,8 @@ const STEP = {
   limit: 'With `wait-until`: continues after this duration, even if the condition is false.',
   at: 'Starts the step at this time of the round, independently of the other steps. They do not wait for its `wait-until`.',
   for: 'With a fault: how long it lasts. Default: until a step heals it, or the round ends',
+  until:
+    "With a fault: ends it sooner, at the store's [`reaction`](../../src/nemesis/README.md#faults-follow-the-cluster), or after some writes: `500 writes`.",
   id: 'With a fault: a name for `heal`.',
   heal: 'Ends all faults of a kind (`heal: pause`), the fault with an `id`, or `all`. It can also [heal single links](#heal).',
   clients: 'Changes what the [clients](#clients) do. `clients: {}` restores the default.',
@@ -84,7 +86,11 @@ const FAULT_FIELDS = {
   latency: 'The delay of each message or disk operation.',
   drop: 'The percentage of messages that are lost.',
   duplicate: 'The percentage of messages that arrive twice.',
-  how: 'The [kind of damage](../choose-faults.md#damaged-files). Default: `flip`',
+  how: 'The [kind of damage](../choose-faults.md#damaged-files), by default `flip`. For `ambush` in containers: `crash` (the default) or `power-cut`.',
+  point:
+    'The [crash point](../crash-points.md) to wait for. Only in containers. Default: any, the rare ones first',
+  hold: 'What waits at a crash point: all calls of the `disk`, or only those of this `point`. Default: `disk`',
+  name: 'A [fault of your client](../own-faults.md). `compact: leader` is short for `own: { name: compact, target: leader }`.',
   file: 'A part of the path of the file to damage. Default: the seed chooses',
   force: 'Damages the node without waiting until the others have taken writes. Default: `false`',
   reorder: 'Messages are delayed by up to this duration, so they overtake each other.',

@@ -30,9 +30,17 @@ const STORE = {
   workload:
     '`total-queue` or `unordered-queue`, if the client has `enqueue`, `dequeue` and `drain`. Runs then [test its queues](../test-a-queue.md) by default, and `doctor` checks these methods.',
   timeouts:
-    'Durations for some of `operation`, `connect`, `setup`, `start` and `restart`: `{ operation: 5s }`. The [defaults](../drivers.md#timeouts) follow from `electionTimeout`.',
+    'Durations for some of `operation`, `connect`, `setup`, `start`, `restart` and `fault`: `{ operation: 5s }`. The [defaults](../drivers.md#timeouts) follow from `electionTimeout`.',
   outside:
     'All that a run may reach beyond itself: `[10.0.0.5:443, auth.example.com]`, or `[]` for nothing. `init` writes `[]`. On Kubernetes, it limits only the client. Default: everything but your own copy of the store',
+  faults:
+    'The [kinds of fault that seeds may draw](../test-your-store.md#which-faults-seeds-draw): `[partition, crash, ambush]`. Default: all that the store supports, except `power-cut`, `skew` and those that need crash points; on Kubernetes, except `restart` and your own',
+  quorum:
+    '`majority` if any majority of the nodes must serve without the others, so that seeds try [bare majorities](../choose-faults.md#bare-majorities) in containers. Default: `other`',
+  snapshotAfter:
+    'After how many writes a node that is away needs a snapshot. Seeds in containers keep a follower away for that long. Default: 1000',
+  offersFaults:
+    'Only with `command`: the names of [its own faults](../own-faults.md#in-other-languages).',
   offers:
     'Only with `command`: the optional requests that it answers, from `setup`, `leads`, `lead`, `status`, `state`, `addMember`, `removeMember` and `connectCluster`.',
 };

@@ -77,7 +77,7 @@ async function reportDocker(json: boolean): Promise<boolean> {
     for (const { name, ok, detail, fix, isOptional } of findings) {
       const word = ok ? 'ok' : isOptional ? 'warning' : 'missing';
       for (const line of quoteLines(`${word.padEnd(8)} ${name}: ${detail}`)) print(line);
-      if (!ok && isOptional) print('         runs and nights leave this fault out');
+      if (!ok && isOptional) print('         runs and nights leave out the faults that need this');
       if (fix !== null) print(`         to fix it, run: ${fix}`);
     }
   }

@@ -104,7 +104,8 @@ export function readRunOptions(
   seed: number,
   target: TestedStore,
 ): PlanOptions {
-  const faults = args.faults === undefined ? undefined : parseKinds(args.faults);
+  const faults =
+    args.faults === undefined ? undefined : parseKinds(args.faults, target.system.ownFaults);
   return { ...readFlags(RUN_OPTIONS, { ...args, faults }), seed, ...target };
 }
 

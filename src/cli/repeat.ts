@@ -8,7 +8,7 @@ import { onlyThisVersion } from '../nightly/repeat/subject.ts';
 import { fitMachine } from '../run/plan/fit-machine.ts';
 import { planRun } from '../run/plan/plan.ts';
 import { makeFolders, RUN_FILES, readRunFile } from '../run/records/folder.ts';
-import { NIGHTLY_OPTIONS, readJobs } from './nightly/options.ts';
+import { readJobs } from './nightly/options.ts';
 import { repeatCommand as formatRunCommand, STORE_FLAGS } from './nightly/store.ts';
 import { Interrupt } from './process/interrupt.ts';
 import { openPage } from './process/open-page.ts';
@@ -20,6 +20,7 @@ import {
   describeOptions,
   type Flags,
   introduce,
+  JOBS_OPTION,
   JSON_OPTION,
   listing,
   OPEN_OPTION,
@@ -48,7 +49,7 @@ const OPTIONS = {
     describe: 'Real time for all runs together, at most',
   },
   ...STORE_FLAGS,
-  jobs: NIGHTLY_OPTIONS.jobs,
+  jobs: JOBS_OPTION,
   results: {
     ...RESULTS_OPTION,
     describe: 'Folder with the results of nightly, such as the artifact of a CI job',

@@ -14,11 +14,13 @@ const METHODS: Readonly<Record<Ability, readonly (keyof Cluster)[]>> = {
   'power-cut': ['powerCut', 'restart'],
   ambush: ['ambush', 'endAmbush'],
   disk: ['setDiskProblem'],
+  'crash-points': ['getCrashPoints', 'setDiskProblem'],
   damage: ['getDisk', 'describeExit'],
   'skew-wall': ['skew'],
   'skew-rate': ['skew'],
   transfer: ['order'],
   membership: ['order'],
+  'own-faults': [],
 };
 
 /**

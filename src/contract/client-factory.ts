@@ -35,6 +35,29 @@ export interface Timeouts {
   readonly restartMs: number;
   /** For all attempts of the client's `setup` together. */
   readonly setupMs: number;
+  /** For each step of a fault that the client offers. */
+  readonly faultMs: number;
+}
+
+/** Where a fault of the user's client acts. */
+export interface FaultPlace {
+  readonly control: NodeAddress;
+  /** Runs the words that follow it in the node's container. */
+  readonly exec: readonly string[];
+}
+
+/** The faults that the user's client offers. */
+export interface ClientFaults {
+  readonly timeoutMs: number;
+  /** Whether it has the step `heal`. */
+  isLasting(name: string): boolean;
+  /** @param result for `effect`: what `inject` has returned */
+  call(
+    step: 'inject' | 'effect' | 'heal',
+    name: string,
+    place: FaultPlace,
+    result?: unknown,
+  ): Promise<unknown>;
 }
 
 /** What a node reports about itself. Each store reports only some of these properties. */
@@ -89,6 +112,7 @@ export interface ClientFactory {
   state?(control: NodeAddress): Promise<Pick<NodeReport, 'appliedIndex' | 'stateHash'> | null>;
   /** Null if the node does not answer in time; undefined if this order is given through `lead`. */
   order?(control: NodeAddress, order: AdminCommand): Promise<AdminCommandReply | null | undefined>;
+  readonly faults?: ClientFaults | undefined;
   /** For `ClientTraffic`. Only if the client is the user's, which may connect anywhere. */
   listOtherAddresses?(): readonly string[];
   /** What the user's client has tried to reach besides the nodes, also after `close`. */

@@ -9,8 +9,10 @@ import type { ClientHost, Endpoint, Link, NodeId } from '../base/network.ts';
 import type { Random } from '../base/random.ts';
 import type { Roles } from '../base/roles.ts';
 import type { CopiedPath } from './copied-path.ts';
+import type { NodePoints } from './crash-points.ts';
 import type { LinkSharing } from './link-sharing.ts';
 import type { OutsideConnection } from './outside.ts';
+import type { OwnFaults } from './own-faults.ts';
 import type { RuntimeName } from './runtime.ts';
 import type { Situations } from './situations.ts';
 import type { Culprit, FoundLines, SourceLine } from './source-line.ts';
@@ -54,11 +56,13 @@ export type Ability =
   | 'power-cut'
   | 'ambush'
   | 'disk'
+  | 'crash-points'
   | 'damage'
   | 'skew-wall'
   | 'skew-rate'
   | 'transfer'
-  | 'membership';
+  | 'membership'
+  | 'own-faults';
 
 /**
  * A kind of information that nodes can report. The verdict requires all evidence that a system
@@ -152,7 +156,7 @@ export interface Observation {
    * How many calls of the node's disk were delayed or refused since the start. Missing if they are
    * not counted.
    */
-  readonly affectedDiskCalls?: number;
+  readonly affectedDiskCalls?: number | undefined;
 }
 
 /** Where a user's client has sent its requests since the cluster started. @internal */
@@ -223,6 +227,13 @@ export interface ClusterConfig {
    * Whether the run may have power cuts. If so, the cluster must track what each disk has synced.
    */
   readonly powerCuts: boolean;
+  /** Whether the run may have faults that the ability `crash-points` can do. */
+  readonly crashPoints?: boolean;
+  /**
+   * Whether the seed has chosen the faults. The cluster then starts without an ability that turns out
+   * to be missing, and names it in `obstacles`. Otherwise it refuses to start.
+   */
+  readonly areFaultsDrawn?: boolean;
   /** The kinds of fault that the run may inject. Default: none that need preparation. */
   readonly faults?: readonly string[];
   /**
@@ -264,6 +275,13 @@ export interface NodeDisk {
   wipe(): Promise<void>;
 }
 
+/** The key `faults` of a `splitbrain.yaml`. @internal */
+export interface FaultList {
+  readonly kinds: readonly string[];
+  /** Creates an error that points to one of them. */
+  error(index: number, message: string): Error;
+}
+
 /** A store that can be tested. */
 export interface System {
   /** Shown in reports. */
@@ -286,6 +304,10 @@ export interface System {
    * Abilities that are used only if the user asks, because a correct store need not survive them.
    */
   readonly abilitiesOnRequest?: ReadonlySet<Ability>;
+  /** The kinds of fault that the seed may draw, if the user has listed them. @internal */
+  readonly faultList?: FaultList | undefined;
+  /** The names of the faults that its client offers. Only with the ability `own-faults`. */
+  readonly ownFaults?: readonly string[];
   /**
    * The types of message between nodes that the seed may hold back while others pass. One that is
    * listed twice is drawn twice as often. Only with the ability `hold-type`.
@@ -316,6 +338,8 @@ export interface System {
   readonly maxLatency?: Latency;
   /** Whether any majority of its nodes must be able to serve without the others. */
   readonly servesWithMajority?: boolean;
+  /** After how many writes a node that is away needs a snapshot, if that is known. */
+  readonly snapshotWrites?: number | undefined;
   /** Groups of nodes, and how they differ. Default: all nodes have clients and a disk. */
   readonly roles?: Roles | undefined;
   /**
@@ -471,6 +495,10 @@ export interface Cluster {
    * services and for the world outside. A node counts what was stopped there as `requestsOffered`.
    */
   readonly otherServices?: readonly string[] | undefined;
+  /** Once it has started: why it lacks abilities of its system. See `ClusterConfig.areFaultsDrawn`. */
+  readonly obstacles?: ReadonlyMap<Ability, string>;
+  /** Required for the ability `own-faults`, once it has started. @internal */
+  readonly ownFaults?: OwnFaults | undefined;
   /**
    * Resolves with the error if the cluster itself breaks, or if a node exits unexpectedly and its
    * traces will not explain why. The message then has the node's last log lines. It is a
@@ -531,9 +559,12 @@ export interface Cluster {
   disturb?(links: readonly Link[], loss: Loss | null): Promise<void>;
   /**
    * Sets the problem of a node's disk, replacing any earlier one. `{}` repairs the disk, but does
-   * not restart the node. Required for the ability `disk`.
+   * not restart the node. Required for the abilities `disk` and `crash-points`; the second needs no
+   * full disks.
    */
   setDiskProblem?(node: NodeId, problem: DiskProblem): Promise<void>;
+  /** Required for the ability `crash-points`. Undefined if the run does not watch them. @internal */
+  getCrashPoints?(node: NodeId): NodePoints | undefined;
   /** Required for the ability `damage`, like `describeExit`. Undefined if the node has no disk. */
   getDisk?(node: NodeId): NodeDisk | undefined;
   /** How a damaged node last ended by itself, with its last words. Null if it never did. */

@@ -8,19 +8,21 @@ import type { Changes } from './changes/changes.ts';
 import { leaderChanged, Snapshot } from './cluster-snapshot.ts';
 import type { FaultRecord, NemesisNote } from './fault-record.ts';
 import type { Effect, FaultSnapshots, Plan } from './faults/fault-type.ts';
-import { type Fault, getFaultType } from './faults/list.ts';
+import { type Fault, getFaultType, getKind } from './faults/list.ts';
 import {
   findTarget,
   type ObservationContext,
   observeAfter,
   observeDuring,
 } from './observe-fault.ts';
+import { Reaction } from './reaction.ts';
+import { type Clients, NO_SERVICE } from './scenario/clients.ts';
 import { isAimedAtLeader } from './targets/fault-aim.ts';
 import { endpointNames, listStreams, streamName } from './targets/links.ts';
 import type { StopSignal } from './wait.ts';
 
 /** What all faults of a run share. */
-export interface FaultContext extends ObservationContext {
+export interface FaultContext extends ObservationContext, Partial<Pick<Clients, 'measureService'>> {
   readonly changes: Changes;
   readonly electionTimeoutMs: number;
   /** As in `System`. */
@@ -43,6 +45,8 @@ export class FaultInForce {
   readonly #during: Snapshot[] = [];
   /** Whether some of its links were healed before the others. */
   #isPartial = false;
+  /** Whether it ends as soon as its effect shows. */
+  #isOverdue = false;
   /**
    * Injection takes time, and an order even seconds. So does healing: a node restarts, and links
    * may heal one after the other.
@@ -91,10 +95,17 @@ export class FaultInForce {
     return this.#healing !== null;
   }
 
+  /** Lets it end as soon as its effect shows, because the scenario has moved on. */
+  makeOverdue(): void {
+    this.#isOverdue = true;
+  }
+
   /** Observes the nodes until the fault is healed, then measures its effect. */
   async watch(): Promise<void> {
     const { cluster, stop } = this.#context;
-    const isOver = () => this.isOver;
+    const hasEnded = this.#makeEndCheck();
+    let isEnough = this.#plan.isInstant?.() === true;
+    const isOver = () => this.isOver || isEnough;
     const over: StopSignal = {
       get stopped() {
         return stop.stopped || isOver();
@@ -107,10 +118,11 @@ export class FaultInForce {
         { ...this.#context, stop: over },
         (seen) => {
           if (!this.isOver && !this.#isPartial) this.#during.push(seen);
+          isEnough = hasEnded(seen);
         },
       ),
     );
-    await this.heal();
+    await this.heal(isEnough);
     const after = await observeAfter(this.#plan, this.#before, this.#context);
     const seen = { before: this.#before, during: this.#during, after };
     const lastedNs = (this.#times.healingNs ?? 0) - (this.#times.inForceNs ?? 0);
@@ -129,6 +141,23 @@ export class FaultInForce {
   heal(isUrgent = false): Promise<void> {
     this.#healing ??= this.#heal(isUrgent);
     return this.#healing;
+  }
+
+  /** Says after each look at the nodes whether the fault may end before its time. */
+  #makeEndCheck(): (now: Snapshot) => boolean {
+    const { cluster, measureService = () => NO_SERVICE } = this.#context;
+    const { until } = this.#fault;
+    const plan = this.#plan;
+    const startNs = cluster.clock.nowNs();
+    const reaction = new Reaction(this.#before, plan.nodes, { ...this.#context, measureService });
+    const hasEffect = () =>
+      this.#during.length >= MIN_LOOKS &&
+      plan.effect({ before: this.#before, during: this.#during, after: null }).hadEffect === true;
+    return (now) => {
+      if (this.#isOverdue) return plan.isDone?.() ?? hasEffect();
+      if (until === 'reaction') return plan.isDone?.() ?? reaction.hasShown(now);
+      return until !== undefined && measureService(startNs).written >= until.writes;
+    };
   }
 
   async #apply(): Promise<void> {
@@ -201,7 +230,10 @@ export class FaultInForce {
 
 /** Records a fault that is not injected. */
 export function skipFault(fault: Fault, why: string, context: FaultContext): void {
-  context.note({ f: fault.kind, value: { id: fault.id, phase: 'skipped', what: why, nodes: [] } });
+  context.note({
+    f: getKind(fault),
+    value: { id: fault.id, phase: 'skipped', what: why, nodes: [] },
+  });
   context.record(skippedRecord(fault, why));
 }
 
@@ -212,19 +244,20 @@ function toNote(phase: 'start' | 'end', fault: Fault, plan: Plan): NemesisNote {
     ?.filter(({ from, to }) => from !== OTHER_SERVICES && to !== OTHER_SERVICES)
     .map(({ from, to, carries }) => ({ from, to, carries }));
   const value = { id: fault.id, phase, what, nodes, ...(links === undefined ? {} : { links }) };
-  return { f: fault.kind, value };
+  return { f: getKind(fault), value };
 }
 
 /** What is known about an injected fault before its effect is measured. */
 function unmeasuredRecord(fault: Fault, plan: Plan): FaultRecord {
   return {
     id: fault.id,
-    kind: fault.kind,
+    kind: getKind(fault),
     state: 'done',
     what: plan.what,
     nodes: plan.nodes,
     ...(plan.withoutMajority?.length && { withoutMajority: plan.withoutMajority }),
     ...(plan.cutClients && { cutClients: plan.cutClients }),
+    ...(plan.strikes?.length && { strikes: [...plan.strikes] }),
     ...(plan.damage && { damage: plan.damage }),
     aimedAtLeader: isAimedAtLeader(fault),
     leaderChangeRequired: false,
@@ -303,7 +336,7 @@ function withoutElection({ evidence }: Effect, lastedNs: number): Effect {
 function skippedRecord(fault: Fault, why: string): FaultRecord {
   return {
     id: fault.id,
-    kind: fault.kind,
+    kind: getKind(fault),
     state: 'skipped',
     what: `skipped: ${why}`,
     nodes: [],

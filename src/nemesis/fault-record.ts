@@ -1,7 +1,8 @@
+import type { Strike } from '../contract/crash-points.ts';
 import type { ClientHost, Link, NodeId } from '../contract/system.ts';
 import type { FaultKind } from './faults/list.ts';
 
-export type { Fault, FaultKind } from './faults/list.ts';
+export type { ByKind, Fault, FaultKind } from './faults/list.ts';
 
 /** One fault as it was injected, and its measured effect. */
 export interface FaultRecord {
@@ -22,6 +23,8 @@ export interface FaultRecord {
    * damage.
    */
   readonly damage?: { readonly isDataLost: boolean };
+  /** Where and when an ambush has killed nodes at crash points. Missing if it has not. */
+  readonly strikes?: readonly Strike[];
   readonly aimedAtLeader: boolean;
   /**
    * Whether the fault counts only if another leader was elected. This is so if it stopped the

@@ -1,7 +1,9 @@
+import { UsageError } from '../base/errors.ts';
+import { suggest } from '../base/suggest.ts';
 import { RUNTIME_PHRASES } from '../contract/runtime.ts';
 import type { Ability } from '../contract/system.ts';
 import type { SystemTraits } from './faults/fault-type.ts';
-import { type Body, FAULT_TYPES, type FaultKind, getFaultType } from './faults/list.ts';
+import { type Body, type FaultKind, getFaultType, getKind } from './faults/list.ts';
 import { faultKinds } from './kinds.ts';
 import { isAimedAtLeader, listTargets } from './targets/fault-aim.ts';
 
@@ -9,9 +11,10 @@ import { isAimedAtLeader, listTargets } from './targets/fault-aim.ts';
 export function possibleFaults({
   abilities,
   evidence,
+  ownFaults = [],
 }: Omit<SystemTraits, 'cluster'>): readonly FaultKind[] {
-  return faultKinds.filter((kind) => {
-    const needs = FAULT_TYPES[kind];
+  return [...faultKinds, ...ownFaults].filter((kind) => {
+    const needs = getFaultType({ kind });
     return (
       needs.abilities.some((each) => abilities.has(each)) &&
       needs.evidence.every((each) => evidence.has(each))
@@ -19,19 +22,80 @@ export function possibleFaults({
   });
 }
 
-/** The kinds of fault that the seed can choose. */
+/** The kinds of fault that the seed can choose: those that the user has listed, or all that are safe. */
 export function drawableFaults(system: SystemTraits): readonly FaultKind[] {
-  const { uncertainAbilities = new Set(), abilitiesOnRequest = new Set() } = system;
-  const possible = possibleWithout(system, new Set([...uncertainAbilities, ...abilitiesOnRequest]));
-  return possible.filter((kind) => FAULT_TYPES[kind].drawing.schedule !== 'last');
+  const { uncertainAbilities = [], abilitiesOnRequest = [], faultList } = system;
+  const allowed =
+    faultList === undefined
+      ? possibleWithout(system, new Set([...uncertainAbilities, ...abilitiesOnRequest]))
+      : possibleFaults(system).filter((kind) => faultList.kinds.includes(kind));
+  return allowed.filter((kind) => !isOnlyOnRequest(kind));
+}
+
+function isOnlyOnRequest(kind: FaultKind): boolean {
+  return getFaultType({ kind }).drawing.schedule === 'last';
 }
 
 /** Why the seed does not draw kinds of fault that the system's runtime has, as a phrase for each. */
 export function explainUndrawn(system: SystemTraits): Readonly<Record<string, string>> {
-  const certain = possibleWithout(system, system.uncertainAbilities ?? new Set());
-  const uncertain = possibleFaults(system).filter((kind) => !certain.includes(kind));
-  const reason = 'not every store allows this, so you must ask for it';
-  return { ...Object.fromEntries(uncertain.map((kind) => [kind, reason])), ...system.obstacles };
+  const { faultList, uncertainAbilities = new Set() } = system;
+  const expected =
+    faultList === undefined ? possibleWithout(system, uncertainAbilities) : faultList.kinds;
+  const undrawn = possibleFaults(system).filter(
+    (kind) => !expected.includes(kind) && !isOnlyOnRequest(kind),
+  );
+  const reason =
+    faultList === undefined
+      ? "not every store allows this, so you must ask for it, or list it under 'faults' in splitbrain.yaml"
+      : "not listed under 'faults' in splitbrain.yaml";
+  return { ...Object.fromEntries(undrawn.map((kind) => [kind, reason])), ...system.obstacles };
+}
+
+/**
+ * Refuses names of kinds that mean nothing, or two things.
+ *
+ * @param reserved the other keys of a scenario's step
+ * @throws UsageError that names the kind and the fix
+ */
+export function checkKindNames(system: SystemTraits, reserved: readonly string[]): void {
+  const { name, ownFaults = [], faultList } = system;
+  const taken = ownFaults.find((kind) => [...reserved, 'none', 'all'].includes(kind));
+  if (taken !== undefined) {
+    throw new UsageError(
+      `the client of ${name} has a fault '${taken}', but splitbrain uses that word itself. Rename it.`,
+    );
+  }
+  const known = [...faultKinds, ...ownFaults];
+  for (const [i, kind] of faultList?.kinds.entries() ?? []) {
+    const problem = !known.includes(kind)
+      ? `there is no fault '${kind}'.${suggest(kind, known)} Choose from ${known.join(', ')}.`
+      : isOnlyOnRequest(kind) &&
+        `seeds never draw '${kind}'. Ask for it with --faults, or in a claim.`;
+    if (problem) throw faultList?.error(i, `faults: ${problem}`);
+  }
+}
+
+/** The system without some abilities. Its `obstacles` say why it now lacks kinds of fault. */
+export function withoutAbilities<S extends SystemTraits>(
+  system: S,
+  reasons: ReadonlyMap<Ability, string>,
+): S {
+  const abilities = new Set([...system.abilities].filter((one) => !reasons.has(one)));
+  const left = possibleFaults({ ...system, abilities });
+  const lost = possibleFaults(system).filter((kind) => !left.includes(kind));
+  const findReason = (kind: FaultKind) =>
+    getFaultType({ kind }).abilities.flatMap((one) => reasons.get(one) ?? [])[0] ?? '';
+  const obstacles = Object.fromEntries(lost.map((kind) => [kind, findReason(kind)]));
+  return { ...system, abilities, obstacles: { ...system.obstacles, ...obstacles } };
+}
+
+/** Whether a fault makes use of an ability, if its system has it. */
+export function usesAbility(fault: Body, ability: Ability): boolean {
+  const { abilities, variantsOf } = getFaultType(fault);
+  return (
+    abilities.includes(ability) ||
+    (variantsOf?.(fault) ?? []).some((one) => one.ability === ability)
+  );
 }
 
 function possibleWithout(system: SystemTraits, others: ReadonlySet<Ability>): readonly FaultKind[] {
@@ -56,11 +120,14 @@ export function describeObstacle({ obstacles }: SystemTraits, kind: FaultKind): 
 export function whyUnsupported(fault: Body, system: SystemTraits): string | null {
   const { name, cluster, abilities, evidence } = system;
   const where = `${name} ${RUNTIME_PHRASES[cluster]}`;
-  if (!possibleFaults(system).includes(fault.kind)) {
-    return `does not work with ${where}${describeObstacle(system, fault.kind)}. These faults do: ${possibleFaultsText(system)}.`;
+  const kind = getKind(fault);
+  if (!possibleFaults(system).includes(kind)) {
+    return `does not work with ${where}${describeObstacle(system, kind)}. These faults do: ${possibleFaultsText(system)}.`;
   }
-  const variant = getFaultType(fault).variantOf?.(fault);
-  if (variant !== undefined && !abilities.has(variant.ability)) {
+  const variant = getFaultType(fault)
+    .variantsOf?.(fault)
+    .find(({ ability }) => !abilities.has(ability));
+  if (variant !== undefined) {
     return `with '${variant.field}' does not work with ${where}. ${variant.fix}`;
   }
   const depends =

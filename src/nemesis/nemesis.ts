@@ -71,7 +71,8 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
   const background: Promise<void>[] = [];
   const { seed = 0, keptValues: values = [], electionTimeoutMs } = options;
   const { measureService = () => NO_SERVICE } = options;
-  const run = { seed, values, electionTimeoutMs, measureService };
+  const { runStartNs = 0 } = options;
+  const run = { seed, values, electionTimeoutMs, measureService, runStartNs };
   const context: RoundContext = {
     cluster,
     nodeNames: options.nodeNames,
@@ -80,7 +81,7 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
     changes: new Changes(cluster, { endNs, stop }, options, run),
     endNs,
     electionTimeoutMs,
-    runStartNs: options.runStartNs ?? 0,
+    runStartNs,
     note: options.note,
     record: options.record,
     stop,

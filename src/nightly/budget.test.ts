@@ -35,3 +35,19 @@ it('ends a pause when the night is stopped', async () => {
   await vi.advanceTimersByTimeAsync(100);
   expect(await runs).toBe(1);
 });
+
+it('runs in containers fill a night evenly, and each claim gets one', async () => {
+  const listLengths = async (claims: number) => {
+    const budget = new Budget({ budgetMs: 10 * MINUTE_MS, spentMs: 0, busyMs: 0 }, 40_000);
+    const lengthsS: number[] = [];
+    while (budget.hasTimeFor('docker')) {
+      const lengthMs = budget.stretchMs('docker', 40_000, claims);
+      const run = budget.measure('docker', 1, () => sleep(lengthMs + 30_000), lengthMs);
+      await Promise.all([run, vi.runAllTimersAsync()]);
+      lengthsS.push(lengthMs / 1000);
+    }
+    return lengthsS;
+  };
+  expect(await listLengths(1)).toEqual([170, 170, 170]);
+  expect(await listLengths(5)).toEqual([90, 90, 90, 90, 90]);
+});

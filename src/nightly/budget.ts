@@ -6,6 +6,8 @@ import type { Job, NightRecord } from './records.ts';
 const REMEMBERED = 0.9;
 /** How long a pause is, in usual lengths of a run. */
 const PAUSE_RUNS = 2;
+/** A longer run would hardly save more, and is judged only when it is over. */
+const LONGEST_RUN_MS = 180_000;
 /** How soon a pause ends when the night is stopped. */
 const SLICE_MS = 100;
 
@@ -35,8 +37,26 @@ export class Budget {
   }
 
   /** Whether another run fits into the rest of the night. */
-  hasTimeFor(cluster: Job['cluster']): boolean {
-    return this.leftMs >= (this.#neededMs[cluster] ?? this.estimateMs(cluster));
+  hasTimeFor(cluster: Job['cluster'], durationMs: number = this.#durationMs): boolean {
+    const usualMs = this.#neededMs[cluster] ?? this.estimateMs(cluster);
+    return this.leftMs >= usualMs + this.#findExtraMs(cluster, durationMs);
+  }
+
+  /**
+   * The length of a run that spreads the cost of its start. The rest of the night is divided evenly, and
+   * each claim gets its turn.
+   */
+  stretchMs(cluster: Job['cluster'], usualMs: number, claims: number): number {
+    const measuredMs = (this.#neededMs[cluster] ?? 0) - this.#durationMs;
+    const overheadMs = Math.max(getTraits({ cluster }).overheadMs, measuredMs);
+    const slotMs = Math.min(LONGEST_RUN_MS + overheadMs, this.#budgetMs / claims);
+    const lengthMs = this.leftMs / Math.ceil(this.leftMs / slotMs) - overheadMs;
+    return Math.max(usualMs, 1000 * Math.floor(lengthMs / 1000));
+  }
+
+  /** The real time that a run takes because it is longer than usual. */
+  #findExtraMs(cluster: Job['cluster'], durationMs: number): number {
+    return getTraits({ cluster }).usesContainers ? Math.max(0, durationMs - this.#durationMs) : 0;
   }
 
   /** How much real time a run is expected to take, before any was measured. */
@@ -50,10 +70,15 @@ export class Budget {
    *
    * @param share the part of the machine's time for runs that belongs to it, from 0 to 1
    */
-  async measure<T>(cluster: Job['cluster'], share: number, run: () => Promise<T>): Promise<T> {
+  async measure<T>(
+    cluster: Job['cluster'],
+    share: number,
+    run: () => Promise<T>,
+    durationMs: number = this.#durationMs,
+  ): Promise<T> {
     const startMs = performance.now();
     const result = await this.work(share, run);
-    const tookMs = performance.now() - startMs;
+    const tookMs = performance.now() - startMs - this.#findExtraMs(cluster, durationMs);
     this.#neededMs[cluster] = Math.max(tookMs, REMEMBERED * (this.#neededMs[cluster] ?? 0));
     return result;
   }

@@ -23,7 +23,14 @@ import {
 } from './night-folder.ts';
 import { type Promises, pageOf, type WrittenPage, writeIndex } from './page.ts';
 import { nextJob } from './plan.ts';
-import { findScenarioId, type Job, type NightRecord, type RunResult, seedKey } from './records.ts';
+import {
+  findScenarioId,
+  type Job,
+  type NextJob,
+  type NightRecord,
+  type RunResult,
+  seedKey,
+} from './records.ts';
 import { isMachineError, Obstacles } from './runs/obstacles.ts';
 import { recoverRuns } from './runs/run-in-folder.ts';
 import { Runner, type RunnerRequest } from './runs/runner.ts';
@@ -47,6 +54,8 @@ export interface NightRequest
   readonly results: string;
   /** The usual length of a run, in the time of its cluster. */
   readonly durationMs: number;
+  /** Whether new runs in containers may be longer than that. */
+  readonly mayStretch?: boolean;
   /** Called first. A night that is continued has runs already. */
   readonly onBegin: (night: StoredNight) => void;
   readonly onRun: (job: Job, claim: Claim, result: RunResult) => void;
@@ -215,8 +224,22 @@ class Night {
       hasTimeForBugs: bugMs <= BUG_SHARE * allMs,
     });
     if (next === null) return null;
-    const durationMs = this.#claimOf(next)?.durationMs ?? this.#request.durationMs;
-    return this.#journal.begin({ durationMs, ...next });
+    const job = { durationMs: this.#chooseLengthMs(next), ...next };
+    const isRepeated = next.durationMs !== undefined;
+    if (isRepeated && !this.#budget.hasTimeFor(cluster, job.durationMs)) return null;
+    return this.#journal.begin(job);
+  }
+
+  #chooseLengthMs(next: NextJob): number {
+    const { cluster, why } = next;
+    const { durationMs, mayStretch, claims } = this.#request;
+    const claim = this.#claimOf(next);
+    const usualMs = claim?.durationMs ?? durationMs;
+    const isDrawn = (why === 'evidence' || why === 'new seed') && claim?.scenario === undefined;
+    const isCostly = getTraits(next).usesContainers && this.#isMain(cluster);
+    if (!mayStretch || !isDrawn || !isCostly) return usualMs;
+    const promises = claims.filter(({ expect }) => expect === 'linearizable');
+    return this.#budget.stretchMs(cluster, usualMs, promises.length);
   }
 
   async #make(job: Job): Promise<RunResult | null> {
@@ -247,8 +270,11 @@ class Night {
       known: this.#journal.reportedKinds(claim),
     };
     const startMs = performance.now();
-    const result = await this.#budget.measure(job.cluster, share, () =>
-      this.#runner.run(job, claim, wanted),
+    const result = await this.#budget.measure(
+      job.cluster,
+      share,
+      () => this.#runner.run(job, claim, wanted),
+      job.durationMs,
     );
     if (result === null) return null;
     this.#note(job, claim, result, performance.now() - startMs);

@@ -165,6 +165,7 @@ function claimRow(claim: Claim, all: readonly BugRow[], { nights, from }: RowCon
     faults: total.faults,
     situations: total.situations,
     rules: total.rules,
+    ...(total.crashPoints && { crashPoints: total.crashPoints }),
     href: refuting[0]?.examples[0].href ?? (isRefuted === (state === 'refuted') ? href : null),
   };
 }

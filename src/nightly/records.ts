@@ -1,8 +1,9 @@
 import type { ProcessIdentity } from '../base/process-identity.ts';
+import type { PointCounts } from '../contract/crash-points.ts';
 import type { CasesByRule } from '../contract/rule-cases.ts';
 import type { SituationCounts } from '../contract/situations.ts';
 import type { RuntimeName } from '../contract/system.ts';
-import type { FaultKind } from '../nemesis/fault-record.ts';
+import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
 import type { ClaimRow } from '../report/night/night-page-data.ts';
 import type { RecoveryProblem } from '../run/findings/finding.ts';
 import type { Symptom } from '../run/findings/symptom.ts';
@@ -180,9 +181,11 @@ export interface Tally {
   /** Only valid runs count for these. */
   readonly operations: number;
   readonly timeMs: number;
-  readonly faults: Readonly<Partial<Record<FaultKind, number>>>;
+  readonly faults: ByKind<number>;
   /** Missing without a valid run, and in nights of older versions. */
   readonly situations?: SituationCounts | undefined;
+  /** Missing unless a valid run has watched them. */
+  readonly crashPoints?: PointCounts | undefined;
   /** The cases of Raft's rules. Missing in the same nights, and without events of Raft. */
   readonly rules?: CasesByRule | undefined;
   /** How long no client got an answer, while there were requests. */
@@ -213,6 +216,7 @@ export interface RunResult {
   readonly timeMs: number;
   readonly faults: Tally['faults'];
   readonly situations?: Tally['situations'];
+  readonly crashPoints?: Tally['crashPoints'];
   readonly rules?: Tally['rules'];
   readonly withoutServiceMs: number;
   /**

@@ -1,3 +1,4 @@
+import { addPointCounts } from '../contract/crash-points.ts';
 import { addCases } from '../contract/rule-cases.ts';
 import { getTraits } from '../contract/runtime.ts';
 import { findRecoveryProblem } from '../run/findings/finding.ts';
@@ -70,6 +71,7 @@ export function withRun(
   const one: Tally = {
     ...tally,
     situations: undefined,
+    crashPoints: undefined,
     rules: undefined,
     runs: { valid: 0, violation: 0, inconclusive: 0, error: 0, [verdict]: 1 },
     recoveryProblems: recoveryProblemsIn(result),
@@ -105,6 +107,9 @@ export function sumOf(tallies: readonly [Tally, ...Tally[]]): Tally {
     faults: addCounts(sum.faults, tally.faults),
     ...((sum.situations ?? tally.situations) && {
       situations: addCounts(sum.situations ?? {}, tally.situations ?? {}),
+    }),
+    ...((sum.crashPoints ?? tally.crashPoints) && {
+      crashPoints: addPointCounts([sum.crashPoints, tally.crashPoints]),
     }),
     ...((sum.rules ?? tally.rules) && { rules: addCases([sum.rules, tally.rules]) }),
     withoutServiceMs: sum.withoutServiceMs + tally.withoutServiceMs,

@@ -114,6 +114,7 @@ export class PhaseRunner {
       rate,
       nowNs,
       hasColdKeys: config.system.hasDriver,
+      rereadsHitKeys: getTraits(config).usesContainers,
     });
     const getOrdersEndNs = () => this.#getEndsNs().faults;
     const steering = new Steering({ clock: cluster.clock, concurrency, rate, getOrdersEndNs });

@@ -8,10 +8,11 @@ import { NS_PER_MS } from '../base/time.ts';
 import { UncaughtError } from '../base/uncaught.ts';
 import { requireAbilities } from '../contract/abilities.ts';
 import { getTraits } from '../contract/runtime.ts';
-import type { Cluster, ClusterConfig, System } from '../contract/system.ts';
+import type { Ability, Cluster, ClusterConfig, System } from '../contract/system.ts';
 import type { TraceContext } from '../contract/trace-check.ts';
 import { listFaultKinds } from '../nemesis/kinds.ts';
-import type { Scenario } from '../nemesis/scenario/scenario.ts';
+import { usesAbility, whyUnsupported, withoutAbilities } from '../nemesis/needs.ts';
+import { faultActions, type Scenario } from '../nemesis/scenario/scenario.ts';
 import { clockProfiles } from '../nemesis/targets/clock-profiles.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
 import { Recorder, type RecorderFiles } from './clients/recorder.ts';
@@ -47,6 +48,8 @@ export function findOwnOperations({
 export interface Recording extends Pick<Recorder, 'events' | 'observations'> {
   /** Why the system cannot be tested as it is, if that kept it from starting. */
   readonly refusal: UsageError | null;
+  /** Without the faults that the cluster turned out not to have. */
+  readonly scenario: Scenario;
 }
 
 /**
@@ -55,9 +58,11 @@ export interface Recording extends Pick<Recorder, 'events' | 'observations'> {
  * @throws UsageError if the scenario skews the clock of one node in two ways
  */
 export function clusterOptionsOf(
-  { seed, nodes, concurrency, workload, settings, latency }: RunConfig,
+  { seed, nodes, concurrency, workload, settings, latency, drawn }: RunConfig,
   scenario: Scenario,
 ): Omit<ClusterConfig, 'nodesFolder' | 'runId'> {
+  const uses = (ability: Ability) =>
+    faultActions(scenario).some(({ fault }) => usesAbility(fault, ability));
   return {
     seed,
     nodes,
@@ -67,7 +72,9 @@ export function clusterOptionsOf(
     latency,
     clockProfiles: clockProfiles(scenario, nodes),
     faults: listFaultKinds(scenario),
-    powerCuts: listFaultKinds(scenario).includes('power-cut'),
+    powerCuts: uses('power-cut'),
+    crashPoints: uses('crash-points'),
+    areFaultsDrawn: drawn?.includes('faults') === true,
   };
 }
 
@@ -83,7 +90,8 @@ export async function recordRun(
   files: RecorderFiles | null,
   checkTraces: RunRecords['checkTraces'],
 ): Promise<Recording> {
-  const { config, scenario, onProgress } = orders;
+  const { config, onProgress } = orders;
+  let { scenario } = orders;
   const beganMs = performance.now();
   const stop = new Stop(orders.stop);
   const { ownOperations, hasQueues } = orders.system;
@@ -113,6 +121,7 @@ export async function recordRun(
     await cluster.start();
     const copies = cluster.listCopies?.() ?? [];
     if (copies.length > 0) recorder.observe({ type: 'copies', copies });
+    if (cluster.obstacles?.size) scenario = leaveOut(orders, cluster.obstacles, recorder);
     phases = new PhaseRunner(config, scenario, cluster, recorder, onProgress, workload);
     await phases.connect(stop);
     startNs = cluster.clock.nowNs();
@@ -139,6 +148,7 @@ export async function recordRun(
   // Also after a violation or a failure has ended the run early, because restarts may be its cause.
   const nodes = phases === null ? [] : await listDisturbed(cluster);
   if (nodes.length > 0) recorder.observe({ type: 'disturbed nodes', nodes });
+  recordFaultFacts(cluster, recorder);
   const situations = cluster.listSituations?.();
   if (situations) recorder.observe({ type: 'situations', situations });
   try {
@@ -160,7 +170,31 @@ export async function recordRun(
   });
   recorder.close();
   const { events, observations } = recorder;
-  return { events, observations, refusal: phases === null ? mistake : null };
+  return { events, observations, scenario, refusal: phases === null ? mistake : null };
+}
+
+/** The scenario without the faults that need a missing ability. The records say which kinds, and why. */
+function leaveOut(
+  { system, scenario }: RunOrders,
+  obstacles: ReadonlyMap<Ability, string>,
+  recorder: Recorder,
+): Scenario {
+  const fitted = withoutAbilities(system, obstacles);
+  recorder.observe({ type: 'left out', reasons: fitted.obstacles ?? {} });
+  const steps = scenario.steps.filter(
+    ({ action }) => action?.type !== 'fault' || whyUnsupported(action.fault, fitted) === null,
+  );
+  return { ...scenario, steps };
+}
+
+/** Records the crash points that were seen, and the client's faults that did not end. */
+function recordFaultFacts(cluster: Cluster, recorder: Recorder): void {
+  const watched = cluster.nodes.flatMap((node) => cluster.getCrashPoints?.(node) ?? []);
+  if (watched.length > 0 && !cluster.obstacles?.has('crash-points')) {
+    recorder.observe({ type: 'crash points', calls: watched.flatMap(({ calls }) => [...calls]) });
+  }
+  const faults = cluster.ownFaults?.listUnfinished() ?? [];
+  if (faults.length > 0) recorder.observe({ type: 'unfinished', faults });
 }
 
 /** The nodes that something else has restarted, or keeps down. None if nobody can tell any more. */

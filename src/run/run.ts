@@ -116,7 +116,9 @@ export async function attemptRun(request: RunRequest): Promise<RunAttempt> {
     events: history,
     observations,
     refusal,
+    scenario: played,
   } = await recordRun(request, cluster, files, checkTraces);
+  if (played !== scenario) writeJson(join(folder, RUN_FILES.scenario), toScenarioFile(played));
   for (const node of config.nodes) {
     linkLog(join(nodesFolder, `${node}.log`), nodeName(node, config.system.nodeNames), true);
   }

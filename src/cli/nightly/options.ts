@@ -19,7 +19,12 @@ export const NIGHTLY_OPTIONS = {
     describe: 'Real time for all runs together, such as 90m or 6h',
   },
   ...STORE_FLAGS,
-  jobs: JOBS_OPTION,
+  jobs: {
+    ...JOBS_OPTION,
+    defaultDescription: 'as many as cores and memory allow',
+    describe:
+      'How many runs go on at the same time: in the simulator, or of your own store in containers',
+  },
   docker: {
     type: 'string',
     choices: ['auto', 'always', 'never'],
@@ -29,7 +34,7 @@ export const NIGHTLY_OPTIONS = {
   },
   duration: {
     ...RUN_OPTIONS.duration,
-    defaultDescription: `${NIGHT_DURATION}, or as long as the faults need`,
+    defaultDescription: `${NIGHT_DURATION}, or as long as the faults need; up to 3m for your own store in containers`,
   },
   seed: {
     ...RUN_OPTIONS.seed,

@@ -4,6 +4,7 @@ import { parseDurationMs } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { fitClaims } from '../../nightly/claims/read-claims.ts';
 import { type NightOutcome, type NightRequest, runNight } from '../../nightly/night.ts';
+import { countDefaultClusters } from '../../nightly/runs/cluster-threads.ts';
 import type { Shard } from '../../nightly/shards/shard.ts';
 import { applyChecks, fitMachine } from '../../run/plan/fit-machine.ts';
 import { findMissing, summarizeCheck } from '../../runtimes/containers/machine/survey.ts';
@@ -34,6 +35,8 @@ export async function runAndShow(
   view.prepare(`Preparing ${store.name} ...`);
   const { systems, leftOut } = await chooseSystems(store, args.docker, (line) => view.say(line));
   const version = await store.system.version(store.system.chooseSettings({}));
+  const clusters =
+    store.system.cluster === 'docker' ? (args.jobs ?? (await countDefaultClusters())) : 1;
   const commit = commitOf(store.folder);
   const interrupt = new Interrupt(() => view.clear());
   const outcome = await runNight({
@@ -48,6 +51,8 @@ export async function runAndShow(
     knownBugs: store.knownBugs,
     target: store.target,
     jobs,
+    clusters,
+    mayStretch: !isChosen,
     command: nightCommand(args),
     budgetMs,
     durationMs,

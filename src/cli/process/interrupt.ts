@@ -52,7 +52,7 @@ export class Interrupt {
   readonly #onFirst: () => void;
   readonly #texts: StopTexts;
   readonly #npm = watchNpm(() => this.#stopEarly());
-  #cluster: Cluster | null = null;
+  #cluster: Pick<Cluster, 'stop'> | null = null;
   /** Whether a signal may still be a copy of the first one. */
   #mayBeCopy = false;
   #isSecond = false;
@@ -67,7 +67,7 @@ export class Interrupt {
   }
 
   /** Sets the cluster to remove if the process must end at once. */
-  watch(cluster: Cluster): void {
+  watch(cluster: Pick<Cluster, 'stop'>): void {
     this.#cluster = cluster;
     setLastAction(() => cluster.stop());
   }

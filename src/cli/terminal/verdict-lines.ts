@@ -1,6 +1,7 @@
 import { plural } from '../../../checker/plural.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { describeCopies } from '../../run/findings/copy-wording.ts';
+import { describeLastStrike, describePoints } from '../../run/findings/fault-wording.ts';
 import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
 import { describeBlindness } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
@@ -13,7 +14,8 @@ import { quoteLines } from './text.ts';
  * problem on many keys; the report lists them all.
  */
 export function verdictLines(verdict: VerdictFile): string[] {
-  const { sentence, reasons } = verdict;
+  const { sentence, reasons, crashPoints } = verdict;
+  const strike = describeLastStrike(verdict) ?? (crashPoints && describePoints(crashPoints));
   const keys = readFindings(verdict).map(({ key }) => key);
   const others = reasons.filter((_, i) => i > 0 && keys.indexOf(keys[i] ?? '') === i);
   const hidden = reasons.length - 1 - others.length;
@@ -33,6 +35,7 @@ export function verdictLines(verdict: VerdictFile): string[] {
     ...(verdict.disturbance === undefined
       ? []
       : quoteLines(`  restarts    ${verdict.disturbance}`)),
+    ...(strike === undefined ? [] : quoteLines(`  points      ${strike}`)),
     ...(verdict.victim === undefined ? [] : quoteLines(`  damage      ${verdict.victim}`)),
     ...describeOutside(listOutside(verdict)).flatMap((one) => quoteLines(`  outside     ${one}`)),
     ...describeCopies(verdict.copies).flatMap((one) => quoteLines(`  files       ${one}`)),

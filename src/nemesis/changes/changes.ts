@@ -1,4 +1,6 @@
+import { Random } from '../../base/random.ts';
 import { hasDisk, listReplicas, type WithRoles } from '../../base/roles.ts';
+import type { OwnFaults } from '../../contract/own-faults.ts';
 import type { Cluster, DiskProblem, NodeId, Skew } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import { NO_SERVICE } from '../scenario/clients.ts';
@@ -6,6 +8,7 @@ import { type DamageContext, Damages } from './damages.ts';
 import { LinkChanges } from './link-changes.ts';
 import { type Deadline, Operator } from './operator.ts';
 import { Overlaps } from './overlaps.ts';
+import { type AmbushGround, type AmbushOrders, PointAmbush } from './point-ambush.ts';
 import { Roster } from './roster.ts';
 
 const NO_DEADLINE: Deadline = { endNs: Number.POSITIVE_INFINITY, stop: { stopped: false } };
@@ -27,6 +30,7 @@ export class Changes {
   readonly #cluster: Cluster;
   readonly #system: WithRoles;
   readonly #deadline: Deadline;
+  readonly #ambushGround: AmbushGround;
   readonly #down = new Overlaps<NodeId, 'crash' | 'powerCut' | 'shutDown'>(String);
   /** For each node, the number of its restarts that have not returned yet. */
   readonly #restarts = new Map<NodeId, number>();
@@ -41,7 +45,7 @@ export class Changes {
     cluster: Cluster,
     deadline: Deadline = NO_DEADLINE,
     system: WithRoles = {},
-    run: Omit<DamageContext, 'stop'> = NO_RUN,
+    run: Omit<DamageContext, 'stop'> & { readonly runStartNs?: number } = NO_RUN,
   ) {
     this.#cluster = cluster;
     this.#system = system;
@@ -52,6 +56,45 @@ export class Changes {
     this.disks = new DiskChanges(cluster);
     this.ambushes = new Ambushes(cluster);
     this.damages = new Damages(cluster, { ...run, stop: deadline.stop });
+    this.#ambushGround = {
+      cluster,
+      random: new Random(run.seed).fork('crash points'),
+      electionTimeoutMs: run.electionTimeoutMs,
+      runStartNs: run.runStartNs ?? 0,
+      strikes: new Map(),
+      recoveryPoints: new Map(),
+      taken: new Set(),
+      isStopped: (node) => this.#down.isAffected(node) || this.#paused.isAffected(node),
+      kill: (fault, nodes, how) =>
+        this.#killAtOnce(fault, nodes, how === 'crash' ? how : 'powerCut'),
+      bringUp: (fault) => this.bringUp(fault),
+    };
+  }
+
+  get ownFaults(): OwnFaults | undefined {
+    return this.#cluster.ownFaults;
+  }
+
+  get hasCrashPoints(): boolean {
+    return this.#cluster.nodes.every((node) => this.#cluster.getCrashPoints?.(node));
+  }
+
+  /** Only if the cluster has crash points. */
+  makePointAmbush(orders: AmbushOrders): PointAmbush {
+    return new PointAmbush(orders, this.#ambushGround);
+  }
+
+  /** Unlike `takeDown`, it does not wait for a restart, which may be held at a crash point. */
+  async #killAtOnce(
+    fault: string,
+    nodes: readonly NodeId[],
+    how: 'crash' | 'powerCut',
+  ): Promise<void> {
+    await Promise.all(this.#down.begin(fault, nodes, how).map((node) => this.#kill(node, how)));
+  }
+
+  #kill(node: NodeId, how: 'crash' | 'powerCut'): Promise<void> {
+    return this.#cluster[hasDisk(this.#system, node) ? how : 'crash'](node);
   }
 
   /**
@@ -64,8 +107,7 @@ export class Changes {
   ): Promise<void> {
     const running = this.#down.begin(fault, nodes, how);
     await this.#each('life', nodes, async (node) => {
-      if (running.includes(node))
-        await this.#cluster[hasDisk(this.#system, node) ? how : 'crash'](node);
+      if (running.includes(node)) await this.#kill(node, how);
     });
   }
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
 import { bundledSystem } from '../../systems/index.ts';
-import { FAULT_TYPES, type Fault, type FaultKind, getFaultType } from '../faults/list.ts';
+import { type Fault, type FaultKind, getFaultType } from '../faults/list.ts';
 import { faultKinds, listFaultKinds, parseKinds } from '../kinds.ts';
 import { checkScenario } from '../scenario/check-scenario.ts';
 import { clockProfiles, mayHit } from '../targets/clock-profiles.ts';
@@ -73,7 +73,7 @@ describe.each(CASES)('a schedule drawn for %o', (options) => {
     const unseats = (fault: Fault) =>
       isAimedAtLeader(fault) &&
       fault.forMs >= 6 * electionTimeoutMs &&
-      (!kinds.some((kind) => FAULT_TYPES[kind].drawing.schedule === 'outages') ||
+      (!kinds.some((kind) => getFaultType({ kind }).drawing.schedule === 'outages') ||
         unseatsLeader(fault));
     forEachSeed(options, (faults) => {
       expect(faults.filter(unseats).length).toBeGreaterThanOrEqual(2);

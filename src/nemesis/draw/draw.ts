@@ -2,13 +2,7 @@ import { UsageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
 import { listReplicas } from '../../base/roles.ts';
 import type { NodeId } from '../../contract/system.ts';
-import {
-  type Body,
-  FAULT_TYPES,
-  type Fault,
-  type FaultKind,
-  getFaultType,
-} from '../faults/list.ts';
+import { type Body, type Fault, type FaultKind, getFaultType } from '../faults/list.ts';
 import { type Scenario, timedScenario } from '../scenario/scenario.ts';
 import { isAimedAtLeader, TARGET_FIELDS } from '../targets/fault-aim.ts';
 import {
@@ -32,8 +26,10 @@ import { leastMs, type Slot, type Span, type Timing, timingFor } from './timing.
  */
 const JITTER_PERCENT = 30;
 const MOVED_SKEW_PERCENT = 70;
+/** No store gets through a hurried schedule more than so many times as quickly as it was planned. */
+const MAX_HURRY = 5;
 
-type Placed = Body & Pick<Fault, 'atMs' | 'forMs'>;
+type Placed = Body & Pick<Fault, 'atMs' | 'forMs' | 'until'>;
 
 /**
  * Draws the faults of a run. Whatever the seed, there is at least one of each requested kind, and
@@ -53,8 +49,13 @@ type Placed = Body & Pick<Fault, 'atMs' | 'forMs'>;
  */
 export function drawScenario(random: Random, all: DrawOptions): Scenario {
   checkNodeCount(all);
-  const options = { ...all, faultPhaseMs: all.faultPhaseMs - findLastMs(all) };
-  const timing = timingFor(options.faultPhaseMs, options.electionTimeoutMs, options.pace);
+  const phaseMs = all.faultPhaseMs - findLastMs(all);
+  // Only outages set the pace, and the kind that comes last needs its time.
+  const isHurried =
+    all.isHurried === true && kindsIn('outages', all.kinds).length > 0 && findLastMs(all) === 0;
+  const options = { ...all, isHurried, faultPhaseMs: isHurried ? MAX_HURRY * phaseMs : phaseMs };
+  // In a hurry, even a long run has the shortest faults.
+  const timing = timingFor(isHurried ? 0 : phaseMs, options.electionTimeoutMs, options.pace);
   const outages = drawOutages(random.fork('outages'), options, timing);
   const parallel = kindsIn('parallel', options.kinds).flatMap((kind) =>
     drawParallel(kind, random.fork(kind), options, timing, outages.length === 0),
@@ -232,7 +233,7 @@ function withBlackout(faults: readonly Fault[], { system }: DrawOptions): readon
 
 function checkNodeCount(options: DrawOptions): void {
   for (const kind of options.kinds) {
-    const { nodesMin = 1 } = FAULT_TYPES[kind].drawing;
+    const { nodesMin = 1 } = getFaultType({ kind }).drawing;
     if (listDrawnNodes(kind, options).length >= nodesMin) continue;
     const { nodeCount, nameNodes } = options.system ?? {};
     const fix =
@@ -249,9 +250,9 @@ function checkNodeCount(options: DrawOptions): void {
 
 /** The faults of a group, with their times. */
 function spread({ item, atMs, forMs }: Slot<FaultGroup>): readonly Placed[] {
-  return item.parts.map(({ body, from = 0, to = 1 }) => {
+  return item.parts.map(({ body, from = 0, to = 1, until }) => {
     const startMs = Math.floor(from * forMs);
     const endMs = Math.floor(to * forMs);
-    return { ...body, atMs: atMs + startMs, forMs: endMs - startMs };
+    return { ...body, atMs: atMs + startMs, forMs: endMs - startMs, ...(until && { until }) };
   });
 }

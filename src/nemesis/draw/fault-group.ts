@@ -1,9 +1,9 @@
 import type { Random } from '../../base/random.ts';
 import { listReplicas } from '../../base/roles.ts';
 import type { NodeId } from '../../contract/system.ts';
-import type { Aim, DrawContext, Drawing } from '../faults/fault-type.ts';
-import { type Body, FAULT_TYPES, type Fault, type FaultKind } from '../faults/list.ts';
-import { faultKinds } from '../kinds.ts';
+import type { Aim, DrawContext, Drawing, Until } from '../faults/fault-type.ts';
+import { type Body, type Fault, type FaultKind, getFaultType } from '../faults/list.ts';
+import { sortKinds } from '../kinds.ts';
 import { averageMs, layOut, leastMs, type Slot, type Span, type Timing } from './timing.ts';
 
 /** An entry of a schedule: one fault, or several that belong together. */
@@ -19,6 +19,7 @@ export interface Part {
   /** When it begins and ends, as shares of the group's time. Default: it lasts all of the time. */
   readonly from?: number;
   readonly to?: number;
+  readonly until?: Until;
 }
 
 /** Draws faults of one kind for one schedule. */
@@ -32,9 +33,7 @@ export function kindsIn(
   schedule: Drawing<Fault>['schedule'],
   kinds: readonly FaultKind[],
 ): readonly FaultKind[] {
-  return faultKinds.filter(
-    (kind) => kinds.includes(kind) && FAULT_TYPES[kind].drawing.schedule === schedule,
-  );
+  return sortKinds(kinds).filter((kind) => getFaultType({ kind }).drawing.schedule === schedule);
 }
 
 /** The nodes for which faults of a kind are drawn. */
@@ -42,7 +41,7 @@ export function listDrawnNodes(
   kind: FaultKind,
   { nodes, system }: Pick<DrawContext, 'nodes' | 'system'>,
 ): readonly NodeId[] {
-  return FAULT_TYPES[kind].drawing.needsReplicas ? listReplicas(system ?? {}, nodes) : nodes;
+  return getFaultType({ kind }).drawing.needsReplicas ? listReplicas(system ?? {}, nodes) : nodes;
 }
 
 /**
@@ -57,8 +56,8 @@ export function faultSourceFor(
   timing: Timing,
   chooseSpan: (body: Body, aim: Aim, random: Random) => Span,
 ): FaultSource {
-  const { drawing } = FAULT_TYPES[kind];
-  const draw = drawing.begin(random, { ...context, nodes: listDrawnNodes(kind, context) });
+  const { drawing } = getFaultType({ kind });
+  const draw = drawing.begin(random, { ...context, kind, nodes: listDrawnNodes(kind, context) });
   return {
     kind,
     draw: (each, aim) => {

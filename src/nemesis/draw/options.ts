@@ -9,6 +9,11 @@ export interface DrawOptions extends DrawContext {
   readonly faultPhaseMs: number;
   /** Default: calm. */
   readonly pace?: Pace;
+  /**
+   * Whether most outages end with the store's reaction, and the next one begins when it serves again.
+   * Then there are more faults than the phase has time for, unless the store is very quick.
+   */
+  readonly isHurried?: boolean;
   /** Whether most outages are acts, which decide who hears whom in each term. See `drawActs`. */
   readonly isDirected?: boolean;
 }

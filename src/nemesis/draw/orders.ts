@@ -2,7 +2,7 @@ import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { maxRemoved } from '../changes/roster.ts';
 import type { Aim, DrawContext } from '../faults/fault-type.ts';
-import { FAULT_TYPES, type FaultKind, getFaultType } from '../faults/list.ts';
+import { type FaultKind, getFaultType } from '../faults/list.ts';
 import { getTarget, isAimedAtLeader } from '../targets/fault-aim.ts';
 import type { Target } from '../targets/target.ts';
 import {
@@ -26,6 +26,7 @@ const FAR_SIDE_PERCENT = 60;
 /** The part of a run for which leader transfers and changes of members are drawn. */
 interface OrdersPhase extends Phase, DrawContext {
   readonly kinds: readonly FaultKind[];
+  readonly isHurried?: boolean;
 }
 
 /**
@@ -51,7 +52,7 @@ export function drawOrders(
       ? [first.draw(random, 'leader'), second.draw(random, 'leader')]
       : sources.map((source) => source.draw(random, 'any'));
   fill(groups, phase, () => random.pick(sources).draw(random, 'any'));
-  const placed = placeGroups(random, random.shuffle(groups), phase);
+  const placed = placeGroups(random, phase.isHurried ? groups : random.shuffle(groups), phase);
   const taken = outages.filter(({ item }) =>
     item.parts.some(({ body }) => body.kind === 'transfer'),
   );
@@ -128,7 +129,7 @@ export function orderSpans(
 
 function chooseSpan(kind: FaultKind, timing: Timing, aim: Aim): Span {
   const usual = { minMs: timing.leaderFaultMs, maxMs: timing.longestFaultMs };
-  return FAULT_TYPES[kind].drawing.span?.(timing, aim) ?? usual;
+  return getFaultType({ kind }).drawing.span?.(timing, aim) ?? usual;
 }
 
 /**

@@ -2,7 +2,7 @@ import type { Random } from '../../base/random.ts';
 import { listReplicas } from '../../base/roles.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { Aim } from '../faults/fault-type.ts';
-import { type Body, getFaultType } from '../faults/list.ts';
+import { type Body, getFaultType, pickKinds } from '../faults/list.ts';
 import { getTarget } from '../targets/fault-aim.ts';
 import { drawActs } from './director.ts';
 import {
@@ -32,6 +32,15 @@ const SHORT_PERCENT = 30;
  * clusters would never serve.
  */
 const OUTAGES_PER_REST = 8;
+/** The percentage of single outages in a hurried schedule that end with the store's reaction. */
+const REACTION_PERCENT = 85;
+/**
+ * How often a hurried schedule considers several outages that belong together. Real nodes start slowly,
+ * so clients get few answers meanwhile.
+ */
+const HURRIED_GROUP_PERCENT = 15;
+/** How often a node is away for a snapshot, for how many writes by default, and how long at most. */
+const ABSENCE = { percent: 6, writes: 1000, elections: 10, writeMs: 10 };
 
 /** Draws faults that stop or isolate nodes, one after the other. At least two hit the leader. */
 export function drawOutages(
@@ -53,7 +62,9 @@ export function drawOutages(
     first.draw(random, 'leader'),
     second.draw(random, 'leader'),
     ...rest.map((source) => source.draw(random, 'any')),
-  ].map((group) => (isDense(options) ? { ...group, maxMs: group.minMs } : group));
+  ].map((group) =>
+    isDense(options) || options.isHurried ? { ...group, maxMs: group.minMs } : group,
+  );
   // Real nodes may be so slow that the run ends before its last outages.
   const kept = restartsAtOnce(options) ? 0 : groups.length;
   let turn = 0;
@@ -69,6 +80,11 @@ export function drawOutages(
     }
     const own = random.fork(`shape ${turn++}`);
     const acts = options.isDirected ? drawActs(own, options, findFreeMs(groups, phase)) : null;
+    const absence = drawAbsence(own.fork('absence'), options);
+    if (absence !== null) return absence;
+    if (options.isHurried && !own.fork('group').chance(HURRIED_GROUP_PERCENT)) {
+      return random.pick(sources).draw(random, 'any');
+    }
     const shape = acts ?? drawShape(own, options, sources);
     if (shape !== null) return shape;
     if (random.chance(SERIES_PERCENT)) return drawLeaderSeries(random, sources, timing);
@@ -77,11 +93,32 @@ export function drawOutages(
       : null;
     return pair ?? random.pick(sources).draw(random, 'any');
   });
+  const ordered = [...groups.slice(0, kept), ...random.shuffle(groups.slice(kept))];
+  const ends = random.fork('ends');
   return placeGroups(
     random,
-    [...groups.slice(0, kept), ...random.shuffle(groups.slice(kept))],
+    options.isHurried ? ordered.map((group) => endAtReaction(ends, group)) : ordered,
     phase,
   );
+}
+
+/** Some faults still last their whole time, for what a store does only after a while. */
+function endAtReaction(random: Random, group: FaultGroup): FaultGroup {
+  const [first, ...others] = group.parts;
+  if (others.length > 0 || group.keepsTimes || !random.chance(REACTION_PERCENT)) return group;
+  return { ...group, parts: [{ ...first, until: 'reaction' }] };
+}
+
+/** Now and then, in a hurried schedule: a follower is away until it needs a snapshot. */
+function drawAbsence(random: Random, options: DrawOptions): FaultGroup | null {
+  const { kinds, nodes, system = {}, electionTimeoutMs, isHurried } = options;
+  const ways = pickKinds(kinds, 'crash', 'partition');
+  const isPossible = isHurried && ways.length > 0 && listReplicas(system, nodes).length > 2;
+  if (!isPossible || !random.chance(ABSENCE.percent)) return null;
+  const until = { writes: options.system?.snapshotWrites ?? ABSENCE.writes };
+  const lengthMs = Math.max(ABSENCE.elections * electionTimeoutMs, until.writes * ABSENCE.writeMs);
+  const body = { kind: random.pick(ways), target: 'follower' } as const;
+  return { parts: [{ body, until }], minMs: lengthMs, maxMs: lengthMs, keepsTimes: true };
 }
 
 /** How long one more group may last. */
@@ -109,8 +146,11 @@ function drawPair(
   nodes: readonly NodeId[],
   timing: Timing,
 ): FaultGroup | null {
-  const others = sources.flatMap(({ kind }) =>
-    kind === 'crash' || kind === 'power-cut' || kind === 'pause' ? [kind] : [],
+  const others = pickKinds(
+    sources.map(({ kind }) => kind),
+    'crash',
+    'power-cut',
+    'pause',
   );
   const canIsolate = sources.some(({ kind }) => kind === 'partition');
   if (nodes.length < 5 || others.length === 0 || !canIsolate) return null;

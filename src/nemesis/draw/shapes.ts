@@ -1,6 +1,7 @@
 import type { Random } from '../../base/random.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { minoritySize } from '../changes/roster.ts';
+import { pickKinds } from '../faults/list.ts';
 import type { FaultGroup, FaultSource, Part } from './fault-group.ts';
 import type { DrawOptions } from './options.ts';
 
@@ -163,7 +164,7 @@ function drawRestartedVoters(random: Random, options: DrawOptions): FaultGroup |
  */
 function drawLateReplies(random: Random, options: DrawOptions): FaultGroup | null {
   const { kinds, system, electionTimeoutMs } = options;
-  const cuts = kinds.filter((kind) => kind === 'partition' || kind === 'hold');
+  const cuts = pickKinds(kinds, 'partition', 'hold');
   const canAim = system?.evidence.has('leader') !== false && restartsAtOnce(options);
   if (!canAim || !kinds.includes('slow') || cuts.length === 0) return null;
   // A leader that hears nobody for long may step down, so only one follower is very late. That is a
@@ -194,7 +195,7 @@ function drawForgetfulMajority(random: Random, options: DrawOptions): FaultGroup
   const order = random.shuffle(nodes);
   const size = minoritySize(nodes.length);
   const target = { nodes: order.slice(size, -size) };
-  const failures = kinds.filter((kind) => kind === 'disk-error' || kind === 'full-disk');
+  const failures = pickKinds(kinds, 'disk-error', 'full-disk');
   return lasting(7, 9, options, [
     { body: { kind: 'partition', target: { nodes: order.slice(0, size) } }, to: 0.6 },
     { body: { kind: random.pick([...restarts, ...failures]), target }, from: 0.35, to: 0.42 },
@@ -209,7 +210,7 @@ function drawForgetfulMajority(random: Random, options: DrawOptions): FaultGroup
  */
 function drawStalledTransfer(random: Random, options: DrawOptions): FaultGroup | null {
   const { kinds, nodes } = options;
-  const cuts = kinds.filter((kind) => kind === 'partition' || kind === 'hold');
+  const cuts = pickKinds(kinds, 'partition', 'hold');
   // It displaces other orders, and membership changes are worth more.
   const canOrder = kinds.includes('transfer') && !kinds.includes('membership');
   if (!canOrder || cuts.length === 0 || !restartsAtOnce(options)) return null;
@@ -235,7 +236,7 @@ export function restartsAtOnce({ system }: DrawOptions): boolean {
 }
 
 function listRestartKinds({ kinds }: DrawOptions): readonly ('crash' | 'power-cut')[] {
-  return kinds.filter((kind) => kind === 'crash' || kind === 'power-cut');
+  return pickKinds(kinds, 'crash', 'power-cut');
 }
 
 /** A group that lasts from `min` to `max` election timeouts. */

@@ -12,6 +12,9 @@ export interface CrashFault extends Timed {
 
 export const crash: FaultType<CrashFault> = {
   describe: 'Nodes are killed and restarted. What they had written stays.',
+  label: 'crashed',
+  leavesNodes: 'down',
+  aftermath: 'had restarted after a crash',
   fields: z.strictObject({ target }),
   abilities: ['crash'],
   evidence: [],

@@ -2,6 +2,7 @@ import type { z } from 'zod';
 import type { NodeNames } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
 import type { Roles } from '../../base/roles.ts';
+import type { Strike } from '../../contract/crash-points.ts';
 import type { Ability, Endpoint, Evidence, Link, NodeId, System } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
@@ -16,6 +17,8 @@ import type { Scene, Target } from '../targets/target.ts';
 export interface FaultType<F extends AnyFault> {
   /** A sentence for `--help` and the report. */
   readonly describe: string;
+  /** What a picture writes on a node that has it. Default: its kind. */
+  readonly label?: string;
   /** Its fields in a scenario file. */
   readonly fields: z.ZodType<FieldsOf<F>>;
   /** The field that a file can set with `crash: leader`. Default: `target`. */
@@ -31,17 +34,14 @@ export interface FaultType<F extends AnyFault> {
   readonly takes: 'node' | 'disk' | 'clock' | 'membership' | null;
   /** How often each fault of this kind restarts its nodes at most. Default: never. */
   readonly restartsNodes?: 'once' | 'often';
+  /** What its nodes are while it is in force: without a process, or unheard with their state kept. */
+  readonly leavesNodes?: 'down' | 'hidden';
+  /** What a node has been through when it is over, after the node's name: `had restarted`. */
+  readonly aftermath?: string;
   /** Whether nodes may stop because their disks fail. */
   readonly failsDisks?: boolean;
-  /**
-   * For a kind with two abilities: the ability that this fault needs, the field that requires it,
-   * and a sentence on what to do if the system lacks it.
-   */
-  variantOf?(fault: BodyOf<F>): {
-    readonly ability: Ability;
-    readonly field: string;
-    readonly fix: string;
-  };
+  /** The abilities that this fault needs because of its fields. */
+  variantsOf?(fault: BodyOf<F>): readonly Variant[];
   /** Default: whether its `target` is the leader. */
   isAimedAtLeader?(fault: BodyOf<F>): boolean;
   /** Whether the nodes that it needs exist now. Default: whether its `target` matches a node. */
@@ -63,6 +63,16 @@ export interface FaultType<F extends AnyFault> {
   readonly drawing: Drawing<F>;
 }
 
+/** An ability that a field requires, and a sentence on what to do if the system lacks it. */
+export interface Variant {
+  readonly ability: Ability;
+  readonly field: string;
+  readonly fix: string;
+}
+
+/** What ends a fault before its time is over: the store's reaction, or so many writes. @internal */
+export type Until = 'reaction' | { readonly writes: number };
+
 /** What every fault has, whatever its kind. */
 export interface Timed {
   /** Unique within the scenario: `f1`, `f2`, … */
@@ -73,6 +83,7 @@ export interface Timed {
   readonly forMs: number;
   /** Whether a later step ends it, so that `forMs` is only a limit. */
   readonly isOpenEnded?: boolean;
+  readonly until?: Until | undefined;
 }
 
 /** What the faults of all kinds have in common. */
@@ -103,8 +114,14 @@ export interface Plan {
   readonly unseatsLeader: boolean;
   /** Who leads because of the fault, once it is applied. */
   readonly elected?: NodeId | undefined;
+  /** It grows while the fault is in force. */
+  readonly strikes?: readonly Strike[];
   apply(): Promise<void>;
   heal(): Promise<void>;
+  /** Whether it is over as soon as it was applied. */
+  isInstant?(): boolean;
+  /** For a fault that works by itself: whether it has done so. That replaces the store's reaction. */
+  isDone?(): boolean;
   effect(seen: FaultSnapshots): Effect;
   /**
    * For effects that show only after healing: whether `now` shows the effect. `held` means that it
@@ -149,6 +166,9 @@ export type SystemTraits = Pick<
   | 'uncertainAbilities'
   | 'obstacles'
   | 'abilitiesOnRequest'
+  | 'faultList'
+  | 'ownFaults'
+  | 'snapshotWrites'
   | 'messageTypes'
 >;
 
@@ -158,6 +178,10 @@ export interface DrawContext {
   readonly electionTimeoutMs: number;
   /** Default: a system that supports everything. */
   readonly system?: SystemTraits;
+  /** Whether the user allows power cuts. */
+  readonly mayCutPower?: boolean;
+  /** The kind that is drawn. */
+  readonly kind?: string;
 }
 
 /**
@@ -176,6 +200,10 @@ export interface Drawing<F> {
   readonly schedule: 'outages' | 'orders' | 'parallel' | 'last';
   /** Whether it rarely does anything without other faults. Then the seed never draws it alone. */
   readonly needsOthers?: boolean;
+  /** A kind that the seed draws with it. */
+  readonly companion?: string;
+  /** Whether most mistakes in a Raft need it. A program has time for few seeds, so it then gets more. */
+  readonly suitsRaft?: boolean;
   /** Whether it is pointless on nodes that hold no data. Then it is drawn as if there were none. */
   readonly needsReplicas?: boolean;
   /** The number of nodes that a cluster must have for this kind. Default: 1. */

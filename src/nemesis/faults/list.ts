@@ -10,6 +10,7 @@ import { lossy } from './links/lossy.ts';
 import { partition } from './links/partition.ts';
 import { slow } from './links/slow.ts';
 import { membership } from './membership.ts';
+import { own } from './own.ts';
 import { pause } from './pause.ts';
 import { powerCut } from './power-cut.ts';
 import { restart } from './restart.ts';
@@ -38,6 +39,7 @@ const TYPES = {
   skew,
   transfer,
   membership,
+  own,
 };
 
 type FaultOf<T> = T extends FaultType<infer F> ? F : never;
@@ -45,14 +47,33 @@ type FaultOf<T> = T extends FaultType<infer F> ? F : never;
 /** One fault: when it happens, for how long, and which nodes it hits. */
 export type Fault = FaultOf<(typeof TYPES)[keyof typeof TYPES]>;
 
-/** `partition`, `crash`, `pause`, … */
-export type FaultKind = Fault['kind'];
+/** `partition`, `crash`, `pause`, …, or the name of a fault that the store's client offers. */
+export type FaultKind = BuiltInKind | (string & Record<never, never>);
+
+type BuiltInKind = Exclude<Fault['kind'], 'own'>;
+
+/** A value for some kinds of fault. */
+export type ByKind<T> = Readonly<Partial<Record<BuiltInKind, T>> & Record<string, T>>;
+
+/** Those of the kinds that are among the wanted ones, in their order. */
+export function pickKinds<K extends BuiltInKind>(
+  kinds: readonly FaultKind[],
+  ...wanted: readonly K[]
+): K[] {
+  return kinds.flatMap((kind) => wanted.filter((one) => one === kind));
+}
 
 /** A fault without its name and time. */
 export type Body = BodyOf<Fault>;
 
-export const FAULT_TYPES: Readonly<Record<FaultKind, FaultType<Fault>>> = TYPES;
+export const FAULT_TYPES: Readonly<Record<Fault['kind'], FaultType<Fault>>> = TYPES;
 
+/** A kind that is not ours is one of the client's. */
 export function getFaultType({ kind }: { readonly kind: FaultKind }): FaultType<Fault> {
-  return FAULT_TYPES[kind];
+  return FAULT_TYPES[Object.hasOwn(TYPES, kind) ? (kind as Fault['kind']) : 'own'];
+}
+
+/** The kind by which users know a fault. */
+export function getKind(fault: Body): FaultKind {
+  return fault.kind === 'own' ? fault.name : fault.kind;
 }

@@ -23,6 +23,7 @@ export interface MembershipFault extends Timed {
 
 export const membership: FaultType<MembershipFault> = {
   describe: 'Nodes are removed from the cluster and added again.',
+  label: 'membership change',
   fields: z.strictObject({ target }),
   abilities: ['membership'],
   evidence: ['leader', 'members'],

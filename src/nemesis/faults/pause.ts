@@ -20,6 +20,9 @@ export interface PauseFault extends Timed {
 
 export const pause: FaultType<PauseFault> = {
   describe: 'Nodes freeze, and later continue as if no time had passed.',
+  label: 'paused',
+  leavesNodes: 'hidden',
+  aftermath: 'had woken from a pause',
   fields: z.strictObject({ target }),
   abilities: ['pause'],
   evidence: [],
@@ -37,6 +40,7 @@ export const pause: FaultType<PauseFault> = {
   },
   drawing: {
     schedule: 'outages',
+    suitsRaft: true,
     begin:
       (_, { nodes }) =>
       (random, aim) => ({ kind: 'pause', target: drawLeaderOrNode(random, aim, nodes) }),

@@ -13,6 +13,8 @@ export interface PowerCutFault extends Timed {
 /** The only fault that shows whether a store syncs data before it confirms a write. */
 export const powerCut: FaultType<PowerCutFault> = {
   describe: 'Nodes are killed and lose what was not synced to disk.',
+  leavesNodes: 'down',
+  aftermath: 'had restarted after a power cut',
   fields: z.strictObject({ target }),
   abilities: ['power-cut'],
   evidence: [],
@@ -22,6 +24,7 @@ export const powerCut: FaultType<PowerCutFault> = {
     planOutage(fault, scene, changes, { how: 'powerCut', verb: 'cut the power to' }),
   drawing: {
     schedule: 'outages',
+    suitsRaft: true,
     needsReplicas: true,
     /**
      * Hits all nodes more often than a crash does. If only one node loses data, the others

@@ -17,6 +17,8 @@ const ROLLING_PERCENT = 30;
 /** What every deployment does. It runs the code for shutting down, which no crash reaches. */
 export const restart: FaultType<RestartFault> = {
   describe: 'Nodes get their stop signal and grace period, and start again, one after the other.',
+  label: 'restarted',
+  aftermath: 'had restarted',
   fields: z.strictObject({ target }),
   abilities: ['restart'],
   evidence: [],
@@ -27,6 +29,7 @@ export const restart: FaultType<RestartFault> = {
     const stopped: NodeId[] = [];
     const killed: NodeId[] = [];
     let work = Promise.resolve();
+    let isDone = false;
     const restartEach = async () => {
       for (const node of nodes) {
         const end = await changes.restartInOrder(fault.id, node);
@@ -42,11 +45,14 @@ export const restart: FaultType<RestartFault> = {
       // The leader may be back before anybody misses it.
       unseatsLeader: false,
       apply: async () => {
-        work = restartEach();
+        work = restartEach().finally(() => {
+          isDone = true;
+        });
         // `heal` throws its error.
         work.catch(() => {});
       },
       heal: () => work,
+      isDone: () => isDone,
       effect: (seen) => {
         const names = (some: readonly NodeId[]) => endpointNames(some, scene.nodeNames);
         if (stopped.length === 0) {

@@ -27,6 +27,7 @@ const MAX_RATE = 100;
 
 export const skew: FaultType<SkewFault> = {
   describe: 'Wall clocks jump, or clocks run too fast or too slow.',
+  label: 'clock skewed',
   fields: z.strictObject({
     target,
     offset: signedDuration
@@ -39,10 +40,11 @@ export const skew: FaultType<SkewFault> = {
   abilities: ['skew-wall', 'skew-rate'],
   evidence: ['clocks'],
   takes: 'clock',
-  variantOf: ({ rate }) =>
+  variantsOf: ({ rate }) => [
     rate === undefined
       ? { ability: 'skew-wall', field: 'offset', fix: "Use 'rate' instead." }
       : { ability: 'skew-rate', field: 'rate', fix: "Use 'offset' instead." },
+  ],
   plan: (fault, scene, changes) => {
     const nodes = resolve(fault.target, scene);
     const name = nodesPhrase(nodes, fault.target, scene);
@@ -66,6 +68,7 @@ export const skew: FaultType<SkewFault> = {
   },
   drawing: {
     schedule: 'parallel',
+    suitsRaft: true,
     begin: (schedule, context) => {
       // A node's clock can only be skewed in one way during a run.
       const profile = schedule.pick(listProfiles(context));

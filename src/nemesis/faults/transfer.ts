@@ -23,6 +23,7 @@ export interface TransferFault extends Timed {
 
 export const transfer: FaultType<TransferFault> = {
   describe: 'The leader is asked to hand leadership to another node.',
+  label: 'leadership transfer',
   fields: z.strictObject({ order: z.array(nodeId, EXPECTED_ORDER).min(1) }),
   mainField: 'order',
   abilities: ['transfer'],

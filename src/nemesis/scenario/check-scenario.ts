@@ -4,7 +4,7 @@ import { listNodesWithClients, listReplicas } from '../../base/roles.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { Endpoint, NodeId } from '../../contract/system.ts';
 import type { SystemTraits } from '../faults/fault-type.ts';
-import { type Body, getFaultType } from '../faults/list.ts';
+import { type Body, getFaultType, getKind } from '../faults/list.ts';
 import { whyUnsupported } from '../needs.ts';
 import { clockProfiles, mayHit } from '../targets/clock-profiles.ts';
 import { getTarget, listTargets } from '../targets/fault-aim.ts';
@@ -13,6 +13,7 @@ import { type ConditionName, describeCondition, getCondition, nodeIn } from './c
 import {
   type ClientsAction,
   faultActions,
+  isHurried,
   type Majorities,
   type Scenario,
   type Step,
@@ -41,10 +42,11 @@ export function checkScenario(scenario: Scenario, environment: Environment): voi
   };
   const names = new Set([
     'all',
-    ...faultActions(scenario).flatMap(({ id, fault }) => [fault.kind, id]),
+    ...faultActions(scenario).flatMap(({ id, fault }) => [getKind(fault), id]),
   ]);
   const ids = new Map<string, string>();
   const timed: TimedFault[] = [];
+  const mayBeLonger = isHurried(scenario);
   for (const [step, number] of stepNumbers(scenario.steps)) {
     const path = number.split('.').flatMap((each) => ['steps', Number(each) - 1]);
     const { action, waitUntil } = step;
@@ -53,8 +55,11 @@ export function checkScenario(scenario: Scenario, environment: Environment): voi
     if (action?.type === 'clients')
       refuse([...path, 'clients'], clientsProblem(action, environment));
     if (action?.type !== 'fault') continue;
-    refuse([...path, action.fault.kind], faultProblem(action.fault, environment));
-    refuse(path, timeProblem(step, environment) ?? idProblem(action.id, ids));
+    refuse([...path, getKind(action.fault)], faultProblem(action.fault, environment));
+    refuse(
+      path,
+      (mayBeLonger ? null : timeProblem(step, environment)) ?? idProblem(action.id, ids),
+    );
     ids.set(action.id, number);
     const times = toTimedFault(step);
     if (times === null) continue;
@@ -127,7 +132,7 @@ function onlyProblem({ only }: ClientsAction, { nodes, system }: Environment): s
 function faultProblem(fault: Body, environment: Environment): string | null {
   const { nodes, clientHosts, system } = environment;
   const obstacle = whyUnsupported(fault, system);
-  if (obstacle !== null) return `'${fault.kind}' ${obstacle}`;
+  if (obstacle !== null) return `'${getKind(fault)}' ${obstacle}`;
   const unknown = listEndpoints(fault).find((each) =>
     isNode(each) ? !nodes.includes(each) : clientHosts?.includes(each) === false,
   );
@@ -135,17 +140,17 @@ function faultProblem(fault: Body, environment: Environment): string | null {
     const known = isNode(unknown)
       ? `the nodes are ${listNodes(environment)}`
       : `the client hosts are ${clientHosts?.join(', ')}`;
-    return `'${fault.kind}' names ${endpointName(unknown, system.nodeNames)}, but ${known}`;
+    return `'${getKind(fault)}' names ${endpointName(unknown, system.nodeNames)}, but ${known}`;
   }
   const type = getFaultType(fault);
   // Orders are about leaders and members, which only replicas can be.
   const members = type.drawing.schedule === 'orders' ? listReplicas(system, nodes) : nodes;
   const proxy = listEndpoints(fault).find((each) => isNode(each) && !members.includes(each));
   if (proxy !== undefined) {
-    return `'${fault.kind}' names ${endpointName(proxy, system.nodeNames)}, which holds no data. Choose from ${endpointNames(members, system.nodeNames)}.`;
+    return `'${getKind(fault)}' names ${endpointName(proxy, system.nodeNames)}, which holds no data. Choose from ${endpointNames(members, system.nodeNames)}.`;
   }
   const problem = type.problem?.(fault, members, system.nodeNames, system.roles) ?? null;
-  return problem === null ? null : `${fault.kind}: ${problem}`;
+  return problem === null ? null : `${getKind(fault)}: ${problem}`;
 }
 
 function listNodes({ nodes, system }: Environment): string {
@@ -200,7 +205,7 @@ function overlapProblem(
     const common = describeCommonNodes(earlier.fault, later.fault, environment);
     if (common === null) continue;
     return (
-      `'${later.fault.kind}' (${later.id}) overlaps in time with '${earlier.fault.kind}' (${earlier.id}), and both may ` +
+      `'${getKind(later.fault)}' (${later.id}) overlaps in time with '${getKind(earlier.fault)}' (${earlier.id}), and both may ` +
       `hit ${common}. Move one, or choose different targets.`
     );
   }

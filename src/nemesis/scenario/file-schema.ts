@@ -2,8 +2,7 @@ import { z } from 'zod';
 import { listOptions, SCENARIO_OPTIONS } from '../../contract/run-options.ts';
 import { duration, nodeId, percent, target } from '../faults/fields.ts';
 import { linkEnds } from '../faults/links/choice.ts';
-import { FAULT_TYPES, type FaultKind } from '../faults/list.ts';
-import { faultKinds } from '../kinds.ts';
+import { FAULT_TYPES, type Fault } from '../faults/list.ts';
 import { type ConditionName, generalConditions } from './conditions.ts';
 import type { Action, ClientsAction, RunNeeds, Scenario, Step } from './scenario.ts';
 
@@ -14,8 +13,24 @@ const condition = z.union(
   },
 ) as z.ZodType<ConditionName>;
 
+/** The keys of a step that inject a fault. */
+export const FAULT_KEYS = Object.keys(FAULT_TYPES) as readonly Fault['kind'][];
+
 const fields = Object.fromEntries(
-  faultKinds.map((kind) => [kind, FAULT_TYPES[kind].fields.optional()]),
+  FAULT_KEYS.map((kind) => [kind, FAULT_TYPES[kind].fields.optional()]),
+);
+
+const WRITES = /^[1-9]\d* writes?$/;
+
+const until = z.union(
+  [
+    z.literal('reaction'),
+    z.codec(z.string().regex(WRITES, { abort: true }), z.strictObject({ writes: z.int() }), {
+      decode: (text) => ({ writes: Number.parseInt(text, 10) }),
+      encode: ({ writes }) => `${writes} writes`,
+    }),
+  ],
+  { error: 'reaction, or a number of writes, such as 1000 writes' },
 );
 
 const healedLinks = z.strictObject({
@@ -42,6 +57,7 @@ const singleStep = z.strictObject({
   id: z.string().min(1).optional(),
   ...fields,
   for: duration.optional(),
+  until: until.optional(),
   heal: z
     .union([z.string(), healedLinks], {
       error: 'a fault such as hold, or { fault: hold, from: <n1>, to: <n2> }',
@@ -52,7 +68,7 @@ const singleStep = z.strictObject({
 });
 
 type FileStep = z.output<typeof singleStep> & {
-  readonly [kind in FaultKind]?: object;
+  readonly [kind in Fault['kind']]?: object;
 } & { readonly steps?: readonly FileStep[] | undefined };
 
 const step = singleStep
@@ -103,7 +119,9 @@ export const scenarioFile = z.strictObject(
 type ScenarioFile = z.output<typeof scenarioFile>;
 
 /** The keys that say what a step does. A step has at most one of them. */
-export const ACTION_KEYS: readonly string[] = [...faultKinds, 'heal', 'clients', 'repeat'];
+export const ACTION_KEYS: readonly string[] = [...FAULT_KEYS, 'heal', 'clients', 'repeat'];
+
+export const STEP_KEYS: readonly string[] = Object.keys(step.shape);
 
 /** Converts the contents of a scenario file to a scenario. */
 export function toScenario(file: ScenarioFile): Scenario {
@@ -158,10 +176,16 @@ function toAction(step: FileStep, numbers: { count: number }): Action | undefine
     return { type: 'heal', what, links };
   }
   if (step.clients !== undefined) return { type: 'clients', ...step.clients };
-  const kind = faultKinds.find((each) => step[each] !== undefined);
+  const kind = FAULT_KEYS.find((each) => step[each] !== undefined);
   if (kind === undefined) return undefined;
   const fault = { kind, ...step[kind] } as Extract<Action, { type: 'fault' }>['fault'];
-  return { type: 'fault', id: step.id ?? `f${numbers.count}`, forMs: step.for, fault };
+  return {
+    type: 'fault',
+    id: step.id ?? `f${numbers.count}`,
+    forMs: step.for,
+    ...(step.until && { until: step.until }),
+    fault,
+  };
 }
 
 /** Converts a scenario to the format of scenario files. */
@@ -196,7 +220,7 @@ function toFileStep({ atMs, waitUntil, limitMs, waitMs, action }: Step): FileSte
     return { ...timing, repeat: action.times, steps: action.steps.map(toFileStep) };
   }
   const { kind, ...fields } = action.fault;
-  return { ...timing, id: action.id, for: action.forMs, [kind]: fields };
+  return { ...timing, id: action.id, for: action.forMs, until: action.until, [kind]: fields };
 }
 
 function toFileClients({ type, ...clients }: ClientsAction): FileStep['clients'] {

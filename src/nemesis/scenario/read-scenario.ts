@@ -5,15 +5,14 @@ import { asWritten } from '../../base/yaml/as-written.ts';
 import { parseWithSchema } from '../../base/yaml/parse-with-schema.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { linkEnd } from '../faults/fields.ts';
-import { FAULT_TYPES, type FaultKind } from '../faults/list.ts';
-import { faultKinds } from '../kinds.ts';
+import { FAULT_TYPES, type Fault } from '../faults/list.ts';
 import { generalConditions } from './conditions.ts';
-import { ACTION_KEYS, scenarioFile, toScenario } from './file-schema.ts';
+import { ACTION_KEYS, FAULT_KEYS, scenarioFile, toScenario } from './file-schema.ts';
 import type { Scenario } from './scenario.ts';
 
 /** The keys whose values can name nodes. */
 const NODE_KEYS: readonly string[] = [
-  ...faultKinds,
+  ...FAULT_KEYS,
   ...['target', 'from', 'to', 'order', 'avoid', 'only'],
 ];
 
@@ -31,15 +30,18 @@ const TEXT_KEYS = { names: ['name', 'about', 'id', 'heal', 'fault'], settings: '
  *
  * @param nodeNames what users call nodes 1, 2, and so on. The file can also call them n1, n2, …
  * @param roles the file can name one wherever it can name nodes
+ * @param ownFaults the kinds that the store's client offers
  * @throws UsageError that names the file, the line and the fix
  */
 export function readScenario(
   path: string,
   nodeNames: readonly string[] = [],
   roles: Roles = {},
+  ownFaults: readonly string[] = [],
 ): ScenarioSource {
   const yaml = new YamlFile(path);
-  const file = expandRoles(withNodeNumbers(asWritten(yaml, TEXT_KEYS), nodeNames), roles);
+  const written = withOwnFaults(asWritten(yaml, TEXT_KEYS), ownFaults);
+  const file = expandRoles(withNodeNumbers(written, nodeNames), roles);
   const error = (keys: readonly PropertyKey[], message: string) => yaml.error(keys, message);
   const rewrite = (message: string) => restoreNames(message, nodeNames, Object.keys(roles));
   const parsed = parseWithSchema(yaml, scenarioFile, withLongForms(file), { nameField, rewrite });
@@ -51,6 +53,19 @@ export function readScenario(
 export function readSeed(path: string): unknown {
   const { value } = new YamlFile(path);
   return isRecord(value) && isRecord(value.run) ? value.run.seed : undefined;
+}
+
+/** Writes `compact: leader` as `own: { name: compact, target: leader }`. */
+function withOwnFaults(parent: unknown, names: readonly string[]): unknown {
+  if (!isRecord(parent) || !Array.isArray(parent.steps)) return parent;
+  const steps = parent.steps.map((each) => {
+    const step = withOwnFaults(each, names);
+    const name = names.find((one) => isRecord(step) && one in step);
+    if (name === undefined || !isRecord(step)) return step;
+    const { [name]: value, ...rest } = step;
+    return { ...rest, own: { name, ...(isRecord(value) ? value : { target: value }) } };
+  });
+  return { ...parent, steps };
 }
 
 /** Keys whose values never name a node. */
@@ -105,8 +120,8 @@ function stepProblem(step: object): string | null {
   if (second !== undefined) {
     return `a step does one thing, but this one has '${first}' and '${second}'. Write two steps.`;
   }
-  const isFault = faultKinds.some((kind) => kind === first);
-  const stray = ['for', 'id'].find((key) => key in step);
+  const isFault = FAULT_KEYS.some((kind) => kind === first);
+  const stray = ['for', 'until', 'id'].find((key) => key in step);
   if (!isFault && stray !== undefined)
     return `'${stray}' needs a fault in the same step. Remove it.`;
   if (first === 'repeat' && !('steps' in step)) return "'repeat' needs 'steps'. Add them.";
@@ -132,9 +147,9 @@ function withLongFaults(step: unknown): unknown {
   if (!isRecord(step)) return step;
   const long = Object.entries(step).map(([key, value]) => {
     if (key === 'steps' && Array.isArray(value)) return [key, value.map(withLongFaults)];
-    const isFault = faultKinds.some((kind) => kind === key);
+    const isFault = FAULT_KEYS.some((kind) => kind === key);
     if (!isFault || isRecord(value)) return [key, value];
-    const { mainField = 'target' } = FAULT_TYPES[key as FaultKind];
+    const { mainField = 'target' } = FAULT_TYPES[key as Fault['kind']];
     const isList = mainField !== 'target' && typeof value === 'string';
     return [key, { [mainField]: isList ? [value] : value }];
   });
@@ -147,7 +162,7 @@ function withLongFaults(step: unknown): unknown {
  */
 function nameField(path: readonly PropertyKey[]): string {
   const [kind = '', field = ''] = path.filter((part) => typeof part === 'string').slice(-2);
-  const type = FAULT_TYPES[kind as FaultKind];
+  const type = FAULT_TYPES[kind as Fault['kind']];
   const isMain = type !== undefined && field === (type.mainField ?? 'target');
   return isMain || field === '' ? kind : field;
 }

@@ -4,7 +4,7 @@ import { Snapshot } from '../cluster-snapshot.ts';
 import { type FaultContext, FaultInForce, skipFault } from '../fault-in-force.ts';
 import type { FaultRecord } from '../fault-record.ts';
 import { chooseLinks } from '../faults/links/choice.ts';
-import { type Fault, getFaultType } from '../faults/list.ts';
+import { type Fault, getFaultType, getKind } from '../faults/list.ts';
 import type { Scene } from '../targets/target.ts';
 import type { FaultAction, HealAction } from './scenario.ts';
 
@@ -41,10 +41,15 @@ export class RoundFaults {
     return outages.filter(({ record }) => record === null);
   }
 
+  /** The faults that an action has injected and that are still in force. */
+  listInForce(action: FaultAction): readonly FaultInForce[] {
+    return (this.#injected.get(action) ?? []).filter(({ record }) => record === null);
+  }
+
   /** Returns why the fault was not injected; null if it was. */
   async inject(action: FaultAction): Promise<string | null> {
     const force = await FaultInForce.begin(this.#makeFault(action), this.#faultContext);
-    if (force === null) return `'${action.fault.kind}' found no target`;
+    if (force === null) return `'${getKind(action.fault)}' found no target`;
     this.oldLeader = force.leader ?? this.oldLeader;
     this.#injected.set(action, [...(this.#injected.get(action) ?? []), force]);
     this.#context.onBackground(force.watch());
@@ -56,7 +61,7 @@ export class RoundFaults {
   }
 
   async heal({ what, links: choice }: HealAction): Promise<void> {
-    const isMeant = ({ id, fault }: FaultAction) => [id, fault.kind, 'all'].includes(what);
+    const isMeant = ({ id, fault }: FaultAction) => [id, getKind(fault), 'all'].includes(what);
     // Heal at once, because the next steps of a scenario may depend on a few ms.
     if (choice === undefined) return await this.#healAll(isMeant, true);
     const { links } = chooseLinks(choice, await this.scene());
@@ -93,7 +98,7 @@ export class RoundFaults {
   }
 
   #makeFault(action: FaultAction): Fault {
-    const { id, forMs, fault } = action;
+    const { id, forMs, until, fault } = action;
     const { cluster, startNs, endNs, round } = this.#context;
     const nowNs = cluster.clock.nowNs();
     // Uses the end of the fault phase, because a round may take longer than planned.
@@ -102,7 +107,7 @@ export class RoundFaults {
     const earlier = this.#injected.get(action)?.length ?? 0;
     const name = `${id}${round === 1 ? '' : `.${round}`}${earlier === 0 ? '' : `-${earlier + 1}`}`;
     const span = forMs === undefined ? { forMs: leftMs, isOpenEnded: true } : { forMs };
-    return { ...fault, id: name, atMs, ...span };
+    return { ...fault, id: name, atMs, ...span, ...(until && { until }) };
   }
 
   get #faultContext(): FaultContext {

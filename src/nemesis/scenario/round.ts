@@ -11,6 +11,7 @@ import { Pacer } from './pacer.ts';
 import { RoundFaults } from './round-faults.ts';
 import {
   type ClientsAction,
+  isHurried,
   type RepeatAction,
   type Scenario,
   type Step,
@@ -19,7 +20,9 @@ import {
 } from './scenario.ts';
 
 /** What the steps of one round need from their run. */
-export interface RoundContext extends Omit<FaultContext, 'oldLeader' | 'round'>, Clients {
+export interface RoundContext
+  extends Omit<FaultContext, 'oldLeader' | 'round' | 'measureService'>,
+    Clients {
   /** Called with each background task. If one fails, the run fails. */
   readonly onBackground: (work: Promise<void>) => void;
 }
@@ -131,12 +134,15 @@ export class Round {
     const sorted = steps.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0));
     const pacer =
       this.#scenario.followsCluster &&
-      new Pacer(sorted, this.#faults, this.#startNs, this.#context);
+      new Pacer(sorted, this.#faults, this.#startNs, this.#context, isHurried(this.#scenario));
     for (const step of sorted) {
-      await this.#sleepUntil(this.#startNs + (step.atMs ?? 0) * NS_PER_MS);
       if (pacer) await pacer.beginWhenDue(step, () => begin(step));
-      else void begin(step);
+      else {
+        await this.#sleepUntil(this.#startNs + (step.atMs ?? 0) * NS_PER_MS);
+        void begin(step);
+      }
     }
+    if (pacer) await pacer.waitForLateSteps();
     await Promise.all(begun);
   }
 

@@ -1,4 +1,5 @@
 import type { Latency, NodeId, Settings } from '../../contract/system.ts';
+import type { Until } from '../faults/fault-type.ts';
 import type { LinkChoice } from '../faults/links/choice.ts';
 import type { Body, Fault } from '../faults/list.ts';
 import type { Target } from '../targets/target.ts';
@@ -89,6 +90,8 @@ export interface FaultAction {
   readonly type: 'fault';
   readonly id: string;
   readonly forMs?: number | undefined;
+  /** What ends it sooner. */
+  readonly until?: Until | undefined;
   readonly fault: Body;
 }
 
@@ -126,9 +129,9 @@ export interface RepeatAction {
 
 /** Makes a scenario from faults with fixed times. */
 export function timedScenario(name: string, faults: readonly Fault[]): Scenario {
-  const steps = faults.map(({ id, atMs, forMs, ...fault }) => ({
+  const steps = faults.map(({ id, atMs, forMs, until, ...fault }) => ({
     atMs,
-    action: { type: 'fault', id, forMs, fault } as const,
+    action: { type: 'fault', id, forMs, ...(until && { until }), fault } as const,
   }));
   return { name, steps, expect: [] };
 }
@@ -144,6 +147,14 @@ export function withRepeated(steps: readonly Step[]): readonly Step[] {
 /** The steps that inject faults. */
 export function faultActions({ steps }: Scenario): readonly FaultAction[] {
   return withRepeated(steps).flatMap(({ action }) => (action?.type === 'fault' ? [action] : []));
+}
+
+/**
+ * Whether a scenario skips ahead whenever the store serves again. It may then have more steps than its
+ * run has time for.
+ */
+export function isHurried(scenario: Scenario): boolean {
+  return scenario.followsCluster === true && faultActions(scenario).some(({ until }) => until);
 }
 
 /** The number of each step, as users see it. Step `3.2` is the second one that step 3 repeats. */

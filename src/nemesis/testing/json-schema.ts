@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { FAULT_TYPES } from '../faults/list.ts';
-import { faultKinds } from '../kinds.ts';
-import { scenarioFile } from '../scenario/file-schema.ts';
+import { FAULT_KEYS, scenarioFile } from '../scenario/file-schema.ts';
 
 /**
  * The JSON schema of scenario files, for editors. It also allows short forms such as `crash:
@@ -10,11 +9,12 @@ import { scenarioFile } from '../scenario/file-schema.ts';
 export function scenarioSchema(): object {
   const schema = z.toJSONSchema(scenarioFile, { io: 'input' }) as unknown as FileSchema;
   const { properties } = schema.$defs.step;
-  for (const kind of faultKinds) {
+  for (const kind of FAULT_KEYS) {
     const fields = properties[kind];
     const { mainField = 'target' } = FAULT_TYPES[kind];
     const main = fields?.properties?.[mainField];
-    const short = mainField === 'target' ? [main] : [main, { type: 'string' }];
+    const short =
+      kind === 'own' ? [] : mainField === 'target' ? [main] : [main, { type: 'string' }];
     properties[kind] = { description: FAULT_TYPES[kind].describe, anyOf: [...short, fields] };
   }
   const { expect } = schema.properties;

@@ -1,5 +1,5 @@
 /** Decides which bug a violation belongs to. In doubt, it is a new one. */
-import { FAULT_TYPES, type FaultKind } from '../../nemesis/faults/list.ts';
+import { type FaultKind, getFaultType } from '../../nemesis/faults/list.ts';
 import { isSameSymptom } from '../../run/findings/symptom.ts';
 import type { FailureLine, NightRecord, Study } from '../records.ts';
 import { refutesClaim } from '../tally.ts';
@@ -34,7 +34,7 @@ export function looksLike(bug: Bug, line: FailureLine): boolean {
 /** A finer scale would split bugs, because a partition, a pause and a slow disk all replace a leader. */
 function rankFaults(kinds: readonly FaultKind[]): number {
   if (kinds.length === 0) return 0;
-  return kinds.some((kind) => FAULT_TYPES[kind].restartsNodes) ? 2 : 1;
+  return kinds.some((kind) => getFaultType({ kind }).restartsNodes) ? 2 : 1;
 }
 
 /** Adds what one more night has shown about the faults of a bug. */

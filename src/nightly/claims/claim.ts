@@ -2,7 +2,7 @@ import type { Consistency } from '../../../checker/transactions/consistency.ts';
 import type { RuleName } from '../../contract/rule-cases.ts';
 import type { SituationCounts } from '../../contract/situations.ts';
 import type { Settings } from '../../contract/system.ts';
-import type { FaultKind } from '../../nemesis/fault-record.ts';
+import type { ByKind, FaultKind } from '../../nemesis/fault-record.ts';
 
 /** One line of `claims:` in a `splitbrain.yaml`: the store is linearizable with these settings. */
 export interface Claim {
@@ -43,7 +43,7 @@ export interface RequiredEvidence {
   /** In the time of the cluster. */
   readonly timeMs: number;
   /** How many faults of each kind had an effect. */
-  readonly faults: Readonly<Partial<Record<FaultKind, number>>>;
+  readonly faults: ByKind<number>;
   /** How many runs reached each situation. */
   readonly situations?: SituationCounts;
   /** In how many cases each rule of Raft was decided. */

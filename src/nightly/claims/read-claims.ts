@@ -18,7 +18,7 @@ import { SITUATION_NAMES } from '../../contract/situations.ts';
 import type { System } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { parseKinds } from '../../nemesis/kinds.ts';
-import { possibleFaults } from '../../nemesis/needs.ts';
+import { drawableFaults, possibleFaults } from '../../nemesis/needs.ts';
 import { isScenarioFile, scenarioPath } from '../../nemesis/scenario/named-scenarios.ts';
 import { chooseDurationMs } from '../../run/plan/duration.ts';
 import { planPhases } from '../../run/plan/phases.ts';
@@ -186,10 +186,13 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
   const { consistency = usual } = entry;
   at(['consistency'], () => consistency && plan({ consistency }));
   const guarantee = describeGuarantee(workload ?? system.workloads[0] ?? 'register', system);
-  const possible = possibleFaults(system).filter(
+  const possible = (system.faultList ? drawableFaults : possibleFaults)(system).filter(
     (kind) => kind !== 'partition' || system.nodeCount !== 1,
   );
-  const faults = at(['faults'], () => entry.faults && parseKinds(entry.faults.join() || 'none'));
+  const faults = at(
+    ['faults'],
+    () => entry.faults && parseKinds(entry.faults.join() || 'none', system.ownFaults),
+  );
   const claim: Claim = {
     name,
     settings,
@@ -199,7 +202,7 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
     ...(guarantee && { guarantee }),
     ...(faults === undefined ? {} : { faults }),
     ...(scenario === undefined ? {} : { scenario: pathOf(scenario, yaml.path) }),
-    evidence: at(['evidence'], () => evidenceOf(entry, faults ?? possible)),
+    evidence: at(['evidence'], () => evidenceOf(entry, faults ?? possible, system)),
   };
   const decisive = ['scenario', 'faults', 'set'].find((key) => key in entry) ?? 'name';
   at([decisive], () => planRun({ seed: 1, system, ...optionsOf(claim) }));
@@ -218,18 +221,20 @@ function pathOf(scenario: string, file: string): string {
 function evidenceOf(
   { evidence = {}, scenario }: ClaimEntry,
   possible: readonly FaultKind[],
+  system: System,
 ): RequiredEvidence {
   const { operations, time, faults, situations, rules } = evidence;
   requireKnown('situation', situations, SITUATION_NAMES);
   requireKnown('rule', rules, RULE_NAMES);
-  const kinds = faults === undefined ? [] : parseKinds(Object.keys(faults).join() || 'none');
+  const kinds =
+    faults === undefined ? [] : parseKinds(Object.keys(faults).join() || 'none', system.ownFaults);
   const impossible = kinds.find((kind) => !possible.includes(kind));
   if (impossible !== undefined && scenario === undefined) {
     const fix = `Its runs can have: ${possible.join(', ')}`;
     throw new UsageError(`the runs of this claim never have the fault '${impossible}'. ${fix}`);
   }
   const byDefault = Object.entries(DEFAULT_EVIDENCE.faults).filter(
-    ([kind]) => scenario === undefined && possible.some((each) => each === kind),
+    ([kind]) => scenario === undefined && possible.includes(kind),
   );
   return {
     operations: operations ?? DEFAULT_EVIDENCE.operations,

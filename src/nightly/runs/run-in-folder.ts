@@ -107,6 +107,7 @@ export function summarizeRun(
     timeMs: config.durationMs,
     faults: Object.fromEntries(faults),
     situations: countSituations([file.situations]),
+    ...(file.crashPoints && { crashPoints: file.crashPoints }),
     ...(file.invariants?.cases && { rules: addCases(Object.values(file.invariants.cases)) }),
   };
 }

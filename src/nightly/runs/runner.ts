@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { forFile } from '../../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import { getTraits } from '../../contract/runtime.ts';
-import type { System } from '../../contract/system.ts';
+import type { Cluster, System } from '../../contract/system.ts';
 import { wordVerdict } from '../../run/findings/wording.ts';
 import { planRun, type RunOptions } from '../../run/plan/plan.ts';
 import type { RunRequest } from '../../run/run.ts';
@@ -13,6 +13,7 @@ import type { Claim } from '../claims/claim.ts';
 import { optionsOf } from '../claims/read-claims.ts';
 import type { Job, RunResult, Study } from '../records.ts';
 import type { StoreSource } from '../store-identity.ts';
+import { ClusterThreads } from './cluster-threads.ts';
 import { withPlantedBug } from './planted-bug.ts';
 import { runInFolder, type WantedRuns } from './run-in-folder.ts';
 import type { ShrinkTask, SimTask } from './tasks.ts';
@@ -26,7 +27,11 @@ const SIM_LIMIT_MINUTES = 10;
 const STOP_INTERVAL_MS = 100;
 
 /** What a night needs to make its runs. */
-export interface RunnerRequest extends Pick<RunRequest, 'stop' | 'onCluster'> {
+export interface RunnerRequest extends Pick<RunRequest, 'stop'> {
+  /** Called with what must be stopped in an emergency. */
+  readonly onCluster?: (cluster: Pick<Cluster, 'stop'>) => void;
+  /** How many runs of a user's store in containers go on at the same time. Default: 1 */
+  readonly clusters?: number | undefined;
   /** The store under test, in each runtime where it can run. The first one has most runs. */
   readonly systems: readonly [System, ...System[]];
   readonly source: StoreSource;
@@ -36,12 +41,13 @@ export interface RunnerRequest extends Pick<RunRequest, 'stop' | 'onCluster'> {
   readonly commandOf: (claim: Claim, job: Job) => string;
 }
 
-/** Makes the runs of a night or of `repeat`: those in the simulator in threads, those in containers here. */
+/** Makes the runs of a night or of `repeat`: those that go on side by side in threads, the others here. */
 export class Runner {
   readonly #request: RunnerRequest;
   readonly #folder: string;
   readonly #threads: number;
   readonly #pool: Workers | null;
+  readonly #clusterThreads: ClusterThreads | null;
   readonly #abort = new AbortController();
   readonly #timer: NodeJS.Timeout;
 
@@ -49,7 +55,9 @@ export class Runner {
   constructor(request: RunnerRequest, folder: string) {
     this.#request = request;
     this.#folder = folder;
-    const { systems, stop, jobs = countDefaultJobs() } = request;
+    const { systems, stop, jobs = countDefaultJobs(), clusters = 1 } = request;
+    this.#clusterThreads = clusters > 1 ? new ClusterThreads(clusters, folder, stop) : null;
+    if (this.#clusterThreads !== null) request.onCluster?.(this.#clusterThreads);
     this.#threads = jobs;
     const needsWorkers = systems.some((system) => getTraits(system).runsInWorker);
     this.#pool = needsWorkers ? startWorkers(this.#threads) : null;
@@ -58,10 +66,10 @@ export class Runner {
     }, STOP_INTERVAL_MS);
   }
 
-  /** The runtime of each run that can go on at the same time. Only workers run side by side. */
+  /** The runtime of each run that can go on at the same time. */
   get lanes(): readonly Job['cluster'][] {
     return this.#request.systems.flatMap((system) => {
-      const length = getTraits(system).runsInWorker ? this.#threads : 1;
+      const length = getTraits(system).runsInWorker ? this.#threads : (this.#request.clusters ?? 1);
       return Array.from({ length }, () => system.cluster);
     });
   }
@@ -111,6 +119,7 @@ export class Runner {
   async close(): Promise<void> {
     clearInterval(this.#timer);
     await this.#pool?.destroy();
+    await this.#clusterThreads?.close();
   }
 
   #chooseOptions({ seed, durationMs, reproducer }: Job, claim: Claim): RunOptions {
@@ -138,6 +147,9 @@ export class Runner {
       return this.#simulate(this.#pool, { ...shared, options, hasPlantedBug, source });
     }
     const store = systems.find((one) => one.cluster === cluster) ?? systems[0];
+    if (this.#clusterThreads !== null) {
+      return this.#clusterThreads.run({ ...shared, options, hasPlantedBug, source }, store);
+    }
     const system = hasPlantedBug ? withPlantedBug(store) : store;
     return runInFolder({
       ...planRun({ ...options, system }),

@@ -5,6 +5,7 @@ import { writeReport } from '../../report/write.ts';
 import { planRun, type RunOptions } from '../../run/plan/plan.ts';
 import { readVerdictFile } from '../../run/records/folder.ts';
 import { shrinkRun } from '../../run/shrink/shrink-run.ts';
+import { type StopFlag, toStopSignal } from '../../run/simulate/series.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
 import type { RunResult, Study } from '../records.ts';
 import type { StoreSource } from '../store-identity.ts';
@@ -22,6 +23,13 @@ export interface SimTask extends Pick<FolderRequest, 'command' | 'target' | 'nig
   readonly options: RunOptions;
   readonly hasPlantedBug: boolean;
   readonly source: StoreSource;
+}
+
+/** A run in containers, as it is sent to a thread. */
+export interface ClusterTask extends SimTask {
+  /** What the store can do on this machine. */
+  readonly fit: Required<Pick<System, 'abilities' | 'obstacles'>>;
+  readonly stop: StopFlag;
 }
 
 /** The simplest run that fails like one of the night. */
@@ -47,6 +55,14 @@ export async function runTask(task: SimTask, store: System): Promise<RunResult> 
     if (!isWanted(rest.wanted, verdict)) return summarizeRun(verdict, planned, null);
   }
   return await runInFolder({ ...planned, ...rest, stop, onProgress: () => {} });
+}
+
+/** The same for a run in containers. */
+export async function runClusterTask(task: ClusterTask, store: System): Promise<RunResult> {
+  const { options, hasPlantedBug, fit, stop, source: _, ...rest } = task;
+  const fitted = { ...store, ...fit };
+  const planned = planRun({ ...options, system: hasPlantedBug ? withPlantedBug(fitted) : fitted });
+  return await runInFolder({ ...planned, ...rest, stop: toStopSignal(stop), onProgress: () => {} });
 }
 
 /** Looks for the simplest run in a worker thread, and keeps it beside the original one. */

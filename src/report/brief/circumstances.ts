@@ -15,14 +15,6 @@ const RECENT_NS = 2e9;
 
 const MAX_FAULTS = 2;
 
-const STOPS: Readonly<Record<string, string>> = {
-  crash: 'had restarted after a crash',
-  'power-cut': 'had restarted after a power cut',
-  restart: 'had restarted',
-  damage: 'had restarted with damaged files',
-  pause: 'had woken from a pause',
-};
-
 /** What the records show of the cluster at the wrong step, in sentences. */
 export function describeCircumstances(scene: Scene): readonly string[] {
   const { focus } = scene.data;
@@ -164,8 +156,8 @@ function describeFaults(scene: Scene, { node, fromNs, toNs }: Deed): readonly st
       ({ nodes, endNs }) => nodes.includes(node) && endNs <= toNs && toNs - endNs <= RECENT_NS,
     )
     .sort((a, b) => b.endNs - a.endNs);
-  const stop = recent.find(({ kind }) => kind in STOPS);
-  if (stop !== undefined) return [`${name} ${STOPS[stop.kind]} ${ago(stop)}.`];
+  const stop = recent.find(({ aftermath }) => aftermath !== undefined);
+  if (stop !== undefined) return [`${name} ${stop.aftermath} ${ago(stop)}.`];
   const cut = recent.find(isCutOff);
   return cut === undefined ? [] : [`${name} had been cut off from a majority until ${ago(cut)}.`];
 }

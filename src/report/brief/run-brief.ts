@@ -2,6 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { getTraits } from '../../contract/runtime.ts';
 import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
 import { CULPRIT_PHRASES, describeFrame, type SourceLine } from '../../contract/source-line.ts';
+import { describeLastStrike } from '../../run/findings/fault-wording.ts';
 import { isInvariant, OUTAGE, WRONG_ANSWER_KINDS } from '../../run/findings/finding.ts';
 import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
 import { describePromise } from '../../run/findings/promise.ts';
@@ -300,7 +301,9 @@ function describeUntried(verdict: VerdictFile): Column {
 function listRemarks(verdict: VerdictFile): readonly Html[] {
   const { assumptions = [], refusals, disturbance, victim } = verdict;
   const leftOut = verdict.verdict === 'violation' ? [] : describeLeftOut(verdict.leftOut);
+  const strike = describeLastStrike(verdict);
   return [
+    strike !== null && [h('strong', null, 'Crash point: '), strike],
     assumptions.length > 0 && [
       h('strong', null, 'Assumed: '),
       assumptions.map((one) => endSentence(one.replace('No client noticed it. ', ''))).join(' '),

@@ -2,6 +2,7 @@ import { visible } from '../../../checker/history/visible.ts';
 import type { ObjectOrder } from '../../../checker/states.ts';
 import { type FaultTimes, findCertainSpan } from '../../base/fault-times.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
+import { describeKind } from '../../run/findings/fault-wording.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { operationText, phaseName } from '../format.ts';
@@ -27,7 +28,7 @@ class Names {
 
 /** A fault, or something else that the picture shows like one. */
 type Span = Pick<Band, 'id' | 'kind' | 'what' | 'hadEffect' | 'nodes'> &
-  Partial<Pick<Band, 'withoutMajority'>> &
+  Partial<Pick<Band, 'withoutMajority' | 'point'>> &
   FaultTimes;
 
 function listRestartSpans({ restarts = [] }: Judged, names: NodeNames): readonly Span[] {
@@ -35,6 +36,16 @@ function listRestartSpans({ restarts = [] }: Judged, names: NodeNames): readonly
     const what = `restarted ${nodeName(node, names)}, not by splitbrain`;
     return { id: `r${i + 1}`, kind: 'restart', what, nodes: [node], hadEffect: true, ...times };
   });
+}
+
+/** An ambush itself says only when it waited. */
+function listStrikeSpans({ faults }: Judged): readonly Span[] {
+  return faults.flatMap(({ id, strikes = [] }) =>
+    strikes.map((strike) => {
+      const { how: kind, healingNs: endNs } = strike;
+      return { ...strike, id, kind, hadEffect: true, endNs };
+    }),
+  );
 }
 
 /** Puts each fault on the first row that is free at its start. */
@@ -53,7 +64,8 @@ export function arrangeBands(faults: readonly Span[], endNs: number): Band[] {
     const certain = findCertainSpan(fault);
     const inForceNs = certain && ([certain.fromNs, Math.min(certain.toNs, span.endNs)] as const);
     const hit = { nodes: [...new Set([...nodes, ...withoutMajority])], withoutMajority };
-    return { id, kind, what: visible(what), hadEffect, row, inForceNs, ...hit, ...span };
+    const traits = { ...describeKind(kind), ...(fault.point && { point: fault.point }) };
+    return { id, kind, ...traits, what: visible(what), hadEffect, row, inForceNs, ...hit, ...span };
   });
 }
 
@@ -157,7 +169,10 @@ export function collectPageData(material: Material, verdict: Judged): PageData {
         operations: order.operations.map((id) => positions.get(id) ?? -1),
         states: order.states.map(visible),
       })),
-    bands: arrangeBands([...verdict.faults, ...listRestartSpans(verdict, nodeNames)], endNs),
+    bands: arrangeBands(
+      [...verdict.faults, ...listStrikeSpans(verdict), ...listRestartSpans(verdict, nodeNames)],
+      endNs,
+    ),
     moments: [...phases, ...moments].sort((a, b) => a.atNs - b.atNs),
     leaders: verdict.leaders,
     nodes,

@@ -1,4 +1,5 @@
 import type { Possibilities } from '../../../checker/states.ts';
+import type { KindTraits } from '../../run/findings/fault-wording.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import type { NodeRecords } from '../records/node-records.ts';
 import type { Buckets } from './buckets.ts';
@@ -32,10 +33,12 @@ export interface OperationColumns {
 }
 
 /** A fault, or something else that is drawn like one. */
-export interface Band {
+export interface Band extends KindTraits {
   readonly id: string;
   readonly kind: string;
   readonly what: string;
+  /** The crash point at which its first node was killed. */
+  readonly point?: string;
   /** The nodes that it hit, and those that it cut off from a majority. */
   readonly nodes: readonly number[];
   readonly withoutMajority: readonly number[];

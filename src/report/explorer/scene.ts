@@ -23,9 +23,6 @@ export interface TimedOrder extends Order {
   readonly endNs: number;
 }
 
-/** During these faults, a node has no process. */
-const DOWN: readonly string[] = ['crash', 'power-cut', 'damage'];
-
 /** How many of the first `length` positions come before the first one for which `isEarly` is false. */
 export function countEarly(length: number, isEarly: (at: number) => boolean): number {
   let [low, high] = [0, length];
@@ -201,8 +198,8 @@ export class Scene {
           : leaders.map(({ atNs, term, ...seen }) => {
               return { atNs, term, role: seen.node === node ? ('leader' as const) : null };
             });
-      const stops = bands.flatMap(({ kind, nodes, inForceNs }) =>
-        DOWN.includes(kind) && nodes.includes(node) && inForceNs
+      const stops = bands.flatMap(({ leavesNodes, nodes, inForceNs }) =>
+        leavesNodes === 'down' && nodes.includes(node) && inForceNs
           ? { atNs: inForceNs[0], role: null, term: null }
           : [],
       );
@@ -259,27 +256,12 @@ export function describeRole({ role, term }: RoleSpan): string {
   return term === null ? role : `${role}, term ${term}`;
 }
 
-const FAULT_LABELS: Readonly<Record<string, string>> = {
-  partition: 'partitioned',
-  slow: 'slow links',
-  hold: 'messages held',
-  lossy: 'lossy links',
-  crash: 'crashed',
-  restart: 'restarted',
-  'power-cut': 'power cut',
-  ambush: 'crashes at rare moments',
-  pause: 'paused',
-  skew: 'clock skewed',
-  transfer: 'leadership transfer',
-  membership: 'membership change',
-  damage: 'files damaged',
-};
-
 /** What a fault means for one node, the most exact words first. */
 export function labelFault(band: Band, node: number | null): readonly string[] {
   const isCutOff = band.kind === 'partition' && band.withoutMajority.some((one) => one === node);
   if (isCutOff) return ['cut off from a majority', 'cut off'];
-  const label = FAULT_LABELS[band.kind] ?? band.kind.replace('-', ' ');
+  const { label, point } = band;
+  if (point !== undefined && band.nodes[0] === node) return [`${label} at ${point}`, label];
   return band.hadEffect === false ? [`${label}, no effect seen`, label] : [label];
 }
 

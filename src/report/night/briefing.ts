@@ -4,8 +4,10 @@
  */
 
 import { inflect } from '../../../checker/plural.ts';
+import { addPointCounts } from '../../contract/crash-points.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
+import { describeUnstruck } from '../../run/findings/fault-wording.ts';
 import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import { describeLeftOut, omitVerdict } from '../../run/findings/wording.ts';
 import { count, countNoun } from '../format.ts';
@@ -148,8 +150,10 @@ export function listUnchecked(page: NightPage): readonly string[] {
   const cases = addCases(promises.map(({ rules }) => rules));
   const idle = listRulesWithoutCase(cases);
   const inconclusive = describeInconclusive(page);
+  const unstruck = describeUnstruck(addPointCounts(promises.map(({ crashPoints }) => crashPoints)));
   return [
     ...describeLeftOut(page.leftOut),
+    ...(unstruck === null ? [] : [`crash points that no ambush has hit: ${unstruck}`]),
     ...weak.map(({ name }) => `'${name}' lacks evidence`),
     ...stopped.flatMap(({ name, violations = 0, runs }) =>
       violations === 0

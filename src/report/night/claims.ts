@@ -4,7 +4,7 @@ import { count, countNoun, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { capitalize } from '../sections/headline.ts';
 import { badge, details, type Row, table } from '../sections/parts.ts';
-import { situationsTable } from '../sections/reached.ts';
+import { pointsTable, situationsTable } from '../sections/reached.ts';
 import { rulesTable } from '../sections/rules.ts';
 import type { ClaimRow } from './night-page-data.ts';
 import { describeOtherRuns, describeRefutation, promiseIn } from './tally.ts';
@@ -40,7 +40,13 @@ export function claimsTable(claims: readonly ClaimRow[]): Html {
       !isViolationExpected &&
       details(`Rules of Raft: ${name}`, rulesTable('Their cases in the valid runs', rules)),
   );
-  return [evidence, ...reached, ...checked];
+  const struck = claims.map(
+    ({ name, crashPoints, isViolationExpected }) =>
+      crashPoints !== undefined &&
+      !isViolationExpected &&
+      details(`Crash points: ${name}`, pointsTable('Those of the valid runs', crashPoints)),
+  );
+  return [evidence, ...reached, ...struck, ...checked];
 }
 
 function row(claim: ClaimRow): Row {

@@ -1,4 +1,5 @@
 import type { Consistency } from '../../../checker/index.ts';
+import type { PointCounts } from '../../contract/crash-points.ts';
 import type { CasesByRule } from '../../contract/rule-cases.ts';
 import type { SituationCounts } from '../../contract/situations.ts';
 import type { RecoveryProblem } from '../../run/findings/finding.ts';
@@ -45,6 +46,8 @@ export interface ClaimRow {
   readonly situations?: SituationCounts | undefined;
   /** The same, and only if they have events of Raft. */
   readonly rules?: CasesByRule | undefined;
+  /** The same, and only if they have watched crash points. */
+  readonly crashPoints?: PointCounts;
   /** A run that shows it, relative to the page; null if none was kept. */
   readonly href: string | null;
 }

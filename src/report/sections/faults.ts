@@ -1,11 +1,13 @@
 import { findCertainSpan } from '../../base/fault-times.ts';
 import { nodeName } from '../../base/network.ts';
+import { describeKind } from '../../run/findings/fault-wording.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { count, duration, moment, phaseName } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { invariantsPhrase } from './findings.ts';
 import { details, type Fact, facts, NOT_MEASURED, section, table, yesNo } from './parts.ts';
+import { pointsTable } from './reached.ts';
 
 type Fault = VerdictFile['faults'][number];
 
@@ -28,7 +30,7 @@ function faultRow(fault: Fault, hasLeaders: boolean) {
   return {
     class: fault.hadEffect ? undefined : 'no-effect',
     cells: [
-      h('span', { class: `kind ${kind}` }, `${id} ${kind}`),
+      h('span', { class: `kind ${describeKind(kind).style}` }, `${id} ${kind}`),
       fault.state === 'skipped' ? 'skipped' : fault.what,
       [fromNs === null ? '–' : moment(fromNs), remark('requested', startNs, fromNs)],
       [
@@ -154,6 +156,7 @@ export function faultsSection(run: RunFile, verdict: VerdictFile): Html {
     verdict.faults.length === 0
       ? h('p', null, 'No fault was injected.')
       : [h('ul', { class: 'effects' }, effects(verdict)), faultTable(verdict)],
+    verdict.crashPoints && pointsTable('Crash points', verdict.crashPoints),
     verdict.restarts && restartTable(run, verdict.restarts),
     facts(nodeFacts(run, verdict)),
     verdict.phases.length > 0 && details('Operations by phase', phases(verdict)),

@@ -1,5 +1,7 @@
+import type { PointCounts } from '../../contract/crash-points.ts';
 import { SITUATION_NAMES, SITUATIONS, type SituationCounts } from '../../contract/situations.ts';
-import { countNoun } from '../format.ts';
+import { describePoints } from '../../run/findings/fault-wording.ts';
+import { count, countNoun } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { table, yesNo } from './parts.ts';
 
@@ -23,4 +25,24 @@ export function situationsTable(caption: string, counts: SituationCounts, isOneR
     unseen.length > 0 &&
       h('p', { class: 'note' }, `The records cannot show these situations: ${unseen.join(', ')}.`),
   ];
+}
+
+/** Which crash points were seen, and where an ambush has struck. The rare ones come first. */
+export function pointsTable(caption: string, counts: PointCounts): Html {
+  const rows = Object.entries(counts)
+    .sort(([, a], [, b]) => a.calls - b.calls)
+    .map(([point, { calls, strikes }]) => ({
+      cells: [
+        yesNo(strikes > 0, countNoun(strikes, 'time'), 'never'),
+        h('code', null, point),
+        count(calls),
+      ],
+    }));
+  if (rows.length === 0)
+    return h('p', { class: 'note' }, `Crash points: ${describePoints(counts)}.`);
+  return table(
+    caption,
+    [{ title: 'Hit' }, { title: 'Crash point' }, { title: 'Calls', isNumber: true }],
+    rows,
+  );
 }

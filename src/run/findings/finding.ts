@@ -106,6 +106,12 @@ type DoubtFinding =
       readonly lastedNs: number;
       readonly canSetElectionTimeout: boolean;
     }
+  | {
+      readonly kind: 'unfinished fault';
+      readonly fault: FaultKind;
+      readonly name: string;
+      readonly detail: string;
+    }
   | { readonly kind: 'fault not injected'; readonly fault: FaultKind }
   | {
       readonly kind: 'fault without effect';
@@ -258,6 +264,8 @@ function nameFailure(finding: Finding): string {
       return `'${finding.invariant}' ${SEEMED_BROKEN}`;
     case 'standstill':
       return 'the store stood still without its leader';
+    case 'unfinished fault':
+      return `the fault '${finding.fault}' may not have ended`;
     case 'fault not injected':
       return `no '${finding.fault}' fault was injected`;
     case 'fault without effect':

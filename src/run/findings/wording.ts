@@ -116,6 +116,8 @@ export function describeFinding(finding: Finding): string {
         `although a majority was healthy${fix}; the logs of the other nodes may say what they waited for`
       );
     }
+    case 'unfinished fault':
+      return `the fault '${finding.fault}' may not have ended on ${finding.name}, so nobody knows whether the store recovers: ${finding.detail}; fix it in the client, or raise 'timeouts.fault' in splitbrain.yaml`;
     case 'fault not injected':
       return `no '${finding.fault}' fault was injected`;
     case 'fault without effect': {

@@ -2,23 +2,30 @@ import { TXN } from '../../../checker/history/steps.ts';
 import { MIN_RESTING_RATE } from '../../../workloads/keyed-generator.ts';
 import { findWorkload } from '../../../workloads/own/own.ts';
 import { Random } from '../../base/random.ts';
+import { listReplicas } from '../../base/roles.ts';
 import { RUN_OPTIONS } from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Latency, NodeId, Settings, System } from '../../contract/system.ts';
 import { minoritySize } from '../../nemesis/changes/roster.ts';
+import { addBursts } from '../../nemesis/draw/bursts.ts';
 import { DIRECTED_KINDS } from '../../nemesis/draw/director.ts';
 import { drawScenario, shortestFaultPhaseMs } from '../../nemesis/draw/draw.ts';
 import { kindsIn, listDrawnNodes } from '../../nemesis/draw/fault-group.ts';
 import type { DrawOptions } from '../../nemesis/draw/options.ts';
 import type { Pace } from '../../nemesis/draw/timing.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
-import { FAULT_TYPES } from '../../nemesis/faults/list.ts';
+import { getFaultType, pickKinds } from '../../nemesis/faults/list.ts';
 import { listFaultKinds } from '../../nemesis/kinds.ts';
 import { drawableFaults } from '../../nemesis/needs.ts';
-import type { Majorities, RunNeeds, Scenario } from '../../nemesis/scenario/scenario.ts';
+import {
+  isHurried,
+  type Majorities,
+  type RunNeeds,
+  type Scenario,
+} from '../../nemesis/scenario/scenario.ts';
 import { findClockDriftPpm } from '../../nemesis/targets/clock-profiles.ts';
 import type { RunConfig } from './config.ts';
-import { findFailoverMs, fitElectionTimeoutMs } from './duration.ts';
+import { findFailoverMs, fitElectionTimeoutMs, USUAL_DURATION_MS } from './duration.ts';
 import { planPhases } from './phases.ts';
 
 /** What the user or a scenario has fixed. */
@@ -57,17 +64,6 @@ const DRIVER_KEYS_PER_NODE = 10;
 /** Clients must write after the faults. At usual rates, they may first read 150 times in a row. */
 const MIN_HEALED_OPERATIONS = { low: 50, usual: 250 };
 const FEW_KINDS_PERCENT = 25;
-/** Most mistakes in a Raft need one of these, and a program has time for few seeds. */
-const RAFT_KINDS: readonly FaultKind[] = [
-  'partition',
-  'slow',
-  'hold',
-  'lossy',
-  'power-cut',
-  'ambush',
-  'pause',
-  'skew',
-];
 const RAFT_KIND_PERCENT = 80;
 /**
  * Of so many seeds of a simulated Raft in a row, one has mostly acts as its faults (see `drawActs`).
@@ -114,7 +110,7 @@ const SIM_PACES: readonly Pace[] = [
 export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
   const random = new Random(fixed.seed).fork('plan');
   const pick = <T>(name: string, values: readonly T[]) => random.fork(name).pick(values);
-  const { hasVirtualTime } = getTraits(system);
+  const { hasVirtualTime, usesContainers } = getTraits(system);
   const { faultsMs: faultPhaseMs, healedMs } = planPhases(fixed.durationMs);
 
   const isDirected =
@@ -160,13 +156,18 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
   }
 
   const context = { nodes, faultPhaseMs, electionTimeoutMs: findFailoverMs(system), system };
+  const drawable = drawableFaults(system);
+  // A start costs so much that nights make few long runs. Each must try as much as several short ones.
+  const seeds = usesContainers ? Math.round(fixed.durationMs / USUAL_DURATION_MS) : 1;
   const faults =
     fixed.faults ??
-    drawKinds(random.fork('faults'), { ...context, kinds: drawableFaults(system), isDirected });
+    drawMoreKinds(random.fork('faults'), { ...context, kinds: drawable, isDirected }, seeds);
   const schedule = drawScenario(new Random(fixed.seed).fork('schedule'), {
     ...context,
     kinds: faults,
     isDirected,
+    isHurried: usesContainers,
+    mayCutPower: (fixed.faults ?? drawable).includes('power-cut'),
     // Containers need time to start, so only simulated nodes can be hit in the quickest succession.
     pace: hasVirtualTime ? drawPace(random.fork('pace'), { ...context, isDirected }) : 'brisk',
     // If not even one kind fits, the faults are shorter than an election.
@@ -194,13 +195,17 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
       ? []
       : [{ atMs: 0, action: { type: 'clients', ...clients } } as const];
   const majorities =
-    hasVirtualTime &&
+    (hasVirtualTime || usesContainers) &&
     hasKeys &&
     system.servesWithMajority &&
-    drawMajorities(random.fork('majorities'), nodes, faults);
+    drawMajorities(random.fork('majorities'), listReplicas(system, nodes), faults);
+  const steps =
+    isHurried(schedule) && fixed.rate === undefined
+      ? addBursts(random.fork('bursts'), schedule.steps, { type: 'clients', ...clients }, hasKeys)
+      : schedule.steps;
   const scenario = {
     ...schedule,
-    steps: [...first, ...schedule.steps],
+    steps: [...first, ...steps],
     ...(majorities && { majorities }),
   };
   const latency =
@@ -248,7 +253,7 @@ function drawMajorities(
   nodes: readonly NodeId[],
   kinds: readonly FaultKind[],
 ): Majorities | null {
-  const ways = kinds.filter((kind) => kind === 'crash' || kind === 'partition' || kind === 'pause');
+  const ways = pickKinds(kinds, 'crash', 'partition', 'pause');
   const mayLoseVoters = kinds.includes('membership') || kinds.includes('damage');
   const isPossible = nodes.length > 2 && ways.length > 0 && !mayLoseVoters;
   if (!isPossible || !random.chance(MAJORITIES_PERCENT)) return null;
@@ -272,6 +277,19 @@ function drawPace(
   return pace === 'relentless' && isTooMuch ? 'hectic' : pace;
 }
 
+/** The kinds that so many seeds would choose together, with their companions, as far as they fit. */
+function drawMoreKinds(random: Random, options: DrawOptions, seeds: number): readonly FaultKind[] {
+  const first = drawKinds(random, options);
+  const more = Array.from({ length: seeds - 1 }, (_, i) => drawKinds(random.fork(`${i}`), options));
+  const chosen = [...first, ...more.flat()];
+  const companions = chosen.flatMap((kind) => getFaultType({ kind }).drawing.companion ?? []);
+  const kinds = [...new Set([...chosen, ...companions])].filter((one) =>
+    options.kinds.includes(one),
+  );
+  while (kinds.length > first.length && !hasTimeFor(kinds, options)) kinds.pop();
+  return options.kinds.filter((kind) => kinds.includes(kind));
+}
+
 /**
  * Chooses about half of the kinds of fault ("swarm testing"). This finds more than a few faults of
  * every kind in each run: faults hide each other's consequences, and each kind gets more time. For
@@ -282,13 +300,16 @@ function drawPace(
 function drawKinds(random: Random, options: DrawOptions): readonly FaultKind[] {
   const { system } = options;
   const percent = (kind: FaultKind) =>
-    system?.evidence.has('raft') === true && RAFT_KINDS.includes(kind) ? RAFT_KIND_PERCENT : 50;
+    system?.evidence.has('raft') === true && getFaultType({ kind }).drawing.suitsRaft
+      ? RAFT_KIND_PERCENT
+      : 50;
   const possible = options.kinds.filter(
-    (kind) => listDrawnNodes(kind, options).length >= (FAULT_TYPES[kind].drawing.nodesMin ?? 1),
+    (kind) =>
+      listDrawnNodes(kind, options).length >= (getFaultType({ kind }).drawing.nodesMin ?? 1),
   );
   const directed = possible.filter((kind) => DIRECTED_KINDS.includes(kind));
   if (options.isDirected && directed.length > 0 && hasTimeFor(directed, options)) return directed;
-  const needsOthers = (kind: FaultKind) => FAULT_TYPES[kind].drawing.needsOthers === true;
+  const needsOthers = (kind: FaultKind) => getFaultType({ kind }).drawing.needsOthers === true;
   const [first, ...others] = random.shuffle(possible.filter((kind) => !needsOthers(kind)));
   const chosen =
     first === undefined ? [] : [first, ...others.filter((kind) => random.chance(percent(kind)))];

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { isHurried } from '../../nemesis/scenario/scenario.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { planPhases } from './phases.ts';
 import { planRun } from './plan.ts';
@@ -26,7 +27,12 @@ describe.each(['sim', 'docker'] as const)('a store with slow elections, in %s', 
     (timeoutMs, durationMs) => {
       for (const seed of SEEDS) {
         const { scenario } = planRun({ seed, durationMs, system: storeWith(timeoutMs) });
-        const faults = scenario.steps.filter(({ action }) => action?.type === 'fault');
+        const all = scenario.steps.filter(({ action }) => action?.type === 'fault');
+        // A hurried scenario has more in store, but the first fault of each kind must fit in any case.
+        const kinds = all.map(({ action }) => action?.type === 'fault' && action.fault.kind);
+        const faults = all.filter(
+          (_, i) => !isHurried(scenario) || kinds.indexOf(kinds[i] ?? false) === i,
+        );
         expect(faults.length, `seed ${seed}`).toBeGreaterThan(0);
         const endMs = Math.max(
           ...faults.map(

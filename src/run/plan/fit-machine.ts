@@ -1,9 +1,9 @@
-import type { System } from '../../contract/system.ts';
-import { FAULT_TYPES } from '../../nemesis/faults/list.ts';
-import { drawableFaults } from '../../nemesis/needs.ts';
+import type { Ability, System } from '../../contract/system.ts';
+import { getFaultType } from '../../nemesis/faults/list.ts';
+import { drawableFaults, withoutAbilities } from '../../nemesis/needs.ts';
 import {
   type Check,
-  OPTIONAL_FAULTS,
+  OPTIONAL_ABILITIES,
   summarizeCheck,
   surveyMachine,
 } from '../../runtimes/containers/machine/survey.ts';
@@ -18,21 +18,21 @@ export async function fitMachine(
   system: System,
   onDelay: (reason: string) => void,
 ): Promise<System> {
-  const dependsOnEngine =
-    system.cluster === 'docker' &&
-    drawableFaults(system).some((kind) => OPTIONAL_FAULTS.includes(kind));
+  const dependsOnEngine = system.cluster === 'docker' && listOptionalAbilities(system).length > 0;
   return dependsOnEngine ? applyChecks(system, await surveyMachine(onDelay)) : system;
 }
 
 /** Like `fitMachine`, for a system in containers and a machine that was already tried. */
 export function applyChecks(system: System, checks: readonly Check[]): System {
-  const abilities = new Set(system.abilities);
-  const obstacles = { ...system.obstacles };
-  for (const kind of drawableFaults(system)) {
-    const failed = checks.find(({ name, ok }) => name === kind && !ok);
-    if (failed === undefined) continue;
-    obstacles[kind] = summarizeCheck(failed);
-    for (const ability of FAULT_TYPES[kind].abilities) abilities.delete(ability);
-  }
-  return { ...system, abilities, obstacles };
+  const missing = listOptionalAbilities(system).flatMap((ability) => {
+    const failed = checks.find(({ name, ok }) => name === OPTIONAL_ABILITIES.get(ability) && !ok);
+    return failed === undefined ? [] : [[ability, summarizeCheck(failed)] as const];
+  });
+  return withoutAbilities(system, new Map(missing));
+}
+
+/** Those that an engine may lack, and that the faults of a seed can need. */
+function listOptionalAbilities(system: System): readonly Ability[] {
+  const needed = drawableFaults(system).flatMap((kind) => getFaultType({ kind }).abilities);
+  return needed.filter((one) => OPTIONAL_ABILITIES.has(one) && system.abilities.has(one));
 }

@@ -85,7 +85,7 @@ function sourceOf(scenario: string | Scenario, { system, nodes }: RunOptions): S
   if (typeof scenario !== 'string')
     return { scenario, error: (_, message) => new UsageError(message) };
   const path = scenarioPath(scenario);
-  const source = readScenario(path, system?.nodeNames, system?.roles);
+  const source = readScenario(path, system?.nodeNames, system?.roles, system?.ownFaults);
   // Which node a name means may depend on how many there are.
   const count = nodes ?? source.scenario.run?.nodes ?? system?.nodeCount;
   const names =
@@ -93,5 +93,5 @@ function sourceOf(scenario: string | Scenario, { system, nodes }: RunOptions): S
     count >= NODES.least &&
     count <= NODES.most &&
     system?.nameNodes?.(count);
-  return names ? readScenario(path, names, system?.roles) : source;
+  return names ? readScenario(path, names, system?.roles, system?.ownFaults) : source;
 }

@@ -18,12 +18,14 @@ import { getTraits } from '../../contract/runtime.ts';
 import { clientHostOf, type Settings, type System } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
 import {
+  checkKindNames,
   describeObstacle,
   explainUndrawn,
   possibleFaults,
   possibleFaultsText,
 } from '../../nemesis/needs.ts';
 import { checkScenario } from '../../nemesis/scenario/check-scenario.ts';
+import { STEP_KEYS } from '../../nemesis/scenario/file-schema.ts';
 import { type RunNeeds, type Scenario, withRepeated } from '../../nemesis/scenario/scenario.ts';
 import { findClockDriftPpm } from '../../nemesis/targets/clock-profiles.ts';
 import { pickOptions, type RunConfig, recordOf } from './config.ts';
@@ -61,6 +63,7 @@ export interface PlannedRun {
  * @throws UsageError if the options contradict each other or cannot be satisfied
  */
 export function planRun(given: PlanOptions): PlannedRun {
+  checkKindNames(given.system, STEP_KEYS);
   const options = withScenario(given);
   const { nameOf, source } = options;
   const fixed = checkOptions(options, given.system);

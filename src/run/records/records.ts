@@ -3,6 +3,7 @@ import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
+import type { UnfinishedFault } from '../../contract/own-faults.ts';
 import type { Situations } from '../../contract/situations.ts';
 import type { ClientTraffic, RepeatedRequest } from '../../contract/system.ts';
 import type { TraceCheck, TraceContext } from '../../contract/trace-check.ts';
@@ -58,6 +59,12 @@ export type RunObservation =
   | ({ readonly type: 'restart' } & RestartRecord)
   /** A fault was skipped, started, ended or measured. The last record of a fault counts. */
   | { readonly type: 'fault'; readonly fault: FaultRecord }
+  /** Why the cluster lacks kinds of fault, if its start has shown that. */
+  | { readonly type: 'left out'; readonly reasons: Readonly<Record<string, string>> }
+  /** The number of calls for each crash point of each node. Only if they were watched. */
+  | { readonly type: 'crash points'; readonly calls: readonly (readonly [string, number])[] }
+  /** Only if there were any. */
+  | { readonly type: 'unfinished'; readonly faults: readonly UnfinishedFault[] }
   /** A round of the scenario is over. */
   | ({ readonly type: 'round' } & RoundRecord)
   | ({ readonly type: 'majority' } & MajorityRecord)

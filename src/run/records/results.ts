@@ -1,5 +1,6 @@
 import type { ProcessIdentity } from '../../base/process-identity.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
+import type { PointCounts } from '../../contract/crash-points.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
 import type { Situations } from '../../contract/situations.ts';
 import type {
@@ -9,7 +10,7 @@ import type {
   TraceCheck,
   TraceFinding,
 } from '../../contract/trace-check.ts';
-import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
+import type { ByKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import type { FindingLabel } from '../findings/finding.ts';
 import type { Symptom } from '../findings/symptom.ts';
@@ -197,6 +198,8 @@ export interface VerdictFile {
   };
   /** Each fault with its measured effect. */
   readonly faults: readonly FaultRecord[];
+  /** The crash points that the nodes came to. Missing if the run did not watch them. */
+  readonly crashPoints?: PointCounts;
   /** Restarts that something else caused, such as an upgrade. Missing if there were none. */
   readonly restarts?: readonly RestartRecord[];
   /** Such restarts and their cause, as a phrase. Missing if there were none, or `sentence` has them. */
@@ -204,9 +207,7 @@ export interface VerdictFile {
   /** What became of the node whose files were damaged, as a phrase. Missing if there is none. */
   readonly victim?: string;
   /** For each kind, how many faults were injected, and how many had an effect. */
-  readonly effects: Readonly<
-    Partial<Record<FaultKind, { readonly injected: number; readonly effective: number }>>
-  >;
+  readonly effects: ByKind<{ readonly injected: number; readonly effective: number }>;
   /** Null if the system cannot tell who leads. */
   readonly leaderChanges: { readonly total: number; readonly duringFaults: number } | null;
   /** Each change of leader. Empty if the store has several leaders at a time. */

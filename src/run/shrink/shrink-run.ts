@@ -2,7 +2,7 @@ import { renameSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { forFile } from '../../base/command-line.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
-import { faultActions, type Scenario } from '../../nemesis/scenario/scenario.ts';
+import { faultActions, isHurried, type Scenario } from '../../nemesis/scenario/scenario.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import type { PlannedRun } from '../plan/plan.ts';
 import { RUN_FILES, writeJson } from '../records/folder.ts';
@@ -63,7 +63,8 @@ interface SearchResult extends Simplest, Pick<ShrunkFile, 'repeated'> {
  *
  * @returns null if nothing simpler was found in time
  */
-export async function shrinkRun(request: ShrinkRunRequest): Promise<ShrunkOutcome | null> {
+export async function shrinkRun(whole: ShrinkRunRequest): Promise<ShrunkOutcome | null> {
+  const request = { ...whole, plan: withoutUnreached(whole.plan, whole.verdict) };
   const { folder, plan, target, startedAt } = request;
   const results = join(folder, FOLDER);
   const work = join(folder, WORK_FOLDER);
@@ -96,6 +97,20 @@ export async function shrinkRun(request: ShrinkRunRequest): Promise<ShrunkOutcom
   } finally {
     rmSync(work, { recursive: true, force: true });
   }
+}
+
+/** A hurried scenario has several times as many steps as its run has come to. */
+function withoutUnreached(plan: PlannedRun, { faults }: VerdictFile): PlannedRun {
+  const { scenario } = plan;
+  if (!isHurried(scenario)) return plan;
+  const done = new Set(faults.flatMap(({ id, state }) => (state === 'done' ? id : [])));
+  const end = scenario.steps.findLastIndex(
+    ({ action }) => action?.type === 'fault' && done.has(action.id),
+  );
+  const steps = scenario.steps
+    .slice(0, end + 1)
+    .filter(({ action }) => action?.type !== 'fault' || done.has(action.id));
+  return { ...plan, scenario: { ...scenario, steps } };
 }
 
 /** Searches in memory, and repeats the simplest run with records. */

@@ -1,4 +1,5 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { addPointCounts, type PointCounts } from '../../contract/crash-points.ts';
 import { describeSharing } from '../../contract/link-sharing.ts';
 import type { Evidence } from '../../contract/system.ts';
 import { describeOtherRestarts } from '../findings/wording.ts';
@@ -58,6 +59,8 @@ function assembleVerdict(
   const propagation = measurePropagation(history, workload, messages);
   const knowsLeaders = config.system.evidence.includes('leader');
   const { reads } = workload;
+  const crashPoints = countPoints(records, faults);
+  const leftOut = { ...config.leftOut, ...findLast(observations, 'left out')?.reasons };
   const hasToldRestarts =
     judgement.verdict === 'valid' || judgement.findings?.[0]?.kind === 'disturbed nodes';
   const disturbance = hasToldRestarts
@@ -78,6 +81,7 @@ function assembleVerdict(
     phases,
     rounds,
     faults,
+    ...(crashPoints && { crashPoints }),
     ...(restarts.length === 0 ? {} : { restarts }),
     ...(disturbance === null ? {} : { disturbance }),
     ...(victim === null ? {} : { victim }),
@@ -98,7 +102,7 @@ function assembleVerdict(
     check,
     ...(story.length === 0 ? {} : { story }),
     ...(assumptions.length === 0 ? {} : { assumptions }),
-    ...(config.leftOut && { leftOut: config.leftOut }),
+    ...(Object.keys(leftOut).length > 0 && { leftOut }),
     ...(clues.length === 0 ? {} : { clues }),
     ...(advice === null ? {} : { advice }),
     ...(stream === null ? {} : { stream }),
@@ -109,6 +113,21 @@ function assembleVerdict(
     ),
     wallDurationMs: findLast(observations, 'end')?.wallDurationMs ?? null,
   };
+}
+
+function countPoints(
+  { observations }: RunRecords,
+  faults: VerdictFile['faults'],
+): PointCounts | undefined {
+  const seen = findLast(observations, 'crash points')?.calls;
+  const struck = faults.flatMap(({ strikes = [] }) => strikes);
+  return (
+    seen &&
+    addPointCounts([
+      ...seen.map(([point, calls]) => ({ [point]: { calls, strikes: 0 } })),
+      ...struck.map(({ point }) => ({ [point]: { calls: 0, strikes: 1 } })),
+    ])
+  );
 }
 
 function countLeaderChanges(

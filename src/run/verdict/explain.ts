@@ -8,6 +8,7 @@ import {
   type StateGuesses,
 } from '../../invariants/story/causes/wrong-state.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import { getFaultType } from '../../nemesis/faults/list.ts';
 import {
   ACKNOWLEDGED_ALONE,
   adviceFor,
@@ -38,8 +39,6 @@ import {
   wrongAnswersOf,
 } from './story.ts';
 
-/** The faults that certainly restart each of their nodes. */
-const RESTARTS: readonly FaultRecord['kind'][] = ['crash', 'power-cut', 'restart'];
 /** Without faults, a replica is not further behind than this. */
 const MAX_LAG_NS = 1e9;
 
@@ -173,7 +172,7 @@ function guessFromState(
   if (facts === null || facts.isOnlyBehind) return { likely: [], possible: [] };
   const startNs = faults.findLast(
     ({ kind, nodes, startNs }) =>
-      RESTARTS.includes(kind) && nodes.some((one) => one === node) && (startNs ?? time) < time,
+      restartsForCertain(kind) && nodes.some((one) => one === node) && (startNs ?? time) < time,
   )?.startNs;
   // Without traces, an old value in a read may as well come from a node that is catching up.
   const restart: PastEvent | undefined =
@@ -181,6 +180,12 @@ function guessFromState(
       ? { name: nodeName(node, nodeNames), ageNs: time - startNs }
       : undefined;
   return guessWrongState(facts, { restart });
+}
+
+/** A node need not stop when its disk fails. */
+function restartsForCertain(kind: FaultRecord['kind']): boolean {
+  const { restartsNodes, failsDisks } = getFaultType({ kind });
+  return restartsNodes === 'once' && !failsDisks;
 }
 
 /** Whether a read missed a write that another node had just acknowledged, without any fault. */

@@ -125,6 +125,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
       .filter((one) => one.hasServed === false && !traces.invariants?.hasUnknownVoters)
       .map((one) => describeStuckMajority(one, system.nodeNames)),
     failedRestarts,
+    unfinished: findLast(observations, 'unfinished')?.faults ?? [],
     uncaught: ofType(observations, 'uncaught exception').map(({ message }) => message),
     otherRestarts: restarts.length,
     disturbedNodes: findLast(observations, 'disturbed nodes')?.nodes ?? [],

@@ -458,3 +458,20 @@ describe('the requests on the links from clients', () => {
     expect(findBypass(makeHistory('write', [0]), undefined, ['read'])).toBeNull();
   });
 });
+
+describe("a client's fault that may never have ended", () => {
+  const unfinished = [{ name: 'freeze', node: 2, reason: 'heal failed: timeout' }];
+
+  it('never makes the store to blame for not recovering', () => {
+    const stuck = { serviceProblems: ['no write succeeded'], failedRestarts: ['n2 exited'] };
+    expect(judge(facts(stuck)).verdict).toBe('violation');
+    expect(judge(facts({ ...stuck, unfinished })).sentence).toMatch(
+      /^inconclusive: the fault 'freeze' may not have ended on n2, .*heal failed: timeout/,
+    );
+  });
+
+  it('excuses no wrong answer', () => {
+    const wrongAnswers = [{ kind: 'wrong answer', detail: 'x' }] as const;
+    expect(judge(facts({ wrongAnswers, unfinished })).verdict).toBe('violation');
+  });
+});

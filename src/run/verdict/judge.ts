@@ -1,10 +1,12 @@
 import { plural } from '../../../checker/plural.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import { nodeName } from '../../base/network.ts';
+import type { UnfinishedFault } from '../../contract/own-faults.ts';
 import type { Evidence } from '../../contract/system.ts';
 import type { DiskFailure } from '../../contract/trace-check.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import { getFaultType } from '../../nemesis/faults/list.ts';
+import { faultKinds } from '../../nemesis/kinds.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import {
   type DisprovedFault,
@@ -51,6 +53,8 @@ export interface RunFacts {
    * What each node did that could not start again after a fault, with the last lines of its log.
    */
   readonly failedRestarts: readonly string[];
+  /** The client's faults that may never have ended. Default: none */
+  readonly unfinished?: readonly UnfinishedFault[];
   /** The exceptions and panics that ended nodes, with their stacks. Default: none */
   readonly uncaught?: readonly string[];
   /** How often something else restarted a node. Default: never */
@@ -120,8 +124,13 @@ const DOUBT_CHECKS: readonly RunCheck[] = [
   findMissingEffects,
 ];
 
+const NO_RECOVERY_PROBLEMS = { serviceProblems: [], stuckMajorities: [], failedRestarts: [] };
+
 /** Finds the verdict: violation > error > inconclusive > valid. */
-export function judge(facts: RunFacts): Judgement {
+export function judge(all: RunFacts): Judgement {
+  const unfinished = findUnfinishedFaults(all);
+  // A store need not recover while a fault is still in force.
+  const facts = unfinished.length === 0 ? all : { ...all, ...NO_RECOVERY_PROBLEMS };
   const effects = countEffects(facts);
   const because = (verdict: Verdict, found: readonly Finding[]): Judgement => {
     const reasons = found.map(describeFinding);
@@ -141,6 +150,7 @@ export function judge(facts: RunFacts): Judgement {
   if (violations.length > 0) return because('violation', [...violations, ...compareChecks(facts)]);
   const errors = run(ERROR_CHECKS);
   if (errors.length > 0) return because('error', errors);
+  if (unfinished.length > 0) return because('inconclusive', unfinished);
   const { how, atNs, ofNs: plannedNs } = facts.ending;
   // One finding is enough for a run that ended early: everything else is missing because of that.
   if (how !== 'complete')
@@ -273,6 +283,15 @@ function findCause({ disturbedNodes: nodes = [], timeouts }: RunFacts): Finding[
   return timeouts ? [timeouts] : [];
 }
 
+function findUnfinishedFaults({ unfinished = [], nodeNames }: RunFacts): Finding[] {
+  return unfinished.map(({ name: fault, node, reason: detail }) => ({
+    kind: 'unfinished fault',
+    fault,
+    name: nodeName(node, nodeNames),
+    detail,
+  }));
+}
+
 function findDoubtfulRule({ invariants }: RunFacts): Finding[] {
   return invariants?.doubt ? [{ kind: 'rule in doubt', ...invariants.doubt }] : [];
 }
@@ -325,7 +344,7 @@ function findMissingAgreement({ check, evidence, unreadKeys, convergence }: RunF
 }
 
 function countEffects({ kinds, faults }: RunFacts): Effects {
-  const effects: { [kind in FaultKind]?: { injected: number; effective: number } } = {};
+  const effects: Record<string, { injected: number; effective: number }> = {};
   for (const kind of new Set([...kinds, ...faults.map((fault) => fault.kind)])) {
     const injected = faults.filter((fault) => fault.kind === kind && fault.state === 'done');
     const effective = injected.filter((fault) => fault.hadEffect);
@@ -369,8 +388,9 @@ function findMissingEffects(facts: RunFacts): Finding[] {
     if (injected === 0) return [{ kind: 'fault not injected', fault: kind }];
     if (done.some(isExplained)) return [];
     const without = done.find(({ hadEffect }) => hadEffect === false);
-    // The nodes that could have measured it may have been down because of another fault.
-    if (without === undefined && hadAnyEffect) return [];
+    // The nodes that could have measured it may have been down because of another fault. But a
+    // client's fault that always throws may well do nothing.
+    if (without === undefined && hadAnyEffect && faultKinds.includes(kind)) return [];
     const { evidence: detail = '' } = without ?? done[0] ?? {};
     return [{ kind: 'fault without effect', fault: kind, injected, detail }];
   });

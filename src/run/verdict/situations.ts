@@ -1,7 +1,8 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { findCertainSpan } from '../../base/fault-times.ts';
 import type { Situations } from '../../contract/situations.ts';
-import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
+import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import { getFaultType } from '../../nemesis/faults/list.ts';
 import type { LeaderRecord } from '../records/results.ts';
 
 /** The records from which situations around leaders are counted. */
@@ -11,9 +12,6 @@ interface LeaderRecords {
   readonly faults: readonly FaultRecord[];
   readonly leaders: readonly LeaderRecord[];
 }
-
-/** After these, a leader keeps its state, and may not know that it has a successor. */
-const HIDING: readonly FaultKind[] = ['partition', 'hold', 'pause', 'stalled-disk'];
 
 /** The situations that every store can show if it reports its leader. */
 export function findLeaderSituations(records: LeaderRecords): Situations {
@@ -36,7 +34,9 @@ function hasDeposedRead(
 ): boolean {
   const { kind, nodes, startNs } = fault;
   const endNs = findCertainSpan(fault)?.toNs ?? Infinity;
-  if (!HIDING.includes(kind) || startNs === null || endNs === Infinity) return false;
+  // Such a leader keeps its state, and may not know that it has a successor.
+  const isHidden = getFaultType({ kind }).leavesNodes === 'hidden';
+  if (!isHidden || startNs === null || endNs === Infinity) return false;
   const i = reigns.findLastIndex(({ atNs }) => atNs <= startNs);
   const old = reigns[i]?.node;
   const next = reigns[i + 1];

@@ -11,28 +11,33 @@ import { maskKnownSecrets } from '../../base/secrets.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { ClientFactory } from '../../contract/client-factory.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
+import type { NodePoints } from '../../contract/crash-points.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
 import type {
+  Ability,
   AdminCommand,
   AdminCommandReply,
   ClientTraffic,
   Cluster,
   ClusterConfig,
   ClusterSession,
+  DiskProblem,
   Link,
   NodeDisk,
   NodeId,
   Observation,
   Skew,
 } from '../../contract/system.ts';
+import { RemoteOwnFaults } from '../remote/own-faults.ts';
 import type { ComposeProject } from './compose-project.ts';
 import { type ContainerState, Containers } from './engine/containers.ts';
-import { proxyName } from './engine/names.ts';
+import { nodeContainer, proxyName } from './engine/names.ts';
 import { planCluster } from './layout.ts';
 import { cleanRun } from './leftovers/clean.ts';
 import type { Border } from './network/border.ts';
 import { ToxiproxyWatch } from './network/toxiproxy-watch.ts';
 import { type Exit, NodeProcesses } from './node-processes.ts';
+import { Obstacles } from './project/obstacles.ts';
 import { Restarts, SIGKILL_EXIT_CODE } from './restarts.ts';
 import { saveNodes } from './save-nodes.ts';
 import {
@@ -52,6 +57,7 @@ export class ComposeCluster implements Cluster {
   readonly clock: Clock = new RealClock();
   readonly nodes: readonly NodeId[];
   readonly failure: Promise<Error>;
+  ownFaults: RemoteOwnFaults | undefined;
   readonly #parts: ClusterParts;
   readonly #nodesFolder: string;
   readonly #clockProfiles: ClusterConfig['clockProfiles'];
@@ -61,7 +67,7 @@ export class ComposeCluster implements Cluster {
   readonly #abort = new AbortController();
   /** Closes what this process has opened. */
   readonly #closers: (() => void)[] = [];
-  /** The last start or power cut of each node. */
+  /** The last start, crash or power cut of each node. */
   readonly #turns = new Map<NodeId, Promise<unknown>>();
   #fail: (error: Error) => void = () => {};
   #starting: Promise<RunningCluster> | null = null;
@@ -94,6 +100,7 @@ export class ComposeCluster implements Cluster {
       clock: this.clock,
       processes: new NodeProcesses(layout, containers, (exit) => void this.#onExit(exit)),
       offered: new OfferedRequests(),
+      obstacles: new Obstacles(config.areFaultsDrawn),
       workFolder: join(dirname(this.#nodesFolder), 'docker'),
     };
     this.#toxiproxyWatch = new ToxiproxyWatch(
@@ -110,6 +117,10 @@ export class ComposeCluster implements Cluster {
     const names = this.#running?.description.services.map(({ name }) => name);
     const { definition, processes } = this.#parts;
     return names?.filter((name) => !definition.nodes.includes(name) && processes.running.has(name));
+  }
+
+  get obstacles(): ReadonlyMap<Ability, string> {
+    return this.#parts.obstacles.found;
   }
 
   async start(): Promise<void> {
@@ -137,6 +148,7 @@ export class ComposeCluster implements Cluster {
     this.#abort.signal.throwIfAborted();
     this.#running = running;
     this.#restarts = this.#makeRestarts(running, (this.clock.nowNs() - createdNs) / NS_PER_MS);
+    this.ownFaults = this.#makeOwnFaults(running);
     this.#toxiproxyWatch.start();
     if (!this.#mayDamage) return;
     const { layout, definition } = this.#parts;
@@ -168,7 +180,7 @@ export class ComposeCluster implements Cluster {
 
   async crash(node: NodeId): Promise<void> {
     this.#requireRunning();
-    await this.#parts.processes.crash(node);
+    await this.#inTurn(node, () => this.#parts.processes.crash(node));
   }
 
   async shutDown(node: NodeId): Promise<'exited' | 'killed'> {
@@ -179,13 +191,15 @@ export class ComposeCluster implements Cluster {
   }
 
   async restart(node: NodeId): Promise<void> {
-    this.#requireRunning();
+    await this.#stopAfterFailedSync(node);
     await this.#restarts?.restart(node, false);
   }
 
   async pause(node: NodeId): Promise<void> {
-    this.#requireRunning();
-    await this.#parts.processes.pause(node);
+    const listener = this.#requireRunning().listeners.get(node);
+    const { processes } = this.#parts;
+    if (listener === undefined || processes.state(node) !== 'running') await processes.pause(node);
+    else await listener.restDuring(() => processes.pause(node));
   }
 
   async resume(node: NodeId): Promise<void> {
@@ -203,6 +217,17 @@ export class ComposeCluster implements Cluster {
       await processes.crash(node);
       await disks.cutPower(node);
     });
+  }
+
+  /** @throws HarnessError unless the cluster was started with `ClusterConfig.crashPoints` */
+  async setDiskProblem(node: NodeId, problem: DiskProblem): Promise<void> {
+    const listener = this.#requireRunning().listeners.get(node);
+    if (!listener) throw new HarnessError('this cluster was started without crash points');
+    await listener.setProblem(problem);
+  }
+
+  getCrashPoints(node: NodeId): NodePoints | undefined {
+    return this.#running?.listeners.get(node);
   }
 
   getDisk(node: NodeId): NodeDisk | undefined {
@@ -233,10 +258,14 @@ export class ComposeCluster implements Cluster {
   /**
    * Checks that the nodes' clocks can be skewed as planned. All nodes must already serve clients.
    *
-   * @throws UsageError that names the first node whose clock cannot be skewed
+   * @throws UsageError that names the first node whose clock cannot be skewed, if the user wants that
    */
   async checkClocks(): Promise<void> {
-    await this.#requireRunning().clocks?.check(this.#parts.layout.services, this.#clockProfiles);
+    const { clocks } = this.#requireRunning();
+    const { obstacles, layout } = this.#parts;
+    await obstacles.attempt(['skew-wall', 'skew-rate'], () =>
+      clocks?.check(layout.services, this.#clockProfiles),
+    );
   }
 
   async block(links: readonly Link[]): Promise<void> {
@@ -264,18 +293,21 @@ export class ComposeCluster implements Cluster {
   }
 
   async heal(): Promise<void> {
-    const { links, clocks } = this.#requireRunning();
+    const { links, clocks, listeners } = this.#requireRunning();
     const inState = (state: ContainerState): readonly NodeId[] =>
       this.nodes.filter((node) => this.#parts.processes.state(node) === state);
     // Nodes resume first: Toxiproxy hangs when it releases a lot of data to a paused node.
     await Promise.all(inState('paused').map((node) => this.resume(node)));
     await Promise.all([
       links.healAll(),
-      ...(clocks === null
+      ...[...listeners.values()].map((listener) => listener.setProblem({})),
+      ...(clocks === null || this.obstacles.has('skew-wall')
         ? []
         : this.nodes.map((node) => clocks.skew(node, { offsetMs: 0, rate: 1 }))),
     ]);
+    await Promise.all(this.nodes.map((node) => this.#stopAfterFailedSync(node)));
     await Promise.all(inState('down').map((node) => this.#restarts?.restart(node, true)));
+    await this.ownFaults?.healAll();
   }
 
   async waitForRestarts(stop: { readonly stopped: boolean }): Promise<void> {
@@ -322,6 +354,21 @@ export class ComposeCluster implements Cluster {
     return { requests, otherAddresses, linkSharing: clients.linkSharing };
   }
 
+  #makeOwnFaults({ control, observer }: RunningCluster): RemoteOwnFaults | undefined {
+    const { clients, layout } = this.#parts;
+    const findPlace = (node: NodeId) => {
+      const address = control.get(node);
+      if (address === undefined || !observer.isListening(node)) return null;
+      return { control: address, exec: ['docker', 'exec', nodeContainer(layout, node)] };
+    };
+    return clients.faults && new RemoteOwnFaults(clients.faults, findPlace);
+  }
+
+  /** A correct store may refuse all writes after a failed sync, until its operator restarts it. */
+  async #stopAfterFailedSync(node: NodeId): Promise<void> {
+    if (this.#requireRunning().listeners.get(node)?.hasFailedSync) await this.crash(node);
+  }
+
   #makeRestarts(running: RunningCluster, firstStartMs: number): Restarts {
     const { definition, layout, processes, containers } = this.#parts;
     const { restarting, portWatch, observer, links } = running;
@@ -339,7 +386,8 @@ export class ComposeCluster implements Cluster {
         await portWatch.update(node);
         return await observer.ask(node);
       },
-      hasLinkFaults: () => links.hasFaults,
+      hasExcuse: () => links.hasFaults || this.ownFaults?.isAnyLasting === true,
+      hasListener: layout.hasCrashPoints,
       inspect: running.inspect,
       readLog: (node) => containers.readLog(node),
       fail: (error) => this.#fail(error),
@@ -347,7 +395,7 @@ export class ComposeCluster implements Cluster {
   }
 
   /**
-   * Keeps the starts and power cuts of a node apart. Otherwise it could start on a disk that is
+   * Keeps the starts, crashes and power cuts of a node apart. Otherwise it could start on a disk that is
    * being shut down.
    */
   #inTurn<T>(node: NodeId, action: () => Promise<T>): Promise<T> {
@@ -378,6 +426,13 @@ export class ComposeCluster implements Cluster {
     if (this.#running === null || this.#stopping !== null) return;
     const isTraced = this.#parts.layout.trace?.exitCodes.includes(exit.exitCode);
     if (isTraced && !this.#restarts?.damaged.has(exit.node)) return;
+    const listener = this.#running.listeners.get(exit.node);
+    // A correct store may stop when its disk fails or hangs.
+    const isExcused = () => listener?.hasFailedSync || listener?.problem.isStalled;
+    if (isExcused()) return;
+    // The news of a failed sync may still be on its way.
+    await listener?.update().catch(() => {});
+    if (isExcused()) return;
     await this.#restarts?.onExit(exit);
   }
 

@@ -32,6 +32,10 @@ export interface ClusterLayout extends Layout {
   readonly published: readonly Route[];
   /** Whether the run may skew clocks. */
   readonly hasClocks: boolean;
+  /** Whether a listener watches the crash points of each node. */
+  readonly hasCrashPoints: boolean;
+  /** Whether nodes start through a launcher of ours, for one of these two. */
+  readonly hasLauncher: boolean;
   /** Whether the run may cut the power. */
   readonly hasPowerCuts: boolean;
   /** Whether the client is the user's, which may need any port of any service. */
@@ -43,11 +47,15 @@ export interface ClusterLayout extends Layout {
 /** Plans all routes of a cluster: between nodes, from clients, and for observation. */
 export function planCluster(
   project: Omit<ComposeProject, 'name' | 'composeFile'>,
-  config: Pick<ClusterConfig, 'runId' | 'nodes' | 'clients' | 'clockProfiles' | 'powerCuts'>,
+  config: Pick<
+    ClusterConfig,
+    'runId' | 'nodes' | 'clients' | 'clockProfiles' | 'powerCuts' | 'crashPoints'
+  >,
   hasGateway = false,
 ): ClusterLayout {
   const { nodes: services, adminPort, trace } = project;
-  const { runId, nodes, clients, clockProfiles, powerCuts } = config;
+  const { runId, nodes, clients, clockProfiles, powerCuts, crashPoints = false } = config;
+  const hasClocks = Object.values(clockProfiles).some((profile) => profile !== 'none');
   const layout = planLayout(runId, nodes, clients);
   const routes = nodes.flatMap((to) => {
     // Nobody connects to a node without a port, but faults of its links still need their routes.
@@ -63,7 +71,9 @@ export function planCluster(
     hasPowerCuts: powerCuts,
     hasGateway,
     trace: trace ?? null,
-    hasClocks: Object.values(clockProfiles).some((profile) => profile !== 'none'),
+    hasClocks,
+    hasCrashPoints: crashPoints,
+    hasLauncher: hasClocks || crashPoints,
     published: routes.map((route, i) => ({ ...route, proxyPort: FIRST_PROXY_PORT + i })),
   };
 }

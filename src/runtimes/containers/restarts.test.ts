@@ -69,7 +69,7 @@ async function outcomeOf(
     services: new Map([1, 2].map((node) => [node, node === 1 ? 'a' : 'b'])),
     processes: { start, state: (node) => (node === 1 ? state : 'running') },
     ask: async () => ({ isServing, isAnswering: isServing && !starts[count - 1]?.isSilent }),
-    hasLinkFaults: () => isCutOff && !isHealed,
+    hasExcuse: () => isCutOff && !isHealed,
     inspect: () => ({ name: 'a', port: 80, ports: { open: [], local: [] } }),
     readLog: async () => log.split('\n'),
     fail: (error) => failures.push(error),

@@ -23,6 +23,8 @@ const RECOVERY_STARTS = 3;
 const POLL_MS = 50;
 /** The pause before a service with a restart policy is started again. */
 const RETRY_MS = 500;
+/** A signal can interrupt a call until the listener has received it. No real disk allows that. */
+const INTERRUPTED = /\bEINTR\b|interrupted system call/i;
 
 /** What is needed to restart nodes as Docker's restart policy would. */
 export interface RestartsOptions {
@@ -39,7 +41,10 @@ export interface RestartsOptions {
   readonly restartMs?: number | undefined;
   readonly processes: Pick<NodeProcesses, 'start' | 'state'>;
   ask(node: NodeId): Promise<{ readonly isServing: boolean; readonly isAnswering: boolean }>;
-  hasLinkFaults(): boolean;
+  /** Whether a fault is in force that may keep any node from starting, such as a partition. */
+  hasExcuse(): boolean;
+  /** Whether the nodes' crash points are watched. */
+  readonly hasListener?: boolean;
   inspect(node: NodeId): NodeFacts;
   readLog(node: NodeId): Promise<readonly string[]>;
   fail(error: Error): void;
@@ -138,8 +143,13 @@ export class Restarts {
     }
     const name = services.get(node) ?? '';
     const lines = await readLog(node);
-    if (when === null) return fail(blameExit(exit, name, lines));
     const log = describeLogEnd(lines);
+    if (this.#options.hasListener && INTERRUPTED.test(log)) {
+      const why =
+        "splitbrain's listener for crash points lets a signal do that to a call to the disk";
+      return fail(new HarnessError(`${name} exited after an interrupted call, and ${why}. ${log}`));
+    }
+    if (when === null) return fail(blameExit(exit, name, lines));
     fail(blameFailedRestart(node, `${name} exited with code ${exitCode} ${when}. ${log}`));
   }
 
@@ -189,10 +199,10 @@ export class Restarts {
   }
 
   #canReachPeers(node: NodeId): boolean {
-    const { services, processes, hasLinkFaults } = this.#options;
+    const { services, processes, hasExcuse } = this.#options;
     const isUp = (peer: NodeId) => processes.state(peer) === 'running' && !this.#isStarting(peer);
     return (
-      !hasLinkFaults() &&
+      !hasExcuse() &&
       [...services.keys()].every((peer) => peer === node || isUp(peer) || this.damaged.has(peer))
     );
   }

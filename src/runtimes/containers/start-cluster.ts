@@ -13,8 +13,9 @@ import type { ComposeProject } from './compose-project.ts';
 import type { Disks } from './disks.ts';
 import type { Containers } from './engine/containers.ts';
 import { docker, engineVersion } from './engine/docker-cli.ts';
-import { controlProxyName, nodeContainer } from './engine/names.ts';
+import { controlProxyName, networkContainer, nodeContainer } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
+import { explainObstacle, Listener, RELAY } from './listener.ts';
 import type { Border } from './network/border.ts';
 import { GATEWAY_SERVICE } from './network/gateway.ts';
 import { PortWatch } from './network/port-watch.ts';
@@ -39,6 +40,9 @@ const OTHER_PORT_TIMEOUT_MS = 60_000;
 const POLL_MS = 100;
 /** How a program exits if its libraries cannot be linked. */
 const LOADER_EXIT_CODE = 127;
+const NEEDS_RIGHTS = /sudo|\bsu\b|privilege|permission denied|not permitted/i;
+const NO_NEW_RIGHTS =
+  ' With crash points, programs gain no rights through sudo, setuid or file capabilities. If it needs them, choose faults without ambush, slow-disk, stalled-disk and disk-error.';
 /** After this time, the user is told which nodes have not answered yet. */
 const DELAY_MS = 5000;
 
@@ -75,6 +79,10 @@ export interface RunningCluster extends Network {
   readonly restarting: ReadonlySet<string>;
   /** Null if no clock will be skewed. */
   readonly clocks: Clocks | null;
+  /** Empty if no fault needs crash points. */
+  readonly listeners: ReadonlyMap<NodeId, Listener>;
+  /** The nodes' addresses on routes that no fault touches. */
+  readonly control: ReadonlyMap<NodeId, NodeAddress>;
   /** Null if the power will not be cut. */
   readonly disks: Disks | null;
   readonly copies: readonly CopiedPath[];
@@ -121,6 +129,7 @@ export async function startCluster(
   const portWatch = new PortWatch(network.holders, network.links);
   onOpened(() => portWatch.stop());
   portWatch.run().catch((error) => onFailure(new HarnessError(messageOf(error))));
+  const listeners = await startRelays(layout, hooks);
   await startServices(project, [], signal).catch(async (error) => {
     // The compose tool may name only a service that waited for the one that died.
     const dead = layout.nodes.find(
@@ -132,7 +141,7 @@ export async function startCluster(
   await processes.waitForFirstStarts();
   const control = controlAddresses(layout, network);
   const clocks = layout.hasClocks ? new Clocks(network.holders) : null;
-  const probe = makeProbe(parts, network, portWatch, clocks);
+  const probe = makeProbe(parts, network, portWatch, clocks, listeners);
   const observer = new Observer({ ...parts, probe, control });
   const { services } = layout;
   const { restarting } = project;
@@ -144,6 +153,7 @@ export async function startCluster(
   const inspect = (node: NodeId) => inspectNode(starting, node);
   await clients.setUpStore?.(served, signal, { inspect: async () => layout.nodes.map(inspect) });
   await waitForNodes(starting, 'isAnswering', hooks);
+  await parts.obstacles.attempt(['crash-points'], () => checkListeners(listeners, services));
   // From now on, Docker must not restart nodes: a crashed node stays down until the fault ends.
   const nodes = layout.nodes.map((node) => nodeContainer(layout, node));
   await docker(['update', '--restart', 'no', ...nodes]);
@@ -157,10 +167,41 @@ export async function startCluster(
     portWatch,
     restarting,
     clocks,
+    listeners,
+    control,
     disks,
     copies: copies.paths,
     inspect,
   };
+}
+
+/** They must run before the nodes start. */
+async function startRelays(
+  layout: ClusterLayout,
+  { onOpened, onFailure }: StartHooks,
+): Promise<ReadonlyMap<NodeId, Listener>> {
+  const listeners = new Map<NodeId, Listener>();
+  for (const [node, name] of layout.hasCrashPoints ? layout.services : []) {
+    const exec = ['docker', 'exec', '--interactive', networkContainer(layout, node)] as const;
+    const listener = new Listener(name, [...exec, RELAY], onFailure);
+    onOpened(() => listener.close());
+    listeners.set(node, listener);
+  }
+  await Promise.all([...listeners.values()].map((listener) => listener.update()));
+  return listeners;
+}
+
+/** @throws UsageError if a node runs without its listener */
+async function checkListeners(
+  listeners: ReadonlyMap<NodeId, Listener>,
+  services: ReadonlyMap<NodeId, string>,
+): Promise<void> {
+  for (const [node, listener] of listeners) {
+    await listener.update();
+    if (listener.obstacle === null) continue;
+    const why = explainObstacle(listener.obstacle);
+    throw new UsageError(`${services.get(node)} has no crash points, because ${why}.`);
+  }
 }
 
 function makeProbe(
@@ -168,6 +209,7 @@ function makeProbe(
   { holders }: Network,
   portWatch: PortWatch,
   clocks: Clocks | null,
+  listeners: ReadonlyMap<NodeId, Listener>,
 ): NodeProbe {
   return {
     getState: (node) => {
@@ -182,6 +224,7 @@ function makeProbe(
       const { links, clients } = await holders.traffic(node);
       return { links, clients };
     },
+    countAffectedCalls: (node) => listeners.get(node)?.affectedCalls,
     readClocks: async (node) => (await clocks?.read(node)) ?? null,
   };
 }
@@ -207,6 +250,7 @@ function controlAddresses(
 
 /** What is watched while nodes start. */
 interface StartingNodes {
+  readonly layout: Pick<ClusterLayout, 'hasCrashPoints'>;
   readonly services: ReadonlyMap<NodeId, string>;
   readonly definition: Pick<ComposeProject, 'port' | 'roles' | 'timeouts'>;
   /** Services that Docker restarts when they exit. Some exit until their peers are reachable. */
@@ -250,7 +294,7 @@ async function waitForNodes(
 
 type NodeSources = Pick<
   StartingNodes,
-  'services' | 'definition' | 'processes' | 'portWatch' | 'containers'
+  'layout' | 'services' | 'definition' | 'processes' | 'portWatch' | 'containers'
 >;
 
 /** What Docker and the kernel know about a node. */
@@ -291,8 +335,9 @@ async function explainExit(sources: NodeSources, node: NodeId): Promise<HarnessE
   const facts = inspectNode(sources, node);
   const how = facts.exitCode === undefined ? '' : `, with code ${facts.exitCode}`;
   const log = await sources.containers.describeLog(node);
+  const rights = sources.layout.hasCrashPoints && NEEDS_RIGHTS.test(log) ? NO_NEW_RIGHTS : '';
   return new HarnessError(
-    `${facts.name} exited while it was starting${how}.${advise(facts, 'start')} ${log}`,
+    `${facts.name} exited while it was starting${how}.${advise(facts, 'start')}${rights} ${log}`,
   );
 }
 

@@ -9,7 +9,7 @@ import { OfferedRequests } from '../../base/offered-requests.ts';
 import { RealClock } from '../../base/real-clock.ts';
 import { hasClients } from '../../base/roles.ts';
 import { maskKnownSecrets } from '../../base/secrets.ts';
-import type { ClientFactory, NodeAddress } from '../../contract/client-factory.ts';
+import type { ClientFactory, FaultPlace, NodeAddress } from '../../contract/client-factory.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
 import type {
   AdminCommand,
@@ -24,6 +24,7 @@ import type {
   Observation,
 } from '../../contract/system.ts';
 import { Observer } from '../remote/observer.ts';
+import { RemoteOwnFaults } from '../remote/own-faults.ts';
 import { Kubectl } from './api/kubectl.ts';
 import { PodWatch } from './api/pod-watch.ts';
 import { findStoreFiles, requireSafeFiles } from './files/find-files.ts';
@@ -46,6 +47,7 @@ export class KubernetesCluster implements Cluster {
   readonly clock: Clock = new RealClock();
   readonly nodes: readonly NodeId[];
   readonly failure: Promise<Error>;
+  readonly ownFaults: RemoteOwnFaults | undefined;
   readonly #config: ClusterConfig;
   readonly #store: KubernetesStore;
   readonly #clients: ClientFactory;
@@ -87,6 +89,8 @@ export class KubernetesCluster implements Cluster {
     this.#links = new Links(this.#pods, hosts);
     this.#watch = new PodWatch(this.#kubectl, () => this.#followPods());
     this.#observer = this.#makeObserver();
+    this.ownFaults =
+      clients.faults && new RemoteOwnFaults(clients.faults, (node) => this.#findPlace(node));
   }
 
   /** @throws UsageError if the namespace, the pods or the user's rights do not allow the run */
@@ -191,6 +195,7 @@ export class KubernetesCluster implements Cluster {
     this.#links.healAll();
     await Promise.all(this.nodes.map((node) => this.resume(node)));
     await Promise.all(this.nodes.map((node) => this.restart(node)));
+    await this.ownFaults?.healAll();
   }
 
   async waitForRestarts(stop: { readonly stopped: boolean }): Promise<void> {
@@ -351,6 +356,13 @@ export class KubernetesCluster implements Cluster {
         },
       },
     });
+  }
+
+  #findPlace(node: NodeId): FaultPlace | null {
+    const { name, state, containerName } = this.#getNode(node);
+    if (state !== 'listening') return null;
+    const exec = this.#kubectl.command('exec', name, `--container=${containerName}`, '--');
+    return { control: this.#getAddress('control', node), exec };
   }
 
   #getAddress(from: ClientHost | 'control', node: NodeId): NodeAddress {

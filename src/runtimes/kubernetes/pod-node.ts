@@ -183,6 +183,11 @@ export class PodNode {
     return this.#pod?.metadata.uid;
   }
 
+  /** The container that runs the store. */
+  get containerName(): string {
+    return this.#pod ? findStoreContainer(this.#pod.spec, this.port).name : '';
+  }
+
   /** How long its hooks and its store may take to stop. */
   get graceMs(): number {
     return 1000 * (this.#pod?.spec.terminationGracePeriodSeconds ?? 0);

@@ -31,6 +31,8 @@ export interface NodeProbe {
   /** How often the node's process has started. */
   countStarts(node: NodeId): number;
   countTraffic(node: NodeId): Promise<Counters>;
+  /** As `Observation.affectedDiskCalls`. */
+  countAffectedCalls?(node: NodeId): number | undefined;
   /** Null if its clocks are not skewed, or if it has never asked for the time. */
   readClocks?(node: NodeId): Promise<NodeClocks | null>;
 }
@@ -80,7 +82,7 @@ export class Observer {
   }
 
   async observe(hasTraffic: boolean, hasState: boolean): Promise<readonly Observation[]> {
-    const { control, offered } = this.#options;
+    const { control, offered, probe } = this.#options;
     // What came before the run, such as the first write, says nothing about the keys that it uses.
     if (!this.#hasObserved) offered.clear();
     this.#hasObserved = true;
@@ -94,6 +96,7 @@ export class Observer {
       status: raw.isServing ? this.#status(raw, terms.get(raw.node)) : null,
       wallOffsetMs: raw.isServing ? (raw.wallOffsetMs ?? raw.clocks?.wallOffsetMs ?? null) : null,
       offeredByClients: offered.to(raw.node),
+      affectedDiskCalls: probe.countAffectedCalls?.(raw.node),
     }));
   }
 
@@ -133,11 +136,14 @@ export class Observer {
     return { isServing: true, isAnswering: true, ...answer };
   }
 
+  isListening(node: NodeId): boolean {
+    return this.#options.probe.getState(node) === 'listening';
+  }
+
   /** As `Cluster.order`. A paused node gets none, because it would execute it when it resumes. */
   async order(node: NodeId, order: AdminCommand): Promise<AdminCommandReply | null> {
-    const { probe, clients, control } = this.#options;
-    const find = (each: NodeId) =>
-      probe.getState(each) === 'listening' ? control.get(each) : undefined;
+    const { clients, control } = this.#options;
+    const find = (each: NodeId) => (this.isListening(each) ? control.get(each) : undefined);
     const address = find(node);
     if (address === undefined) return null;
     const reply = await clients.order?.(address, order);

@@ -33,7 +33,7 @@ export async function loadComposeSystem(path: string): Promise<System> {
   return {
     ...(await describeStore(definition, client, CONTAINER_CAPABILITIES)),
     cluster: 'docker',
-    uncertainAbilities: new Set<Ability>(['power-cut', 'skew-wall', 'skew-rate']),
+    uncertainAbilities: new Set<Ability>(['power-cut', 'skew-wall', 'skew-rate', 'crash-points']),
     checkFiles: async (settings) => {
       await checkProject(await findCompose(), definition, settings);
     },
@@ -108,6 +108,7 @@ export const CONTAINER_CAPABILITIES: Capabilities = {
     'damage',
     'skew-wall',
     'skew-rate',
+    'crash-points',
   ]),
   evidence: new Set(['clocks']),
 };

@@ -6,6 +6,22 @@ import { guessNodes } from './init/guess-nodes.ts';
 import { readServices } from './init/read-services.ts';
 import { describeLeftOut, listQuestions } from './init/wording.ts';
 
+/** All that containers can do to any store, except for damage to its files. */
+const FAULTS = [
+  'partition',
+  'slow',
+  'hold',
+  'crash',
+  'restart',
+  'power-cut',
+  'ambush',
+  'pause',
+  'slow-disk',
+  'stalled-disk',
+  'disk-error',
+  'skew',
+];
+
 /**
  * Describes the store of a compose file in a new folder.
  *
@@ -48,7 +64,14 @@ ${leftOut}nodes: ${inline(guess.nodes)}
 # The port on which a node serves clients, inside its container.
 port: ${guess.port ?? ''}
 
-${formatRoles(guess.roles)}`;
+${formatRoles(guess.roles)}
+
+# The kinds of fault that seeds may draw. Remove those that your store does not promise to survive: with power-cut, it must
+# sync each write before it answers. Add the names of the faults that your client exports.
+faults: ${inline(FAULTS)}
+
+# Optional: any majority of the nodes must be able to serve without the others.
+# quorum: majority`;
 }
 
 function formatComments(lines: readonly string[]): string {

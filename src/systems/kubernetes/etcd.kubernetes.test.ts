@@ -106,11 +106,17 @@ describe.skipIf(skipsKubernetes('etcd as a StatefulSet'))('etcd as a StatefulSet
     );
   });
 
-  test('it is valid under a partition, a pause and a crash, and keeps its volumes and its data', async () => {
+  test('it is valid under a fault of its client, a partition, a pause and a crash, and keeps its volumes and its data', async () => {
     const listClaims = () =>
       kubectl(['get', 'pvc', '--output', 'jsonpath={.items[*].metadata.uid}']);
     const claims = await listClaims();
+    const own = `faults.version = {
+      inject: ({ exec }) => exec(['etcd', '--version']),
+      effect: (node, output) => output.includes('etcd Version'),
+    };`;
+    writeFileSync(path('store/client.mjs'), own, { flag: 'a' });
     const scenario = writeScenario(
+      'version: etcd-0',
       'partition: leader',
       'wait-until: another node leads',
       'wait: 1s',
@@ -121,7 +127,7 @@ describe.skipIf(skipsKubernetes('etcd as a StatefulSet'))('etcd as a StatefulSet
     );
     const { stdout } = await command(...runArgs(2, ...scenario, '--duration', '26s'));
     expect(stdout).toMatch(
-      /^valid: \d+ operations on \d+ keys are linearizable, while 3 faults hit the cluster$/m,
+      /^valid: \d+ operations on \d+ keys are linearizable, while 4 faults hit the cluster$/m,
     );
     expect(await listClaims()).toBe(claims);
     const [all] = await etcd.ask('kv/range', { key: 'AA==', range_end: 'AA==', keys_only: true });

@@ -52,15 +52,21 @@ export async function loadKubernetesSystem(file: string): Promise<System> {
   const abilities = new Set(possible.map((kind) => ABILITIES[kind]));
   const store = await describeStore(definition, client, { abilities, evidence: new Set() });
   const { transfer, ...others } = obstacles;
+  const lasting = (store.ownFaults ?? []).filter((kind) => client.faults?.[kind]?.isLasting);
   const refused = store.abilities.has('transfer') ? obstacles : others;
   return {
     ...store,
     cluster: 'kubernetes',
     abilities: new Set([...store.abilities].filter((one) => !(one === 'transfer' && transfer))),
     obstacles: { ...store.obstacles, ...refused },
-    // A store that is asked to stop may leave its cluster.
-    abilitiesOnRequest: new Set(['restart']),
-    risks: await describeRisks(kubectl, pods, possible),
+    // A store that is asked to stop may leave its cluster, and nobody knows what a client's faults do.
+    abilitiesOnRequest: new Set(['restart', 'own-faults']),
+    risks: {
+      ...(await describeRisks(kubectl, pods, possible)),
+      ...Object.fromEntries(
+        lasting.map((kind) => [kind, `${kind} does not end by itself if splitbrain is killed`]),
+      ),
+    },
     version: async () => describeImages(definition, pods),
     makeCluster: (config) => new WritableCluster(config, definition, client),
   };

@@ -6,6 +6,7 @@ import type { QUEUE_GUARANTEES } from '../../../workloads/collections/queues.ts'
 import type { Roles } from '../../base/roles.ts';
 import type { Timeouts } from '../../contract/client-factory.ts';
 import type { AllowedAddress } from '../../contract/outside.ts';
+import type { FaultList } from '../../contract/system.ts';
 
 /**
  * What a client may offer besides operations; see `UserClient`. For a command, these are messages.
@@ -23,6 +24,11 @@ export const OPTIONAL_MESSAGES = [
 
 export type OptionalMessage = (typeof OPTIONAL_MESSAGES)[number];
 
+/** Whether a client may call a fault of its own so. Such a name is safe in a flag, in YAML and as a key. */
+export function isFaultName(name: string): boolean {
+  return /^[a-z][a-z\d-]{0,39}$/.test(name) && !(name in {});
+}
+
 /** What a checked `splitbrain.yaml` says about a store, wherever its nodes run. */
 export interface StoreDefinition {
   readonly name: string;
@@ -35,8 +41,18 @@ export interface StoreDefinition {
   readonly folder: string;
   readonly client:
     | { readonly module: string }
-    /** `offers` lists the optional messages that the command answers. */
-    | { readonly command: string; readonly offers: readonly OptionalMessage[] };
+    /** `offers` lists the optional messages that the command answers, and `faults` its own. */
+    | {
+        readonly command: string;
+        readonly offers: readonly OptionalMessage[];
+        readonly faults?: readonly string[] | undefined;
+      };
+  /** The kinds of fault that seeds may draw. */
+  readonly faultList?: FaultList | undefined;
+  /** Whether any majority of the nodes must serve. */
+  readonly servesWithMajority?: boolean | undefined;
+  /** As in `System`. */
+  readonly snapshotWrites?: number | undefined;
   /** The shortest time after which nodes replace a lost leader. */
   readonly electionTimeoutMs: number;
   readonly timeouts: Timeouts;

@@ -116,5 +116,10 @@ export function connect({ host, port, settings }) {
 
 /** Optional: returns whether a node is the leader, so that faults can be aimed at it. */
 // export async function leads({ host, port }) {}
+
+/** Optional: faults of your own, such as a compaction. List their names under 'faults' in splitbrain.yaml. */
+// export const faults = {
+//   compact: { async inject({ host, port, exec }) {}, async effect({ host, port, exec }, result) {} },
+// };
 `;
 }

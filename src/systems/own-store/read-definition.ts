@@ -6,7 +6,7 @@ import type { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { parseAllowedAddress } from '../../contract/outside.ts';
 import { isPort, type SHARED_FIELDS, textField } from '../definition-file.ts';
 import { isFile } from '../find-definition.ts';
-import { OPTIONAL_MESSAGES, type StoreDefinition } from './definition.ts';
+import { isFaultName, OPTIONAL_MESSAGES, type StoreDefinition } from './definition.ts';
 import { defineRoles, ROLES_FIELD } from './roles.ts';
 import { deriveTimeouts, TIMEOUTS_FIELD } from './timeouts.ts';
 
@@ -17,6 +17,11 @@ const EXPECTED = {
   client: 'the path of a client module, such as client.js',
   command: 'a command that starts a client, such as: python3 client.py',
   offers: `the optional messages that the command answers, some of [${OPTIONAL_MESSAGES.join(', ')}]`,
+  offersFaults:
+    'a list of the faults that the command offers, in lower case with dashes, such as [compact]',
+  faults: 'a list of the kinds of fault that seeds may draw, such as [partition, crash, ambush]',
+  quorum: 'majority if any majority of the nodes must serve, or other',
+  snapshotAfter: 'after how many writes a node that is away needs a snapshot, such as 1000',
   operations: 'the path of a module with a generator and a model, such as operations.mjs',
   workload: `${QUEUE_GUARANTEES.join(' or ')}, for a client with enqueue, dequeue and drain`,
   outside:
@@ -31,6 +36,14 @@ export const STORE_FIELDS = {
   client: textField(EXPECTED.client).optional(),
   command: textField(EXPECTED.command).optional(),
   offers: z.array(z.enum(OPTIONAL_MESSAGES, EXPECTED.offers), EXPECTED.offers).optional(),
+  offersFaults: z
+    .array(textField(EXPECTED.offersFaults, isFaultName), EXPECTED.offersFaults)
+    .optional(),
+  faults: z.array(textField(EXPECTED.faults), EXPECTED.faults).min(1, EXPECTED.faults).optional(),
+  quorum: z.enum(['majority', 'other'], EXPECTED.quorum).optional(),
+  snapshotAfter: textField(EXPECTED.snapshotAfter, (text) =>
+    /^[1-9]\d{0,5}$/.test(text),
+  ).optional(),
   operations: textField(EXPECTED.operations).optional(),
   workload: z.enum(QUEUE_GUARANTEES, EXPECTED.workload).optional(),
   timeouts: TIMEOUTS_FIELD.optional(),
@@ -76,6 +89,12 @@ export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
     port: Number(keys.port),
     roles: keys.roles && defineRoles(yaml, nodes, keys.roles),
     client: clientOf(yaml, folder, keys),
+    faultList: keys.faults && {
+      kinds: keys.faults,
+      error: (index, message) => yaml.error(['faults', index], message),
+    },
+    servesWithMajority: keys.quorum && keys.quorum === 'majority',
+    snapshotWrites: keys.snapshotAfter === undefined ? undefined : Number(keys.snapshotAfter),
     outside: keys.outside?.flatMap((text) => parseAllowedAddress(text) ?? []),
     timeouts: deriveTimeouts(electionTimeoutMs, keys.timeouts),
   };
@@ -84,12 +103,16 @@ export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
 function clientOf(
   yaml: YamlFile,
   folder: string,
-  { client, command, offers }: StoreKeys,
+  { client, command, offers, offersFaults }: StoreKeys,
 ): StoreDefinition['client'] {
   if (client !== undefined && command !== undefined) {
     throw yaml.error(['command'], "there is both 'client' and 'command'. Remove one.");
   }
-  if (command !== undefined) return { command, offers: offers ?? [] };
+  if (command !== undefined) return { command, offers: offers ?? [], faults: offersFaults };
+  if (offersFaults !== undefined) {
+    const fix = "A module exports 'faults' instead. Remove this line.";
+    throw yaml.error(['offersFaults'], `'offersFaults' is only for a command. ${fix}`);
+  }
   if (offers !== undefined) {
     const fix = 'A module exports functions with these names instead. Remove this line.';
     throw yaml.error(['offers'], `'offers' is only for a command. ${fix}`);

@@ -43,6 +43,10 @@ export async function describeStore(
     canSetTimeouts: true,
     hasDriver: client.connectCluster !== undefined,
     hasOnlyDriver: client.connect === undefined,
+    faultList: definition.faultList,
+    ...(client.faults && { ownFaults: Object.keys(client.faults) }),
+    ...(definition.servesWithMajority && { servesWithMajority: true }),
+    snapshotWrites: definition.snapshotWrites,
     chooseSettings: (chosen) => chooseSettings(definition, chosen),
     ...listClientCapabilities(client, runtime),
     obstacles: client.lead ? {} : { transfer: "its client has no 'lead'" },
@@ -59,7 +63,7 @@ export async function describeStore(
  * client.
  */
 export function listClientCapabilities(
-  client: Partial<Record<OptionalMessage | 'raftEvent', unknown>>,
+  client: Partial<Record<OptionalMessage | 'raftEvent' | 'faults', unknown>>,
   runtime: Capabilities,
 ): Capabilities {
   const { leads, lead, status, state, addMember, removeMember } = client;
@@ -67,6 +71,7 @@ export function listClientCapabilities(
   const abilities: readonly [Ability, unknown][] = [
     ['transfer', lead],
     ['membership', hasMembers],
+    ['own-faults', client.faults],
   ];
   const evidence: readonly [Evidence, unknown][] = [
     ['leader', leads ?? status],

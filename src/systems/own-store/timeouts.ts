@@ -12,6 +12,7 @@ const SHORTEST: Timeouts = {
   startMs: 20_000,
   restartMs: 10_000,
   setupMs: 30_000,
+  faultMs: 10_000,
 };
 
 const duration = textField(
@@ -22,8 +23,15 @@ const duration = textField(
 export type ChosenTimeouts = z.output<typeof TIMEOUTS_FIELD>;
 
 export const TIMEOUTS_FIELD = z.strictObject(
-  { operation: duration, connect: duration, start: duration, restart: duration, setup: duration },
-  'durations for some of operation, connect, start, restart and setup, such as { operation: 5s }',
+  {
+    operation: duration,
+    connect: duration,
+    start: duration,
+    restart: duration,
+    setup: duration,
+    fault: duration,
+  },
+  'durations for some of operation, connect, start, restart, setup and fault, such as { operation: 5s }',
 );
 
 /** The timeouts that the user chose. The others follow from the store's election timeout. */
@@ -37,5 +45,6 @@ export function deriveTimeouts(electionTimeoutMs: number, chosen: ChosenTimeouts
     startMs: derive('start'),
     restartMs: derive('restart'),
     setupMs: derive('setup'),
+    faultMs: derive('fault'),
   };
 }

@@ -47,7 +47,7 @@ const ABILITIES: ReadonlySet<Ability> = new Set<Ability>([
 ]);
 const MORE_ABILITIES = {
   sim: ['hold-type', 'lossy', 'disk', 'ambush'],
-  docker: ['restart'],
+  docker: ['restart', 'crash-points'],
 } as const;
 const MESSAGE_TYPES: readonly PeerMessage['type'][] = [
   'voteRequest',

@@ -21,6 +21,9 @@ export interface DamageFault extends Timed {
 export const damage: FaultType<DamageFault> = {
   describe:
     'While one node is down, a bit is flipped, a file is cut short or replaced by an older copy, or the disk is wiped.',
+  label: 'files damaged',
+  leavesNodes: 'down',
+  aftermath: 'had restarted with damaged files',
   fields: z.strictObject({
     target,
     how: z.enum(DAMAGE_WAYS).optional(),

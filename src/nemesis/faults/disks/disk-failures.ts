@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { NodeNames } from '../../../base/network.ts';
-import type { DiskProblem, NodeId } from '../../../contract/system.ts';
+import type { Ability, DiskProblem, NodeId } from '../../../contract/system.ts';
 import type { Changes } from '../../changes/changes.ts';
 import { endpointNames } from '../../targets/links.ts';
 import { nodesPhrase, resolve, type Scene, type Target } from '../../targets/target.ts';
@@ -25,6 +25,7 @@ export interface DiskFailureFault extends Timed {
 export const fullDisk: FaultType<DiskFailureFault> = defineDiskFailure({
   kind: 'full-disk',
   describe: 'Disks are full. Nodes that stop are restarted when there is space.',
+  abilities: ['disk'],
   problem: { isFull: true },
   verb: 'filled the disks of',
 });
@@ -33,6 +34,7 @@ export const fullDisk: FaultType<DiskFailureFault> = defineDiskFailure({
 export const diskError: FaultType<DiskFailureFault> = defineDiskFailure({
   kind: 'disk-error',
   describe: 'One sync of a disk fails. Nodes that stop are restarted later.',
+  abilities: ['disk', 'crash-points'],
   problem: { failsNextSync: true },
   verb: 'made one sync fail on',
 });
@@ -41,17 +43,18 @@ export const diskError: FaultType<DiskFailureFault> = defineDiskFailure({
 interface DiskFailure {
   readonly kind: DiskFailureFault['kind'];
   readonly describe: string;
+  readonly abilities: readonly Ability[];
   readonly problem: DiskProblem;
   /** Begins the phrase that says what was done. The names of the nodes follow. */
   readonly verb: string;
 }
 
 function defineDiskFailure(failure: DiskFailure): FaultType<DiskFailureFault> {
-  const { kind, describe } = failure;
+  const { kind, describe, abilities } = failure;
   return {
     describe,
     fields: z.strictObject({ target }),
-    abilities: ['disk'],
+    abilities,
     evidence: [],
     takes: 'node',
     restartsNodes: 'once',

@@ -20,7 +20,7 @@ export interface SlowDiskFault extends Timed {
 export const slowDisk: FaultType<SlowDiskFault> = {
   describe: 'Every write and sync of some disks takes longer.',
   fields: z.strictObject({ target, latency: duration }),
-  abilities: ['disk'],
+  abilities: ['disk', 'crash-points'],
   evidence: [],
   takes: 'disk',
   plan: (fault, scene, changes) => {

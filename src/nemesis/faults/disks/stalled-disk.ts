@@ -12,8 +12,9 @@ export interface StalledDiskFault extends Timed {
 
 export const stalledDisk: FaultType<StalledDiskFault> = {
   describe: 'Disks stop answering, and later continue. The nodes keep running meanwhile.',
+  leavesNodes: 'hidden',
   fields: z.strictObject({ target }),
-  abilities: ['disk'],
+  abilities: ['disk', 'crash-points'],
   evidence: [],
   // A node cannot start while its disk does not answer.
   takes: 'node',

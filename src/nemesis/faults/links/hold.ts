@@ -21,15 +21,19 @@ export interface HoldFault extends Timed, LinkChoice, Return {
 
 export const hold: FaultType<HoldFault> = {
   describe: 'Messages between nodes are held back, and arrive later in order.',
+  label: 'messages held',
+  leavesNodes: 'hidden',
   fields: z.strictObject({ ...linkChoice, type: z.string().min(1).optional(), ...returnFields }),
   abilities: ['hold', 'hold-type'],
   evidence: [],
   takes: null,
-  variantOf: ({ type }) => ({
-    ability: type === undefined ? 'hold' : 'hold-type',
-    field: 'type',
-    fix: 'Remove it, to hold all messages.',
-  }),
+  variantsOf: ({ type }) => [
+    {
+      ability: type === undefined ? 'hold' : 'hold-type',
+      field: 'type',
+      fix: 'Remove it, to hold all messages.',
+    },
+  ],
   problem: (fault) =>
     fault.type !== undefined && fault.from === 'clients'
       ? "'type' is only for messages between nodes"
@@ -52,6 +56,7 @@ export const hold: FaultType<HoldFault> = {
   },
   drawing: {
     schedule: 'outages',
+    suitsRaft: true,
     nodesMin: 2,
     begin:
       (_, { nodes, electionTimeoutMs }) =>

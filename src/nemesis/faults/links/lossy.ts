@@ -25,6 +25,7 @@ export interface LossyFault extends Timed, LinkChoice {
  */
 export const lossy: FaultType<LossyFault> = {
   describe: 'Messages between nodes get lost, arrive twice, or overtake each other.',
+  label: 'lossy links',
   fields: z.strictObject({
     ...linkChoice,
     drop: percent.optional(),
@@ -57,6 +58,7 @@ export const lossy: FaultType<LossyFault> = {
   },
   drawing: {
     schedule: 'parallel',
+    suitsRaft: true,
     nodesMin: 2,
     begin:
       (_, { electionTimeoutMs }) =>

@@ -43,6 +43,8 @@ export interface PartitionShape extends LinkChoice {
 
 export const partition: FaultType<PartitionFault> = {
   describe: 'Links between nodes are cut, in one direction or both. Traffic is silently dropped.',
+  label: 'partitioned',
+  leavesNodes: 'hidden',
   fields: z.strictObject({
     ...linkChoice,
     split: z.enum(['halves', 'leader-minority']).optional(),
@@ -89,6 +91,7 @@ export const partition: FaultType<PartitionFault> = {
   },
   drawing: {
     schedule: 'outages',
+    suitsRaft: true,
     nodesMin: 2,
     begin:
       (_, { nodes, electionTimeoutMs, system = {} }) =>

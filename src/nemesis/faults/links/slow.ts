@@ -19,6 +19,7 @@ export interface SlowFault extends Timed, LinkChoice {
 /** Makes some nodes lag behind the others, which reveals bugs that fast links hide. */
 export const slow: FaultType<SlowFault> = {
   describe: 'Messages between some nodes take longer.',
+  label: 'slow links',
   fields: z.strictObject({ ...linkChoice, latency: duration, jitter: duration.optional() }),
   abilities: ['slow'],
   evidence: [],
@@ -39,6 +40,7 @@ export const slow: FaultType<SlowFault> = {
   },
   drawing: {
     schedule: 'parallel',
+    suitsRaft: true,
     nodesMin: 2,
     /**
      * Slows down the leader or a minority of the nodes, but so little that elections still succeed.

@@ -15,8 +15,10 @@ const MAX_FAULTS = 4;
 const MAX_LANES = 7;
 const MAX_MOMENTS = 400;
 
-/** These explain what a node has lost or missed, long after they have ended. */
-const LASTING: readonly string[] = ['crash', 'power-cut', 'restart', 'damage'];
+/** Such a fault explains what a node has lost or missed, long after it has ended. */
+function isLasting({ aftermath, leavesNodes }: Band): boolean {
+  return aftermath !== undefined && leavesNodes !== 'hidden';
+}
 
 /**
  * Draws a lane for each node, with its roles and its faults.
@@ -88,9 +90,10 @@ function chooseFaults(drawing: Drawing): readonly Band[] {
   const steps = state.rows === 'steps' ? (focus?.steps ?? []) : [];
   if (steps.length === 0 || visible.length <= MAX_FAULTS) return visible;
   const stepNodes = steps.map((step) => scene.findStepNode(step));
-  const isTelling = ({ kind, nodes }: Band) =>
-    [...LASTING, 'partition', 'pause'].includes(kind) ||
-    nodes.some((node) => stepNodes.includes(node));
+  const isTelling = (band: Band) =>
+    isLasting(band) ||
+    band.leavesNodes === 'hidden' ||
+    band.nodes.some((node) => stepNodes.includes(node));
   const near = steps.flatMap((step) => {
     const [fromNs, toNs] = scene.getStepTimes(step);
     const node = step.isWrong ? scene.findStepNode(step) : null;
@@ -98,7 +101,7 @@ function chooseFaults(drawing: Drawing): readonly Band[] {
     const own = begun.filter(({ nodes }) => nodes.some((one) => one === node));
     return [
       ...begun.filter((band) => band.endNs >= fromNs && isTelling(band)),
-      own.findLast(({ kind }) => LASTING.includes(kind)),
+      own.findLast(isLasting),
       own.at(-1),
     ];
   });
@@ -146,11 +149,11 @@ function listAmbushes(drawing: Drawing, node: number): FaultBar[][] {
 function arrange(drawing: Drawing, bands: readonly Band[], node: number | null): FaultBar[][] {
   const rows: FaultBar[][] = [];
   for (const band of bands) {
-    const { kind, what, inForceNs } = band;
+    const { style, what, inForceNs } = band;
     const extent = drawing.clip(band.startNs, band.endNs, 3);
     const event = { kind: 'fault', at: drawing.scene.data.bands.indexOf(band) } as const;
     const texts = [...(band.nodes.length === 0 ? [what] : []), ...labelFault(band, node)];
-    const bar = { ...extent, class: `fault ${kind}`, event, texts, title: what, inForceNs };
+    const bar = { ...extent, class: `fault ${style}`, event, texts, title: what, inForceNs };
     const row = rows.find((bars) => (bars.at(-1)?.right ?? 0) <= extent.left + 3);
     if (row === undefined) rows.push([bar]);
     else row.push(bar);

@@ -1,8 +1,9 @@
 import { messageOf } from '../../../base/errors.ts';
+import type { Ability } from '../../../contract/system.ts';
 import { findCompose } from '../engine/compose-tool.ts';
 import { engineVersion, PrerequisiteError } from '../engine/docker-cli.ts';
 import { baseImage, ensurePulled, toxiproxyImage, type Waiting } from '../engine/images.ts';
-import { tryClocks, tryNetwork, tryPowerCut } from './trials.ts';
+import { tryClocks, tryCrashPoints, tryNetwork, tryPowerCut } from './trials.ts';
 
 /** One thing that runs in containers need, and whether it works on this machine. */
 export interface Check {
@@ -12,14 +13,19 @@ export interface Check {
   readonly detail: string;
   /** The command that fixes it; null if there is nothing to fix, or no such command. */
   readonly fix: string | null;
-  /** Whether only the kind of fault with this name needs it. */
+  /** Whether only some kinds of fault need it. */
   readonly isOptional?: true;
 }
 
-const FAULT_TRIALS = { skew: tryClocks, 'power-cut': tryPowerCut } as const;
+const FAULT_TRIALS = { skew: tryClocks, 'power-cut': tryPowerCut, 'crash points': tryCrashPoints };
 
-/** The kinds of fault that some engines cannot inject. */
-export const OPTIONAL_FAULTS: readonly string[] = Object.keys(FAULT_TRIALS);
+/** The abilities that some engines lack, each with the name of its check. */
+export const OPTIONAL_ABILITIES: ReadonlyMap<Ability, keyof typeof FAULT_TRIALS> = new Map([
+  ['skew-wall', 'skew'],
+  ['skew-rate', 'skew'],
+  ['power-cut', 'power-cut'],
+  ['crash-points', 'crash points'],
+]);
 
 /**
  * Finds out what this machine can do with containers, by trying it. Like a run, it pulls and builds

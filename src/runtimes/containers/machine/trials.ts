@@ -13,6 +13,7 @@ import { CLOCK_FOLDER, skewVariables } from '../clocks.ts';
 import { DISK_RIGHTS, Disks, explainDiskFailure } from '../disks.ts';
 import { docker, tryDocker } from '../engine/docker-cli.ts';
 import type { Waiting } from '../engine/images.ts';
+import { explainObstacle, LISTEN, Listener, RELAY } from '../listener.ts';
 import { runIn } from '../network/border.ts';
 import { initialRules } from '../network/rules.ts';
 import { explainRules, PUBLISH_TIMEOUT_MS } from '../network/start-network.ts';
@@ -64,6 +65,24 @@ export async function tryClocks(waiting: Waiting): Promise<string> {
   const [trueS, skewedS] = (await runScript([image], script)).split('\n');
   if (Number(skewedS) - Number(trueS) >= DAY_S) return "a container's clock can be set";
   throw new HarnessError('a program in a container ignored its skewed clock');
+}
+
+/** Lets a listener answer the sync of a program that runs without any capability. */
+export async function tryCrashPoints(waiting: Waiting): Promise<string> {
+  const image = await ensureOwnImage('clock', waiting);
+  await withContainer(['--network', 'none', '--cap-drop', 'ALL', image], async (name, shell) => {
+    const relay = ['docker', 'exec', '--interactive', name, RELAY] as const;
+    const listener = new Listener('this check', relay, () => {});
+    try {
+      await listener.update();
+      await shell.run(`${LISTEN} sync /etc`);
+      await listener.update();
+      if (listener.obstacle !== null) throw new HarnessError(explainObstacle(listener.obstacle));
+    } finally {
+      listener.close();
+    }
+  });
+  return "a listener can see a container's syncs";
 }
 
 /** Cuts the power of a volume, and reads a synced file from it again. */

@@ -26,7 +26,7 @@ export type LinkFault =
   | { readonly kind: 'hold' };
 
 /**
- * A stream is held by a delay of one hour. When the toxic is deleted, Toxiproxy delivers everything
+ * A stream is held by a delay of one hour. When the delay is taken back, Toxiproxy delivers everything
  * at once, in order. Paused nodes must resume before that: Toxiproxy hangs when it releases a lot
  * of data to a node that does not read.
  */
@@ -35,13 +35,18 @@ const HOLD_MS = 3_600_000;
 const NO_DELAY = { latency: 0, jitter: 0 };
 /**
  * How long Toxiproxy gets to deliver what it has held back. If a receiver has died, it notices that
- * now. If the toxic were deleted at the same moment, it would hang for ever.
+ * now. If a toxic were changed at the same moment, it would hang for ever.
  */
 const DELIVERY_MS = 200;
 
 /** Toxiproxy's list of its proxies. */
 interface ListedProxies {
-  readonly [name: string]: { readonly toxics: readonly { readonly name: string }[] };
+  readonly [name: string]: { readonly toxics: readonly ListedToxic[] };
+}
+
+interface ListedToxic {
+  readonly name: string;
+  readonly attributes?: { readonly latency?: number };
 }
 
 /**
@@ -54,6 +59,11 @@ export class Toxics {
   #proxies: Readonly<Record<string, ProxyHandle>> = {};
   /** By stream and kind of fault. */
   readonly #inForce = new Map<string, Toxic<unknown>>();
+  /**
+   * The delays that have ended. They stay, with a length of 0: deleting one takes 5 s for each message
+   * whose receiver has died meanwhile, and may hang for ever.
+   */
+  readonly #idle = new Map<string, Toxic<unknown>>();
 
   /** @param url the API's address, as seen from this machine */
   constructor(url: string) {
@@ -102,7 +112,7 @@ export class Toxics {
   }
 
   /**
-   * Removes one kind of fault from these streams. Deletes the toxic instead of setting its toxicity
+   * Removes one kind of fault from these streams. Deletes the toxic of a cut instead of setting its toxicity
    * to 0: then connections would continue with a gap where bytes were dropped. Deleting a `timeout`
    * toxic closes them.
    *
@@ -118,7 +128,7 @@ export class Toxics {
   async healAll(): Promise<void> {
     await inTime(Promise.all([...this.#inForce.keys()].map((name) => this.#removeToxic(name))));
     const listed = await this.#list();
-    const left = Object.entries(listed).filter(([, { toxics }]) => toxics.length > 0);
+    const left = Object.entries(listed).filter(([, { toxics }]) => toxics.some(isActive));
     if (left.length > 0) {
       throw new HarnessError(
         `Toxiproxy still has toxics on ${left.map(([name]) => name).join(', ')}`,
@@ -129,20 +139,20 @@ export class Toxics {
   async #addToxic(stream: Stream, fault: LinkFault): Promise<void> {
     const proxy = this.#proxies[stream.proxy];
     if (proxy === undefined) throw new HarnessError(`there is no proxy '${stream.proxy}'`);
-    const toxic = await proxy.addToxic(body(stream, fault));
-    this.#inForce.set(faultKey(stream, fault.kind), toxic);
+    const key = faultKey(stream, fault.kind);
+    const idle = this.#idle.get(key);
+    await idle?.update(body(stream, fault));
+    this.#inForce.set(key, idle ?? (await proxy.addToxic(body(stream, fault))));
+    this.#idle.delete(key);
   }
 
   async #removeToxic(name: string): Promise<void> {
     const toxic = this.#inForce.get(name);
     this.#inForce.delete(name);
-    // Deleting a delay alone takes 5 s for each message whose receiver has closed the connection
-    // meanwhile.
-    if (toxic?.type === 'latency') {
-      await toxic.update({ ...toxic.toJson(), attributes: NO_DELAY });
-      await sleep(DELIVERY_MS);
-    }
-    await toxic?.remove();
+    if (toxic?.type !== 'latency') return await toxic?.remove();
+    this.#idle.set(name, toxic);
+    await toxic.update({ ...toxic.toJson(), attributes: NO_DELAY });
+    await sleep(DELIVERY_MS);
   }
 
   async #verify(
@@ -153,7 +163,7 @@ export class Toxics {
     if (streams.length === 0) return;
     const listed = await this.#list();
     for (const { proxy, stream } of streams) {
-      const names = listed[proxy]?.toxics.map(({ name }) => name) ?? [];
+      const names = listed[proxy]?.toxics.filter(isActive).map(({ name }) => name) ?? [];
       if (names.includes(toxicName(kind, stream)) !== expected) {
         const problem = expected ? 'does not have' : 'still has';
         const toxic = toxicName(kind, stream);
@@ -178,10 +188,14 @@ function body({ stream }: Stream, fault: LinkFault): ToxicBody {
     fault.kind === 'hold' ? { latencyMs: HOLD_MS, jitterMs: 0 } : fault;
   // Toxiproxy varies the latency by up to ± jitter, but ours only adds to it.
   const attributes = {
-    latency: Math.round(latencyMs + jitterMs / 2),
+    latency: Math.max(1, Math.round(latencyMs + jitterMs / 2)),
     jitter: Math.floor(jitterMs / 2),
   };
   return { ...common, type: 'latency', attributes };
+}
+
+function isActive({ attributes }: ListedToxic): boolean {
+  return attributes?.latency !== 0;
 }
 
 function toxicName(kind: LinkFault['kind'], stream: Stream['stream']): string {

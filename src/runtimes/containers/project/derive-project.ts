@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import type { Secret } from '../../../base/secrets.ts';
 import type { NodeId } from '../../../contract/system.ts';
-import { CLOCK_FOLDER } from '../clocks.ts';
+import { CLOCK_FOLDER, LAUNCHER } from '../clocks.ts';
 import {
   escapeDollars,
   gatewayContainer,
@@ -13,11 +13,12 @@ import {
   toxiproxyContainer,
 } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
+import { DATA_VARIABLE, LISTEN } from '../listener.ts';
 import { GATEWAY_COMMAND, GATEWAY_PORT, GATEWAY_SERVICE } from '../network/gateway.ts';
 import { pickKeys } from './compose-keys.ts';
 import type { Host } from './hosts.ts';
 import { type ImageCommand, prefixLauncher } from './launcher.ts';
-import { isStoredElsewhere } from './mounts.ts';
+import { isStoredElsewhere, parseMount } from './mounts.ts';
 import { NAME_SERVER_ADDRESS, NAME_SERVER_COMMAND, NAME_SERVICE } from './name-server.ts';
 import { type Project, restartPolicy, type Service } from './read-project.ts';
 
@@ -87,7 +88,7 @@ export function deriveProject(inputs: DerivedInputs): object {
  * Each run gets new, empty volumes. External volumes are shared, but no service can write to them.
  */
 function volumes({ project, layout, labels, disks }: DerivedInputs): object {
-  const clocks = layout.hasClocks ? layout.nodes.map(clockVolume) : [];
+  const launchers = layout.hasLauncher ? layout.nodes.map(launcherVolume) : [];
   const { trace } = layout;
   const traces = trace === null ? [] : layout.nodes.map(traceVolume);
   return Object.fromEntries([
@@ -96,7 +97,7 @@ function volumes({ project, layout, labels, disks }: DerivedInputs): object {
       const { driver, driver_opts } = volume ?? {};
       return [name, { driver, driver_opts, ...disks.get(name), labels }];
     }),
-    ...clocks.map((name) => [name, { labels }]),
+    ...launchers.map((name) => [name, { labels }]),
     ...traces.map((name) => [name, { labels: { ...labels, [TRACE_LABEL]: trace?.file } }]),
   ]);
 }
@@ -184,7 +185,7 @@ function deriveNode(inputs: DerivedInputs, named: NodeService): object {
     scale: undefined,
     profiles: undefined,
     ...mounts(inputs, named),
-    ...clock(inputs, named),
+    ...launch(inputs, named),
   };
 }
 
@@ -194,7 +195,7 @@ function deriveNode(inputs: DerivedInputs, named: NodeService): object {
  */
 function deriveHolder(inputs: DerivedInputs, host: Host, node: NodeId | undefined): object {
   const { project, layout, isSealed } = inputs;
-  const hasClock = node !== undefined && layout.hasClocks;
+  const hasLauncher = node !== undefined && layout.hasLauncher;
   return {
     hostname: host.service,
     ...(isSealed && { dns: [NAME_SERVER_ADDRESS] }),
@@ -206,13 +207,13 @@ function deriveHolder(inputs: DerivedInputs, host: Host, node: NodeId | undefine
     restart: 'no',
     cap_drop: ['ALL'],
     cap_add: ['NET_ADMIN'],
-    ...(hasClock && { volumes: [`${clockVolume(node)}:${CLOCK_FOLDER}`] }),
+    ...(hasLauncher && { volumes: [`${launcherVolume(node)}:${CLOCK_FOLDER}`] }),
     networks: { [NETWORK]: { aliases: host.names } },
   };
 }
 
-/** The volume that a node shares with its holder if clocks are skewed. */
-function clockVolume(node: NodeId): string {
+/** The volume that a node shares with its holder if it starts through a launcher. */
+function launcherVolume(node: NodeId): string {
   return `splitbrain-clock-${node}`;
 }
 
@@ -223,26 +224,45 @@ function traceVolume(node: NodeId): string {
 
 /** The node's own mounts, and those that splitbrain adds. */
 function mounts({ layout }: DerivedInputs, { service, node }: NodeService): object {
-  const { hasClocks, trace } = layout;
+  const { hasLauncher, trace } = layout;
   const added = [
-    ...(hasClocks ? [`${clockVolume(node)}:${CLOCK_FOLDER}`] : []),
+    ...(hasLauncher ? [`${launcherVolume(node)}:${CLOCK_FOLDER}`] : []),
     ...(trace === null ? [] : [`${traceVolume(node)}:${posix.dirname(trace.file)}`]),
   ];
   return added.length === 0 ? {} : { volumes: [...(service.volumes ?? []), ...added] };
 }
 
-/** Loads `clock.so` into the node's programs, and starts them through the launcher. */
-function clock({ layout, imageCommands }: DerivedInputs, { name, service }: NodeService): object {
-  if (!layout.hasClocks) return {};
-  const imageCommand = imageCommands?.get(name);
-  const { environment = {} } = service;
-  const inImage = imageCommand?.Env?.find((one) => one.startsWith(PRELOAD))?.slice(PRELOAD.length);
-  const others = environment.LD_PRELOAD ?? (inImage && escapeDollars(inImage));
-  const libraries = [`${CLOCK_FOLDER}/clock.so`, ...(others ? [String(others)] : [])];
+/** Starts the node's command through the launchers of its crash points and of its clocks. */
+function launch({ layout, imageCommands }: DerivedInputs, { name, service }: NodeService): object {
+  const { hasLauncher, hasCrashPoints, hasClocks } = layout;
+  if (!hasLauncher) return {};
+  const image = imageCommands?.get(name);
+  const launchers = [...(hasCrashPoints ? [LISTEN] : []), ...(hasClocks ? [LAUNCHER] : [])];
   return {
-    environment: { ...environment, LD_PRELOAD: libraries.join(':') },
-    ...(imageCommand && prefixLauncher(service, imageCommand)),
+    environment: {
+      ...service.environment,
+      ...(hasCrashPoints && { [DATA_VARIABLE]: listDataFolders(service, image).join(':') }),
+      ...(hasClocks && { LD_PRELOAD: listLibraries(service, image).join(':') }),
+    },
+    ...(image && prefixLauncher(service, image, launchers)),
   };
+}
+
+/** `clock.so`, and then those that the node loads anyway. */
+function listLibraries({ environment }: Service, image: ImageCommand = {}): readonly string[] {
+  const inImage = image.Env?.find((one) => one.startsWith(PRELOAD))?.slice(PRELOAD.length);
+  const others = environment?.LD_PRELOAD ?? (inImage && escapeDollars(inImage));
+  return [`${CLOCK_FOLDER}/clock.so`, ...(others ? [String(others)] : [])];
+}
+
+/** The volumes and folders that the node can write to, also those of its image. */
+function listDataFolders({ volumes = [] }: Service, image: ImageCommand = {}): readonly string[] {
+  const mounted = volumes
+    .map(parseMount)
+    .flatMap(({ kind, target, isReadOnly }) =>
+      kind === 'empty' || isReadOnly ? [] : (target ?? []),
+    );
+  return [...mounted, ...Object.keys(image.Volumes ?? {}).map(escapeDollars)];
 }
 
 /** The image of a service in the project of a run. */

@@ -14,7 +14,7 @@ test('images are pulled for the platform in the compose file', () =>
   withFakeDocker(DOCKER, async (folder) => {
     const services = { db: { image: 'db', platform: 'linux/arm64' } };
     const needs = {
-      hasClocks: false,
+      hasLauncher: false,
       hasPowerCuts: false,
       signal: new AbortController().signal,
       onDelay: () => {},

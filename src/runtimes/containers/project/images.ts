@@ -14,12 +14,16 @@ import type { Project } from './read-project.ts';
 
 const HOLDER_REPOSITORY = 'splitbrain-network';
 /** What each stage of `network.Dockerfile` is for. */
-const PURPOSES = { network: 'the network', clock: 'clock skew', disk: 'power cuts' } as const;
+const PURPOSES = {
+  network: 'the network',
+  clock: 'clock skew and crash points',
+  disk: 'power cuts',
+} as const;
 
 /** What decides which images a run needs. */
 export interface ImageNeeds extends Waiting {
-  /** Whether clocks will be skewed. */
-  readonly hasClocks: boolean;
+  /** Whether nodes start through a launcher of ours. */
+  readonly hasLauncher: boolean;
   /** Whether the power will be cut. */
   readonly hasPowerCuts: boolean;
 }
@@ -42,7 +46,7 @@ export async function ensureClusterImages(
   needs: ImageNeeds,
 ): Promise<ClusterImages> {
   await ensurePulled(toxiproxyImage(), needs);
-  const holderImage = await ensureOwnImage(needs.hasClocks ? 'clock' : 'network', needs);
+  const holderImage = await ensureOwnImage(needs.hasLauncher ? 'clock' : 'network', needs);
   const diskImage = needs.hasPowerCuts ? await ensureOwnImage('disk', needs) : null;
   for (const [name, { image, platform, build }] of Object.entries(project.services)) {
     if (image === undefined || build !== undefined) continue;
@@ -62,7 +66,9 @@ export async function ensureOwnImage(
   needs: Waiting,
 ): Promise<string> {
   const folder = join(packageFolder(), 'docker');
-  const sources = (await readdir(join(folder, 'clock'))).sort().map((name) => `clock/${name}`);
+  const list = async (part: string) =>
+    (await readdir(join(folder, part))).sort().map((name) => `${part}/${name}`);
+  const sources = [...(await list('clock')), ...(await list('points'))];
   const context = await packContext(folder, ['network.Dockerfile', ...sources]);
   const image = `${HOLDER_REPOSITORY}:${target}-${hashContext(context)}`;
   if (await hasImage(image)) return image;

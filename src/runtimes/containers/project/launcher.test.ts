@@ -13,11 +13,11 @@ test.each([
   [{ entrypoint: [] }, [LAUNCH], ['db', '$$HOME']],
   [{ entrypoint: [''], command: ['db'] }, [LAUNCH], ['db']],
 ])('the launcher gets the words that Docker would run for %j', (service, entrypoint, command) => {
-  expect(prefixLauncher(service, IMAGE)).toEqual({ entrypoint, command });
+  expect(prefixLauncher(service, IMAGE, [LAUNCH])).toEqual({ entrypoint, command });
 });
 
 test('an image needs neither an entrypoint nor a command', () => {
-  expect(prefixLauncher({ command: ['db'] }, { Entrypoint: null })).toEqual({
+  expect(prefixLauncher({ command: ['db'] }, { Entrypoint: null }, [LAUNCH])).toEqual({
     entrypoint: [LAUNCH],
     command: ['db'],
   });

@@ -1,4 +1,3 @@
-import { LAUNCHER } from '../clocks.ts';
 import { docker } from '../engine/docker-cli.ts';
 import { escapeDollars } from '../engine/names.ts';
 import type { Command, Service } from './read-project.ts';
@@ -8,6 +7,8 @@ export interface ImageCommand {
   readonly Entrypoint?: readonly string[] | null;
   readonly Cmd?: readonly string[] | null;
   readonly Env?: readonly string[] | null;
+  /** By path. */
+  readonly Volumes?: Readonly<Record<string, unknown>> | null;
 }
 
 /**
@@ -25,21 +26,24 @@ export async function readImageCommands(
 }
 
 /**
- * The compose keys that start a service's own command through the launcher. Docker drops
+ * The compose keys that start a service's own command through launchers. Docker drops
  * the image's command if a service has an entrypoint, so this may have to repeat it.
+ *
+ * @param launchers each of them starts the next
  */
 export function prefixLauncher(
   service: Service,
   { Entrypoint, Cmd }: ImageCommand,
+  launchers: readonly string[],
 ): { readonly entrypoint: Command; readonly command: Command } {
   const entrypoint = service.entrypoint ?? (Entrypoint ?? []).map(escapeDollars);
   const defaultCommand = service.entrypoint?.length ? [] : (Cmd ?? []).map(escapeDollars);
   return {
     entrypoint:
       typeof entrypoint === 'string'
-        ? `${LAUNCHER} ${entrypoint}`
+        ? [...launchers, entrypoint].join(' ')
         : // For Docker, [''] means no entrypoint.
-          [LAUNCHER, ...(entrypoint.join(' ') === '' ? [] : entrypoint)],
+          [...launchers, ...(entrypoint.join(' ') === '' ? [] : entrypoint)],
     command: service.command?.length ? service.command : defaultCommand,
   };
 }

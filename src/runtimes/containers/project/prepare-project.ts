@@ -25,6 +25,7 @@ import { ensureClusterImages, type ImageNeeds } from './images.ts';
 import { readImageCommands } from './launcher.ts';
 import { checkMounts, findNodeVolumes } from './mounts.ts';
 import { addNoProxy } from './no-proxy.ts';
+import type { Obstacles } from './obstacles.ts';
 import { type Project, readProject, restartPolicy } from './read-project.ts';
 import { findSecrets, hideSecrets } from './secrets.ts';
 
@@ -82,6 +83,7 @@ export interface ProjectParts {
   readonly layout: ClusterLayout;
   /** In the run's results folder, for the compose file. Created if it is missing. */
   readonly workFolder: string;
+  readonly obstacles: Obstacles;
 }
 
 /**
@@ -92,7 +94,7 @@ export interface ProjectParts {
  * @throws HarnessError if an image cannot be pulled or built
  */
 export async function prepareProject(
-  { definition, settings, layout, workFolder }: ProjectParts,
+  { definition, settings, layout, workFolder, obstacles }: ProjectParts,
   {
     signal,
     onDelay,
@@ -112,15 +114,19 @@ export async function prepareProject(
   const mask = createMask(secrets);
   const { hosts, subnet } = planHosts(project, layout);
 
-  const { runId, hasClocks, hasPowerCuts } = layout;
+  const { runId, hasLauncher } = layout;
   const withDisks = new Map([...layout.services].filter(([node]) => hasDisk(definition, node)));
   const planned = planCopies(project);
-  const volumes = hasPowerCuts ? findNodeVolumes(project, withDisks, files, planned) : [];
-  const needs = { hasClocks, hasPowerCuts, signal, onDelay };
+  const volumes =
+    layout.hasPowerCuts &&
+    (await obstacles.attempt(['power-cut'], () =>
+      findNodeVolumes(project, withDisks, files, planned),
+    ));
+  const needs = { hasLauncher, hasPowerCuts: Boolean(volumes), signal, onDelay };
   const { diskImage, ...images } = await ensureClusterImages(project, needs);
   const owner = { runId, harness: thisProcess(), runFolder: dirname(workFolder) };
   const disks =
-    diskImage === null
+    diskImage === null || !volumes
       ? null
       : await Disks.create(layout, volumes, { image: diskImage, labels: makeLabels(owner) });
   if (disks !== null) onOpened(() => disks.close());
@@ -162,7 +168,7 @@ export async function prepareProject(
     onDelay('building the images of the compose file');
     await run(['build'], BUILD_TIMEOUT_MS, signal);
   }
-  if (hasClocks) {
+  if (hasLauncher) {
     // Only now do all images exist.
     const nodeImages = services
       .filter(([service]) => definition.nodes.includes(service))

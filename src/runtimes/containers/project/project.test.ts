@@ -467,12 +467,16 @@ describe('the project of a run', () => {
 
   test("keeps the libraries that a node's image preloads", () => {
     const imageCommands = new Map([['db1', { Cmd: ['serve'], Env: ['LD_PRELOAD=/jemalloc.so'] }]]);
-    const { services } = derive(projectOf({}), { ...plain, hasClocks: true }, imageCommands);
+    const { services } = derive(
+      projectOf({}),
+      { ...plain, hasClocks: true, hasLauncher: true },
+      imageCommands,
+    );
     expect(services.db1?.environment).toEqual({ LD_PRELOAD: '/splitbrain/clock.so:/jemalloc.so' });
   });
 
   test('loads clock.so into the nodes if clocks will be skewed, before the user’s own libraries', () => {
-    const layout = { ...plain, hasClocks: true };
+    const layout = { ...plain, hasClocks: true, hasLauncher: true };
     const db1 = { volumes: ['data:/data'], environment: { A: '1', LD_PRELOAD: '/own.so' } };
     const { services, volumes } = derive(projectOf({ db1, web: {} }), layout);
     expect(services.db1).toMatchObject({

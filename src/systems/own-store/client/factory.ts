@@ -2,9 +2,11 @@ import { z } from 'zod';
 import type { SessionOptions } from '../../../../workloads/workload.ts';
 import { HarnessError, UsageError } from '../../../base/errors.ts';
 import { hasClients } from '../../../base/roles.ts';
+import { maskKnownSecrets } from '../../../base/secrets.ts';
 import { within } from '../../../base/within.ts';
 import type {
   ClientFactory,
+  ClientFaults,
   NodeAddress,
   NodeReport,
   RuntimeFacts,
@@ -57,6 +59,7 @@ export class UserClientFactory implements ClientFactory {
   readonly guard: ClientGuard;
   readonly status?: NonNullable<ClientFactory['status']>;
   readonly state?: NonNullable<ClientFactory['state']>;
+  readonly faults: ClientFaults | undefined;
   #client: UserClient;
   readonly #store: Store;
   readonly #settings: ConnectOptions['settings'];
@@ -87,6 +90,22 @@ export class UserClientFactory implements ClientFactory {
       };
     }
     this.#settings = settings;
+    const { faults, doFault } = client;
+    this.faults = faults && {
+      timeoutMs: store.timeouts.faultMs,
+      isLasting: (name) => faults[name]?.isLasting === true,
+      call: async (step, fault, { control, exec }, result) => {
+        const act = () => doFault?.(this.#optionsFor(control), { step, fault, exec, result });
+        try {
+          const answer = await withNames([], act, this.#control);
+          return step === 'effect' && typeof answer === 'string'
+            ? maskKnownSecrets(answer)
+            : answer;
+        } catch (error) {
+          throw new Error(errorText(error));
+        }
+      },
+    };
   }
 
   joinCluster(control: ClusterAccess, keyPrefix?: string): void {

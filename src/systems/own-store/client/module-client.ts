@@ -6,6 +6,7 @@ import { importUserModule } from '../../../../checker/workers/import-module.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
 import { maskKnownSecrets } from '../../../base/secrets.ts';
 import { OPTIONAL_MESSAGES } from '../definition.ts';
+import { readModuleFaults } from './module-faults.ts';
 import type { UserClient } from './user-client.ts';
 
 let isLoaded = false;
@@ -38,7 +39,7 @@ export async function loadModuleClient(path: string): Promise<UserClient> {
     );
   }
   const functions = Object.fromEntries(offered.map((member) => [member, exports[member]]));
-  return { name, close: () => {}, ...functions };
+  return { name, close: () => {}, ...functions, ...readModuleFaults(path, exports.faults) };
 }
 
 async function load(path: string): Promise<Exports> {

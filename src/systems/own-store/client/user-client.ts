@@ -1,6 +1,6 @@
 import type { Json } from '../../../../checker/history/event.ts';
 import type { Invocation } from '../../../../workloads/workload.ts';
-import type { NodeAddress } from '../../../contract/client-factory.ts';
+import type { FaultPlace, NodeAddress } from '../../../contract/client-factory.ts';
 
 /** The address of one node, and the values of the system's settings. */
 export interface ConnectOptions extends NodeAddress {
@@ -67,6 +67,14 @@ export interface UserState {
   readonly hash: string | number;
 }
 
+/** One step of a client's own fault. */
+export interface FaultOrder extends Pick<FaultPlace, 'exec'> {
+  readonly step: 'inject' | 'effect' | 'heal';
+  readonly fault: string;
+  /** For `effect`: what `inject` has returned. */
+  readonly result?: unknown;
+}
+
 /**
  * A user's client, whatever language it is written in. An error means that the outcome is unknown,
  * unless it has `definite: true`: the operation certainly was not done, and will not be.
@@ -94,6 +102,10 @@ export interface UserClient {
   /** Asks this node, which leads, to change the members of the cluster. */
   readonly addMember?: (options: ConnectOptions, node: string) => Promise<unknown>;
   readonly removeMember?: (options: ConnectOptions, node: string) => Promise<unknown>;
+  /** Its own faults, by name: whether each lasts until it is healed. Missing if it has none. */
+  readonly faults?: Readonly<Record<string, { readonly isLasting: boolean }>>;
+  /** Does one step of such a fault. */
+  readonly doFault?: (options: ConnectOptions, order: FaultOrder) => Promise<unknown>;
   /** Finds a term, a vote or a role of Raft in a line of a node's log. Only in modules. */
   readonly raftEvent?: (line: string) => unknown;
   /** Stops everything that the client itself has started. */

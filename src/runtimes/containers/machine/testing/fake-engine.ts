@@ -19,9 +19,11 @@ export async function withRootlessEngine(
     version*) echo 28.0.4 ;;
     'compose version'*) echo 2.38.2 ;;
     port*) echo 127.0.0.1:${(server.address() as AddressInfo).port} ;;
+    exec*relay) while read -r line; do echo ready; echo done; done ;;
     exec*) while read -r line; do :; done ;;
     *'date +%s'*) echo 5; echo 86405 ;;
     *loop-control*) printf "docker: no such device\\n\\nRun 'docker run --help' for more\\n" >&2; exit 125 ;;
+    'run --rm --interactive'*clock*) exec /bin/sh -c '/bin/sed -u "s#/splitbrain/listen .*#true#" | /bin/sh' ;;
     'run --rm --interactive'*) exec /bin/sh ;;
   esac`;
   await withFakeDocker(script, work).finally(() => server.close());

@@ -14,7 +14,8 @@ afterAll(remove);
 const CLIENT = `
 const values = new Map([['port', process.env.SPLITBRAIN_PORT], ['pid', process.pid]]);
 values.set('reads', process.env.SPLITBRAIN_SET_READS);
-const answer = ({ type, key, value, from, to, nodes }) => {
+const answer = ({ type, key, value, from, to, nodes, fault, exec }) => {
+  if (fault !== undefined) return { type: type + '_ok', value: [type, fault, exec, value] };
   if (type === 'connectCluster') return values.set('nodes', nodes) && { type: type + '_ok' };
   if (type === 'lease') return { type: 'lease_ok', value: [key, value] };
   if (type === 'read' && key === 'slow') return null;
@@ -146,4 +147,22 @@ describe('a client command', () => {
     await expect(connecting).rejects.toThrow(UsageError);
     await expect(connecting).rejects.toThrow(message);
   });
+});
+
+test('a command gets each step of its own faults, with the way into the container', async () => {
+  const timeouts = deriveTimeouts(1000);
+  const client = new CommandClient({
+    command: 'node client.cjs',
+    folder,
+    offers: [],
+    faults: ['compact'],
+    timeouts,
+  });
+  clients.push(client);
+  const order = { fault: 'compact', exec: ['docker', 'exec', 'db1'] };
+  const ask = (step: 'inject' | 'effect', result?: number) =>
+    client.doFault?.(ADDRESS, { ...order, step, result });
+  expect(client.faults).toEqual({ compact: { isLasting: true } });
+  expect(await ask('inject')).toEqual(['inject', 'compact', order.exec, null]);
+  expect(await ask('effect', 7)).toEqual(['effect', 'compact', order.exec, 7]);
 });

@@ -38,6 +38,8 @@ export interface CommandOptions {
   readonly folder: string;
   /** The optional messages that it answers. */
   readonly offers: readonly (OptionalMessage | 'connectCluster')[];
+  /** The names of its own faults. */
+  readonly faults?: readonly string[] | undefined;
   readonly timeouts: Timeouts;
 }
 
@@ -57,6 +59,8 @@ export class CommandClient implements UserClient {
   readonly state?: NonNullable<UserClient['state']>;
   readonly addMember?: NonNullable<UserClient['addMember']>;
   readonly removeMember?: NonNullable<UserClient['removeMember']>;
+  readonly faults?: NonNullable<UserClient['faults']>;
+  readonly doFault?: NonNullable<UserClient['doFault']>;
   readonly #command: CommandOptions;
   readonly #processes = new Set<CommandProcess>();
   readonly #withDriver = new WeakSet<CommandProcess>();
@@ -87,6 +91,18 @@ export class CommandClient implements UserClient {
     const { offers } = command;
     const offered = offers.includes('connectCluster') ? offers : (['connect', ...offers] as const);
     Object.assign(this, Object.fromEntries(offered.map((name) => [name, all[name]])));
+    if (!command.faults?.length) return;
+    // Each gets the message `heal`, also if there is nothing to undo.
+    this.faults = Object.fromEntries(command.faults.map((name) => [name, { isLasting: true }]));
+    this.doFault = async (options, { step: type, fault, exec, result = null }) => {
+      const body = {
+        type,
+        fault,
+        exec: [...exec],
+        ...(type === 'effect' && { value: result as Json }),
+      };
+      return (await this.#ask(options, body, null)).value;
+    };
   }
 
   /** A process gets this message once, and keeps its driver if a later connection reuses it. */
@@ -140,14 +156,16 @@ export class CommandClient implements UserClient {
     return Math.max(START_TIMEOUT_MS, this.#command.timeouts.connectMs);
   }
 
+  /** @param timeoutMs null if the caller must learn of a late answer too */
   async #ask(
     options: ConnectOptions,
-    body: Body & { readonly type: OptionalMessage },
-    timeoutMs: number = this.#command.timeouts.connectMs,
+    body: Body,
+    timeoutMs: number | null = this.#command.timeouts.connectMs,
   ): Promise<Body> {
     const process = await this.#acquire(options);
     try {
-      return assertSuccess(await within(process.request(options.name, body), timeoutMs));
+      const reply = process.request(options.name, body);
+      return assertSuccess(await (timeoutMs === null ? reply : within(reply, timeoutMs)));
     } finally {
       this.#release(options, process);
     }

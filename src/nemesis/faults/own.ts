@@ -1,0 +1,58 @@
+import { z } from 'zod';
+import type { OwnFaultResult } from '../../contract/own-faults.ts';
+import { endpointName } from '../targets/links.ts';
+import { nodesPhrase, resolve, type Target } from '../targets/target.ts';
+import { drawLeaderOrNode, type FaultType, type Timed } from './fault-type.ts';
+import { target } from './fields.ts';
+
+/** A fault that the user's client offers, such as a compaction. @internal */
+export interface OwnFault extends Timed {
+  readonly kind: 'own';
+  /** Its kind for users: in `--faults`, in records and on pages. */
+  readonly name: string;
+  readonly target: Target;
+}
+
+/** The type of all kinds that a client offers. */
+export const own: FaultType<OwnFault> = {
+  describe: "A fault that the store's client offers. Its name can also be the key of the step.",
+  fields: z.strictObject({ name: z.string(), target }),
+  abilities: ['own-faults'],
+  evidence: [],
+  takes: null,
+  plan: ({ name, target }, scene, { ownFaults }) => {
+    const nodes = resolve(target, scene);
+    let results: readonly (OwnFaultResult | undefined)[] = [];
+    return {
+      what: `ran ${name} on ${nodesPhrase(nodes, target, scene)}`,
+      nodes,
+      unseatsLeader: false,
+      apply: async () => {
+        results = await Promise.all(nodes.map((node) => ownFaults?.inject(name, node)));
+      },
+      heal: async () => {
+        await Promise.all(nodes.map((node) => ownFaults?.heal(name, node)));
+      },
+      isInstant: () => !results.some((one) => one?.isLasting),
+      effect: () => {
+        const effects = results.map((one) => one?.hadEffect ?? null);
+        const phrases = nodes.map((node, i) => {
+          const who = nodes.length > 1 ? `${endpointName(node, scene.nodeNames)}: ` : '';
+          return `${who}${results[i]?.evidence}`;
+        });
+        const hadEffect = effects.includes(true) || (effects.includes(null) ? null : false);
+        return { hadEffect, evidence: phrases.join('; ') };
+      },
+    };
+  },
+  drawing: {
+    schedule: 'parallel',
+    needsReplicas: true,
+    // What a store does only when it is asked to has crash points that nothing else reaches.
+    companion: 'ambush',
+    span: ({ faultMs, leaderFaultMs }) => ({ minMs: faultMs, maxMs: leaderFaultMs }),
+    begin:
+      (_, { nodes, kind: name = '' }) =>
+      (random, aim) => ({ kind: 'own', name, target: drawLeaderOrNode(random, aim, nodes) }),
+  },
+};

@@ -1,0 +1,178 @@
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
+import { release } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { packageFolder } from '../../base/package-folder.ts';
+import { eventually, temporaryFolder } from '../../cli/testing/command.ts';
+import { DATA_VARIABLE, Listener } from './listener.ts';
+import { canRun } from './testing/build-clocks.ts';
+
+const { path, remove } = temporaryFolder();
+const programs = join(path, 'bin');
+afterAll(remove);
+
+/** `sync(name)` syncs a file, and prints its name or the error. */
+const PRELUDE = `const fs = require('node:fs');
+const sync = async (name) => {
+  const file = await fs.promises.open(name, 'a');
+  console.log(await file.sync().then(() => name, ({ code }) => code));
+};`;
+
+async function setUp() {
+  rmSync(join(programs, 'points'), { force: true });
+  const onFailure = vi.fn();
+  const listener = new Listener('n1', [join(programs, 'relay')], onFailure);
+  onTestFinished(() => listener.close());
+  await listener.update();
+  const data = realpathSync(mkdtempSync(join(path, 'data-')));
+  const start = (script: string) => {
+    const words = [process.execPath, '--eval', `${PRELUDE} (async () => { ${script} })()`];
+    const env = { [DATA_VARIABLE]: data };
+    // A container ends all its processes together.
+    const inContainer = [
+      '--pid',
+      '--fork',
+      '--kill-child',
+      '--mount-proc',
+      join(programs, 'listen'),
+    ];
+    const node = execa('unshare', [...inContainer, ...words], { cwd: data, env, reject: false });
+    onTestFinished(() => void node.kill('SIGKILL'));
+    let output = '';
+    node.stdout.on('data', (text) => {
+      output += text;
+    });
+    return { node, lines: () => output.split('\n').slice(0, -1) };
+  };
+  return { listener, onFailure, data, start };
+}
+
+const canUnshare = !(
+  await execa('unshare', ['--pid', '--fork', '--mount-proc', 'true'], { reject: false })
+).failed;
+
+const hasNewKernel = release().localeCompare('5.19', 'en', { numeric: true }) >= 0;
+
+describe.runIf(canUnshare && hasNewKernel && (await canRun('gcc')))(
+  'the listener for crash points',
+  () => {
+    beforeAll(async () => {
+      await execa('sh', [join(packageFolder(), 'docker/points/build'), programs]);
+    });
+
+    test('names each call in the data by the pattern of its file, and leaves the program as it is', async () => {
+      const { listener, data, start } = await setUp();
+      mkdirSync(join(data, 'wal'));
+      symlinkSync(join(data, 'wal'), `${data}-link`);
+      const names = [
+        'wal/0000000000000000-00000000000000af.wal',
+        'wal/0000000000000001-0000000000000b00.wal',
+        'db.tmp.3141592',
+        'log12',
+        'tmpX3kQ9z',
+        '123e4567-e89b-abcd-a456-426614174000.sst',
+        'with space\tand tab',
+        `${path}/outside`,
+      ];
+      const { node } = start(`
+      for (const name of ${JSON.stringify(names)}) await sync(name);
+      fs.renameSync('wal/../log12', 'log13');
+      fs.unlinkSync('${data}-link/${names[0]?.slice(4)}');
+      console.log('pid', process.pid);
+      process.stdin.on('end', () => process.exit(7)).resume();`);
+      await eventually('the last call is counted', () => listener.calls.has('remove:wal/#.wal'));
+      node.stdin.end();
+      const { exitCode, stdout } = await node;
+      expect([exitCode, stdout.split('\n').at(-1), listener.obstacle]).toEqual([7, 'pid 1', null]);
+      expect(Object.fromEntries(listener.calls)).toEqual({
+        'sync:wal/#.wal': 2,
+        'sync:db.tmp.#': 1,
+        'sync:log#': 1,
+        'sync:#': 1,
+        'sync:#.sst': 1,
+        'sync:with?space?and?tab': 1,
+        'rename:log#': 1,
+        'remove:wal/#.wal': 1,
+      });
+    });
+
+    test.each([
+      ['point', ['before', 'other']],
+      ['disk', ['before']],
+    ] as const)(
+      'a trap holds the %s until it is removed, whatever signals come',
+      async (hold, passed) => {
+        const { listener, start } = await setUp();
+        await listener.setTrap({
+          points: ['sync:before', 'sync:other'],
+          isExcept: true,
+          skips: 0,
+          hold,
+        });
+        const { node, lines } = start(`
+      process.on('SIGUSR2', () => {});
+      await sync('before');
+      const held = sync('rare');
+      await new Promise((go) => process.stdin.once('data', go));
+      process.kill(process.pid, 'SIGUSR2');
+      await Promise.all([held, sync('other')]);
+      process.exit();`);
+        await eventually('the trap has caught a call', () => listener.held !== null);
+        node.stdin.write('go');
+        await eventually('the other call is made', () => listener.calls.has('sync:other'));
+        await eventually('all others have passed', () => lines().length >= passed.length);
+        await sleep(100);
+        expect([listener.held, lines()]).toEqual(['sync:rare', passed]);
+        await listener.setTrap(null);
+        await node;
+        expect(lines().sort()).toEqual(['before', 'other', 'rare']);
+      },
+    );
+
+    test('fails one sync, also in a process that starts later', async () => {
+      const { listener, start } = await setUp();
+      await listener.setProblem({ failsNextSync: true });
+      expect((await start("await sync('a'); await sync('a')").node).stdout).toBe('EIO\na');
+      await eventually('the failure is known', () => listener.hasFailedSync);
+      await listener.update();
+      expect((await start("await sync('a')").node).stdout).toBe('a');
+      await listener.update();
+      expect([listener.hasFailedSync, listener.affectedCalls]).toEqual([false, 1]);
+    });
+
+    test('delays calls', async () => {
+      const { listener, start } = await setUp();
+      await listener.setProblem({ latencyMs: 300 });
+      const script = "const from = Date.now(); await sync('a'); console.log(Date.now() - from)";
+      expect(Number((await start(script).node).stdout.split('\n')[1])).toBeGreaterThanOrEqual(298);
+    });
+
+    test('has no call while it rests, so that the node can be frozen', async () => {
+      const { listener, start } = await setUp();
+      await listener.setProblem({ isStalled: true });
+      const { node, lines } = start("await sync('a'); await sync('b')");
+      await eventually('the call waits', () => listener.calls.has('sync:a'));
+      await listener.restDuring(async () => {
+        await eventually('it was answered', () => lines().length === 1);
+        await sleep(200);
+        expect(listener.calls.has('sync:b')).toBe(false);
+      });
+      await listener.setProblem({});
+      expect((await node).stdout).toBe('a\nb');
+    });
+
+    test('is reported if it dies, and no call fails because of that', async () => {
+      const { listener, onFailure, start } = await setUp();
+      const { node, lines } = start(`
+      process.kill(2, 'SIGKILL');
+      await sync('a');`);
+      await eventually('the loss is reported', () => onFailure.mock.calls.length > 0);
+      await expect(listener.update()).rejects.toThrow(
+        /listener .* of n1 has ended.* no fault of the store/,
+      );
+      expect([lines(), readFileSync(`/proc/${node.pid}/comm`, 'utf8')]).toEqual([[], 'unshare\n']);
+    });
+  },
+);

@@ -1,0 +1,147 @@
+import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, describe, expect, it } from 'vitest';
+import { command, runFolder, temporaryFolder } from '../../cli/testing/command.ts';
+import { startNight } from '../../cli/testing/night.ts';
+import { runsIn } from '../../nightly/tally.ts';
+import { planRun } from '../../run/plan/plan.ts';
+import type { VerdictFile } from '../../run/records/results.ts';
+import { skipsDocker } from '../../runtimes/containers/machine/testing/skip.ts';
+import { loadSystem } from '../load-system.ts';
+
+const isSkipped = await skipsDocker('crash points', 'power-cut', 'crash points');
+const STORE = fileURLToPath(new URL('testing/snapshot-store', import.meta.url));
+const { path, remove } = temporaryFolder();
+afterAll(remove);
+
+async function run(steps: readonly string[], ...options: readonly string[]) {
+  const results = mkdtempSync(join(path, 'run-'));
+  const scenario = `${results}.yaml`;
+  writeFileSync(scenario, `name: test\nsteps:\n${steps.map((one) => `  - ${one}\n`).join('')}`);
+  const load = ['--seed', '1', '--rate', '100', '--keys', '20', '--concurrency', '3'];
+  const flags = ['--system', STORE, '--scenario', scenario, '--results', results];
+  const { stdout, stderr } = await command('run', ...flags, ...load, ...options);
+  const read = (name: string) => readFileSync(join(runFolder(results), name), 'utf8');
+  expect(stdout, stderr).toContain('report');
+  return {
+    stdout,
+    verdict: JSON.parse(read('verdict.json')) as VerdictFile,
+    page: read('report.html'),
+  };
+}
+
+describe.skipIf(isSkipped)('a store that replaces its log by snapshots', () => {
+  it.each([
+    ['removes-early', 'crash', /^(rename:next|sync:\.|remove:\w+-#)$/],
+    ['syncs-late', 'power-cut', /^(sync:snapshot-#|sync:\.|remove:\w+-#)$/],
+  ])('loses its data if it %s, although nobody names the point', async (mistake, how, points) => {
+    const { stdout, verdict, page } = await run(
+      [`ambush: { target: all, how: ${how} }`],
+      ...['--set', `mistake=${mistake}`, '--duration', '3m', '--stop-on-violation'],
+    );
+    expect(verdict.sentence).toMatch(/^violation: not linearizable/);
+    const struck = verdict.faults.flatMap(({ strikes = [] }) => strikes.map(({ point }) => point));
+    expect(struck).toContainEqual(expect.stringMatching(points));
+    expect(stdout).toMatch(/^ {2}points .* the last ambush .* db at (sync|rename|remove):/m);
+    expect(page).toContain('Crash point: ');
+  });
+
+  it("is valid if it is correct, also with failing disks and its client's faults", async () => {
+    const until = 'for: 20s, until: reaction';
+    const { verdict } = await run(
+      [
+        `{ at: 0s, ambush: { target: db, point: 'rename:next' }, ${until} }`,
+        '{ at: 4s, ambush: { target: db, how: power-cut, hold: point }, for: 10s }',
+        '{ at: 16s, slow-disk: { target: db, latency: 200ms }, for: 3s }',
+        // A call is waiting for the listener at this moment.
+        '{ at: 17s, pause: db, for: 1s }',
+        '{ at: 20s, stalled-disk: db, for: 2s }',
+        '{ at: 23s, disk-error: db, for: 2s }',
+        '{ at: 28s, read-only: db, for: 1s }',
+        '{ at: 30s, broken: db, for: 1s }',
+      ],
+      ...['--duration', '45s'],
+    );
+    const byKind = (kind: string) => verdict.faults.filter((fault) => fault.kind === kind);
+    expect(verdict.check?.verdict).toBe('valid');
+    // The one fault that throws is all that is wrong with the run.
+    expect(verdict.reasons).toEqual([
+      "no 'broken' fault had a measurable effect (1 injected): not proven: inject failed: the command ended with code 3: no such thing",
+    ]);
+    expect(byKind('ambush')[0]?.strikes).toMatchObject([{ point: 'rename:next', how: 'crash' }]);
+    for (const kind of ['slow-disk', 'pause', 'stalled-disk', 'disk-error', 'read-only']) {
+      expect(byKind(kind), kind).toMatchObject([{ hadEffect: true }]);
+    }
+    expect(Object.keys(verdict.crashPoints ?? {}).sort()).toEqual([
+      'remove:log-#',
+      'remove:snapshot-#',
+      'rename:next',
+      'sync:.',
+      'sync:log-#',
+      'sync:next',
+    ]);
+  });
+});
+
+describe.skipIf(isSkipped)('a store that lists the kinds that seeds may draw', () => {
+  function copyStore(kinds: string, edit = (compose: string) => compose): string {
+    const store = mkdtempSync(join(path, 'store-'));
+    cpSync(STORE, store, { recursive: true });
+    writeFileSync(join(store, 'splitbrain.yaml'), `electionTimeout: 300ms\nfaults: [${kinds}]\n`, {
+      flag: 'a',
+    });
+    writeFileSync(
+      join(store, 'compose.yaml'),
+      edit(readFileSync(join(STORE, 'compose.yaml'), 'utf8')),
+    );
+    return store;
+  }
+
+  it('goes on without a drawn kind that it cannot have, but refuses one that was asked for', async () => {
+    const store = copyStore('crash, power-cut', (compose) =>
+      compose.replace(', data:/data]', ']\n    working_dir: /data'),
+    );
+    const system = await loadSystem(store);
+    const seed = [1, 2, 3, 4, 5, 6, 7, 8, 9].find(
+      (one) => planRun({ seed: one, system, durationMs: 15_000 }).config.faults.length === 2,
+    );
+    const results = mkdtempSync(join(path, 'run-'));
+    const flags = [
+      '--system',
+      store,
+      '--seed',
+      `${seed}`,
+      '--duration',
+      '15s',
+      '--results',
+      results,
+    ];
+    const { stdout } = await command('run', ...flags);
+    expect(stdout).toMatch(/^valid: /m);
+    expect(stdout).toMatch(
+      /^ {2}left out .*power-cut: .*a power cut needs to know the data of db/m,
+    );
+    expect(readFileSync(join(runFolder(results), 'scenario.json'), 'utf8')).not.toContain(
+      'power-cut',
+    );
+    expect((await command('run', ...flags, '--faults', 'power-cut')).exitCode).toBe(64);
+  });
+
+  it('has several clusters in a night', { tags: 'nightly' }, async () => {
+    const results = mkdtempSync(join(path, 'night-'));
+    const night = startNight(
+      results,
+      ['--system', copyStore('crash, ambush'), '--duration', '15s'],
+      2,
+    );
+    await night.until('two runs go on', ({ running }) => running.length === 2);
+    await night.until(
+      'three have ended',
+      ({ tallies }) => tallies.reduce((sum, one) => sum + runsIn(one), 0) >= 3,
+    );
+    const { stdout } = await night.finish();
+    expect(stdout).toMatch(/^inconclusive: .* lacks evidence/m);
+    expect(stdout).not.toMatch(/^error/m);
+  });
+});

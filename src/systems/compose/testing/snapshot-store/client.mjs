@@ -1,0 +1,25 @@
+async function ask({ host, port }, body) {
+  const response = await fetch(`http://${host}:${port}`, {
+    method: 'POST',
+    body: JSON.stringify(body),
+  });
+  if (!response.ok) throw Object.assign(new Error('read-only'), { definite: true });
+  return await response.json();
+}
+
+export function connect(node) {
+  return { read: (key) => ask(node, { key }), write: (key, value) => ask(node, { key, value }) };
+}
+
+export const faults = {
+  'read-only': {
+    inject: ({ exec }) => exec('touch /tmp/read-only'),
+    heal: ({ exec }) => exec(['rm', '-f', '/tmp/read-only']),
+    effect: (node) =>
+      ask(node, { key: 'other', value: 1 }).then(
+        () => false,
+        ({ definite }) => definite,
+      ),
+  },
+  broken: { inject: ({ exec }) => exec('echo no such thing >&2; exit 3'), effect: () => true },
+};

@@ -1,0 +1,8 @@
+name: snapshot-store
+compose: compose.yaml
+nodes: [db]
+port: 7000
+client: client.mjs
+outside: []
+settings:
+  mistake: [none, removes-early, syncs-late]
