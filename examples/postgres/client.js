@@ -38,6 +38,29 @@ export async function connect(node) {
   };
 }
 
+/** What PostgreSQL does by itself every few minutes. Seeds mix it with the other faults. */
+export const faults = {
+  checkpoint: watch('CHECKPOINT', 'SELECT checkpoint_lsn FROM pg_control_checkpoint()'),
+  vacuum: watch('VACUUM lists', "SELECT pg_stat_get_vacuum_count('lists'::regclass)"),
+};
+
+/** A fault that runs a command. It had an effect if the answer to a query has changed. */
+function watch(command, query) {
+  return {
+    async inject(node) {
+      const before = await ask(node, query);
+      await ask(node, command);
+      return before;
+    },
+    effect: async (node, before) => (await ask(node, query)) !== before,
+  };
+}
+
+async function ask(node, query) {
+  const db = await open(node);
+  return JSON.stringify((await db.query(query).finally(() => db.end())).rows);
+}
+
 async function open({ host, port }) {
   const db = new pg.Client({ host, port, user: 'postgres', database: 'postgres' });
   // The next query reports a broken connection.

@@ -5,6 +5,8 @@ port: 5432
 client: client.js
 outside: []
 consistency: serializable
+# What seeds may draw. The last two are in client.js.
+faults: [crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew, checkpoint, vacuum]
 settings:
   # The compose file uses it as the tag of the image.
   version: ['18.6', '15.18', '15', '12.3']
@@ -16,11 +18,9 @@ claims:
   - name: SERIALIZABLE is serializable while fewer than 1,000 others commit during any transaction
     set: { isolation: serializable }
     consistency: serializable
-    faults: [crash, pause]
   - name: REPEATABLE READ is snapshot isolation
     set: { isolation: repeatable-read }
     consistency: snapshot-isolation
-    faults: [crash, pause]
   - name: READ COMMITTED is serializable too
     set: { isolation: read-committed }
     consistency: serializable
