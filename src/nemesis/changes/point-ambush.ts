@@ -11,6 +11,8 @@ const PATIENCE_ELECTIONS = 4;
 const HOLD_MS = { from: 0, to: 400 };
 /** Some points come several times in a row. */
 const SKIPS = [0, 0, 1, 2];
+/** How often a turn begins with the most common points. A start may have dozens of rare ones. */
+const COMMON_PERCENT = 20;
 const TOGETHER_PERCENT = 20;
 const RECOVERY_PERCENT = 30;
 const POLL_MS = 20;
@@ -92,16 +94,10 @@ export class PointAmbush {
 
   /** The points that its nodes have shown, in the order in which they join a trap. */
   rankPoints(): readonly string[] {
-    const calls = new Map<string, number>();
-    for (const node of this.#orders.nodes) {
-      for (const [point, count] of this.#getPoints(node).calls) {
-        calls.set(point, (calls.get(point) ?? 0) + count);
-      }
-    }
     // A point with many calls is reached in many states, so it deserves a few more strikes.
     const weigh = (point: string, count: number) =>
       (this.#ground.strikes.get(point) ?? 0) / Math.log2(1 + count);
-    return [...calls]
+    return this.#countCalls()
       .sort(([a, ofA], [b, ofB]) => weigh(a, ofA) - weigh(b, ofB) || ofA - ofB)
       .map(([point]) => point);
   }
@@ -126,7 +122,9 @@ export class PointAmbush {
   /** Undefined if the ambush was ended first. */
   async #waitForCatch(skips: number): Promise<NodeId | undefined> {
     const { cluster, electionTimeoutMs } = this.#ground;
-    const ranked = this.rankPoints();
+    const ranked = this.#random.chance(COMMON_PERCENT)
+      ? this.#listCommonFirst()
+      : this.rankPoints();
     const stepNs = (PATIENCE_ELECTIONS * electionTimeoutMs * NS_PER_MS) / (ranked.length + 1);
     const findCaught = () => this.#nodes.find((node) => this.#getPoints(node).held !== null);
     for (let joined = 0; findCaught() === undefined && !this.#isEnded; joined++) {
@@ -198,6 +196,22 @@ export class PointAmbush {
   /** A scenario that names a point means its next call. */
   #drawSkips(): number {
     return this.#orders.point === undefined ? this.#random.pick(SKIPS) : 0;
+  }
+
+  #listCommonFirst(): readonly string[] {
+    return this.#countCalls()
+      .sort(([, a], [, b]) => b - a)
+      .map(([point]) => point);
+  }
+
+  #countCalls(): [point: string, calls: number][] {
+    const calls = new Map<string, number>();
+    for (const node of this.#orders.nodes) {
+      for (const [point, count] of this.#getPoints(node).calls) {
+        calls.set(point, (calls.get(point) ?? 0) + count);
+      }
+    }
+    return [...calls];
   }
 
   async #setTraps(nodes: readonly NodeId[], trap: Trap | null): Promise<void> {
