@@ -1,8 +1,8 @@
 import { plural } from '../../../checker/plural.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { describeCopies } from '../../run/findings/copy-wording.ts';
-import { describeLastStrike, describePoints } from '../../run/findings/fault-wording.ts';
 import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
+import { describeLastStrike, describePoints } from '../../run/findings/point-wording.ts';
 import { describeBlindness } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import { describeLeftOut } from '../../run/findings/wording.ts';

@@ -2,7 +2,7 @@ import { visible } from '../../../checker/history/visible.ts';
 import type { ObjectOrder } from '../../../checker/states.ts';
 import { type FaultTimes, findCertainSpan } from '../../base/fault-times.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
-import { describeKind } from '../../run/findings/fault-wording.ts';
+import { describeKind } from '../../run/findings/kind-traits.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { operationText, phaseName } from '../format.ts';

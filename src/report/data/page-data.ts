@@ -1,5 +1,5 @@
 import type { Possibilities } from '../../../checker/states.ts';
-import type { KindTraits } from '../../run/findings/fault-wording.ts';
+import type { KindTraits } from '../../run/findings/kind-traits.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import type { NodeRecords } from '../records/node-records.ts';
 import type { Buckets } from './buckets.ts';

@@ -7,7 +7,7 @@ import { inflect } from '../../../checker/plural.ts';
 import { addPointCounts } from '../../contract/crash-points.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
-import { describeUnstruck } from '../../run/findings/fault-wording.ts';
+import { describeUnstruck } from '../../run/findings/point-wording.ts';
 import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import { describeLeftOut, omitVerdict } from '../../run/findings/wording.ts';
 import { count, countNoun } from '../format.ts';

@@ -1,6 +1,6 @@
 import { findCertainSpan } from '../../base/fault-times.ts';
 import { nodeName } from '../../base/network.ts';
-import { describeKind } from '../../run/findings/fault-wording.ts';
+import { describeKind } from '../../run/findings/kind-traits.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { count, duration, moment, phaseName } from '../format.ts';

@@ -1,6 +1,6 @@
 import type { PointCounts } from '../../contract/crash-points.ts';
 import { SITUATION_NAMES, SITUATIONS, type SituationCounts } from '../../contract/situations.ts';
-import { describePoints } from '../../run/findings/fault-wording.ts';
+import { describePoints } from '../../run/findings/point-wording.ts';
 import { count, countNoun } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { table, yesNo } from './parts.ts';

@@ -1,27 +1,10 @@
 import { plural } from '../../../checker/plural.ts';
 import { formatSeconds } from '../../base/time.ts';
 import type { PointCounts } from '../../contract/crash-points.ts';
-import { getFaultType } from '../../nemesis/faults/list.ts';
-import { faultKinds } from '../../nemesis/kinds.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { findFirstViolationNs } from './check-summary.ts';
 
 const MAX_NAMED = 5;
-
-/** What a page needs to know about a kind of fault. See `FaultType`. */
-export interface KindTraits {
-  /** Its class in the style sheet. */
-  readonly style: string;
-  readonly label: string;
-  readonly leavesNodes?: 'down' | 'hidden' | undefined;
-  readonly aftermath?: string | undefined;
-}
-
-export function describeKind(kind: string): KindTraits {
-  if (!faultKinds.includes(kind)) return { style: 'own', label: kind };
-  const { label = kind.replace('-', ' '), leavesNodes, aftermath } = getFaultType({ kind });
-  return { style: kind, label, leavesNodes, aftermath };
-}
 
 /**
  * The last strike of an ambush before a run went wrong, and the step of a scenario that asks for it.

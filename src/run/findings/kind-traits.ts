@@ -1,0 +1,17 @@
+import { getFaultType } from '../../nemesis/faults/list.ts';
+import { faultKinds } from '../../nemesis/kinds.ts';
+
+/** What a page needs to know about a kind of fault. See `FaultType`. */
+export interface KindTraits {
+  /** Its class in the style sheet. */
+  readonly style: string;
+  readonly label: string;
+  readonly leavesNodes?: 'down' | 'hidden' | undefined;
+  readonly aftermath?: string | undefined;
+}
+
+export function describeKind(kind: string): KindTraits {
+  if (!faultKinds.includes(kind)) return { style: 'own', label: kind };
+  const { label = kind.replace('-', ' '), leavesNodes, aftermath } = getFaultType({ kind });
+  return { style: kind, label, leavesNodes, aftermath };
+}
