@@ -38,11 +38,14 @@ function isOnlyOnRequest(kind: FaultKind): boolean {
 
 /** Why the seed does not draw kinds of fault that the system's runtime has, as a phrase for each. */
 export function explainUndrawn(system: SystemTraits): Readonly<Record<string, string>> {
-  const { faultList, uncertainAbilities = new Set() } = system;
+  const { faultList, uncertainAbilities = new Set(), nodeCount = Infinity } = system;
   const expected =
     faultList === undefined ? possibleWithout(system, uncertainAbilities) : faultList.kinds;
   const undrawn = possibleFaults(system).filter(
-    (kind) => !expected.includes(kind) && !isOnlyOnRequest(kind),
+    (kind) =>
+      !expected.includes(kind) &&
+      !isOnlyOnRequest(kind) &&
+      (getFaultType({ kind }).drawing.nodesMin ?? 1) <= nodeCount,
   );
   const reason =
     faultList === undefined
