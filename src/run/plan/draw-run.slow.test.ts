@@ -48,7 +48,7 @@ describe('what a seed decides', () => {
     }
   });
 
-  it('stops nodes or their messages in every run in containers', () => {
+  it('stops nodes, their disks or their messages in every run in containers', () => {
     const outages: readonly string[] = [
       'partition',
       'hold',
@@ -56,6 +56,8 @@ describe('what a seed decides', () => {
       'restart',
       'power-cut',
       'pause',
+      'stalled-disk',
+      'disk-error',
     ];
     for (const { faults } of configs({ system: raftKv('docker') })) {
       expect(faults.filter((kind) => outages.includes(kind))).not.toEqual([]);
@@ -91,9 +93,13 @@ describe('what a seed decides', () => {
         ...(peakRate && { peakRate }),
       });
     }
-    for (const options of [{ rate: 400 }, { system: raftKv('docker') }]) {
-      expect(configs(options).filter(({ peakRate }) => peakRate !== undefined)).toEqual([]);
-    }
+    const listPeaks = (options: object) =>
+      new Set(configs(options).map(({ peakRate }) => peakRate));
+    expect(listPeaks({ rate: 400 })).toEqual(new Set([undefined]));
+    // In containers, only a burst is above the run's rate.
+    const system = raftKv('docker');
+    expect([...listPeaks({ system })].filter((rate) => rate !== undefined)).toEqual([1000]);
+    expect(listPeaks({ system, rate: 400 })).toEqual(new Set([undefined]));
   });
 
   it('gives some runs only one or two kinds of fault, and most of them many', () => {
