@@ -10,6 +10,7 @@ import { benchMutants } from './mutants/bench-mutants.ts';
 import { refuse } from './mutants/options.ts';
 import { benchPrograms } from './mutants/programs/bench-programs.ts';
 import { benchNodes } from './nodes/bench-nodes.ts';
+import { benchPace } from './pace/bench-pace.ts';
 import { benchRaft } from './raft/bench-raft.ts';
 import { benchRecorder } from './recorder/bench-recorder.ts';
 import { benchReport } from './report/bench-report.ts';
@@ -24,6 +25,8 @@ const OPTIONS = {
   quick: { type: 'boolean', default: false },
   full: { type: 'boolean' },
   seeds: { type: 'string' },
+  nights: { type: 'string' },
+  jobs: { type: 'string' },
   only: { type: 'string' },
   budget: { type: 'string' },
   minutes: { type: 'string' },
@@ -57,11 +60,12 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     run: (folder, { quick }) => benchRecorder(ROOT, folder, quick),
   },
   nodes: { usage: ['[--quick]'], run: (folder, { quick }) => benchNodes(ROOT, folder, quick) },
+  pace: { usage: ['[--quick]'], run: (folder, { quick }) => benchPace(ROOT, folder, quick) },
   sim: { usage: ['[--quick]'], run: (_, { quick }) => benchSim(ROOT, quick) },
   report: { usage: ['[--quick]'], run: (folder, { quick }) => benchReport(ROOT, folder, quick) },
   pictures: { usage: [''], run: (folder) => makePictures(ROOT, folder) },
   'track-record': {
-    usage: ['[--quick] [--only BUG,…] [--seeds N] [--minutes N]'],
+    usage: ['[--quick] [--only BUG,…] [--seeds N] [--nights N] [--jobs N] [--minutes N]'],
     run: (folder, options) => benchTrackRecord(ROOT, folder, options),
   },
   mutants: {

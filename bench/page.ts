@@ -16,11 +16,6 @@ export interface Stamp {
   readonly date: string;
 }
 
-/** Results without a stamp may come from any tree and any machine. */
-export function isStamped(result: Partial<Stamp>): boolean {
-  return result.commit !== undefined && result.date !== undefined;
-}
-
 /** `3f2a91c0, 2030-01-31`, for each different stamp. */
 export function stampsText(stamps: readonly Stamp[]): string {
   return [...new Set(stamps.map(({ commit, date }) => `${commit}, ${date}`))].join('; ');

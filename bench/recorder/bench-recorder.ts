@@ -13,7 +13,7 @@ const CLIENTS = 6;
 
 /**
  * `npm run bench -- recorder [--quick]`: measures by how much recording slows a client down, and
- * Toxiproxy etcd. The first store does nothing, so that only the harness is measured. The second
+ * Toxiproxy and crash points etcd. The first store does nothing, so that only the harness is measured. The second
  * one is etcd, if Docker is available. Writes the table to `results/benchmarks/`, except with
  * `--quick`.
  */

@@ -5,6 +5,7 @@ import { parse } from 'yaml';
 import { thisProcess } from '../../src/base/process-identity.ts';
 import { Random } from '../../src/base/random.ts';
 import type { NodeAddress } from '../../src/contract/client-factory.ts';
+import type { Cluster } from '../../src/contract/system.ts';
 import { compose, findCompose } from '../../src/runtimes/containers/engine/compose-tool.ts';
 import { docker } from '../../src/runtimes/containers/engine/docker-cli.ts';
 import { makeComposeLabels } from '../../src/runtimes/containers/engine/names.ts';
@@ -19,6 +20,8 @@ import type { Way } from './ways.ts';
 import { ALONE, connectTo, IN_RUN, TIMEOUT_MS, waysOf } from './ways-of-client.ts';
 
 const ELECTION_TIMEOUT_MS = 60_000;
+const PROXIED = 'the same, with all connections through Toxiproxy';
+const WATCHED = 'the same, with an idle listener for crash points in each node';
 
 /** What to measure on etcd. */
 export interface EtcdPlan {
@@ -35,46 +38,58 @@ export interface EtcdWays {
 }
 
 /**
- * Starts etcd twice: directly from its compose file, and like `splitbrain run`, which puts
- * Toxiproxy between the nodes and between nodes and clients.
+ * Starts etcd three times: directly from its compose file; like `splitbrain run`, which puts
+ * Toxiproxy between the nodes and between nodes and clients; and also with crash points.
  */
 export async function etcdWays(plan: EtcdPlan): Promise<EtcdWays> {
   const { system, operations, folder } = plan;
   const definition = readDefinition(system);
   const clients = 2 * definition.nodes.length;
-  const cluster = (await loadSystem(system)).makeCluster({
-    runId: `bench-${process.pid}`,
-    seed: 1,
-    nodes: [1, 2, 3],
-    clients,
-    settings: {},
-    clockProfiles: {},
-    powerCuts: false,
-    nodesFolder: join(folder, 'nodes'),
-  });
+  const store = await loadSystem(system);
+  const makeCluster = (name: string, crashPoints: boolean) =>
+    store.makeCluster({
+      runId: `bench-${process.pid}-${name}`,
+      seed: 1,
+      nodes: [1, 2, 3],
+      clients,
+      settings: {},
+      clockProfiles: {},
+      powerCuts: false,
+      crashPoints,
+      nodesFolder: join(folder, name, 'nodes'),
+    });
+  const [proxied, watched] = [makeCluster('proxied', false), makeCluster('watched', true)];
   let plain: PlainProject | null = null;
   const stop = async () => {
-    await Promise.all([plain?.stop(), cluster.stop()]);
+    await Promise.all([plain?.stop(), proxied.stop(), watched.stop()]);
   };
   try {
     plain = await startPlain(definition, folder);
-    await cluster.start();
+    await proxied.start();
+    await watched.start();
     const client = await loadClient(definition);
     const { addresses: nodes } = plain;
     const addresses = [...nodes, ...nodes];
     await Promise.all(nodes.map(async (node) => waitForLeader(await connectTo(client, node))));
     const ways = await waysOf({ client, addresses, operations, comparedWith: ALONE, folder });
-    const sessions = addresses.map((_, i) => {
-      const node = (i % nodes.length) + 1;
-      const options = { pinnedTo: node, home: node, timeoutMs: TIMEOUT_MS, random: new Random(1) };
-      return cluster.session(i, options);
-    });
-    const throughToxiproxy: Way = {
-      name: 'the same, with all connections through Toxiproxy',
-      measure: () => loadInRun(sessions, operations, folder),
-      comparedWith: IN_RUN,
+    const loadCluster = (cluster: Cluster) => {
+      const sessions = addresses.map((_, i) => {
+        const node = (i % nodes.length) + 1;
+        const options = {
+          pinnedTo: node,
+          home: node,
+          timeoutMs: TIMEOUT_MS,
+          random: new Random(1),
+        };
+        return cluster.session(i, options);
+      });
+      return () => loadInRun(sessions, operations, folder);
     };
-    return { ways: [...ways, throughToxiproxy], stop };
+    ways.push(
+      { name: PROXIED, measure: loadCluster(proxied), comparedWith: IN_RUN },
+      { name: WATCHED, measure: loadCluster(watched), comparedWith: PROXIED },
+    );
+    return { ways, stop };
   } catch (error) {
     await stop();
     throw error;

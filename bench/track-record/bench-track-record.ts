@@ -3,30 +3,37 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { UsageError } from '../../src/base/errors.ts';
 import { toDeadlineMs } from '../mutants/options.ts';
-import { isStamped, type Page, Publisher } from '../page.ts';
-import { BUGS, type KnownBug } from './bugs.ts';
-import { formatBody, type PublishedRun } from './page.ts';
-import { runBug } from './run-bug.ts';
+import { Publisher, type Stamp } from '../page.ts';
+import { BUGS, type DefaultNight, type KnownBug } from './bugs.ts';
+import { formatBody, formatPage, type TrackRecord } from './page.ts';
+import { runBug, type TrackedRun } from './run-bug.ts';
+import { isSameStore, runNight, showsBug, type TrackedNight } from './run-night.ts';
 
-const SEEDS = 5;
+const TRIES = 5;
 
 /** The flags of `bench track-record`. */
 interface TrackRecordOptions {
   readonly quick?: boolean | undefined;
   /** Beginnings of ids, separated by commas. Default: all bugs. */
   readonly only?: string | undefined;
-  /** The number of runs of each release. */
+  /** The number of runs of each scenario on each release. */
   readonly seeds?: string | undefined;
-  /** No run begins later than this. */
+  /** The number of default nights on each release that has a bug. */
+  readonly nights?: string | undefined;
+  /** How many runs or nights go on at the same time. */
+  readonly jobs?: string | undefined;
+  /** Nothing begins later than this. */
   readonly minutes?: string | undefined;
 }
 
+type Trial = () => Promise<TrackedRun | TrackedNight>;
+
 /**
- * `npm run bench -- track-record`: looks for known bugs in releases of other stores that have them,
- * and in releases that do not, with five seeds each. Takes about an hour, and writes its page
- * after each run. So the same command continues after an interruption. A bug's runs are replaced if
- * the code has changed since; the rows of other bugs stay. With `--quick`, it makes one run of each
- * release and writes no page.
+ * `npm run bench -- track-record`: looks for known bugs of other stores, five times in each way: with a
+ * default night on a release that has the bug, and with its scenario on that release and on one without
+ * it. That takes about seven hours. The page is written whenever nothing is running, so the same command
+ * continues after an interruption. Results are replaced if the code has changed since; those that
+ * were not asked for stay. With `--quick`, it runs each scenario once, and writes no page.
  */
 export async function benchTrackRecord(
   root: string,
@@ -34,48 +41,78 @@ export async function benchTrackRecord(
   options: TrackRecordOptions,
 ): Promise<void> {
   const bugs = chooseBugs(options.only);
-  const maxSeeds = Number(options.seeds ?? (options.quick === true ? 1 : SEEDS));
+  const seeds = parseCount('seeds', options.seeds, options.quick ? 1 : TRIES);
+  const nights = parseCount('nights', options.nights, options.quick ? 0 : TRIES);
+  const jobs = Math.max(1, parseCount('jobs', options.jobs, 1));
   const untilMs = toDeadlineMs(options.minutes);
-  if (!(Number.isInteger(maxSeeds) && maxSeeds > 0) || Number.isNaN(untilMs)) {
-    throw new UsageError('--seeds takes a whole number from 1, and --minutes a number.');
-  }
-  const publisher = options.quick === true ? null : await Publisher.begin(root);
-  let runs = publisher === null ? [] : earlierRuns(root);
-  const outdated = new Set(runs.filter((run) => publisher?.isCurrent(run) !== true));
+  if (Number.isNaN(untilMs)) throw new UsageError('--minutes takes a number.');
   for (const { program } of bugs) if (program !== undefined) buildProgram(join(root, program));
-  for (const { bug, release, seed } of planRuns(bugs, maxSeeds)) {
-    if (performance.now() >= untilMs) break;
-    runs = runs.filter((run) => run.bug !== bug.id || !outdated.has(run));
-    if (runs.some((run) => run.bug === bug.id && run.release === release && run.seed === seed))
-      continue;
-    const run = await runBug(root, join(folder, 'runs'), bug, release, seed);
-    const time = run.foundS === null ? '' : ` after ${run.foundS} s`;
-    process.stdout.write(`${bug.id} in ${release}, seed ${seed}: ${run.verdict}${time}\n`);
-    if (publisher === null) continue;
-    const stamp = await publisher.stamp();
-    runs = [...runs, { ...run, ...stamp }];
-    await publisher.writePage(pageOf(runs), stamp);
+  const publisher = options.quick ? null : await Publisher.begin(root);
+  let record = readRecord(root);
+  const isCurrent = (stamp: Stamp) => publisher?.isCurrent(stamp) === true;
+  const done = { runs: record.runs.filter(isCurrent), nights: record.nights.filter(isCurrent) };
+
+  // The bugs take turns, so each has its share if the time is up.
+  function* planTrials(): Generator<Trial> {
+    for (let number = 1; number <= Math.max(nights, seeds); number++) {
+      for (const wanted of number <= nights ? groupNights(bugs) : []) {
+        if (done.nights.some((one) => isSameStore(one, wanted[0]) && one.number === number))
+          continue;
+        yield () => runNight(root, folder, wanted, number);
+      }
+      for (const bug of number <= seeds ? bugs : []) {
+        const runs = done.runs.filter((run) => run.bug === bug.id && run.seed === number);
+        for (const release of [bug.brokenRelease, bug.fixedRelease]) {
+          if (runs.some((run) => run.release === release)) continue;
+          yield () => runBug(root, join(folder, 'runs'), bug, release, number);
+        }
+      }
+    }
   }
-  if (publisher !== null) process.stdout.write(`\n${formatBody(runs)}\n`);
+
+  const trials = planTrials();
+  const results: (TrackedRun | TrackedNight)[] = [];
+  let running = 0;
+  const work = async () => {
+    for (const trial of trials) {
+      if (performance.now() >= untilMs) return;
+      running++;
+      const result = await trial();
+      process.stdout.write(`${describeResult(result)}\n`);
+      results.push(result);
+      if (--running > 0 || publisher === null) continue;
+      const stamp = await publisher.stamp();
+      record = addResults(record, results.splice(0), { ...stamp, jobs }, isCurrent);
+      await publisher.writePage(formatPage(record), stamp);
+    }
+  };
+  await Promise.all(Array.from({ length: jobs }, work));
+  if (publisher !== null) process.stdout.write(`\n${formatBody(record)}\n`);
+}
+
+function parseCount(flag: string, text: string | undefined, usual: number): number {
+  if (text === undefined) return usual;
+  if (/^\d+$/.test(text)) return Number(text);
+  throw new UsageError(`--${flag} takes a whole number.`);
 }
 
 function chooseBugs(only = ''): readonly KnownBug[] {
   const starts = only.split(',');
   const unknown = starts.find((start) => !BUGS.some(({ id }) => id.startsWith(start)));
   if (unknown === undefined)
-    return BUGS.filter(({ id }) => starts.some((start) => id.startsWith(start)));
+    return [...new Set(starts.flatMap((start) => BUGS.filter(({ id }) => id.startsWith(start))))];
   throw new UsageError(
     `--only: no bug begins with '${unknown}'. Bugs: ${BUGS.map(({ id }) => id).join(', ')}`,
   );
 }
 
-/** The bugs take turns, so each has its share if the time is up. */
-function* planRuns(bugs: readonly KnownBug[], maxSeeds: number) {
-  for (let seed = 1; seed <= maxSeeds; seed++) {
-    for (const bug of bugs) {
-      for (const release of [bug.brokenRelease, bug.fixedRelease]) yield { bug, release, seed };
-    }
-  }
+/** Bugs of the same store share their nights, also those that were not asked for. */
+function groupNights(bugs: readonly KnownBug[]): [DefaultNight, ...DefaultNight[]][] {
+  const listNights = (some: readonly KnownBug[]) =>
+    some.flatMap(({ night }) => (typeof night === 'string' ? [] : night));
+  return listNights(bugs)
+    .filter((night, i, all) => all.findIndex((other) => isSameStore(night, other)) === i)
+    .map((night) => [night, ...listNights(BUGS).filter((other) => isSameStore(night, other))]);
 }
 
 /** Builds the program of a folder, under the name of the folder. */
@@ -84,27 +121,45 @@ function buildProgram(folder: string): void {
   execFileSync('go', ['build', '-o', `${basename(folder)}.wasm`, '.'], { cwd: folder, env });
 }
 
-function earlierRuns(root: string): readonly PublishedRun[] {
-  const file = join(root, 'results/benchmarks/track-record.json');
-  if (!existsSync(file)) return [];
-  const { runs } = JSON.parse(readFileSync(file, 'utf8')) as {
-    readonly runs: readonly PublishedRun[];
-  };
-  return runs.filter(isStamped);
+function describeResult(result: TrackedRun | TrackedNight): string {
+  if ('bug' in result) {
+    const time = result.foundS === null ? '' : ` after ${result.foundS} s`;
+    return `${result.bug} in ${result.release}, seed ${result.seed}: ${result.verdict}${time}`;
+  }
+  const found = BUGS.flatMap(({ id, night }) => {
+    if (typeof night === 'string' || !isSameStore(night, result)) return [];
+    const first = result.violations.find((one) => showsBug(night, one));
+    return `${id} ${first === undefined ? 'not found' : `after ${first.foundS} s`}`;
+  });
+  return `night ${result.number}: ${found.join(', ')}`;
 }
 
-function pageOf(runs: readonly PublishedRun[]): Page {
+function readRecord(root: string): TrackRecord {
+  const file = join(root, 'results/benchmarks/track-record.json');
+  const stored: Partial<TrackRecord> = existsSync(file)
+    ? JSON.parse(readFileSync(file, 'utf8'))
+    : {};
+  return { runs: stored.runs ?? [], nights: stored.nights ?? [] };
+}
+
+/** A new result replaces all of its bug or its store that other code has made. */
+function addResults(
+  { runs, nights }: TrackRecord,
+  results: readonly (TrackedRun | TrackedNight)[],
+  conditions: Stamp & { readonly jobs: number },
+  isCurrent: (stamp: Stamp) => boolean,
+): TrackRecord {
+  const stamped = results.map((result) => ({ ...result, ...conditions }));
+  const newRuns = stamped.filter((result) => 'bug' in result);
+  const newNights = stamped.filter((result) => 'system' in result);
   return {
-    name: 'track-record',
-    title: 'Known bugs that splitbrain finds',
-    command: 'npm run bench -- track-record',
-    other:
-      'unmodified releases, etcd, NATS and PostgreSQL in containers behind Toxiproxy 2.12.0, hashicorp/raft in the simulator',
-    intro: `Each bug has a scenario, a file
-that says step by step what happens to the store. It runs on a release that has the bug, and on one in which it is
-fixed; if there is none, on the same release without what the bug needs. A run lasts at most as long as the scenario says, and ends when a violation is found.
-Each row says how many runs were made, with the seeds from 1 on, and at which commit. The machine below is that of the newest rows.`,
-    body: formatBody(runs),
-    data: { runs },
+    runs: [
+      ...runs.filter((run) => !newRuns.some(({ bug }) => bug === run.bug) || isCurrent(run)),
+      ...newRuns,
+    ],
+    nights: [
+      ...nights.filter((old) => !newNights.some((one) => isSameStore(one, old)) || isCurrent(old)),
+      ...newNights,
+    ],
   };
 }

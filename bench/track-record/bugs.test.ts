@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { packageFolder } from '../../src/base/package-folder.ts';
 import { planRun } from '../../src/run/plan/plan.ts';
 import { loadSystem } from '../../src/systems/load-system.ts';
@@ -23,3 +25,20 @@ test.each(IN_CONTAINERS)('the scenario for $id can run on both releases', async 
   if (BUGS.some((other) => other !== bug && other.scenario === bug.scenario)) return;
   expect(planRun({ seed: 1, system, scenario }).config.settings.version).toBe(bug.brokenRelease);
 });
+
+test.each(IN_CONTAINERS)(
+  'a default night for $id has its release, or lacks its fault',
+  async (bug) => {
+    const [, folder = ''] = bug.optionsOf(bug.brokenRelease);
+    const { settings, faults = [] } = parse(
+      readFileSync(join(packageFolder(), folder, 'splitbrain.yaml'), 'utf8'),
+    );
+    if (typeof bug.night === 'string') {
+      expect(readFileSync(join(packageFolder(), bug.scenario), 'utf8')).toContain('- damage:');
+      expect(faults).not.toContain('damage');
+    } else {
+      expect(bug.night).toMatchObject({ system: folder, version: bug.brokenRelease });
+      expect(settings.version).toContain(bug.brokenRelease);
+    }
+  },
+);

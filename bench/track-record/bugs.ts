@@ -1,3 +1,17 @@
+/** What a night tests. */
+export interface NightStore {
+  /** The folder of an example. */
+  readonly system: string;
+  /** The value of its setting `version`, if it has one. */
+  readonly version?: string | undefined;
+}
+
+/** How to look for a bug without a scenario. */
+export interface DefaultNight extends NightStore {
+  /** Matches the symptom of a violation that this bug causes, or the key of one of its findings. */
+  readonly signs: RegExp;
+}
+
 /** A bug of a released store, with the scenario that finds it. */
 export interface KnownBug {
   /** The name that its project uses. */
@@ -15,6 +29,8 @@ export interface KnownBug {
   readonly program?: string;
   readonly brokenRelease: string;
   readonly fixedRelease: string;
+  /** Or the reason why no default night can find it. */
+  readonly night: DefaultNight | string;
 }
 
 const ETCD = 'examples/etcd';
@@ -24,6 +40,9 @@ const POSTGRES = 'examples/postgres';
 const IN_ORDER = 'v1.7.3 with heartbeats in order';
 const WITHOUT_PRE_VOTE = 'v1.7.3 without pre-votes';
 const HASHICORP_NODE = `${HASHICORP_RAFT}/hashicorp-raft.wasm`;
+const NO_DAMAGE = 'its seeds damage no files';
+const MISSING_WRITE = /^(lost write|missed write|stale read)/;
+const NOT_SERIALIZABLE = /^not serializable/;
 
 const releaseOf = (system: string) => (release: string) => [
   '--system',
@@ -34,6 +53,26 @@ const releaseOf = (system: string) => (release: string) => [
 
 export const BUGS: readonly KnownBug[] = [
   {
+    id: 'etcd#14370',
+    url: 'https://github.com/etcd-io/etcd/issues/14370',
+    what: 'a single member acknowledges a write before it has synced its log',
+    optionsOf: releaseOf(`${ETCD}/one-node`),
+    scenario: `${ETCD}/track-record/14370-lost-write.yaml`,
+    brokenRelease: 'v3.5.4',
+    fixedRelease: 'v3.6.16',
+    night: { system: `${ETCD}/one-node`, version: 'v3.5.4', signs: MISSING_WRITE },
+  },
+  {
+    id: 'etcd#14685',
+    url: 'https://github.com/etcd-io/etcd/issues/14685',
+    what: 'a member that crashes while it defragments applies writes twice',
+    optionsOf: releaseOf(ETCD),
+    scenario: `${ETCD}/track-record/14685-applied-twice.yaml`,
+    brokenRelease: 'v3.5.4',
+    fixedRelease: 'v3.6.16',
+    night: { system: ETCD, version: 'v3.5.4', signs: /different states$/ },
+  },
+  {
     id: 'etcd#20418',
     url: 'https://github.com/etcd-io/etcd/issues/20418',
     what: 'after a leader was frozen, it answers linearizable reads with old data',
@@ -41,6 +80,7 @@ export const BUGS: readonly KnownBug[] = [
     scenario: `${ETCD}/track-record/20418-stale-reads.yaml`,
     brokenRelease: 'v3.6.8',
     fixedRelease: 'v3.6.12',
+    night: { system: ETCD, version: 'v3.6.8', signs: /^stale read/ },
   },
   {
     id: 'etcd#13766',
@@ -50,6 +90,7 @@ export const BUGS: readonly KnownBug[] = [
     scenario: `${ETCD}/track-record/13766-lost-writes.yaml`,
     brokenRelease: 'v3.5.0',
     fixedRelease: 'v3.6.12',
+    night: { system: `${ETCD}/under-load`, version: 'v3.5.0', signs: MISSING_WRITE },
   },
   {
     id: 'etcd after a flipped bit',
@@ -60,6 +101,7 @@ export const BUGS: readonly KnownBug[] = [
     controlScenario: `${ETCD}/track-record/flipped-log.yaml`,
     brokenRelease: 'v3.6.16',
     fixedRelease: 'v3.6.16 with the bit in its log',
+    night: NO_DAMAGE,
   },
   {
     id: 'NATS after a flipped bit',
@@ -70,6 +112,7 @@ export const BUGS: readonly KnownBug[] = [
     controlScenario: `${NATS}/crash.yaml`,
     brokenRelease: '2.12.1',
     fixedRelease: '2.12.1 without the damage',
+    night: NO_DAMAGE,
   },
   {
     id: 'hashicorp/raft#695',
@@ -84,6 +127,7 @@ export const BUGS: readonly KnownBug[] = [
     brokenRelease: 'v1.7.3',
     // The library has no release without the bug.
     fixedRelease: IN_ORDER,
+    night: { system: HASHICORP_RAFT, signs: /^not linearizable|log matching/ },
   },
   {
     id: 'hashicorp/raft with a stale leader',
@@ -98,6 +142,7 @@ export const BUGS: readonly KnownBug[] = [
     brokenRelease: 'v1.7.3',
     // v1.8.0 has the bug, too.
     fixedRelease: WITHOUT_PRE_VOTE,
+    night: { system: HASHICORP_RAFT, signs: /^outage without a leader/ },
   },
   {
     id: 'PostgreSQL 12.3',
@@ -107,6 +152,7 @@ export const BUGS: readonly KnownBug[] = [
     scenario: `${POSTGRES}/track-record/contention.yaml`,
     brokenRelease: '12.3',
     fixedRelease: '15',
+    night: { system: POSTGRES, version: '12.3', signs: NOT_SERIALIZABLE },
   },
   {
     id: 'PostgreSQL 18.6 in fixed steps',
@@ -117,6 +163,7 @@ export const BUGS: readonly KnownBug[] = [
     brokenRelease: '18.6',
     // No release without the bug is known.
     fixedRelease: '18.6 with only 1,000 others',
+    night: { system: POSTGRES, version: '18.6', signs: NOT_SERIALIZABLE },
   },
   {
     id: 'PostgreSQL 18.6 under load',
@@ -129,5 +176,6 @@ export const BUGS: readonly KnownBug[] = [
     scenario: `${POSTGRES}/track-record/contention.yaml`,
     brokenRelease: '18.6',
     fixedRelease: '18.6 with the others READ COMMITTED',
+    night: { system: `${POSTGRES}/under-load`, version: '18.6', signs: NOT_SERIALIZABLE },
   },
 ];

@@ -1,77 +1,150 @@
 import { plural } from '../../checker/plural.ts';
 import { median } from '../checker/measure.ts';
-import { NOT_RUN, type Stamp, stampsText } from '../page.ts';
+import { NOT_RUN, type Page, type Stamp, stampsText, table } from '../page.ts';
 import { BUGS, type KnownBug } from './bugs.ts';
 import { commandOf, type TrackedRun } from './run-bug.ts';
+import { isSameStore, showsBug, type TrackedNight } from './run-night.ts';
 
-export type PublishedRun = TrackedRun & Stamp;
+/** When a result was measured, and how many runs or nights shared the machine. Default: one. */
+type Conditions = Stamp & { readonly jobs?: number };
 
-const HEAD = [
-  'bug',
-  'release',
-  'found in',
-  'time until found',
-  'fixed release',
-  'stayed valid in',
-  'measured at',
-];
+export type PublishedRun = TrackedRun & Conditions;
+export type PublishedNight = TrackedNight & Conditions;
 
-/** The table of all bugs, and below it how each of them shows. */
-export function formatBody(runs: readonly PublishedRun[]): string {
-  const rows = BUGS.map((bug) => rowOf(bug, runs));
-  const table = [HEAD, HEAD.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`);
-  return [table.join('\n'), ...BUGS.map((bug) => sectionOf(bug, runs))].join('\n\n');
+/** All that the page rests on. */
+export interface TrackRecord {
+  readonly runs: readonly PublishedRun[];
+  readonly nights: readonly PublishedNight[];
 }
 
-function rowOf(bug: KnownBug, runs: readonly PublishedRun[]): readonly string[] {
-  const broken = runsOf(bug, bug.brokenRelease, runs);
-  const fixed = runsOf(bug, bug.fixedRelease, runs);
+const WITHOUT_SCENARIO = `## Without a scenario
+
+A *default night* is \`npx splitbrain nightly\` in the example's folder, with the release first under \`version\` in its \`splitbrain.yaml\`. It lasts ten
+minutes. It has found a bug if a violation has that bug's symptom, which does not prove the cause. The time counts from the start of the night until it
+reports the violation. We developed the crash points with etcd#14370 and etcd#14685 in view.`;
+
+const WITH_SCENARIO = `## With a scenario
+
+A scenario says step by step what happens to the store. It runs on a release that has the bug, and on one in which it is fixed; if there is none, on the
+same release without what the bug needs. A run lasts at most as long as the scenario says, and ends when a violation is found. Seeds count from 1.`;
+
+export function formatPage(record: TrackRecord): Page {
+  return {
+    name: 'track-record',
+    title: 'Known bugs that splitbrain finds',
+    command: 'npm run bench -- track-record',
+    other:
+      'unmodified releases, etcd, NATS and PostgreSQL in containers behind Toxiproxy 2.12.0, hashicorp/raft in the simulator',
+    intro: `Each row says how many tries it rests on, at which commit they were made, and if several shared the
+machine. The machine below is that of the newest rows.`,
+    body: formatBody(record),
+    data: record,
+  };
+}
+
+/** A table of all bugs for each way to find them, and then how each of them shows. */
+export function formatBody({ runs, nights }: TrackRecord): string {
+  const found = ['bug', 'release', 'found in', 'time until found'];
+  return [
+    WITHOUT_SCENARIO,
+    table(
+      [...found, 'measured at'],
+      BUGS.map((bug) => formatNightRow(bug, nights)),
+    ),
+    WITH_SCENARIO,
+    table(
+      [...found, 'fixed release', 'stayed valid in', 'measured at'],
+      BUGS.map((bug) => formatScenarioRow(bug, runs)),
+    ),
+    ...BUGS.flatMap((bug) => [
+      `## ${bug.id}`,
+      ...describeRuns(bug, runs),
+      ...describeNights(bug, nights),
+    ]),
+  ].join('\n\n');
+}
+
+function formatNightRow(bug: KnownBug, all: readonly PublishedNight[]): readonly string[] {
+  const { id, url, what, brokenRelease, night } = bug;
+  const name = [`[${id}](${url}): ${what}`, brokenRelease];
+  if (typeof night === 'string') return [...name, `no: ${night}`, '', ''];
+  const nights = all.filter((one) => isSameStore(one, night));
+  const found = nights.flatMap(
+    ({ violations }) => violations.find((one) => showsBug(night, one)) ?? [],
+  );
+  return [
+    ...name,
+    formatShare(found, nights, 'night'),
+    formatTimes(found),
+    formatConditions(nights),
+  ];
+}
+
+function formatScenarioRow(bug: KnownBug, all: readonly PublishedRun[]): readonly string[] {
+  const runs = all.filter((run) => run.bug === bug.id);
+  const broken = runs.filter(({ release }) => release === bug.brokenRelease);
+  const fixed = runs.filter(({ release }) => release === bug.fixedRelease);
   const found = broken.filter(({ verdict }) => verdict === 'violation');
   const unseen = found.filter(({ isSeenByClients }) => !isSeenByClients).length;
   const valid = fixed.filter(({ verdict }) => verdict === 'valid');
   return [
-    `[${bug.id}](${bug.url}): ${bug.what}`,
+    bug.id,
     bug.brokenRelease,
-    `${shareOf(found, broken)}${unseen === 0 ? '' : ` (${unseen} without a wrong answer to a client)`}`,
-    timesOf(found),
+    `${formatShare(found, broken, 'run')}${unseen === 0 ? '' : ` (${unseen} without a wrong answer to a client)`}`,
+    formatTimes(found),
     bug.fixedRelease,
-    shareOf(valid, fixed),
-    stampsText([...broken, ...fixed]),
+    formatShare(valid, fixed, 'run'),
+    formatConditions([...broken, ...fixed]),
   ];
 }
 
-function shareOf(some: readonly PublishedRun[], all: readonly PublishedRun[]): string {
-  return all.length === 0 ? NOT_RUN : `${some.length} of ${plural(all.length, 'run')}`;
+function formatShare(some: readonly unknown[], all: readonly unknown[], noun: string): string {
+  return all.length === 0 ? NOT_RUN : `${some.length} of ${plural(all.length, noun)}`;
 }
 
-function runsOf(bug: KnownBug, release: string, runs: readonly PublishedRun[]) {
-  return runs.filter((run) => run.bug === bug.id && run.release === release);
-}
-
-function timesOf(found: readonly PublishedRun[]): string {
+function formatTimes(found: readonly { readonly foundS: number | null }[]): string {
   const times = found.flatMap(({ foundS }) => foundS ?? []);
   if (times.length === 0) return '';
   if (times.length === 1) return `${times[0]} s`;
   return `${Math.round(median(times))} s (${Math.min(...times)} to ${Math.max(...times)} s)`;
 }
 
-function sectionOf(bug: KnownBug, runs: readonly PublishedRun[]): string {
-  const all = runs.filter((run) => run.bug === bug.id);
-  const others = all.filter(({ verdict, release }) => {
-    return verdict !== (release === bug.brokenRelease ? 'violation' : 'valid');
-  });
-  const example = all.find(({ verdict }) => verdict === 'violation');
-  const lines = [
-    `## ${bug.id}`,
-    `\`\`\`sh\n${commandOf(bug, bug.brokenRelease)}\n\`\`\``,
-    ...(example === undefined
-      ? []
-      : [`Seed ${example.seed} found, for example:\n\n> ${example.sentence}`]),
-    ...(others.length === 0 ? [] : [`Other results:\n\n${others.map(resultOf).join('\n')}`]),
-  ];
-  return lines.join('\n\n');
+function formatConditions(results: readonly Conditions[]): string {
+  const jobs = Math.max(...results.map(({ jobs = 1 }) => jobs));
+  return `${stampsText(results)}${jobs > 1 ? `, ${jobs} at a time` : ''}`;
 }
 
-function resultOf({ release, seed, rounds, sentence }: TrackedRun): string {
-  return `* ${release}, seed ${seed}, scenario happened in ${plural(rounds, 'round')}: ${sentence}`;
+function describeRuns(bug: KnownBug, all: readonly PublishedRun[]): readonly string[] {
+  const runs = all.filter((run) => run.bug === bug.id);
+  const others = runs
+    .filter(
+      ({ verdict, release }) => verdict !== (release === bug.brokenRelease ? 'violation' : 'valid'),
+    )
+    .map(({ release, seed, rounds, sentence }) => {
+      return `* ${release}, seed ${seed}, scenario happened in ${plural(rounds, 'round')}: ${sentence}`;
+    });
+  const example = runs.find(({ verdict }) => verdict === 'violation');
+  return [
+    `\`\`\`sh\n${commandOf(bug, bug.brokenRelease)}\n\`\`\``,
+    ...(example ? [`Seed ${example.seed} found, for example:\n\n> ${example.sentence}`] : []),
+    ...(others.length === 0 ? [] : [`Other results:\n\n${others.join('\n')}`]),
+  ];
+}
+
+/** Lists all symptoms, so that a reader sees what was counted, and what was not. */
+function describeNights({ night }: KnownBug, all: readonly PublishedNight[]): readonly string[] {
+  if (typeof night === 'string') return [];
+  const lines = all
+    .filter((one) => isSameStore(one, night))
+    .sort((a, b) => a.number - b.number)
+    .map(({ number, runs, errors, violations }) => {
+      const symptoms = violations.map(
+        (one) => `${one.symptom}${showsBug(night, one) ? '' : ' (not counted)'}`,
+      );
+      const failed = errors === 0 ? '' : `, ${errors} with an error`;
+      return `* night ${number}, ${plural(runs, 'run')}${failed}: ${[...new Set(symptoms)].join('; ') || 'no violation'}`;
+    });
+  return lines.length === 0
+    ? []
+    : [`Default nights of \`${night.system}\`:\n\n${lines.join('\n')}`];
 }

@@ -14,13 +14,13 @@
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/fsuid.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <sys/xattr.h>
 #include "programs.h"
 #include "install.h"
+#include "owner.h"
 
 /* How late a timer may be on the program's clock, unless waking it would take too much CPU time. */
 #define WAKE_PERIOD (SECOND / 100)
@@ -37,16 +37,6 @@ static void write_note(const char *kind, const char *program, const char *error)
   if (file < 0) return;
   if (!shared || !shared->answered_version) dprintf(file, "%s\t%s\t%s\n", kind, program, error);
   close(file);
-}
-
-/* Without the capability SYS_PTRACE, even root can look into a process in /proc only as its user. */
-static void become_owner(pid_t pid) {
-  char path[32];
-  struct stat folder;
-  sprintf(path, "/proc/%d", pid);
-  if (stat(path, &folder)) return;
-  setfsgid(folder.st_gid);
-  setfsuid(folder.st_uid);
 }
 
 static void forget(pid_t pid) {

@@ -3,8 +3,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <string.h>
-#include <sys/fsuid.h>
-#include <sys/stat.h>
+#include "../clock/owner.h"
 
 #define MAX_NAME 200
 #define MAX_FOLDERS 32
@@ -46,16 +45,6 @@ static const char *find_in_data(const char *path) {
     if (!path[length]) return ".";
   }
   return 0;
-}
-
-/* Without the capability SYS_PTRACE, even root can look into a process in /proc only as its user. */
-static void become_owner(pid_t pid) {
-  char path[32];
-  struct stat folder;
-  sprintf(path, "/proc/%d", pid);
-  if (stat(path, &folder)) return;
-  setfsgid(folder.st_gid);
-  setfsuid(folder.st_uid);
 }
 
 static int read_text(pid_t pid, uint64_t address, char text[PATH_MAX]) {

@@ -1,0 +1,118 @@
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { execaNode } from 'execa';
+import { parse, stringify } from 'yaml';
+import { readNightFolders, type StoredNight } from '../../src/nightly/night-folder.ts';
+import { runsIn } from '../../src/nightly/tally.ts';
+import { formatSymptom } from '../../src/run/findings/symptom.ts';
+import type { DefaultNight, NightStore } from './bugs.ts';
+
+/** One night with default options. */
+export interface TrackedNight extends NightStore {
+  /** Counts the nights on this store, from 1. */
+  readonly number: number;
+  readonly runs: number;
+  readonly errors: number;
+  /** Those that the store's claims do not expect. */
+  readonly violations: readonly NightViolation[];
+}
+
+export interface NightViolation {
+  /** When the night reported it, in seconds after its start. */
+  readonly foundS: number;
+  readonly symptom: string;
+  /** The keys of its findings. */
+  readonly findings: readonly string[];
+  readonly sentence: string;
+}
+
+/** No night makes this many runs, so no two share a seed. */
+const SEEDS_PER_NIGHT = 100_000;
+const LOOK_MS = 500;
+
+export function isSameStore(a: NightStore, b: NightStore): boolean {
+  return a.system === b.system && a.version === b.version;
+}
+
+/** Whether a violation looks like the bug that this night is to find. */
+export function showsBug({ signs }: DefaultNight, { symptom, findings }: NightViolation): boolean {
+  return [symptom, ...findings].some((name) => signs.test(name));
+}
+
+/**
+ * Runs `splitbrain nightly` as a user would, and interrupts it once all wanted bugs have shown.
+ *
+ * @throws Error if the night did not start
+ */
+export async function runNight(
+  root: string,
+  folder: string,
+  wanted: readonly [DefaultNight, ...DefaultNight[]],
+  number: number,
+): Promise<TrackedNight> {
+  const [store] = wanted;
+  const results = mkdtempSync(join(folder, 'night-'));
+  const system = chooseVersion(root, store, results);
+  const options = ['--system', system, '--seed', `${number * SEEDS_PER_NIGHT}`, '--quiet'];
+  const command = execaNode('bin/splitbrain.js', ['nightly', ...options, '--results', results], {
+    cwd: root,
+    reject: false,
+  });
+  const look = () => listViolations(readNightFolders(results)[0]);
+  while ((await Promise.race([command, sleep(LOOK_MS)])) === undefined) {
+    const violations = look();
+    if (!wanted.every((bug) => violations.some((one) => showsBug(bug, one)))) continue;
+    command.kill('SIGINT');
+    break;
+  }
+  const { stderr } = await command;
+  const [stored] = readNightFolders(results);
+  if (stored === undefined) throw new Error(stderr);
+  const { tallies } = stored.night;
+  return {
+    system: store.system,
+    version: store.version,
+    number,
+    runs: tallies.reduce((sum, tally) => sum + runsIn(tally), 0),
+    errors: tallies.reduce((sum, { runs }) => sum + runs.error, 0),
+    violations: look(),
+  };
+}
+
+/**
+ * A night tests the first value of each setting, so another version needs a copy of `splitbrain.yaml`.
+ *
+ * @returns the folder for `--system`
+ */
+function chooseVersion(root: string, { system, version }: NightStore, folder: string): string {
+  if (version === undefined) return system;
+  const source = join(root, system);
+  const definition = parse(readFileSync(join(source, 'splitbrain.yaml'), 'utf8'));
+  const copy = join(folder, 'system');
+  mkdirSync(copy);
+  const text = stringify({
+    ...definition,
+    compose: join(source, definition.compose),
+    client: join(source, definition.client),
+    settings: { ...definition.settings, version: [version] },
+  });
+  writeFileSync(join(copy, 'splitbrain.yaml'), text);
+  return copy;
+}
+
+/** The first violation of each sort. */
+function listViolations(stored: StoredNight | undefined): NightViolation[] {
+  if (stored === undefined) return [];
+  const startMs = Date.parse(stored.night.startedAt);
+  const first = new Map<string, NightViolation>();
+  for (const { facts, sentence, at } of stored.failures) {
+    if (facts === undefined) continue;
+    const { findings } = facts;
+    const symptom = formatSymptom(facts.symptom);
+    const foundS = Math.round((Date.parse(at) - startMs) / 1_000);
+    const sort = `${symptom} ${findings}`;
+    if (!first.has(sort)) first.set(sort, { foundS, symptom, findings, sentence });
+  }
+  return [...first.values()];
+}
