@@ -2,9 +2,9 @@
  * The socket between a node's listener and the relay in its holder. Each message is a line, with tabs between its fields.
  *
  * Orders are always whole, and replace the last ones:
- *   DELAY_MS IS_STALLED FAILURE TRAP SKIPS HOLDS_DISK IS_EXCEPT IS_RESTING, with spaces between them, and then the trap's points.
+ *   DELAY_MS IS_STALLED FAILURE TRAP SKIPS HOLDS_DISK IS_EXCEPT IS_RESTING IS_OFF, with spaces between them, and then the trap's points.
  *   FAILURE and TRAP are numbers that name one failure and one trap; 0 is none.
- *   A listener that rests answers all calls that it has, and takes no others.
+ *   A listener that rests answers all calls that it has, and takes no others. With IS_OFF, the node's next start has no listener.
  *
  * Reports:
  *   ready                the listener runs; the message carries its descriptor

@@ -47,7 +47,7 @@ static struct point {
 static int point_count;
 
 static struct orders {
-  int delay_ms, is_stalled, failure, trap, skips, holds_disk, is_except, is_resting;
+  int delay_ms, is_stalled, failure, trap, skips, holds_disk, is_except, is_resting, is_off;
   /* With a tab before and after each. */
   char points[MAX_MESSAGE + 2];
 } orders;
@@ -92,8 +92,8 @@ static void read_orders(void) {
   memset(&orders, 0, offsetof(struct orders, points) + 1);
   if (size > 0) {
     line[size - 1] = 0;
-    sscanf(line, "%d %d %d %d %d %d %d %d", &orders.delay_ms, &orders.is_stalled, &orders.failure, &orders.trap,
-           &orders.skips, &orders.holds_disk, &orders.is_except, &orders.is_resting);
+    sscanf(line, "%d %d %d %d %d %d %d %d %d", &orders.delay_ms, &orders.is_stalled, &orders.failure, &orders.trap,
+           &orders.skips, &orders.holds_disk, &orders.is_except, &orders.is_resting, &orders.is_off);
     strcat(strcpy(orders.points, strchrnul(line, '\t')), "\t");
   } else channel = -1;
   if (orders.trap != trap) held = 0, skipped = 0;
@@ -228,6 +228,7 @@ static void start_listener(char **words) {
   channel = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0);
   if (connect(channel, (struct sockaddr *)&ADDRESS, sizeof ADDRESS)) return;
   read_orders();
+  if (orders.is_off) return;
   listener = install_filter();
   if (listener < 0) return report("obstacle\t%s\n", strerror(errno));
   report_ready();

@@ -131,6 +131,17 @@ describe.runIf(canUnshare && hasNewKernel && (await canRun('gcc')))(
       },
     );
 
+    test('gives one name to all points after the first 200', async () => {
+      const { listener, start } = await setUp();
+      const letters = (i: number) =>
+        [...`${i}`].map((digit) => 'ghijklmnop'[Number(digit)]).join('');
+      const names = Array.from({ length: 205 }, (_, i) => letters(i));
+      start(`for (const name of ${JSON.stringify(names)}) await sync(name);
+        fs.renameSync('g', 'last'); await new Promise((go) => setTimeout(go, 1e6));`);
+      await eventually('the last call is counted', () => listener.calls.has('rename:*'));
+      expect([listener.calls.size, listener.calls.get('sync:*')]).toEqual([202, 5]);
+    });
+
     test('fails one sync, also in a process that starts later', async () => {
       const { listener, start } = await setUp();
       await listener.setProblem({ failsNextSync: true });

@@ -13,6 +13,12 @@ export const RELAY: string = `${CLOCK_FOLDER}/relay`;
 /** Tells the listener which folders hold the node's data. */
 export const DATA_VARIABLE = 'SPLITBRAIN_DATA';
 
+/** Why a program may fail with a listener, and work without it. */
+export const NO_NEW_RIGHTS =
+  'With the listener, programs gain no rights through sudo, setuid or file capabilities';
+const NEEDS =
+  'Crash points take Linux 5.19 or later, a native image, and a seccomp profile that allows seccomp';
+
 const ANSWER_TIMEOUT_MS = 20_000;
 /** A node that has just died never answers. */
 const REST_TIMEOUT_MS = 2000;
@@ -28,7 +34,7 @@ export class Listener implements NodePoints {
   /** How many calls were delayed or failed. */
   affectedCalls = 0;
   /** Why the node runs without a listener. Null if it has one. */
-  obstacle: string | null = 'it did not start through the launcher';
+  obstacle: string | null = `it did not start through the launcher. ${NEEDS}`;
   /** Whether the node's current process has seen a sync fail. */
   hasFailedSync = false;
   problem: DiskProblem = {};
@@ -43,6 +49,7 @@ export class Listener implements NodePoints {
   #trapNumber = 0;
   #failureNumber = 0;
   #isFailureDue = false;
+  #isOff = false;
   /** Set while the listener is asked to rest. */
   #onResting: (() => void) | null = null;
 
@@ -85,6 +92,13 @@ export class Listener implements NodePoints {
     await this.update();
   }
 
+  /** From its next start on, the node runs without a listener. */
+  async switchOff(obstacle: string): Promise<void> {
+    this.#isOff = true;
+    await this.update();
+    this.obstacle = obstacle;
+  }
+
   /**
    * Linux cannot freeze a process whose call the listener has received, and a frozen listener never
    * answers it. So the listener answers all its calls first, and takes no others until `freeze` is done.
@@ -122,6 +136,7 @@ export class Listener implements NodePoints {
       hold === 'disk',
       isExcept,
       this.#onResting !== null,
+      this.#isOff,
     ];
     if (this.#failure === null) {
       const done = new Promise<void>((resolve) => this.#waiting.push(resolve));
@@ -148,7 +163,7 @@ export class Listener implements NodePoints {
         this.hasFailedSync = false;
         break;
       case 'obstacle':
-        this.obstacle = `the kernel refused a seccomp listener (${first})`;
+        this.obstacle = `the kernel refused a seccomp listener (${first}). ${NEEDS}`;
         break;
       case 'seen':
         this.calls.set(point, (this.calls.get(point) ?? 0) + Number(first));
@@ -182,9 +197,4 @@ export class Listener implements NodePoints {
     }
     for (const resolve of this.#waiting.splice(0)) resolve();
   }
-}
-
-/** What crash points need, and what is missing. */
-export function explainObstacle(obstacle: string): string {
-  return `${obstacle}. Crash points take Linux 5.19 or later, a native image, and a seccomp profile that allows seccomp`;
 }

@@ -15,7 +15,7 @@ import type { Containers } from './engine/containers.ts';
 import { docker, engineVersion } from './engine/docker-cli.ts';
 import { controlProxyName, networkContainer, nodeContainer } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
-import { explainObstacle, Listener, RELAY } from './listener.ts';
+import { Listener, NO_NEW_RIGHTS, RELAY } from './listener.ts';
 import type { Border } from './network/border.ts';
 import { GATEWAY_SERVICE } from './network/gateway.ts';
 import { PortWatch } from './network/port-watch.ts';
@@ -40,9 +40,6 @@ const OTHER_PORT_TIMEOUT_MS = 60_000;
 const POLL_MS = 100;
 /** How a program exits if its libraries cannot be linked. */
 const LOADER_EXIT_CODE = 127;
-const NEEDS_RIGHTS = /sudo|\bsu\b|privilege|permission denied|not permitted/i;
-const NO_NEW_RIGHTS =
-  ' With crash points, programs gain no rights through sudo, setuid or file capabilities. If it needs them, choose faults without ambush, slow-disk, stalled-disk and disk-error.';
 /** After this time, the user is told which nodes have not answered yet. */
 const DELAY_MS = 5000;
 
@@ -130,14 +127,18 @@ export async function startCluster(
   onOpened(() => portWatch.stop());
   portWatch.run().catch((error) => onFailure(new HarnessError(messageOf(error))));
   const listeners = await startRelays(layout, hooks);
-  await startServices(project, [], signal).catch(async (error) => {
-    // The compose tool may name only a service that waited for the one that died.
-    const dead = layout.nodes.find(
-      (node) => processes.lastExitCode(node) && processes.state(node) === 'down',
-    );
-    if (dead === undefined || signal.aborted) throw error;
-    throw await explainExit({ ...parts, services: layout.services, portWatch }, dead);
-  });
+  const sources = { ...parts, services: layout.services, portWatch, listeners };
+  const startAll = (): Promise<void> =>
+    startServices(project, [], signal).catch(async (error) => {
+      // The compose tool may name only a service that waited for the one that died.
+      const dead = layout.nodes.find(
+        (node) => processes.lastExitCode(node) && processes.state(node) === 'down',
+      );
+      if (dead === undefined || signal.aborted) throw error;
+      await restartWithoutListener(sources, dead);
+      await startAll();
+    });
+  await startAll();
   await processes.waitForFirstStarts();
   const control = controlAddresses(layout, network);
   const clocks = layout.hasClocks ? new Clocks(network.holders) : null;
@@ -145,7 +146,7 @@ export async function startCluster(
   const observer = new Observer({ ...parts, probe, control });
   const { services } = layout;
   const { restarting } = project;
-  const starting = { ...parts, services, restarting, portWatch, observer };
+  const starting = { ...sources, restarting, observer };
   await waitForNodes(starting, 'isServing', hooks);
   const served = [...control].flatMap(([node, address]) =>
     hasClients(definition, node) ? address : [],
@@ -199,8 +200,9 @@ async function checkListeners(
   for (const [node, listener] of listeners) {
     await listener.update();
     if (listener.obstacle === null) continue;
-    const why = explainObstacle(listener.obstacle);
-    throw new UsageError(`${services.get(node)} has no crash points, because ${why}.`);
+    throw new UsageError(
+      `${services.get(node)} has no crash points, because ${listener.obstacle}.`,
+    );
   }
 }
 
@@ -250,7 +252,7 @@ function controlAddresses(
 
 /** What is watched while nodes start. */
 interface StartingNodes {
-  readonly layout: Pick<ClusterLayout, 'hasCrashPoints'>;
+  readonly listeners: ReadonlyMap<NodeId, Listener>;
   readonly services: ReadonlyMap<NodeId, string>;
   readonly definition: Pick<ComposeProject, 'port' | 'roles' | 'timeouts'>;
   /** Services that Docker restarts when they exit. Some exit until their peers are reachable. */
@@ -294,7 +296,7 @@ async function waitForNodes(
 
 type NodeSources = Pick<
   StartingNodes,
-  'layout' | 'services' | 'definition' | 'processes' | 'portWatch' | 'containers'
+  'listeners' | 'services' | 'definition' | 'processes' | 'portWatch' | 'containers'
 >;
 
 /** What Docker and the kernel know about a node. */
@@ -312,13 +314,13 @@ function inspectNode(
 
 /** Throws an error if the node will never answer. */
 async function checkNode(starting: StartingNodes, node: NodeId, waitedMs: number): Promise<void> {
-  const { definition, restarting, processes, containers, clients } = starting;
+  const { definition, restarting, processes, containers, clients, listeners } = starting;
   const facts = { ...inspectNode(starting, node), error: clients.leadsError };
   const { name, port, ports: { open, local } = { open: [], local: [] } } = facts;
   const advice = advise(facts, 'start');
   if (processes.lastExitCode(node) === LOADER_EXIT_CODE) await refuseOwnLibrary(starting, node);
   if (processes.state(node) === 'down' && !restarting.has(name))
-    throw await explainExit(starting, node);
+    return await restartWithoutListener(starting, node);
   const hasWaited = (leastMs: number) =>
     waitedMs > Math.max(leastMs, definition.timeouts?.startMs ?? 0);
   const problem = `after ${Math.floor(waitedMs / 1000)} s, ${describeSilence(starting, node)}.${advice}`;
@@ -327,17 +329,32 @@ async function checkNode(starting: StartingNodes, node: NodeId, waitedMs: number
     if (open.length > 0 && hasWaited(OTHER_PORT_TIMEOUT_MS)) throw new UsageError(problem);
   }
   if (hasWaited(MIN_START_TIMEOUT_MS)) {
-    throw new HarnessError(`${problem} ${await containers.describeLog(node)}`);
+    // Docker restarts it, and some stores exit until their peers are there, so no exit is a test.
+    const mayLackRights = listeners.has(node) && processes.lastExitCode(node) !== undefined;
+    const hint = mayLackRights ? ` It ran with crash points. ${NO_NEW_RIGHTS}.` : '';
+    throw new HarnessError(`${problem}${hint} ${await containers.describeLog(node)}`);
   }
 }
 
-async function explainExit(sources: NodeSources, node: NodeId): Promise<HarnessError> {
+/**
+ * Only another start can show whether a node has exited because of its listener.
+ *
+ * @throws HarnessError with the end of the node's log, if it had none
+ */
+async function restartWithoutListener(sources: NodeSources, node: NodeId): Promise<void> {
+  const listener = sources.listeners.get(node);
+  await listener?.update();
+  if (listener?.obstacle === null) {
+    await listener.switchOff(
+      `it exited with our listener, and started without it. ${NO_NEW_RIGHTS}`,
+    );
+    return await sources.processes.start(node);
+  }
   const facts = inspectNode(sources, node);
   const how = facts.exitCode === undefined ? '' : `, with code ${facts.exitCode}`;
   const log = await sources.containers.describeLog(node);
-  const rights = sources.layout.hasCrashPoints && NEEDS_RIGHTS.test(log) ? NO_NEW_RIGHTS : '';
-  return new HarnessError(
-    `${facts.name} exited while it was starting${how}.${advise(facts, 'start')}${rights} ${log}`,
+  throw new HarnessError(
+    `${facts.name} exited while it was starting${how}.${advise(facts, 'start')} ${log}`,
   );
 }
 

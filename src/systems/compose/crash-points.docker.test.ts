@@ -98,25 +98,21 @@ describe.skipIf(isSkipped)('a store that lists the kinds that seeds may draw', (
     return store;
   }
 
-  it('goes on without a drawn kind that it cannot have, but refuses one that was asked for', async () => {
-    const store = copyStore('crash, power-cut', (compose) =>
-      compose.replace(', data:/data]', ']\n    working_dir: /data'),
-    );
+  /** The options of a short run whose seed draws both kinds. */
+  async function drawBothKinds(store: string, results = mkdtempSync(join(path, 'run-'))) {
     const system = await loadSystem(store);
     const seed = [1, 2, 3, 4, 5, 6, 7, 8, 9].find(
       (one) => planRun({ seed: one, system, durationMs: 15_000 }).config.faults.length === 2,
     );
+    return ['--system', store, '--seed', `${seed}`, '--duration', '15s', '--results', results];
+  }
+
+  it('goes on without a drawn kind that it cannot have, but refuses one that was asked for', async () => {
+    const store = copyStore('crash, power-cut', (compose) =>
+      compose.replace(', data:/data]', ']\n    working_dir: /data'),
+    );
     const results = mkdtempSync(join(path, 'run-'));
-    const flags = [
-      '--system',
-      store,
-      '--seed',
-      `${seed}`,
-      '--duration',
-      '15s',
-      '--results',
-      results,
-    ];
+    const flags = await drawBothKinds(store, results);
     const { stdout } = await command('run', ...flags);
     expect(stdout).toMatch(/^valid: /m);
     expect(stdout).toMatch(
@@ -126,6 +122,19 @@ describe.skipIf(isSkipped)('a store that lists the kinds that seeds may draw', (
       'power-cut',
     );
     expect((await command('run', ...flags, '--faults', 'power-cut')).exitCode).toBe(64);
+  });
+
+  it('goes on without crash points if a node starts only without them', async () => {
+    // As sudo does it.
+    const script = 'grep -q NoNewPrivs:.1 /proc/self/status && exit 1; exec node /server.mjs';
+    const store = copyStore('crash, ambush', (compose) =>
+      compose.replace('[node, /server.mjs]', `[sh, -c, '${script}']`),
+    );
+    const { stdout } = await command('run', ...(await drawBothKinds(store)));
+    expect(stdout).toMatch(/^valid: /m);
+    expect(stdout).toMatch(
+      /^ {2}left out .*ambush.*: db .* exited with our listener, and started without/m,
+    );
   });
 
   it('has several clusters in a night', { tags: 'nightly' }, async () => {

@@ -13,7 +13,7 @@ import { CLOCK_FOLDER, skewVariables } from '../clocks.ts';
 import { DISK_RIGHTS, Disks, explainDiskFailure } from '../disks.ts';
 import { docker, tryDocker } from '../engine/docker-cli.ts';
 import type { Waiting } from '../engine/images.ts';
-import { explainObstacle, LISTEN, Listener, RELAY } from '../listener.ts';
+import { LISTEN, Listener, RELAY } from '../listener.ts';
 import { runIn } from '../network/border.ts';
 import { initialRules } from '../network/rules.ts';
 import { explainRules, PUBLISH_TIMEOUT_MS } from '../network/start-network.ts';
@@ -77,7 +77,7 @@ export async function tryCrashPoints(waiting: Waiting): Promise<string> {
       await listener.update();
       await shell.run(`${LISTEN} sync /etc`);
       await listener.update();
-      if (listener.obstacle !== null) throw new HarnessError(explainObstacle(listener.obstacle));
+      if (listener.obstacle !== null) throw new HarnessError(listener.obstacle);
     } finally {
       listener.close();
     }
