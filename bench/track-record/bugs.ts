@@ -73,6 +73,17 @@ export const BUGS: readonly KnownBug[] = [
     night: { system: ETCD, version: 'v3.5.4', signs: /different states$/ },
   },
   {
+    id: 'etcd after a snapshot',
+    url: `../../${ETCD}/track-record/README.md#3616-a-power-cut-after-a-snapshot`,
+    what: 'a member that loses power just after it has installed a snapshot goes back to its old data',
+    optionsOf: () => releaseOf(ETCD)('v3.6.16'),
+    scenario: `${ETCD}/track-record/snapshot-power-cut.yaml`,
+    controlScenario: `${ETCD}/track-record/snapshot-crash.yaml`,
+    brokenRelease: 'v3.6.16',
+    fixedRelease: 'v3.6.16 with a crash instead',
+    night: { system: ETCD, version: 'v3.6.16', signs: MISSING_WRITE },
+  },
+  {
     id: 'etcd#20418',
     url: 'https://github.com/etcd-io/etcd/issues/20418',
     what: 'after a leader was frozen, it answers linearizable reads with old data',
