@@ -9,3 +9,7 @@ services:
       - ${SPLITBRAIN_SET_APPENDONLY:-yes}
       - --appendfsync
       - always
+    volumes: [data:/data]
+
+volumes:
+  data:
