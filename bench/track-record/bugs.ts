@@ -10,6 +10,8 @@ export interface NightStore {
 export interface DefaultNight extends NightStore {
   /** Matches the symptom of a violation that this bug causes, or the key of one of its findings. */
   readonly signs: RegExp;
+  /** A part of the crash point that must have been hit before, if other bugs have the same signs. */
+  readonly point?: string;
 }
 
 /** A bug of a released store, with the scenario that finds it. */
@@ -70,7 +72,12 @@ export const BUGS: readonly KnownBug[] = [
     scenario: `${ETCD}/track-record/14685-applied-twice.yaml`,
     brokenRelease: 'v3.5.4',
     fixedRelease: 'v3.6.16',
-    night: { system: ETCD, version: 'v3.5.4', signs: /different states$/ },
+    night: {
+      system: ETCD,
+      version: 'v3.5.4',
+      signs: /^not linearizable|different states$/,
+      point: 'db.tmp',
+    },
   },
   {
     id: 'etcd after a snapshot',

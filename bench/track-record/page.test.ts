@@ -30,13 +30,10 @@ test('a night counts for a bug only if it has shown its symptom on its release',
     foundS: 100,
     symptom: 'stale read',
     findings: ['not linearizable'],
+    points: ['sync:member/wal/#.wal'],
     sentence: '',
   };
-  const diverged = {
-    ...stale,
-    foundS: 300,
-    findings: ['not linearizable', 'nodes … both applied … entries but have different states'],
-  };
+  const diverged = { ...stale, foundS: 300, points: ['sync:member/snap/db.tmp.#'] };
   const night: PublishedNight = {
     system: 'examples/etcd',
     version: 'v3.5.4',

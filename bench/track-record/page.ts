@@ -20,8 +20,8 @@ export interface TrackRecord {
 const WITHOUT_SCENARIO = `## Without a scenario
 
 A *default night* is \`npx splitbrain nightly\` in the example's folder, with the release first under \`version\` in its \`splitbrain.yaml\`. It lasts ten
-minutes. It has found a bug if a violation has that bug's symptom, which does not prove the cause. The time counts from the start of the night until it
-reports the violation. We developed the crash points with etcd#14370 and etcd#14685 in view.`;
+minutes. It has found a bug if a violation has that bug's symptom, and for etcd#14685 follows a crash during a defragmentation. That does not prove the cause.
+The time counts from the start of the night until it reports the violation. We developed the crash points with etcd#14370 and etcd#14685 in view.`;
 
 const WITH_SCENARIO = `## With a scenario
 

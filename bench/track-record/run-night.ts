@@ -5,7 +5,9 @@ import { execaNode } from 'execa';
 import { parse, stringify } from 'yaml';
 import { readNightFolders, type StoredNight } from '../../src/nightly/night-folder.ts';
 import { runsIn } from '../../src/nightly/tally.ts';
+import { findFirstViolationNs } from '../../src/run/findings/check-summary.ts';
 import { formatSymptom } from '../../src/run/findings/symptom.ts';
+import { readVerdictFile } from '../../src/run/records/folder.ts';
 import type { DefaultNight, NightStore } from './bugs.ts';
 
 /** One night with default options. */
@@ -24,20 +26,24 @@ export interface NightViolation {
   readonly symptom: string;
   /** The keys of its findings. */
   readonly findings: readonly string[];
+  /** The crash points that were hit before it. */
+  readonly points: readonly string[];
   readonly sentence: string;
 }
 
 /** No night makes this many runs, so no two share a seed. */
 const SEEDS_PER_NIGHT = 100_000;
-const LOOK_MS = 500;
+const LOOK_MS = 2_000;
 
 export function isSameStore(a: NightStore, b: NightStore): boolean {
   return a.system === b.system && a.version === b.version;
 }
 
 /** Whether a violation looks like the bug that this night is to find. */
-export function showsBug({ signs }: DefaultNight, { symptom, findings }: NightViolation): boolean {
-  return [symptom, ...findings].some((name) => signs.test(name));
+export function showsBug({ signs, point }: DefaultNight, violation: NightViolation): boolean {
+  const { symptom, findings, points } = violation;
+  const isStruck = point === undefined || points.some((one) => one.includes(point));
+  return isStruck && [symptom, ...findings].some((name) => signs.test(name));
 }
 
 /**
@@ -106,13 +112,23 @@ function listViolations(stored: StoredNight | undefined): NightViolation[] {
   if (stored === undefined) return [];
   const startMs = Date.parse(stored.night.startedAt);
   const first = new Map<string, NightViolation>();
-  for (const { facts, sentence, at } of stored.failures) {
+  for (const { facts, sentence, at, run } of stored.failures) {
     if (facts === undefined) continue;
     const { findings } = facts;
     const symptom = formatSymptom(facts.symptom);
     const foundS = Math.round((Date.parse(at) - startMs) / 1_000);
-    const sort = `${symptom} ${findings}`;
-    if (!first.has(sort)) first.set(sort, { foundS, symptom, findings, sentence });
+    const points = run === null ? [] : listStruckPoints(join(stored.folder, run));
+    const sort = `${symptom} ${findings} ${points}`;
+    if (!first.has(sort)) first.set(sort, { foundS, symptom, findings, points, sentence });
   }
   return [...first.values()];
+}
+
+function listStruckPoints(run: string): string[] {
+  const { faults = [], check = null } = readVerdictFile(run) ?? {};
+  const failedNs = findFirstViolationNs(check) ?? Infinity;
+  const strikes = faults.flatMap(({ strikes = [] }) => strikes);
+  return [
+    ...new Set(strikes.filter(({ startNs }) => startNs < failedNs).map(({ point }) => point)),
+  ];
 }
