@@ -11,7 +11,7 @@ const PATIENCE_ELECTIONS = 4;
 const HOLD_MS = { from: 0, to: 400 };
 /** Some points come several times in a row. */
 const SKIPS = [0, 0, 1, 2];
-/** How often a turn begins with the most common points. A start may have dozens of rare ones. */
+/** How often a turn takes any point at once, so mostly a common one. A start may have dozens of rare ones. */
 const COMMON_PERCENT = 20;
 const TOGETHER_PERCENT = 20;
 const RECOVERY_PERCENT = 30;
@@ -47,9 +47,9 @@ export interface AmbushGround {
 /**
  * Holds nodes at their crash points, kills them there, and starts them again, until it is ended.
  *
- * Each turn sets a trap for the points that nobody has seen yet. It then adds the known ones, one by one:
- * first those that were struck least, and among them the rarest. So a point that comes once in a run is
- * not crowded out by one that comes a hundred times a second, and that one still gets its turn.
+ * Each turn sets a trap for the points that nobody has seen yet. The known ones join it as `drawDelays`
+ * says. So a point that comes once in a run is not crowded out by one that comes a hundred times a
+ * second, and that one still gets its turn.
  */
 export class PointAmbush {
   readonly strikes: Strike[] = [];
@@ -92,13 +92,11 @@ export class PointAmbush {
     }
   }
 
-  /** The points that its nodes have shown, in the order in which they join a trap. */
+  /** The points that its nodes have shown: first those that were struck least, and among them the rarest. */
   rankPoints(): readonly string[] {
-    // A point with many calls is reached in many states, so it deserves a few more strikes.
-    const weigh = (point: string, count: number) =>
-      (this.#ground.strikes.get(point) ?? 0) / Math.log2(1 + count);
-    return this.#countCalls()
-      .sort(([a, ofA], [b, ofB]) => weigh(a, ofA) - weigh(b, ofB) || ofA - ofB)
+    const countStrikes = (point: string) => this.#ground.strikes.get(point) ?? 0;
+    return [...this.#countCalls()]
+      .sort(([a, ofA], [b, ofB]) => countStrikes(a) - countStrikes(b) || ofA - ofB)
       .map(([point]) => point);
   }
 
@@ -121,16 +119,22 @@ export class PointAmbush {
 
   /** Undefined if the ambush was ended first. */
   async #waitForCatch(skips: number): Promise<NodeId | undefined> {
-    const { cluster, electionTimeoutMs } = this.#ground;
-    const ranked = this.#random.chance(COMMON_PERCENT)
-      ? this.#listCommonFirst()
-      : this.rankPoints();
-    const stepNs = (PATIENCE_ELECTIONS * electionTimeoutMs * NS_PER_MS) / (ranked.length + 1);
+    const { cluster, electionTimeoutMs, strikes } = this.#ground;
+    const isCommonTurn = this.#random.chance(COMMON_PERCENT);
+    const delays = isCommonTurn ? [] : drawDelays(this.#random, this.#countCalls(), strikes);
+    const startNs = cluster.clock.nowNs();
+    const patienceNs = PATIENCE_ELECTIONS * electionTimeoutMs * NS_PER_MS;
+    const listSpared = () =>
+      delays.flatMap(([point, delay]) =>
+        startNs + delay * patienceNs > cluster.clock.nowNs() ? point : [],
+      );
     const findCaught = () => this.#nodes.find((node) => this.#getPoints(node).held !== null);
-    for (let joined = 0; findCaught() === undefined && !this.#isEnded; joined++) {
-      await this.#setTraps(this.#nodes, this.#chooseTrap(ranked.slice(joined), skips));
-      const nextNs = joined < ranked.length ? cluster.clock.nowNs() + stepNs : Infinity;
-      await this.#pollUntil(() => findCaught() !== undefined || cluster.clock.nowNs() >= nextNs);
+    while (findCaught() === undefined && !this.#isEnded) {
+      const spared = listSpared();
+      await this.#setTraps(this.#nodes, this.#chooseTrap(spared, skips));
+      await this.#pollUntil(
+        () => findCaught() !== undefined || listSpared().length < spared.length,
+      );
     }
     return findCaught();
   }
@@ -198,20 +202,14 @@ export class PointAmbush {
     return this.#orders.point === undefined ? this.#random.pick(SKIPS) : 0;
   }
 
-  #listCommonFirst(): readonly string[] {
-    return this.#countCalls()
-      .sort(([, a], [, b]) => b - a)
-      .map(([point]) => point);
-  }
-
-  #countCalls(): [point: string, calls: number][] {
+  #countCalls(): ReadonlyMap<string, number> {
     const calls = new Map<string, number>();
     for (const node of this.#orders.nodes) {
       for (const [point, count] of this.#getPoints(node).calls) {
         calls.set(point, (calls.get(point) ?? 0) + count);
       }
     }
-    return [...calls];
+    return calls;
   }
 
   async #setTraps(nodes: readonly NodeId[], trap: Trap | null): Promise<void> {
@@ -225,6 +223,23 @@ export class PointAmbush {
   #getPoints(node: NodeId): NodePoints {
     return this.#ground.cluster.getCrashPoints?.(node) as NodePoints;
   }
+}
+
+/**
+ * The part of an ambush's patience after which each point is trapped, from 0 to 1. A point that was
+ * struck n times waits until the end in n of n + 1 turns, so those that follow it are reached too. Otherwise
+ * it waits in proportion to its calls. So a rare point is trapped for the whole turn, however many are rarer.
+ */
+export function drawDelays(
+  random: Random,
+  calls: ReadonlyMap<string, number>,
+  strikes: ReadonlyMap<string, number>,
+): readonly (readonly [point: string, delay: number])[] {
+  const mostCalls = Math.max(...calls.values());
+  return [...calls].map(([point, count]) => {
+    const isSpared = random.int(1 + (strikes.get(point) ?? 0)) > 0;
+    return [point, isSpared ? 1 : count / mostCalls / 2];
+  });
 }
 
 /** `cut the power to n2 at sync:wal/#.log, and to n1 and n3 with it`. */
