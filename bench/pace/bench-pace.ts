@@ -35,8 +35,10 @@ export async function benchPace(root: string, folder: string, isQuick: boolean):
   for (const cwd of [peer, root]) await buildImages(cwd, join(folder, 'first-runs'));
   const publisher = isQuick ? null : await Publisher.begin(root);
   const options = isQuick ? ['--budget', '3m'] : [];
-  const before = await measureNight(peer, join(folder, 'before'), options);
-  const now = await measureNight(root, join(folder, 'now'), options);
+  const [before, now] = await Promise.all([
+    measureNight(peer, join(folder, 'before'), options),
+    measureNight(root, join(folder, 'now'), options),
+  ]);
   const body = formatPace(before, now);
   process.stdout.write(`${body}\n`);
   await publisher?.writePage({
@@ -44,7 +46,7 @@ export async function benchPace(root: string, folder: string, isQuick: boolean):
     title: 'How hard a night hits a store in containers',
     command: 'npm run bench -- pace',
     other: `splitbrain at ${PEER}; etcd as in examples/etcd/compose.yaml`,
-    intro: `Each version makes one night of its own \`examples/etcd\`, one after the other:
+    intro: `Each version makes one night of its own \`examples/etcd\`, both at the same time:
 \`npx splitbrain ${NIGHT.join(' ')}\`. All runs count, and so does the time to start and stop their clusters.`,
     body,
     data: { before, now },

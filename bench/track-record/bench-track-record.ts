@@ -31,7 +31,7 @@ type Trial = () => Promise<TrackedRun | TrackedNight>;
 /**
  * `npm run bench -- track-record`: looks for known bugs of other stores, five times in each way: with a
  * default night on a release that has the bug, and with its scenario on that release and on one without
- * it. That takes about seven hours. The page is written whenever nothing is running, so the same command
+ * it. That takes about eight hours. The page is written whenever nothing is running, so the same command
  * continues after an interruption. Results are replaced if the code has changed since; those that
  * were not asked for stay. With `--quick`, it runs each scenario once, and writes no page.
  */
