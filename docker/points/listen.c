@@ -39,10 +39,13 @@
 /* Names without a number in them may be random too. After so many points, all new ones have the pattern *. */
 #define MAX_POINTS 200
 #define REPORT_MS 50
+/* A report wakes several processes of Docker, so the count of a point that comes all the time can wait. */
+#define ROUTINE_MS 1000
 
 static struct point {
   char name[MAX_NAME];
   long unreported;
+  int64_t called_ms;
 } points[MAX_POINTS + 3];
 static int point_count;
 
@@ -128,8 +131,11 @@ static void receive_call(void) {
   if (!name_point(&request, name)) return answer(request.id, 0);
   struct point *point = find_point(name);
   point->unreported++;
-  unreported_affected += orders.delay_ms || orders.is_stalled;
-  report_ms = report_ms ?: now_ms() + REPORT_MS;
+  int is_affected = orders.delay_ms || orders.is_stalled;
+  unreported_affected += is_affected;
+  int64_t now = now_ms(), due_ms = now + (is_affected || now - point->called_ms > ROUTINE_MS ? REPORT_MS : ROUTINE_MS);
+  if (!report_ms || due_ms < report_ms) report_ms = due_ms;
+  point->called_ms = now;
   if (!held && is_trapped(point) && skipped++ >= orders.skips) {
     held = point;
     report_counts();
@@ -137,7 +143,7 @@ static void receive_call(void) {
   }
   waiting = realloc(waiting, (waiting_count + 1) * sizeof *waiting);
   if (!waiting) _exit(1);
-  waiting[waiting_count++] = (struct waiting){request.id, point, now_ms() + orders.delay_ms};
+  waiting[waiting_count++] = (struct waiting){request.id, point, now + orders.delay_ms};
 }
 
 static void release(const struct waiting *call) {
