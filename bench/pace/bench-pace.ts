@@ -10,7 +10,7 @@ import { formatRatio, Publisher, table } from '../page.ts';
 
 /** The last release before crash points, and before faults ended when the store had reacted. */
 const PEER = '103a1085';
-const NIGHT = ['nightly', '--system', 'examples/etcd', '--jobs', '1', '--seed', '1'];
+const NIGHT = ['nightly', '--system', 'examples/etcd', '--jobs', '1'];
 const LOOK_MS = 1_000;
 
 /** What a night has done to its store. */
@@ -78,7 +78,8 @@ async function measureNight(
   }
   const minutes = (performance.now() - startMs) / 60_000;
   const [stored] = readNightFolders(results);
-  if (stored === undefined) throw new Error((await command).stderr);
+  const { stdout, stderr } = await command;
+  if (stored === undefined || stored.night.verdict === 'error') throw new Error(`${stdout}\n${stderr}`);
   const runs = readdirSync(links).map((name) => readObservations(join(links, name)));
   const add = (count: (run: RunObservation[]) => number) =>
     runs.reduce((sum, run) => sum + count(run), 0);
