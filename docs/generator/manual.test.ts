@@ -37,7 +37,10 @@ test("README's results are the figures of the benchmarks", () => {
     ),
   ].map(([, time]) => Number(seconds(time)));
   const readme = unbroken(read('README.md'));
+  const inNights = (issue: string) =>
+    `#${issue} in ${find('track-record', new RegExp(`#${issue}\\].+?\\| (\\d+ of \\d+ nights?) `))}`;
   for (const figure of [
+    ...['14370', '14685', '13766'].map(inNights),
     `${find('mutants', /^(\d+ of \d+) bugs were found/m)} bugs`,
     `no false alarm in ${find('false-alarms', /\*\*0 of (\d+) runs/)} runs`,
     `${find('program-mutants', /^(\d+ of \d+) mistakes from public/m)} bugs`,
