@@ -79,7 +79,8 @@ async function measureNight(
   const minutes = (performance.now() - startMs) / 60_000;
   const [stored] = readNightFolders(results);
   const { stdout, stderr } = await command;
-  if (stored === undefined || stored.night.verdict === 'error') throw new Error(`${stdout}\n${stderr}`);
+  if (stored === undefined || stored.night.verdict === 'error')
+    throw new Error(`${stdout}\n${stderr}`);
   const runs = readdirSync(links).map((name) => readObservations(join(links, name)));
   const add = (count: (run: RunObservation[]) => number) =>
     runs.reduce((sum, run) => sum + count(run), 0);
