@@ -1,5 +1,5 @@
-import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, existsSync, linkSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa, execaNode } from 'execa';
 import { readNightFolders } from '../../src/nightly/night-folder.ts';
@@ -16,6 +16,7 @@ const LOOK_MS = 1_000;
 /** What a night has done to its store. */
 interface Pace {
   readonly sentence: string;
+  readonly verdict: string;
   readonly minutes: number;
   readonly runs: number;
   readonly effectiveFaults: number;
@@ -36,8 +37,8 @@ export async function benchPace(root: string, folder: string, isQuick: boolean):
   const publisher = isQuick ? null : await Publisher.begin(root);
   const options = isQuick ? ['--budget', '3m'] : [];
   const [before, now] = await Promise.all([
-    measureNight(peer, join(folder, 'before'), options),
-    measureNight(root, join(folder, 'now'), options),
+    measureNight(peer, join(folder, 'before'), options, root),
+    measureNight(root, join(folder, 'now'), options, root),
   ]);
   const body = formatPace(before, now);
   process.stdout.write(`${body}\n`);
@@ -62,11 +63,15 @@ async function buildImages(cwd: string, results: string): Promise<void> {
   });
 }
 
-/** A night deletes the folders of most runs, so a hard link keeps what each has observed. */
+/**
+ * A night deletes the folders of most runs, so a hard link keeps what each has observed. A night with a
+ * violation is copied to the results of `root`, for somebody to follow up.
+ */
 async function measureNight(
   cwd: string,
   folder: string,
   options: readonly string[],
+  root: string,
 ): Promise<Pace> {
   const [results, links] = [join(folder, 'results'), join(folder, 'links')];
   mkdirSync(links, { recursive: true });
@@ -81,11 +86,17 @@ async function measureNight(
   const { stdout, stderr } = await command;
   if (stored === undefined || stored.night.verdict === 'error')
     throw new Error(`${stdout}\n${stderr}`);
+  if (stored.night.verdict === 'violation') {
+    const kept = join(root, 'results', basename(stored.folder));
+    cpSync(stored.folder, kept, { recursive: true });
+    process.stdout.write(`${stored.night.sentence}\nThis night is kept in ${kept}\n`);
+  }
   const runs = readdirSync(links).map((name) => readObservations(join(links, name)));
   const add = (count: (run: RunObservation[]) => number) =>
     runs.reduce((sum, run) => sum + count(run), 0);
   return {
     sentence: stored.night.sentence,
+    verdict: stored.night.verdict,
     minutes,
     runs: runs.length,
     effectiveFaults: add(countEffectiveFaults),
@@ -123,6 +134,7 @@ function formatPace(before: Pace, now: Pace): string {
     [
       ['minutes', before.minutes.toFixed(1), now.minutes.toFixed(1), ''],
       ['runs', before.runs, now.runs, ''],
+      ['verdict', before.verdict, now.verdict, ''],
       compare('faults with an effect', 'effectiveFaults'),
       compare('changes of leader', 'leaderChanges'),
     ],

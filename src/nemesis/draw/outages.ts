@@ -83,7 +83,7 @@ export function drawOutages(
     const absence = drawAbsence(own.fork('absence'), options);
     if (absence !== null) return absence;
     if (options.isHurried && !own.fork('group').chance(HURRIED_GROUP_PERCENT)) {
-      return random.pick(sources).draw(random, 'any');
+      return random.pick(sources).draw(random, own.fork('aim').pick(['leader', 'any']));
     }
     const shape = acts ?? drawShape(own, options, sources);
     if (shape !== null) return shape;
