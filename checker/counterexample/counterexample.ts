@@ -3,6 +3,7 @@ import { recordedId, toRecordedIds } from '../history/sub-operations.ts';
 import type { Rows } from '../history/table/rows.ts';
 import { visible } from '../history/visible.ts';
 import type { Model } from '../models/model.ts';
+import { askModel, printPhrase } from '../models/phrase.ts';
 import { isAnswered, type MustContain, replay } from '../replay.ts';
 import type { Counterexample } from '../result.ts';
 import type { Budget } from '../search/budget.ts';
@@ -16,6 +17,7 @@ import { minimize } from './minimize.ts';
 import { blames, chooseBlamed, followExplanation, refuteUntil } from './one-blame.ts';
 import { type FirstViolation, isRefuted, type RefuteContext } from './refute.ts';
 import { removeSpares } from './spares.ts';
+import { recallStatement, toStatement } from './statement.ts';
 import { keepOnly } from './units.ts';
 
 /**
@@ -158,10 +160,11 @@ export function buildBareCounterexample(
   const isCounted = found.kind === 'proof' && found.violation && context.model.findImpossibleAnswer;
   const explain = () => {
     const violation = { operations: rows.list, clock: subject.clock, violatingOperation: stuckAt };
-    const reason = isCounted ? context.model.explain?.(violation) : null;
-    return {
-      text: reason ? `${reason}. An earlier answer may be wrong too.` : describeFailure(error),
-    };
+    const reason = isCounted ? askModel(context.model, violation) : null;
+    if (!reason) return { text: describeFailure(error), statement: {} };
+    const doubt = 'An earlier answer may be wrong too';
+    const statement = { ...toStatement(reason, stuckAt), doubt };
+    return { text: `${printPhrase(reason)}. ${doubt}.`, statement };
   };
   return new LazyCounterexample(
     subject.key,
@@ -261,7 +264,7 @@ class LazyCounterexample implements Counterexample {
       if (typeof this.#explanation === 'function')
         this.#explanation = recallDeadline(this).spend(this.#explanation);
     } catch (error) {
-      this.#explanation = { text: describeFailure(error) };
+      this.#explanation = { text: describeFailure(error), statement: {} };
     }
     return this.#explanation;
   }
@@ -269,7 +272,8 @@ class LazyCounterexample implements Counterexample {
 
 /** The explanation with its parts. A copy of a counterexample has only the text. */
 export function getExplanation(one: Counterexample): Explanation {
-  return one instanceof LazyCounterexample ? one.explain() : { text: one.explanation };
+  if (one instanceof LazyCounterexample) return one.explain();
+  return { text: one.explanation, statement: recallStatement(one) ?? { proof: one.explanation } };
 }
 
 /**

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { beginCheck, check, combineResults } from '../check.ts';
 import { toOperations } from '../history/operations.ts';
+import { printPhrase } from '../models/phrase.ts';
 import { historyOf } from '../testing/histories/history-of.ts';
 import { explainSearch } from './explain.ts';
 
@@ -10,7 +11,7 @@ test('names the last operation that was answered, not one that timed out long ag
   const violatingOperation = operations.find(({ f }) => f === 'read');
   if (violatingOperation === undefined) throw new Error('expected a read');
   const prefix = [2, 4, 0];
-  expect(explainSearch({ operations, clock, violatingOperation }, prefix)).toContain(
+  expect(printPhrase(explainSearch({ operations, clock, violatingOperation }, prefix))).toContain(
     'the last one answered in the longest of them is write(2) by process 1, called at 0.003 s',
   );
 });

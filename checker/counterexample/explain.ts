@@ -4,14 +4,24 @@ import { fromJsonKey, isList, type JsonKey, sameJson } from '../history/json.ts'
 import type { Operation } from '../history/operation.ts';
 import { recordedId } from '../history/sub-operations.ts';
 import { callText, isLongValue, valueText } from '../history/text.ts';
+import { visible } from '../history/visible.ts';
 import { isBuiltIn } from '../models/index.ts';
 import type { Model, Violation } from '../models/model.ts';
 import {
+  aside,
+  askModel,
+  asProof,
+  joinPhrases,
+  listNamed,
+  mention,
+  type Phrase,
+  phrase,
+  printPhrase,
+} from '../models/phrase.ts';
+import {
   answerText,
-  collectNamed,
   createWording,
   describeCall,
-  mentionOperations,
   nameProcess,
   type ObjectHistory,
   summarizeList,
@@ -21,6 +31,7 @@ import {
 import { hasAnswer } from '../replay.ts';
 import type { Culprits } from './minimize.ts';
 import type { FirstViolation, RefuteContext } from './refute.ts';
+import { type Statement, toStatement } from './statement.ts';
 import { suggestFailedOperations } from './unless-failed.ts';
 import { createValueLookup } from './values-used.ts';
 
@@ -43,7 +54,7 @@ export interface Findings {
 /** Why the operations of a counterexample have no linearization. */
 interface Reason {
   /** The explanation, without its final punctuation. */
-  readonly text: string;
+  readonly words: Phrase;
   /** The final punctuation. Default: a period. */
   readonly end?: string;
   /** True if the text says "one of these answers is wrong" instead of naming a single answer. */
@@ -53,6 +64,7 @@ interface Reason {
 /** A violation in words, with the operations that the words mention. */
 export interface Explanation {
   readonly text: string;
+  readonly statement: Statement;
   /** The text without its advice on how to record a history, if it has some. */
   readonly textWithoutHint?: string;
   /** The ids of the operations that its reason names. Not all of them are culprits. */
@@ -63,19 +75,24 @@ export interface Explanation {
 
 /** The text may end with a caveat, such as `unless write(1) by process 2 took effect`. */
 export function explainViolation(findings: Findings, context: RefuteContext): Explanation {
-  const { history, culprits, isEarliest, hasTime } = findings;
-  const [reason, named] = collectNamed(() => findReason(findings, context));
-  const { text, end = '.', isRange = false } = reason;
-  const namedOperations = [...new Set(named.map(recordedId))];
+  const { history, culprits, first, isEarliest, hasTime } = findings;
+  const { words, end = '.', isRange = false } = findReason(findings, context);
+  const text = printPhrase(words);
+  const namedOperations = [...new Set(listNamed(words).map(recordedId))];
   const unless = hasTime
     ? suggestFailedOperations(history.operations, culprits.operations, context)
     : null;
-  const doubt = isRange ? '' : ', so it may be another one';
-  const rest = isEarliest ? '' : ` The search for the first wrong answer stopped early${doubt}.`;
-  if (unless === null) return { text: `${text}${end}${rest}`, namedOperations };
+  const doubt = `The search for the first wrong answer stopped early${isRange ? '' : ', so it may be another one'}`;
+  const rest = isEarliest ? '' : ` ${doubt}.`;
+  const statement = {
+    ...toStatement(words, first.violatingOperation),
+    ...(!isEarliest && { doubt }),
+  };
+  if (unless === null) return { text: `${text}${end}${rest}`, statement, namedOperations };
   return {
     text: `${text}, ${unless.clause}. ${unless.hint}${rest}`,
     textWithoutHint: `${text}, ${unless.clause}.${rest}`,
+    statement: { ...statement, caveat: visible(unless.clause) },
     namedOperations,
     failedOperations: unless.operations.map(recordedId),
   };
@@ -92,25 +109,28 @@ export function explainViolation(findings: Findings, context: RefuteContext): Ex
 function findReason(findings: Findings, context: RefuteContext): Reason {
   const { history, decision, culprits, first } = findings;
   const found = chooseEngineExplanation(findings, context);
-  const told = typeof found === 'function' ? useIfFitting(() => found(history), findings) : null;
-  if (told !== null) return { text: told };
+  const told = typeof found === 'function' ? useIfFitting(found(history), findings) : null;
+  if (told !== null) return { words: told };
   // A custom engine supplies its own punctuation.
   if (typeof found === 'string')
-    return found.endsWith('.') ? { text: found.slice(0, -1) } : { text: found, end: '' };
+    return { words: asProof('', found.replace(/\.$/, '')), end: found.endsWith('.') ? '.' : '' };
   const { operations, clock } = history;
   // The search may have seen `append(3)` as `cas([2], [3])`, so look up the recorded operation.
   const recorded = (operation: Operation) =>
     operations.find(({ id }) => id === operation.id) ?? operation;
   const violation = { operations, clock, violatingOperation: recorded(first.violatingOperation) };
-  const proof = askModel(violation, findings, context.model);
-  if (proof !== null) return { text: proof };
+  const proof = findProof(violation, findings, context.model);
+  if (proof !== null) return { words: proof };
   if (culprits.operations.length <= MAX_LISTED_OPERATIONS) {
-    return { text: listCulprits(history, culprits, decision?.values ?? []) };
+    return { words: aside(listCulprits(history, culprits, decision?.values ?? [])) };
   }
   if (first.latestAt !== undefined) {
-    return { text: explainRange(history, first.violatingOperation, first.latestAt), isRange: true };
+    return {
+      words: aside(explainRange(history, first.violatingOperation, first.latestAt)),
+      isRange: true,
+    };
   }
-  return { text: explainSearch(violation, first.prefix) };
+  return { words: aside(explainSearch(violation, first.prefix)) };
 }
 
 /**
@@ -128,7 +148,7 @@ function chooseEngineExplanation(
   const { explanation, values } = decision;
   if (createValueLookup(model, culprits.operations) === null) {
     if (values !== undefined || typeof explanation === 'string') return explanation;
-    const [, named] = collectNamed(() => explanation(history));
+    const named = listNamed(explanation(history));
     const ids = new Set(culprits.operations.map(({ id }) => id));
     if (named.every(({ id }) => ids.has(id))) return explanation;
   }
@@ -142,14 +162,14 @@ function chooseEngineExplanation(
 }
 
 /** Asks the model for a proof that rests on the culprits, or else for any proof. */
-function askModel(violation: Violation, findings: Findings, model: Model): string | null {
+function findProof(violation: Violation, findings: Findings, model: Model): Phrase | null {
   if (model.explain === undefined) return null;
-  if (!isBuiltIn(model)) return model.explain(violation);
+  if (!isBuiltIn(model)) return askModel(model, violation);
   const culprits = new Set(findings.culprits.operations.map(({ id }) => id));
   // No proof needs a read to be absent, but it may need a write to be.
   const isSpare = (one: Operation) => hasAnswer(one) && !culprits.has(one.id) && model.isPure(one);
   const operations = violation.operations.filter((one) => !isSpare(one));
-  const ask = (about: Violation) => useIfFitting(() => model.explain?.(about) ?? null, findings);
+  const ask = (about: Violation) => useIfFitting(askModel(model, about), findings);
   return ask({ ...violation, operations, culprits }) ?? ask(violation);
 }
 
@@ -157,17 +177,15 @@ function askModel(violation: Violation, findings: Findings, model: Model): strin
  * Returns null if a text tells of other operations than the culprits, and these can be listed
  * instead. It may name what was called after the wrong answer, such as a write that came too late.
  */
-function useIfFitting(explain: () => string | null, { culprits, first }: Findings): string | null {
-  const [text, named] = collectNamed(explain);
+function useIfFitting(words: Phrase | null, { culprits, first }: Findings): Phrase | null {
+  const named = listNamed(words ?? []);
   const { violatingOperation: wrong } = first;
   const ids = new Set(culprits.operations.map(recordedId));
   const isFitting =
     named.some((one) => recordedId(one) === recordedId(wrong)) &&
     named.every((one) => ids.has(recordedId(one)) || one.callAt > wrong.returnAt);
   const canList = culprits.minimal && culprits.operations.length <= MAX_LISTED_OPERATIONS;
-  if (text === null || (canList && !isFitting)) return null;
-  mentionOperations(named);
-  return text;
+  return canList && !isFitting ? null : words;
 }
 
 /**
@@ -180,30 +198,33 @@ function listCulprits(
   history: ObjectHistory,
   culprits: Culprits,
   relevant: readonly JsonKey[],
-): string {
+): Phrase {
   // Cutting the history short marks running operations as `info`. List them as they were recorded.
   const ids = new Set(culprits.operations.map(({ id }) => id));
   const listed = history.operations.filter(({ id }) => ids.has(id));
   const say = createWording(history, 'the object', listed);
-  const list = listed.map((one) => describeCulprit(one, say, relevant)).join('; ');
+  const list = joinPhrases(
+    listed.map((one) => describeCulprit(one, say, relevant)),
+    '; ',
+  );
   const which = listed.length === 1 ? 'this operation' : `these ${listed.length} operations`;
   const where = history.key === null ? '' : ` on ${history.key}`;
-  return `no order explains the answers of ${which}${where}: ${list}`;
+  return phrase`no order explains the answers of ${which}${where}: ${list}`;
 }
 
-function describeCulprit(operation: Operation, say: Wording, relevant: readonly JsonKey[]): string {
+function describeCulprit(operation: Operation, say: Wording, relevant: readonly JsonKey[]): Phrase {
   const { f, input, output, outcome, error } = operation;
   if (error !== undefined) {
     // The model may have renamed the operation: a delete that failed with `not-found` becomes a get
     // of null. The user never recorded that get, so say "an operation" instead.
     const name = outcome === 'ok' && f !== 'dequeue' ? 'an operation' : callText(operation);
-    return `${name} by ${nameProcess(operation)} ${say.when(operation, `fail ${valueText(error)}`)}`;
+    return phrase`${name} by ${nameProcess(operation)} ${say.when(operation, `fail ${valueText(error)}`)}`;
   }
   // Omit an output that only repeats the input.
   const hasValue = output !== undefined && (input === undefined || !sameJson(output, input));
   const bare = outcome === 'ok' ? undefined : outcome;
   const answer = hasValue ? `${outcome} ${describeOutput(operation, relevant)}` : bare;
-  return `${describeCall(operation)} ${say.when(operation, answer)}`;
+  return phrase`${describeCall(operation)} ${say.when(operation, answer)}`;
 }
 
 /** Formats an output. A long list is summarized, as in `600 values without 7`. */
@@ -220,14 +241,13 @@ function describeOutput(operation: Operation, relevant: readonly JsonKey[]): str
  * @param earliest the first operation whose answer may be wrong
  * @param latestAt the time by which a wrong answer had certainly arrived
  */
-function explainRange(history: ObjectHistory, earliest: Operation, latestAt: number): string {
+function explainRange(history: ObjectHistory, earliest: Operation, latestAt: number): Phrase {
   const { where, at } = createWording(history, 'the object', [earliest.returnAt, latestAt]);
   const possible = history.operations.filter((one) => {
     return hasAnswer(one) && one.returnAt >= earliest.returnAt && one.returnAt <= latestAt;
   });
-  mentionOperations([earliest]);
-  const which = `one of the ${possible.length} answers since ${at(earliest.returnAt)}, beginning with that to event ${recordedId(earliest)}`;
-  return `no order explains all answers on ${where} until ${at(latestAt)}. The first that none explains is ${which}`;
+  const which = phrase`one of the ${possible.length} answers since ${at(earliest.returnAt)}, beginning with that to ${mention(`event ${recordedId(earliest)}`, [earliest])}`;
+  return phrase`no order explains all answers on ${where} until ${at(latestAt)}. The first that none explains is ${which}`;
 }
 
 /**
@@ -236,7 +256,7 @@ function explainRange(history: ObjectHistory, earliest: Operation, latestAt: num
  *
  * @param prefix a linearization (as ids) of the history before the violating operation returned
  */
-export function explainSearch(violation: Violation, prefix: readonly number[]): string {
+export function explainSearch(violation: Violation, prefix: readonly number[]): Phrase {
   const { operations, violatingOperation } = violation;
   const hadReturned = (one: Operation) =>
     hasAnswer(one) && one.returnAt < violatingOperation.returnAt;
@@ -248,14 +268,14 @@ export function explainSearch(violation: Violation, prefix: readonly number[]): 
   const end =
     last === undefined
       ? 'it fails even as the first operation'
-      : `the last one answered in the longest of them is ${describeCall(last)}, called at ${say.at(last.callAt)}`;
-  return `${describeUnexplained(violatingOperation, say)}: every order of the operations that had returned before it fails there; ${end}`;
+      : phrase`the last one answered in the longest of them is ${describeCall(last)}, called at ${say.at(last.callAt)}`;
+  return phrase`${describeUnexplained(violatingOperation, say)}: every order of the operations that had returned before it fails there; ${end}`;
 }
 
 /** Returns a text such as `no order explains process 1's read on x, answered 'ok 7' (…)`. */
-export function describeUnexplained(operation: Operation, say: Wording): string {
+export function describeUnexplained(operation: Operation, say: Wording): Phrase {
   const { outcome, output, error } = operation;
   const value = output === undefined ? '' : ` ${answerText(operation)}`;
   const answer = error === undefined ? `${outcome}${value}` : `fail ${valueText(error)}`;
-  return `no order explains ${nameProcess(operation)}'s ${callText(operation)} on ${say.where}, answered '${answer}' ${say.when(operation)}`;
+  return phrase`no order explains ${nameProcess(operation)}'s ${callText(operation)} on ${say.where}, answered '${answer}' ${say.when(operation)}`;
 }

@@ -1,8 +1,9 @@
 /** Makes the violating operation, the culprits and the explanation tell of the same violation. */
+
 import type { Operation } from '../history/operation.ts';
 import { ListRows } from '../history/table/rows.ts';
 import { Memory } from '../memory.ts';
-import { collectNamed } from '../models/wording.ts';
+import { askModel, listNamed } from '../models/phrase.ts';
 import { limitSteps } from '../search/budget.ts';
 import { findSmallProof } from '../shortcuts/shortcuts.ts';
 import { decidePart } from '../strategies/searches.ts';
@@ -92,7 +93,8 @@ export function followExplanation(
     return null;
   const wrong = rows.list.find(({ id }) => id === violatingOperation.id) as Operation;
   const violation = { operations: rows.list, clock: subject.clock, violatingOperation: wrong };
-  const [text, named] = collectNamed(() => model.explain?.(violation));
+  const text = askModel(model, violation);
+  const named = listNamed(text ?? []);
   const ids = new Set(named.filter(({ callAt }) => callAt <= wrong.returnAt).map(({ id }) => id));
   const pickNamed = (operations: readonly Operation[]) =>
     operations.filter(({ id }) => ids.has(id));

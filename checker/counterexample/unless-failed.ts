@@ -3,6 +3,7 @@ import type { Operation } from '../history/operation.ts';
 import { compareRecorded, createSuccessor } from '../history/sub-operations.ts';
 import { valueText } from '../history/text.ts';
 import type { Model } from '../models/model.ts';
+import { printPhrase } from '../models/phrase.ts';
 import { describeCall } from '../models/wording.ts';
 import { isCandidate } from '../partition/objects.ts';
 import { type Budget, limitSteps } from '../search/budget.ts';
@@ -169,7 +170,7 @@ function describeDoubt(needed: readonly Operation[]): Doubt {
     const known = outcome === 'mismatch' ? 'mismatch' : error;
     return `recorded as fail${known === undefined ? '' : ` (${valueText(known)})`}`;
   });
-  const names = needed.map(describeCall);
+  const names = needed.map((one) => printPhrase(describeCall(one)));
   const [is, it] = needed.length === 1 ? ['is', 'it'] : ['are', 'they'];
   const what =
     new Set(errors).size === 1

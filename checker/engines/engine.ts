@@ -3,6 +3,7 @@ import type { JsonKey } from '../history/json.ts';
 import type { ClockKind, Operation } from '../history/operation.ts';
 import type { Rows } from '../history/table/rows.ts';
 import type { Model } from '../models/model.ts';
+import type { Phrase } from '../models/phrase.ts';
 import type { ObjectHistory } from '../models/wording.ts';
 
 /** The input of an engine: the history of one object. @internal */
@@ -52,7 +53,7 @@ export interface ViolationDecision {
 }
 
 /** Puts an engine's findings into words. It is called only if the explanation is needed. */
-export type Explain = (history: ObjectHistory) => string;
+export type Explain = (history: ObjectHistory) => Phrase;
 
 /** A violation, and the name of the engine that found it. */
 export interface EngineViolation {

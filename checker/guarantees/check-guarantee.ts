@@ -1,4 +1,5 @@
 import { NOTHING_ANSWERED } from '../check.ts';
+import { withStatement } from '../counterexample/statement.ts';
 import { justAfter } from '../history/event-order.ts';
 import { HistoryError } from '../history/history-error.ts';
 import type { Operation } from '../history/operation.ts';
@@ -132,15 +133,17 @@ function judgeObject(
   const where = key === null ? '' : `in ${keyText(key)}, `;
   const wrongAnswers = [...groups.values()].map(({ first, ids }): WrongAnswer => {
     const others = plural(ids.size - 1, 'more answer is', 'more answers are');
-    const more = ids.size === 1 ? '' : `. ${others} wrong in the same way`;
+    const claim = `${where}${first.explain()}`;
+    const proof = ids.size > 1 && `${others} wrong in the same way`;
     const contradicts = new Set(first.contradicts.map(({ id }) => id));
     contradicts.delete(first.operation.id);
-    return {
+    const wrong = {
       kind: first.kind,
-      explanation: `${where}${first.explain()}${more}`,
+      explanation: proof ? `${claim}. ${proof}` : claim,
       operation: first.operation.id,
       contradicts: [...contradicts],
     };
+    return withStatement(wrong, { claim, ...(proof && { proof }) });
   });
   return { ...judgement, key, operations, wrongAnswers, doubt: doubt && `${where}${doubt}` };
 }

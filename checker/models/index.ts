@@ -7,6 +7,7 @@ import { kv } from './kv/kv.ts';
 import { listAppend } from './list-append/list-append.ts';
 import { lock } from './lock/lock.ts';
 import type { Model } from './model.ts';
+import { askModel, explainWith } from './phrase.ts';
 import { presets } from './presets/presets.ts';
 import { reentrantLock } from './reentrant-lock/reentrant-lock.ts';
 import { casRegister, register } from './register/registers.ts';
@@ -89,7 +90,11 @@ export function withInitialValue(model: string | Model, value: Json): Model {
     }),
     ...(explain === undefined
       ? {}
-      : { explain: (violation) => explain({ ...violation, initialValue: value }) }),
+      : {
+          explain: explainWith((violation) =>
+            askModel(known, { ...violation, initialValue: value }),
+          ),
+        }),
   });
 }
 

@@ -4,6 +4,7 @@ import { partOf } from '../history/visible.ts';
 import { modelOf } from './index.ts';
 import { interpret } from './interpret.ts';
 import { type Model, REFUSED } from './model.ts';
+import { aside, askModel, explainWith, phrase } from './phrase.ts';
 import { nameProcess, wordViolation } from './wording.ts';
 
 const MAX_LENGTH = 300;
@@ -52,11 +53,11 @@ export function explainWithOwnWords(model: Model): Model {
   const { describeOperation } = model;
   if (describeOperation === undefined) return model;
   const quote = (operation: Operation) =>
-    `'${callSafely(() => describeOperation(operation))}' by ${nameProcess(operation)}`;
+    phrase`'${callSafely(() => describeOperation(operation)) ?? null}' by ${nameProcess(operation)}`;
   return {
     ...model,
-    explain: (violation) => {
-      const own = model.explain?.(violation) ?? null;
+    explain: explainWith((violation) => {
+      const own = askModel(model, violation);
       if (own !== null) return own;
       const { operations, violatingOperation: wrong } = violation;
       const before = operations
@@ -64,10 +65,12 @@ export function explainWithOwnWords(model: Model): Model {
         .sort((a, b) => a.returnAt - b.returnAt)
         .at(-1);
       const say = wordViolation(violation, 'the object', before ?? wrong);
-      const text = `no order of the operations on ${say.where} explains ${quote(wrong)} ${say.when(wrong)}`;
-      if (before === undefined) return text;
-      return `${text}. The last answer before its call was ${quote(before)}, at ${say.at(before.returnAt)}`;
-    },
+      const text = phrase`no order of the operations on ${say.where} explains ${quote(wrong)} ${say.when(wrong)}`;
+      if (before === undefined) return aside(text);
+      return aside(
+        phrase`${text}. The last answer before its call was ${quote(before)}, at ${say.at(before.returnAt)}`,
+      );
+    }),
   };
 }
 

@@ -2,6 +2,7 @@ import type { Json } from '../history/event.ts';
 import type { Operation } from '../history/operation.ts';
 import { fixesValue } from './growing-states.ts';
 import type { Model, Violation } from './model.ts';
+import { askModel, explainWith, type Phrase } from './phrase.ts';
 import { operation } from './state-operations.ts';
 
 /**
@@ -36,7 +37,7 @@ export function withUnknownInitialValue(model: Model): Model {
       const isRight = findInitialValue(model, order) !== undefined;
       return isRight ? null : (model.firstWrong?.(order) ?? null);
     },
-    explain: (violation) => explainFromAnyValue(model, violation),
+    explain: explainWith((violation) => explainFromAnyValue(model, violation)),
   };
 }
 
@@ -64,7 +65,7 @@ export function findInitialValue(model: Model, order: Iterable<Operation>): Json
  * Explains a violation when the initial value is unknown. The explanation assumes the most
  * favorable case: if the violating operation read 7, it assumes that the object started as 7.
  */
-function explainFromAnyValue(model: Model, violation: Violation): string | null {
+function explainFromAnyValue(model: Model, violation: Violation): Phrase | null {
   const { operations, violatingOperation } = violation;
   const holding = model.holding?.(operations) ?? null;
   if (holding === null) return null;
@@ -72,5 +73,5 @@ function explainFromAnyValue(model: Model, violation: Violation): string | null 
   // If `cas(1, 2)` failed, assume any initial value other than 1. The cas's own input in a list,
   // `[[1, 2]]`, always differs from the expected value.
   const initialValue = asked === undefined ? [violatingOperation.input ?? null] : asked;
-  return model.explain?.({ ...violation, initialValue }) ?? null;
+  return askModel(model, { ...violation, initialValue });
 }

@@ -1,6 +1,6 @@
 /**
  * Shared phrases for the explainers, which are in each model's `explain.ts`. An explainer returns a
- * sentence without the final period, so that `counterexample/explain.ts` can extend it.
+ * `Phrase` without the final period, so that `counterexample/explain.ts` can extend it.
  */
 
 import type { Json } from '../history/event.ts';
@@ -10,6 +10,7 @@ import { callText, keyText, momentText, valueText } from '../history/text.ts';
 import { KNOWN_OPERATIONS } from './known-operations.ts';
 import type { Violation } from './model.ts';
 import { isChanged } from './operation-table.ts';
+import { aside, mention, type Phrase, phrase } from './phrase.ts';
 
 /** The object that an explanation is about. */
 export interface ObjectHistory {
@@ -30,7 +31,7 @@ export interface Wording {
    *
    * @param answer text to insert after the word `answered`
    */
-  when(operation: Operation, answer?: string): string;
+  when(operation: Operation, answer?: string): Phrase;
 }
 
 /**
@@ -52,7 +53,7 @@ export function createWording(
   const when = ({ callAt, returnAt }: Operation, answer?: string) => {
     const answered = answer === undefined ? 'answered' : `answered ${answer}`;
     const end = Number.isFinite(returnAt) ? `${answered} at ${at(returnAt)}` : 'not answered';
-    return `(called at ${at(callAt)}, ${end})`;
+    return aside(`(called at ${at(callAt)}, ${end})`);
   };
   return { where: keyText(key, noun), at, when };
 }
@@ -78,34 +79,14 @@ export function canProve({ culprits }: Violation, { id }: Operation): boolean {
   return culprits?.has(id) ?? true;
 }
 
-/** Only while `collectNamed` runs. Explainers are public and return a plain text. */
-let named: Operation[] | null = null;
-
-/** Writes an explanation, and lists the operations that it names, so that a page can show them. */
-export function collectNamed<T>(explain: () => T): readonly [T, readonly Operation[]] {
-  const outer = named;
-  named = [];
-  try {
-    return [explain(), named];
-  } finally {
-    named = outer;
-  }
-}
-
-/** Notes operations that an explanation only counts, so that a page can show them too. */
-export function mentionOperations(operations: readonly Operation[]): void {
-  for (const operation of operations) named?.push(operation);
-}
-
 /** Names an operation by its caller: `process 2`. */
-export function nameProcess(operation: Operation): string {
-  named?.push(operation);
-  return `process ${operation.process}`;
+export function nameProcess(operation: Operation): Phrase {
+  return mention(`process ${operation.process}`, [operation]);
 }
 
 /** Describes a call, for example `write(9) by process 2`. */
-export function describeCall(operation: Operation): string {
-  return `${callText(operation)} by ${nameProcess(operation)}`;
+export function describeCall(operation: Operation): Phrase {
+  return phrase`${callText(operation)} by ${nameProcess(operation)}`;
 }
 
 /**

@@ -9,6 +9,7 @@ import { visible } from '../history/visible.ts';
 import { Memory } from '../memory.ts';
 import { modelOfKey } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
+import { printPhrase } from '../models/phrase.ts';
 import { createWording } from '../models/wording.ts';
 import { buildObjectResult } from '../partition/object-result.ts';
 import { Partition, selectCandidates } from '../partition/partition.ts';
@@ -139,5 +140,5 @@ function explainSinceCut(
   const { key } = violatingOperation;
   const say = createWording({ key, clock }, 'the object', [violatingOperation]);
   const from = states === 1 ? 'the only state' : `any of the ${states} states`;
-  return `${describeUnexplained(violatingOperation, say)}. Everything that returned before it has an order. But no order of the last ${operations} operations leads to this answer, from ${from} that was possible before them. Earlier operations are no longer kept.`;
+  return `${printPhrase(describeUnexplained(violatingOperation, say))}. Everything that returned before it has an order. But no order of the last ${operations} operations leads to this answer, from ${from} that was possible before them. Earlier operations are no longer kept.`;
 }

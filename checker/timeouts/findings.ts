@@ -1,9 +1,16 @@
 import { describeUnexplained } from '../counterexample/explain.ts';
+import { toStatement, withStatement } from '../counterexample/statement.ts';
 import type { ClockKind, Operation } from '../history/operation.ts';
 import { recordedId, toRecordedIds } from '../history/sub-operations.ts';
 import { visible } from '../history/visible.ts';
 import type { Model } from '../models/model.ts';
-import { createWording, describeCall, type ObjectHistory } from '../models/wording.ts';
+import { asProof, mention, type Phrase, phrase, printPhrase } from '../models/phrase.ts';
+import {
+  createWording,
+  describeCall,
+  type ObjectHistory,
+  type Wording,
+} from '../models/wording.ts';
 import { plural } from '../plural.ts';
 import type { Counterexample } from '../result.ts';
 import type { Regression } from './schedule.ts';
@@ -37,7 +44,7 @@ export function describeObstacle(history: ObjectHistory, obstacle: Obstacle, mod
   const operation = findRecorded(history, obstacle.operation);
   const say = createWording(history, NOUN, [operation]);
   const before = `everything before ${say.at(operation.returnAt)} is explained`;
-  const call = `${describeOperation(operation, model)} ${say.when(operation)}`;
+  const call = printPhrase(describeOperation(operation, model, say));
   if (lateness === null) return visible(`${before}; no order was found yet for ${call}`);
   return visible(`${before}; ${call} is not, ${describeException(lateness, history.clock)}`);
 }
@@ -52,16 +59,18 @@ export function buildTimeoutCounterexample(
   const linearizedPrefix = toRecordedIds(violation.order ?? [], operations);
   if (violation.kind === 'regression') {
     const { higher, lower, order } = violation;
-    return {
+    const reason = describeRegression(history, violation, model);
+    const counterexample = {
       key,
       linearizedPrefix,
       violatingOperation: recordedId(lower),
-      explanation: visible(`${describeRegression(history, violation, model)}.`),
+      explanation: visible(`${printPhrase(reason)}.`),
       culprits: [recordedId(higher), recordedId(lower)],
       minimal: true,
       earliest: order !== null,
       refutedBy: 'numbers',
     };
+    return withStatement(counterexample, toStatement(reason, lower));
   }
   const operation = findRecorded(history, violation.operation);
   const reason = describeUnexplained(operation, createWording(history, NOUN, [operation]));
@@ -75,7 +84,7 @@ export function buildTimeoutCounterexample(
     key,
     linearizedPrefix,
     violatingOperation: recordedId(operation),
-    explanation: visible(`${reason}${exception}.${doubt}`),
+    explanation: visible(`${printPhrase(reason)}${exception}.${doubt}`),
     culprits: [],
     minimal: false,
     earliest,
@@ -83,17 +92,20 @@ export function buildTimeoutCounterexample(
   };
 }
 
-function describeRegression(history: ObjectHistory, pair: Regression, model: Model): string {
+function describeRegression(history: ObjectHistory, pair: Regression, model: Model): Phrase {
   const say = createWording(history, NOUN, [pair.higher, pair.lower]);
-  const name = model.monotonic?.name;
+  const name = model.monotonic?.name ?? '';
   const describe = (one: Operation) =>
-    `${describeOperation(one, model)} ${say.when(one)} saw ${name} ${model.monotonic?.inAnswer(one)}`;
-  return `the ${name} of ${say.where} went back: ${describe(pair.higher)}, and later ${describe(pair.lower)}`;
+    phrase`${describeOperation(one, model, say)} saw ${name} ${model.monotonic?.inAnswer(one) ?? null}`;
+  const proof = phrase`${describe(pair.higher)}, and later ${describe(pair.lower)}`;
+  return phrase`the ${name} of ${say.where} ${mention('went back', [pair.lower])}${asProof(': ', proof)}`;
 }
 
-function describeOperation(operation: Operation, model: Model): string {
+function describeOperation(operation: Operation, model: Model, say: Wording): Phrase {
   const text = model.describeOperation?.(operation);
-  return text === undefined ? describeCall(operation) : `'${text}' by process ${operation.process}`;
+  const call =
+    text === undefined ? describeCall(operation) : `'${text}' by process ${operation.process}`;
+  return phrase`${call} ${say.when(operation)}`;
 }
 
 function describeException(lateness: number, clock: ClockKind): string {

@@ -4,6 +4,7 @@ import {
   DEFAULT_TIME_LIMIT_MS,
   NOTHING_ANSWERED,
 } from '../check.ts';
+import { withStatement } from '../counterexample/statement.ts';
 import type { Json } from '../history/event.ts';
 import { type History, paired } from '../history/operations.ts';
 import { FAIL, MISMATCH, OK } from '../history/table/outcomes.ts';
@@ -186,7 +187,7 @@ function buildResult(
 
 function buildCounterexample(
   { table }: Transactions,
-  { rows, lines, anomaly, wrong }: Explanation,
+  { rows, lines, statement, anomaly, wrong }: Explanation,
 ): Counterexample {
   const culprits = rows.map((row) => table.at(row));
   const inCycle = new Set(anomaly.cycle.map(({ from }) => from));
@@ -197,7 +198,7 @@ function buildCounterexample(
     wrong === undefined
       ? (answered.find(({ id }) => inCycle.has(id)) ?? answered[0])
       : table.at(wrong);
-  return {
+  const counterexample = {
     key: null,
     explanation: `${anomaly.name}: ${lines.join(' ')}`,
     linearizedPrefix: [],
@@ -206,6 +207,7 @@ function buildCounterexample(
     violatingOperation: last?.id ?? 0,
     culprits: culprits.map(({ id }) => id),
   };
+  return withStatement(counterexample, statement);
 }
 
 function toIds({ table: { ids } }: Transactions, rows: Int32Array): number[] {

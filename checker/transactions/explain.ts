@@ -1,3 +1,4 @@
+import type { Statement } from '../counterexample/statement.ts';
 import { valueText } from '../history/text.ts';
 import {
   type AnomalyEvidence,
@@ -20,6 +21,7 @@ export interface Explanation {
   readonly anomaly: Anomaly;
   /** The explanation: one line for each dependency in the cycle, and one for further remarks. */
   readonly lines: readonly string[];
+  readonly statement: Statement;
   /** The rows of the transactions that suffice to prove the violation. */
   readonly rows: readonly number[];
   /** The row of the transaction to blame, if the finding names one. */
@@ -48,7 +50,13 @@ export class Explainer {
     if ('edges' in finding) return this.#explainCycle(finding);
     const { name, sentence, rows, wrong } = finding;
     const anomaly = { name, meaning: READ_ANOMALIES[name], cycle: [] };
-    return { anomaly, lines: [sentence], rows: this.#addWitnesses(rows), wrong };
+    return {
+      anomaly,
+      lines: [sentence],
+      statement: { claim: sentence },
+      rows: this.#addWitnesses(rows),
+      wrong,
+    };
   }
 
   /** Returns the name of a finding's anomaly, which takes less time than to explain it. */
@@ -115,7 +123,12 @@ export class Explainer {
     }
     const anomaly = { ...this.#nameCycle(edges), cycle };
     if (remarks.length > 0) lines.push(remarks.join(' '));
-    return { anomaly, lines, rows };
+    return {
+      anomaly,
+      lines,
+      statement: remarks.length > 0 ? { proof: remarks.join(' ') } : {},
+      rows,
+    };
   }
 
   /**

@@ -9,6 +9,7 @@ import {
   rejectMissingArgument,
   rejectUnknownOperation,
 } from '../objections.ts';
+import { explainWith } from '../phrase.ts';
 import { createSingleValueStates } from '../state-operations.ts';
 import { explainCounter } from './explain.ts';
 import { getAmount, getSumAfter, getSumBefore, isAdd, showsSum, startAtZero } from './facts.ts';
@@ -59,7 +60,7 @@ export const counter: Model<Json> = {
     const id = (findImpossibleRead(operations) ?? findHardShortage(operations)?.reads.at(-1))?.id;
     return culprits.find((one) => one.id === id) ?? null;
   },
-  explain: explainCounter,
+  explain: explainWith(explainCounter),
 };
 
 function stepCounter(sum: Json, operation: Operation): Json | typeof REFUSED {

@@ -2,6 +2,7 @@ import type { Operation } from '../../history/operation.ts';
 import { callText, readText } from '../../history/text.ts';
 import { plural } from '../../plural.ts';
 import type { Violation } from '../model.ts';
+import { aside, asProof, type Phrase, phrase } from '../phrase.ts';
 import { nameProcess, type Wording, wordViolation } from '../wording.ts';
 import { getSumAfter, getSumBefore, isAdd, showsSum, startAtZero } from './facts.ts';
 import { computeSumRanges, findCommonDivisor } from './possible-sums.ts';
@@ -15,7 +16,7 @@ const NOUN = 'the counter';
  *
  * @returns null if the values and times do not prove the violation
  */
-export function explainCounter(violation: Violation): string | null {
+export function explainCounter(violation: Violation): Phrase | null {
   const { operations, violatingOperation: read, initialValue = 0 } = violation;
   if (!showsSum(read) || read.outcome !== 'ok') return null;
   const sum = getSumBefore(read) - Number(initialValue);
@@ -26,7 +27,8 @@ export function explainCounter(violation: Violation): string | null {
     explainAmounts(sum, adds, every) ??
     explainRange(read, sum, adds) ??
     explainAmounts(sum, called, `${every} called by then`);
-  if (why !== null) return `${describeRead(read, wordViolation(violation, NOUN))}, but ${why}`;
+  if (why !== null)
+    return phrase`${describeRead(read, wordViolation(violation, NOUN))}, but ${why}`;
   return (
     explainOverlap(violation, called) ??
     explainEarlierRead(violation, adds, 'no add') ??
@@ -36,7 +38,7 @@ export function explainCounter(violation: Violation): string | null {
 }
 
 /** Explains a counter that changed more often than its adds allow. */
-function explainShortage(violation: Violation): string | null {
+function explainShortage(violation: Violation): Phrase | null {
   const { operations, violatingOperation: read, initialValue } = violation;
   const happened = operations.filter(({ outcome }) => outcome !== 'fail');
   const shortage = findHardShortage(startAtZero(happened, initialValue));
@@ -44,7 +46,7 @@ function explainShortage(violation: Violation): string | null {
   const { reads, changes, sign, needed, available } = shortage;
   const kind = sign === 0 ? 'add' : `${sign > 0 ? 'positive' : 'negative'} add`;
   const why = `${plural(reads.length, 'read')} in a row show ${plural(changes, 'change')} that take at least ${plural(needed, kind)}, and only ${available} can have made them`;
-  return `${describeRead(read, wordViolation(violation, NOUN))}, but it changed too often: ${why}`;
+  return phrase`${describeRead(read, wordViolation(violation, NOUN))}, but it changed too often${asProof(': ', why)}`;
 }
 
 /**
@@ -86,7 +88,7 @@ function findSign(adds: readonly Operation[]): number {
  * Explains two answers that claim the same part of the counter's way, such as two increments that
  * both returned 2. A counter that moves in one direction passes each sum only once.
  */
-function explainOverlap(violation: Violation, adds: readonly Operation[]): string | null {
+function explainOverlap(violation: Violation, adds: readonly Operation[]): Phrase | null {
   const { operations, violatingOperation: wrong } = violation;
   const isUntil = (one: Operation) => one.outcome === 'ok' && one.returnAt <= wrong.returnAt;
   const sign = findSign(isAdd(wrong.f) ? [...adds, wrong] : adds);
@@ -101,10 +103,10 @@ function explainOverlap(violation: Violation, adds: readonly Operation[]): strin
   const isSame =
     other.f === wrong.f && other.input === wrong.input && other.output === wrong.output;
   const also = isSame
-    ? `so did ${nameProcess(other)}'s`
+    ? phrase`so did ${nameProcess(other)}'s`
     : describeRead(other, { ...say, where: 'it' });
-  const when = isSame ? ` ${say.when(other)}` : '';
-  return `${describeRead(wrong, say)}, but ${also}${when}, and no add called by then is ${sign > 0 ? 'negative' : 'positive'}`;
+  const when = isSame ? phrase` ${say.when(other)}` : '';
+  return phrase`${describeRead(wrong, say)}, but ${also}${when}${asProof(', and ', `no add called by then is ${sign > 0 ? 'negative' : 'positive'}`)}`;
 }
 
 /**
@@ -115,7 +117,7 @@ function explainEarlierRead(
   violation: Violation,
   adds: readonly Operation[],
   noAdd: string,
-): string | null {
+): Phrase | null {
   const { operations, violatingOperation: read } = violation;
   const sign = findSign(isAdd(read.f) ? [...adds, read] : adds);
   if (sign === 0) return null;
@@ -127,8 +129,8 @@ function explainEarlierRead(
   if (further !== undefined) {
     const say = wordViolation(violation, NOUN, further.returnAt);
     const did = further.f === 'read' ? readText(further) : `changed it to ${getSumAfter(further)}`;
-    const had = `${nameProcess(further)} had already ${did} at ${say.at(further.returnAt)}`;
-    return `${describeRead(read, say)}, but ${had}, and ${noAdd} is ${sign > 0 ? 'negative' : 'positive'}`;
+    const had = phrase`${nameProcess(further)} had already ${did} ${aside(`at ${say.at(further.returnAt)}`)}`;
+    return phrase`${describeRead(read, say)}, but ${had}${asProof(', and ', `${noAdd} is ${sign > 0 ? 'negative' : 'positive'}`)}`;
   }
 
   // Compare `read` with each earlier read, latest first. `added` is the sum of the adds that began
@@ -144,15 +146,15 @@ function explainEarlierRead(
     if (progressSince(one) >= added * sign) continue;
     const say = wordViolation(violation, NOUN, one);
     const between = `${plural(count, 'add')} began and finished between the two, and added ${added}`;
-    return `${describeRead(one, say)}, then ${describeRead(read, say)}, although ${between}`;
+    return phrase`${describeRead(one, say)}, then ${describeRead(read, say)}${asProof(', although ', between)}`;
   }
   return null;
 }
 
-function describeRead(read: Operation, say: Wording): string {
+function describeRead(read: Operation, say: Wording): Phrase {
   if (read.f !== 'read') {
     const change = `from ${getSumBefore(read)} to ${getSumAfter(read)}`;
-    return `${nameProcess(read)}'s ${callText(read)} changed ${say.where} ${change} ${say.when(read)}`;
+    return phrase`${nameProcess(read)}'s ${callText(read)} changed ${say.where} ${change} ${say.when(read)}`;
   }
-  return `${nameProcess(read)} ${readText(read)} from ${say.where} ${say.when(read)}`;
+  return phrase`${nameProcess(read)} ${readText(read)} from ${say.where} ${say.when(read)}`;
 }

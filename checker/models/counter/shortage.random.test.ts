@@ -5,6 +5,7 @@ import { tryOrders } from '../../testing/brute-force/try-orders.ts';
 import { Chance } from '../../testing/histories/chance.ts';
 import { historyOf } from '../../testing/histories/history-of.ts';
 import { testOf } from '../../testing/histories/model-tests.ts';
+import { printPhrase } from '../phrase.ts';
 import { explainCounter } from './explain.ts';
 import { findShortage } from './shortage.ts';
 
@@ -47,7 +48,7 @@ test('replicas that stay apart are a violation, in spite of timeouts of both sig
   expect(check(record(25), 'counter')).toMatchObject({ verdict: 'violation', engine: 'counter' });
   const { operations, clock } = toOperations(record(25));
   const violatingOperation = operations.at(-1) as (typeof operations)[number];
-  expect(explainCounter({ operations, clock, violatingOperation })).toMatch(
+  expect(printPhrase(explainCounter({ operations, clock, violatingOperation }) ?? [])).toMatch(
     /but it changed too often: 25 reads in a row show 25 changes that take at least 27 adds, and only 24 can have made them$/,
   );
 });

@@ -6,6 +6,7 @@ import { LOCK_PARTS, listPossibleHolders, verifyLockOrder } from '../lock/lock.t
 import { LOCK_OPERATIONS } from '../lock/operations.ts';
 import { type Model, REFUSED } from '../model.ts';
 import type { OperationTable } from '../operation-table.ts';
+import { explainWith } from '../phrase.ts';
 import { explainFencedLock } from './explain.ts';
 import { readToken } from './token.ts';
 
@@ -36,7 +37,7 @@ export const fencedLock: Model<Json> = {
   startsFor: (operations) => listPossibleHolders(operations).map((holder) => [holder, null]),
   objection: validateFencedLockOperation,
   firstWrong: verifyFencedLockOrder,
-  explain: explainFencedLock,
+  explain: explainWith(explainFencedLock),
 };
 
 /** The state is `[holder, last known token]`. Either can be null. */

@@ -2,11 +2,11 @@ import type { Json } from '../../history/event.ts';
 import type { Operation } from '../../history/operation.ts';
 import { timesText, valueText } from '../../history/text.ts';
 import { plural } from '../../plural.ts';
+import { aside, asProof, joinPhrases, mention, type Phrase, phrase } from '../phrase.ts';
 import {
   createWording,
   describeCall,
   describeUnwritten,
-  mentionOperations,
   nameProcess,
   type ObjectHistory,
   type Wording,
@@ -89,7 +89,7 @@ interface Lost {
 }
 
 /** Explains why a queue has no linearization. */
-export function explainQueue(history: ObjectHistory, conflict: QueueConflict): string {
+export function explainQueue(history: ObjectHistory, conflict: QueueConflict): Phrase {
   switch (conflict.kind) {
     case 'never enqueued':
     case 'too often':
@@ -111,7 +111,7 @@ export function explainQueue(history: ObjectHistory, conflict: QueueConflict): s
 function explainImpossibleDequeue(
   history: ObjectHistory,
   { kind, value, culprits }: ImpossibleDequeue,
-): string {
+): Phrase {
   const say = createWording(history, NOUN, culprits);
   const enqueues = culprits.filter(({ f }) => f === 'enqueue');
   const dequeues = culprits.filter(({ f }) => f === 'dequeue');
@@ -119,18 +119,18 @@ function explainImpossibleDequeue(
   const all = describeDequeues(dequeues, what, say);
   if (kind === 'never enqueued') {
     return mayMeanEmpty(value)
-      ? `${all}, but ${what} was never enqueued; if this is how an empty queue answers, record null`
-      : `${all}, but ${describeUnwritten(value, 'enqueued', history.operations)}`;
+      ? phrase`${all}, but ${what} was never enqueued${asProof('; ', 'if this is how an empty queue answers, record null')}`
+      : phrase`${all}, but ${describeUnwritten(value, 'enqueued', history.operations)}`;
   }
   if (kind === 'too often')
-    return `${all}, but ${what} was enqueued only ${timesText(enqueues.length)}`;
+    return phrase`${all}, but ${what} was enqueued only ${timesText(enqueues.length)}`;
   const late = enqueues.at(-1);
   if (late === undefined) throw new Error('internal error: no enqueue came too late');
   const others =
     enqueues.length > 1
       ? `, and ${what} was enqueued only ${timesText(enqueues.length - 1)} before`
       : '';
-  return `${all}, but ${describeCall(late)} was called only at ${say.at(late.callAt)}${others}`;
+  return phrase`${all}, but ${describeCall(late)} was called only at ${say.at(late.callAt)}${others}`;
 }
 
 /** Matches strings that clients commonly return for an empty queue. */
@@ -143,26 +143,26 @@ function mayMeanEmpty(value: Json): boolean {
   return value === 0 || value === -1 || value === false;
 }
 
-function explainOvertaken(history: ObjectHistory, { first, second }: WrongOrder): string {
+function explainOvertaken(history: ObjectHistory, { first, second }: WrongOrder): Phrase {
   const say = createWording(history, NOUN, [first, second].flatMap(listOperations));
   const one = valueText(first.enqueue.input);
   const dequeued = second.dequeue === null ? '' : describeDequeue(second.dequeue, say);
   const contradiction =
     first.dequeue === null
       ? `while ${one} was never dequeued`
-      : `before the dequeue of ${one} by ${nameProcess(first.dequeue)} was called at ${say.at(first.dequeue.callAt)}`;
-  return `${describeOrder(first, second, say)}; but ${dequeued}, ${contradiction}`;
+      : phrase`before the dequeue of ${one} by ${nameProcess(first.dequeue)} was called ${aside(`at ${say.at(first.dequeue.callAt)}`)}`;
+  return phrase`${asProof('', describeOrder(first, second, say))}${aside('; but ')}${dequeued}, ${contradiction}`;
 }
 
-function explainReversed(history: ObjectHistory, { first, second }: WrongOrder): string {
+function explainReversed(history: ObjectHistory, { first, second }: WrongOrder): Phrase {
   const { dequeue } = first;
   if (dequeue === null) throw new Error('internal error: a drain took an item without a dequeue');
   const say = createWording(history, NOUN, [first.enqueue, second.enqueue, dequeue]);
-  const [one, other] = [first, second].map(({ enqueue }) => valueText(enqueue.input));
-  return `${describeOrder(first, second, say)}; but the drain by ${nameProcess(dequeue)} returned ${other} before ${one} ${say.when(dequeue)}`;
+  const [one = '', other = ''] = [first, second].map(({ enqueue }) => valueText(enqueue.input));
+  return phrase`${asProof('', describeOrder(first, second, say))}${aside('; but ')}the drain by ${nameProcess(dequeue)} returned ${other} before ${one} ${say.when(dequeue)}`;
 }
 
-function explainNeverEmpty(history: ObjectHistory, { dequeue, cover, after }: NeverEmpty): string {
+function explainNeverEmpty(history: ObjectHistory, { dequeue, cover, after }: NeverEmpty): Phrase {
   const taken = after === null ? [] : [after.enqueue];
   const say = createWording(history, NOUN, [dequeue, ...taken, ...cover.flatMap(listOperations)]);
   const stays = cover.slice(0, MAX_NAMED_ITEMS).map((one) => {
@@ -178,10 +178,10 @@ function explainNeverEmpty(history: ObjectHistory, { dequeue, cover, after }: Ne
     after === null
       ? 'during that time'
       : `after the drain had taken ${valueText(after.enqueue.input)}, which was enqueued no earlier than ${say.at(after.enqueueFrom)}`;
-  return `${nameProcess(dequeue)} found ${say.where} empty ${say.when(dequeue)}, but it was never empty ${since}: ${stays.join('; ')}${more}`;
+  return phrase`${nameProcess(dequeue)} found ${say.where} empty ${say.when(dequeue)}, but it was never empty ${since}${asProof(': ', phrase`${joinPhrases(stays, '; ')}${more}`)}`;
 }
 
-function explainLeftOver(history: ObjectHistory, { dequeue, values, culprits }: LeftOver): string {
+function explainLeftOver(history: ObjectHistory, { dequeue, values, culprits }: LeftOver): Phrase {
   const say = createWording(history, NOUN, culprits);
   const enqueues = culprits.filter(({ f, outcome, returnAt }) => {
     return f === 'enqueue' && outcome === 'ok' && returnAt < dequeue.callAt;
@@ -193,17 +193,18 @@ function explainLeftOver(history: ObjectHistory, { dequeue, values, culprits }: 
     takers.length === 0 ? 'no other dequeue' : `only ${plural(takers.length, 'dequeue')}`;
   const enqueued = `${plural(enqueues.length, 'enqueue')} of ${describeValues(values)}`;
   const them = enqueues.length === 1 ? 'it' : 'them';
-  return `${nameProcess(dequeue)} found ${say.where} empty ${say.when(dequeue)}, but ${enqueued} had finished before, and ${others} that can have taken ${them} had been called by ${say.at(dequeue.returnAt)}`;
+  const why = `${others} that can have taken ${them} had been called by ${say.at(dequeue.returnAt)}`;
+  return phrase`${nameProcess(dequeue)} found ${say.where} empty ${say.when(dequeue)}, but ${enqueued} had finished before${asProof(', and ', why)}`;
 }
 
-function explainLost(history: ObjectHistory, { enqueues, dequeue, infos }: Lost): string {
+function explainLost(history: ObjectHistory, { enqueues, dequeue, infos }: Lost): Phrase {
   const say = createWording(history, NOUN, [...enqueues, dequeue, ...infos]);
   const values = describeValues(enqueues.map(({ input = null }) => input));
   const gone = foundEmpty(dequeue)
-    ? `${nameProcess(dequeue)} found it empty ${say.when(dequeue)}`
+    ? phrase`${nameProcess(dequeue)} found it empty ${say.when(dequeue)}`
     : describeDequeue(dequeue, say);
   const takers = infos.length === 0 ? 'no dequeue' : `only ${plural(infos.length, 'dequeue')}`;
-  return `no dequeue returned ${values}, which must have left ${say.where} by the time ${gone}; ${takers} without an answer had been called by then`;
+  return phrase`no dequeue returned ${values}, which must have left ${say.where} by the time ${gone}${asProof('; ', `${takers} without an answer had been called by then`)}`;
 }
 
 function listOperations({ enqueue, dequeue }: QueueItem): Operation[] {
@@ -219,23 +220,26 @@ function describeValues(values: readonly Json[]): string {
 }
 
 /** Describes why `first` entered the queue before `second`. */
-function describeOrder(first: QueueItem, second: QueueItem, say: Wording): string {
-  const [one, other] = [first, second].map(({ enqueue }) => valueText(enqueue.input));
+function describeOrder(first: QueueItem, second: QueueItem, say: Wording): Phrase {
+  const [one = '', other = ''] = [first, second].map(({ enqueue }) => valueText(enqueue.input));
   const how =
     first.enqueueTo < first.enqueue.returnAt
       ? 'had taken effect, because its value was dequeued,'
       : 'had finished';
-  return `${one} was in ${say.where} before ${other}: ${describeCall(first.enqueue)} ${how} at ${say.at(first.enqueueTo)}, and ${describeCall(second.enqueue)} was called at ${say.at(second.enqueueFrom)}`;
+  return phrase`${one} was in ${say.where} before ${other}: ${describeCall(first.enqueue)} ${how} at ${say.at(first.enqueueTo)}, and ${describeCall(second.enqueue)} was called at ${say.at(second.enqueueFrom)}`;
 }
 
 /** Describes one or two dequeues in full, or gives only their number if there are more. */
-function describeDequeues(all: readonly Operation[], what: string, say: Wording): string {
-  if (all.length <= 2) return all.map((one) => describeDequeue(one, say)).join(' and ');
-  mentionOperations(all);
+function describeDequeues(all: readonly Operation[], what: string, say: Wording): Phrase {
+  if (all.length <= 2)
+    return joinPhrases(
+      all.map((one) => describeDequeue(one, say)),
+      ' and ',
+    );
   const last = all.reduce((latest, { returnAt }) => Math.max(latest, returnAt), 0);
-  return `${plural(all.length, 'dequeue')} returned ${what} by ${say.at(last)}`;
+  return phrase`${mention(plural(all.length, 'dequeue'), all)} returned ${what} by ${say.at(last)}`;
 }
 
-function describeDequeue(dequeue: Operation, say: Wording): string {
-  return `${nameProcess(dequeue)} dequeued ${valueText(dequeue.output)} ${say.when(dequeue)}`;
+function describeDequeue(dequeue: Operation, say: Wording): Phrase {
+  return phrase`${nameProcess(dequeue)} dequeued ${valueText(dequeue.output)} ${say.when(dequeue)}`;
 }

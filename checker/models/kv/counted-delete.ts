@@ -1,15 +1,9 @@
 import type { Operation } from '../../history/operation.ts';
 import { readText, timesText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
+import { aside, asProof, mention, type Phrase, phrase } from '../phrase.ts';
 import { isCountedDelete, isRead, writtenValue } from '../register/facts.ts';
-import {
-  canProve,
-  describeCall,
-  mentionOperations,
-  nameProcess,
-  type Wording,
-  wordViolation,
-} from '../wording.ts';
+import { canProve, describeCall, nameProcess, type Wording, wordViolation } from '../wording.ts';
 
 const NOUN = 'the key';
 
@@ -19,15 +13,15 @@ const NOUN = 'the key';
  *
  * @returns null if the operations' times and their number do not prove it
  */
-export function explainCountedDelete(violation: Violation): string | null {
+export function explainCountedDelete(violation: Violation): Phrase | null {
   const { operations, violatingOperation: wrong, initialValue = null } = violation;
   const describe = (say: Wording) =>
-    `${nameProcess(wrong)}'s delete removed a value from ${say.where} ${say.when(wrong)}`;
+    phrase`${nameProcess(wrong)}'s delete removed a value from ${say.where} ${say.when(wrong)}`;
   const called = operations.filter(({ callAt }) => callAt <= wrong.returnAt);
   const writes = called.filter(mayLeaveValue);
   const values = writes.length + (initialValue === null ? 0 : 1);
   if (values === 0) {
-    return `${describe(wordViolation(violation, NOUN))}, but nothing had been written`;
+    return phrase`${describe(wordViolation(violation, NOUN))}, but nothing had been written`;
   }
   const lastWriteAt = writes.reduce((last, { returnAt }) => Math.max(last, returnAt), -Infinity);
   const proof = called.find(
@@ -40,9 +34,9 @@ export function explainCountedDelete(violation: Violation): string | null {
   if (proof !== undefined) {
     const say = wordViolation(violation, NOUN, proof.returnAt);
     const gone = isRead(proof.f)
-      ? `${nameProcess(proof)} had already ${readText(proof)}`
-      : `there was none: ${describeCall(proof)} had finished`;
-    return `${describe(say)}, but ${gone} at ${say.at(proof.returnAt)}, and nothing was written after that`;
+      ? phrase`${nameProcess(proof)} had already ${readText(proof)}`
+      : phrase`there was none: ${describeCall(proof)} had finished`;
+    return phrase`${describe(say)}, but ${gone} ${aside(`at ${say.at(proof.returnAt)}`)}${asProof(', and ', 'nothing was written after that')}`;
   }
   const others = called.filter(
     (one) => one !== wrong && isCountedDelete(one) && one.returnAt <= wrong.returnAt,
@@ -50,9 +44,9 @@ export function explainCountedDelete(violation: Violation): string | null {
   const last = others.at(-1);
   if (last === undefined || others.length < values) return null;
   const say = wordViolation(violation, NOUN, last);
-  mentionOperations(others);
-  const also = others.length === 1 ? describeCall(last) : `${others.length} other deletes`;
-  return `${describe(say)}, but so did ${also}, and ${say.where} got a value at most ${timesText(values)}`;
+  const also =
+    others.length === 1 ? describeCall(last) : mention(`${others.length} other deletes`, others);
+  return phrase`${describe(say)}, but so did ${also}${asProof(', and ', `${say.where} got a value at most ${timesText(values)}`)}`;
 }
 
 function mayLeaveValue(operation: Operation): boolean {

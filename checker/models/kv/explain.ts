@@ -3,13 +3,14 @@ import { isList, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { explainList } from '../list-append/explain.ts';
 import type { Violation } from '../model.ts';
+import type { Phrase } from '../phrase.ts';
 import { explainRegister } from '../register/explain.ts';
 import { isCountedDelete, registerHolding } from '../register/facts.ts';
 import { hasAppend } from './appends.ts';
 import { explainCountedDelete } from './counted-delete.ts';
 
 /** Explains a violation by treating the key as a register or a list; null if neither works. */
-export function explainKv(violation: Violation): string | null {
+export function explainKv(violation: Violation): Phrase | null {
   const { operations, violatingOperation } = violation;
   if (isCountedDelete(violatingOperation)) return explainCountedDelete(violation);
   if (!hasAppend(operations)) return explainRegister(violation);
@@ -29,7 +30,7 @@ function explainRepeated({
   operations,
   clock,
   violatingOperation: read,
-}: Violation): string | null {
+}: Violation): Phrase | null {
   const { f, key, outcome, output = null } = read;
   if (f !== 'get' || outcome !== 'ok' || !isList(output)) return null;
   const happened = operations.filter((one) => one.outcome !== 'fail');

@@ -16,6 +16,7 @@ import {
   rejectUnknownOperation,
 } from '../objections.ts';
 import { reportsChange } from '../operation-table.ts';
+import { explainWith } from '../phrase.ts';
 import {
   isCountedDelete,
   isExchange,
@@ -86,7 +87,7 @@ export const kv: Model<Json> = {
     },
     startsFor: listStartValues,
   },
-  explain: explainKv,
+  explain: explainWith(explainKv),
 };
 
 function chooseHolding(operations: readonly Operation[]): Holding | null {

@@ -2,6 +2,7 @@ import type { Json } from '../../history/event.ts';
 import { jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { readText, timesText, valueText } from '../../history/text.ts';
+import { asProof, type Phrase, phrase } from '../phrase.ts';
 import {
   createWording,
   describeCall,
@@ -40,20 +41,20 @@ export interface Inversion {
 }
 
 /** Explains why a list has no linearization. */
-export function explainList(history: ObjectHistory, conflict: ListConflict): string {
+export function explainList(history: ObjectHistory, conflict: ListConflict): Phrase {
   const say = createWording(history, 'the list', listOperations(conflict));
   switch (conflict.kind) {
     case 'never appended':
-      return `${describeRead(conflict.read, say)}, but ${describeUnwritten(conflict.value, 'appended', history.operations)}`;
+      return phrase`${describeRead(conflict.read, say)}, but ${describeUnwritten(conflict.value, 'appended', history.operations)}`;
     case 'duplicate': {
       const { read, value, appends } = conflict;
       const count = getReadList(read).filter((one) => sameJson(one, value)).length;
       const what = valueText(value);
       const often = count === 2 ? 'twice' : timesText(count);
-      return `${describeRead(read, say)} with ${what} in it ${often}, but ${what} was appended only ${timesText(appends)}`;
+      return phrase`${describeRead(read, say)} with ${what} in it ${often}, but ${what} was appended only ${timesText(appends)}`;
     }
     case 'diverging':
-      return `${describeRead(conflict.one, say)}, and ${describeRead(conflict.other, say)}, but neither list is a prefix of the other`;
+      return phrase`${describeRead(conflict.one, say)}, and ${describeRead(conflict.other, say)}, but neither list is a prefix of the other`;
     case 'inverted':
       return describeInversion(conflict, say);
   }
@@ -67,24 +68,22 @@ export function listOperations(conflict: ListConflict): Operation[] {
   return read === null ? [first, second] : [first, second, read];
 }
 
-function describeInversion({ first, second, read }: Inversion, say: Wording): string {
+function describeInversion({ first, second, read }: Inversion, say: Wording): Phrase {
   const returned = say.at(second.returnAt);
   const called = say.at(first.callAt);
   if (first.f === 'append' && second.f === 'append') {
     const how = read !== null && sees(read, second) ? 'before' : 'without';
-    const shown =
-      read === null
-        ? ''
-        : `${describeRead(read, say)}, with ${valueText(first.input)} ${how} ${valueText(second.input)}, but `;
-    return `${shown}${describeCall(second)} had finished at ${returned}, before ${describeCall(first)} was called at ${called}`;
+    const order = phrase`${describeCall(second)} had finished at ${returned}, before ${describeCall(first)} was called at ${called}`;
+    if (read === null) return order;
+    return phrase`${describeRead(read, say)}, with ${valueText(first.input)} ${how} ${valueText(second.input)}${asProof(', but ', order)}`;
   }
   if (first.f === 'append') {
-    return `${describeRead(second, say)}, but ${describeCall(first)} was called only at ${called}`;
+    return phrase`${describeRead(second, say)}, but ${describeCall(first)} was called only at ${called}`;
   }
   if (second.f === 'append') {
-    return `${describeRead(first, say)} without ${valueText(second.input)}, but ${describeCall(second)} had finished at ${returned}`;
+    return phrase`${describeRead(first, say)} without ${valueText(second.input)}${asProof(', but ', phrase`${describeCall(second)} had finished at ${returned}`)}`;
   }
-  return `${describeRead(first, say)}, but ${describeRead(second, say)} before that, and a list never gets shorter`;
+  return phrase`${describeRead(first, say)}, but ${describeRead(second, say)} before that${asProof(', and ', 'a list never gets shorter')}`;
 }
 
 function sees(read: Operation, append: Operation): boolean {
@@ -92,10 +91,10 @@ function sees(read: Operation, append: Operation): boolean {
   return getReadList(read).some((other) => jsonKey(other) === value);
 }
 
-function describeRead(read: Operation, say: Wording): string {
+function describeRead(read: Operation, say: Wording): Phrase {
   const list = getReadList(read);
   const end = list.slice(-MAX_SHOWN_ELEMENTS).map(valueText).join(',');
   const short = read.output === null ? 'null' : `[${end}]`;
   const text = list.length <= MAX_SHOWN_ELEMENTS ? short : `${list.length} elements, […,${end}],`;
-  return `${nameProcess(read)} ${readText(read, text)} from ${say.where} ${say.when(read)}`;
+  return phrase`${nameProcess(read)} ${readText(read, text)} from ${say.where} ${say.when(read)}`;
 }

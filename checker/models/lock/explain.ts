@@ -1,12 +1,13 @@
 import type { Operation } from '../../history/operation.ts';
 import type { Violation } from '../model.ts';
+import { asProof, mention, type Phrase, phrase } from '../phrase.ts';
 import { canProve, nameProcess, wordViolation } from '../wording.ts';
 
 /**
  * Explains a violation of a plain lock. If two processes held the lock at once, it shows both
  * critical sections. Otherwise it falls back to `explainHolding`.
  */
-export function explainLock(violation: Violation): string | null {
+export function explainLock(violation: Violation): Phrase | null {
   return explainOverlap(violation) ?? explainHolding(violation);
 }
 
@@ -21,7 +22,7 @@ export function explainHolding(
   violation: Violation,
   permits = 1,
   isReentrant = false,
-): string | null {
+): Phrase | null {
   const { violatingOperation } = violation;
   const { f, outcome } = violatingOperation;
   const isRefused = outcome === 'mismatch';
@@ -35,11 +36,11 @@ export function explainHolding(
   const say = wordViolation(violation, permits === 1 ? 'the lock' : 'the semaphore');
   const what = permits === 1 ? say.where : `a permit of ${say.where}`;
   const did = isRefused ? `could not ${f}` : `${f}d`;
-  return `${nameProcess(violatingOperation)} ${did} ${what} ${say.when(violatingOperation)}, but ${why}`;
+  return phrase`${nameProcess(violatingOperation)} ${did} ${what} ${say.when(violatingOperation)}, but ${why}`;
 }
 
 /** Explains an acquire that succeeded while an earlier acquire had certainly not been released. */
-function explainOverlap(violation: Violation): string | null {
+function explainOverlap(violation: Violation): Phrase | null {
   const { operations, violatingOperation: second } = violation;
   const { f, outcome, process, returnAt } = second;
   if (f !== 'acquire' || outcome !== 'ok') return null;
@@ -59,13 +60,14 @@ function explainOverlap(violation: Violation): string | null {
   const others = [first, firstRelease, secondRelease].filter((one) => one !== undefined);
   const say = wordViolation(violation, 'the lock', ...others);
   const describe = (acquire: Operation, release: Operation | undefined) => {
-    const end = release === undefined ? 'never released it' : `released it ${say.when(release)}`;
-    return `${nameProcess(acquire)} acquired it ${say.when(acquire)} and ${end}`;
+    const end =
+      release === undefined ? 'never released it' : phrase`released it ${say.when(release)}`;
+    return phrase`${nameProcess(acquire)} acquired it ${say.when(acquire)} and ${end}`;
   };
-  const both = `${describe(first, firstRelease)}; ${describe(second, secondRelease)}`;
+  const both = phrase`${describe(first, firstRelease)}; ${describe(second, secondRelease)}`;
   return first.process === process
-    ? `process ${process} acquired ${say.where} twice before it released it: ${both}. If a process may do that, the model is reentrant-lock`
-    : `processes ${first.process} and ${process} both held ${say.where}: ${both}; neither can have come before the other`;
+    ? phrase`${nameProcess(second)} acquired ${say.where} twice before it released it${asProof(': ', phrase`${both}. If a process may do that, the model is reentrant-lock`)}`
+    : phrase`${mention(`processes ${first.process} and ${process}`, [first, second])} both held ${say.where}${asProof(': ', phrase`${both}; neither can have come before the other`)}`;
 }
 
 function explainRelease(

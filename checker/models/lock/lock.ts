@@ -2,6 +2,7 @@ import type { Json } from '../../history/event.ts';
 import { jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { type Model, REFUSED } from '../model.ts';
+import { explainWith } from '../phrase.ts';
 import { operation } from '../state-operations.ts';
 import { explainLock } from './explain.ts';
 import { interpretLock, validateLockOperation } from './interpret.ts';
@@ -36,7 +37,7 @@ export const lock: Model<Json> = {
   describe: 'a lock per key with acquire and release by the process that holds it, initially free',
   step: stepLock,
   startsFor: listPossibleHolders,
-  explain: explainLock,
+  explain: explainWith(explainLock),
   firstWrong: verifyLockOrder,
   states: {
     reach: (holder) => (holder === null ? [] : [createOperationBy(holder, 'acquire')]),

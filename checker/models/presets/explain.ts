@@ -1,5 +1,6 @@
 import { valueText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
+import { asProof, type Phrase, phrase } from '../phrase.ts';
 import { describeAnswer } from '../register/explain.ts';
 import { canProve, describeCall, wordViolation } from '../wording.ts';
 import { isAppend, showsText } from './facts.ts';
@@ -9,7 +10,7 @@ import { isAppend, showsText } from './facts.ts';
  *
  * @returns null if nothing is missing, or if a put may have replaced the text
  */
-export function explainLostText(violation: Violation): string | null {
+export function explainLostText(violation: Violation): Phrase | null {
   const { operations, violatingOperation } = violation;
   const { f, outcome, output, callAt } = violatingOperation;
   if (!showsText(violatingOperation) || outcome !== 'ok' || typeof output !== 'string') return null;
@@ -23,6 +24,7 @@ export function explainLostText(violation: Violation): string | null {
   const answer =
     f === 'get'
       ? describeAnswer(violatingOperation, say)
-      : `${describeCall(violatingOperation)} found ${valueText(output)} in ${say.where} ${say.when(violatingOperation)}`;
-  return `${answer}, but ${describeCall(lost)} had finished at ${say.at(lost.returnAt)}, and nothing replaced the text`;
+      : phrase`${describeCall(violatingOperation)} found ${valueText(output)} in ${say.where} ${say.when(violatingOperation)}`;
+  const why = phrase`${describeCall(lost)} had finished at ${say.at(lost.returnAt)}, and nothing replaced the text`;
+  return phrase`${answer}, which lacks ${valueText(lost.input)}${asProof(', but ', why)}`;
 }

@@ -11,6 +11,7 @@ import {
   rejectMissingAnswer,
   rejectUnknownOperation,
 } from '../objections.ts';
+import { explainWith } from '../phrase.ts';
 import { registerHolding } from '../register/facts.ts';
 import { stepExchange } from '../register/registers.ts';
 import { createSingleValueStates } from '../state-operations.ts';
@@ -61,7 +62,7 @@ export const porcupineKv: Model = {
   simplify: rewriteTextsAsRegister,
   holding: (operations) => (operations.some(({ f }) => isAppend(f)) ? null : registerHolding),
   states: createSingleValueStates('put', 'get'),
-  explain: explainLostText,
+  explain: explainWith(explainLostText),
   firstWrong: (order, initial) => {
     let parts: string[] = [text(initial)];
     for (const operation of order) {

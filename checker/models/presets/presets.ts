@@ -2,6 +2,7 @@ import { jsonKey } from '../../history/json.ts';
 import { nameLockOperation, validateLockOperation } from '../lock/interpret.ts';
 import { LOCK_OPERATIONS } from '../lock/operations.ts';
 import { type Model, REFUSED } from '../model.ts';
+import { explainWith } from '../phrase.ts';
 import { explainRegister } from '../register/explain.ts';
 import { casRegister, verifyRegisterOrder } from '../register/registers.ts';
 import { operation } from '../state-operations.ts';
@@ -41,7 +42,7 @@ const knossosCasRegister: Model = {
   },
   interpretsOnlyErrors: false,
   firstWrong: (order, value = 0) => verifyRegisterOrder(order, value),
-  explain: (violation) => explainRegister({ initialValue: 0, ...violation }),
+  explain: explainWith((violation) => explainRegister({ initialValue: 0, ...violation })),
 };
 
 /** A mutex as in Knossos: any process may release it, not only the one that acquired it. */

@@ -4,6 +4,7 @@ import type { Operation } from '../../history/operation.ts';
 import { explainHolding } from '../lock/explain.ts';
 import { createOperationBy, LOCK_PARTS, listPossibleHolders } from '../lock/lock.ts';
 import { type Model, REFUSED } from '../model.ts';
+import { explainWith } from '../phrase.ts';
 
 /**
  * A lock per key that its holder can acquire again. It becomes free when every acquire has been
@@ -28,7 +29,7 @@ export const reentrantLock: Model<Json> = {
       createOperationBy(isList(state) ? `not ${state[0]}` : 0, 'acquire'),
     ],
   },
-  explain: (violation) => explainHolding(violation, 1, true),
+  explain: explainWith((violation) => explainHolding(violation, 1, true)),
 };
 
 /** The state is `[holder, number of acquires]`, or null if the lock is free. */

@@ -3,6 +3,7 @@ import { type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { callText, readText, timesText, valueText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
+import { aside, asProof, joinPhrases, type Phrase, phrase } from '../phrase.ts';
 import {
   canProve,
   createWording,
@@ -30,7 +31,7 @@ interface Change {
  *
  * @returns null if that is not enough to prove the violation
  */
-export function explainRegister(violation: Violation): string | null {
+export function explainRegister(violation: Violation): Phrase | null {
   const { violatingOperation, initialValue = null } = violation;
   if (violatingOperation.outcome === 'mismatch') return explainMismatch(violation);
   const value = getObservedValue(violatingOperation);
@@ -60,21 +61,21 @@ export function explainRegister(violation: Violation): string | null {
 }
 
 /** Describes an answer: `process 4 read 7 from x (called at 1.201 s, answered at 1.204 s)`. */
-export function describeAnswer(operation: Operation, say: Wording): string {
+export function describeAnswer(operation: Operation, say: Wording): Phrase {
   const { f, outcome } = operation;
   const when = say.when(operation);
   if (isRead(f))
-    return `${nameProcess(operation)} ${readText(operation)} from ${say.where} ${when}`;
+    return phrase`${nameProcess(operation)} ${readText(operation)} from ${say.where} ${when}`;
   if (isExchange(f)) {
     const answer = valueText(operation.output);
-    return `${nameProcess(operation)}'s ${callText(operation)} on ${say.where} returned ${answer} ${when}`;
+    return phrase`${nameProcess(operation)}'s ${callText(operation)} on ${say.where} returned ${answer} ${when}`;
   }
   const how = outcome === 'mismatch' ? 'was answered with a mismatch' : 'succeeded';
-  return `${nameProcess(operation)}'s ${callText(operation)} on ${say.where} ${how} ${when}`;
+  return phrase`${nameProcess(operation)}'s ${callText(operation)} on ${say.where} ${how} ${when}`;
 }
 
 /** Explains an operation that observed a value before any write of that value was called. */
-function explainUnwritten(violation: Violation, value: Json, later: Operation | undefined): string {
+function explainUnwritten(violation: Violation, value: Json, later: Operation | undefined): Phrase {
   const { operations, violatingOperation } = violation;
   const say = wordViolation(violation, NOUN, (later ?? violatingOperation).callAt);
   const isOwn =
@@ -85,8 +86,8 @@ function explainUnwritten(violation: Violation, value: Json, later: Operation | 
   const why =
     later === undefined
       ? never
-      : `${valueText(value)} was written only later: ${describeCall(later)} was called at ${say.at(later.callAt)}`;
-  return `${describeAnswer(violatingOperation, say)}, but ${why}`;
+      : phrase`${valueText(value)} was written only later${asProof(': ', phrase`${describeCall(later)} was called at ${say.at(later.callAt)}`)}`;
+  return phrase`${describeAnswer(violatingOperation, say)}, but ${why}`;
 }
 
 /**
@@ -105,7 +106,7 @@ function explainReplaced(
   value: Json,
   sources: readonly Operation[],
   later: Operation | undefined,
-): string | null {
+): Phrase | null {
   const { operations, violatingOperation, initialValue = null } = violation;
   const lastSourceAt = findLastReturn(sources);
   const isOnlySource = sources.length === 1 && !sameJson(value, initialValue);
@@ -125,12 +126,17 @@ function explainReplaced(
   const what = valueText(value);
   const again = sources.length === 0 ? `set the value back to ${what}` : `wrote ${what} again`;
   const until = later === undefined ? '' : ' before the answer';
-  const change =
-    sources.length === 0
-      ? `${describeCall(proof)} had finished`
-      : `${what} had already been overwritten: ${describeCall(proof)} finished`;
-  const gone = isRead(proof.f) ? `${nameProcess(proof)} had already ${readText(proof)}` : change;
-  return `${describeAnswer(violatingOperation, say)}, but ${gone} at ${say.at(proof.returnAt)}, and nothing ${again}${until}`;
+  const answer = describeAnswer(violatingOperation, say);
+  const at = `at ${say.at(proof.returnAt)}`;
+  const since = `nothing ${again}${until}`;
+  if (sources.length > 0 && !isRead(proof.f)) {
+    const change = phrase`${describeCall(proof)} finished ${at}, and ${since}`;
+    return phrase`${answer}, but ${what} had already been overwritten${asProof(': ', change)}`;
+  }
+  const gone = isRead(proof.f)
+    ? phrase`${nameProcess(proof)} had already ${readText(proof)}`
+    : phrase`${describeCall(proof)} had finished`;
+  return phrase`${answer}, but ${gone} ${aside(at)}${asProof(', and ', since)}`;
 }
 
 /**
@@ -141,7 +147,7 @@ function explainExcessCas(
   { operations, clock, violatingOperation, initialValue = null }: Violation,
   value: Json,
   sources: readonly Operation[],
-): string | null {
+): Phrase | null {
   const takers = listChanges(operations)
     .filter(({ operation, to }) => {
       const compared = comparedValue(operation);
@@ -164,15 +170,15 @@ function explainExcessCas(
     if (other === undefined || others.length === takers.length) return null;
     const say = wordViolation({ operations, clock, violatingOperation }, NOUN);
     const also = others.length === 1 ? describeCall(other) : `${others.length} other operations`;
-    return `${describeAnswer(last, say)}, but ${also} also replaced ${what}, and ${where} was set to ${what} at most ${timesText(timesSet)}`;
+    return phrase`${describeAnswer(last, say)}, but ${also} also replaced ${what}${asProof(', and ', `${where} was set to ${what} at most ${timesText(timesSet)}`)}`;
   }
-  const list = named.map((one) => `${describeCall(one)}, answered at ${at(one.returnAt)}`);
+  const list = named.map((one) => phrase`${describeCall(one)}, answered at ${at(one.returnAt)}`);
   const only = takers.length > MAX_NAMED_CAS ? `, the last ${MAX_NAMED_CAS}` : '';
-  return `${takers.length} cas from ${what} on ${where} succeeded (${list.join('; ')}${only}), but ${where} was set to ${what} at most ${timesText(timesSet)}`;
+  return phrase`${takers.length} cas from ${what} on ${where} succeeded ${aside(phrase`(${joinPhrases(list, '; ')}${only})`)}, but ${where} was set to ${what} at most ${timesText(timesSet)}`;
 }
 
 /** Explains a cas that failed although the register held the expected value throughout. */
-function explainMismatch(violation: Violation): string | null {
+function explainMismatch(violation: Violation): Phrase | null {
   const { operations, violatingOperation: cas, initialValue = null } = violation;
   const value = comparedValue(cas);
   if (value === undefined) return null;
@@ -182,7 +188,7 @@ function explainMismatch(violation: Violation): string | null {
   const what = valueText(value);
   if (sameJson(value, initialValue) && others.length === 0) {
     const say = wordViolation(violation, NOUN);
-    return `${describeAnswer(cas, say)}, but nothing had been written: ${say.where} still held ${what}`;
+    return phrase`${describeAnswer(cas, say)}, but nothing had been written${asProof(': ', `${say.where} still held ${what}`)}`;
   }
   const lastOtherAt = findLastReturn(others);
   const proof = operations.findLast((operation) => {
@@ -193,8 +199,11 @@ function explainMismatch(violation: Violation): string | null {
   });
   if (proof === undefined) return null;
   const say = wordViolation(violation, NOUN, proof.returnAt);
-  const held = isRead(proof.f) ? `${nameProcess(proof)}'s read of ${what}` : describeCall(proof);
-  return `${describeAnswer(cas, say)}, but ${held} had finished at ${say.at(proof.returnAt)}, and nothing replaced ${what} before the answer`;
+  const held = isRead(proof.f)
+    ? phrase`${nameProcess(proof)}'s read of ${what}`
+    : describeCall(proof);
+  const why = phrase`${held} had finished at ${say.at(proof.returnAt)}, and nothing replaced ${what} before the answer`;
+  return phrase`${describeAnswer(cas, say)}, but ${say.where} held ${what}${asProof(': ', why)}`;
 }
 
 /** Returns the writes and cas operations that may have taken effect. */

@@ -14,6 +14,7 @@ import {
   rejectUnknownOperation,
 } from '../objections.ts';
 import type { OperationTable } from '../operation-table.ts';
+import { explainWith } from '../phrase.ts';
 import { createSingleValueStates } from '../state-operations.ts';
 import { explainRegister } from './explain.ts';
 import { isRead, neverChangesRegister, registerHolding, writtenValue } from './facts.ts';
@@ -34,7 +35,7 @@ const common: Omit<Model<Json>, 'name' | 'describe' | 'objection'> = {
   holding: () => registerHolding,
   firstWrong: verifyRegisterOrder,
   states: createSingleValueStates('write', 'read'),
-  explain: explainRegister,
+  explain: explainWith(explainRegister),
   interpretsOnlyErrors: true,
 };
 

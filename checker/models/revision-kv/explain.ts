@@ -4,6 +4,7 @@ import type { Operation } from '../../history/operation.ts';
 import { valueText } from '../../history/text.ts';
 import { explainCountedDelete } from '../kv/counted-delete.ts';
 import type { Violation } from '../model.ts';
+import { aside, type Phrase, phrase } from '../phrase.ts';
 import { isCountedDelete } from '../register/facts.ts';
 import { canProve, nameProcess, wordViolation } from '../wording.ts';
 
@@ -14,7 +15,7 @@ import { canProve, nameProcess, wordViolation } from '../wording.ts';
  *
  * @returns null if that is not enough to prove the violation
  */
-export function explainRevision(violation: Violation): string | null {
+export function explainRevision(violation: Violation): Phrase | null {
   const { operations, violatingOperation } = violation;
   if (isCountedDelete(violatingOperation)) return explainCountedDelete(violation);
   const known = readRevision(violatingOperation);
@@ -30,17 +31,17 @@ export function explainRevision(violation: Violation): string | null {
     if (!isSame && !isNewer) continue;
     const say = wordViolation(violation, 'the key', one.returnAt);
     const where = `${violatingOperation.f === 'get' ? 'from' : 'into'} ${say.where}`;
-    const what = `${describe(violatingOperation, value)} with revision ${revision} ${where} ${say.when(violatingOperation)}`;
+    const what = phrase`${describe(violatingOperation, value)} with revision ${revision} ${where} ${say.when(violatingOperation)}`;
     const which = isSame
       ? 'the same revision'
-      : `revision ${other.revision} before, at ${say.at(one.returnAt)}`;
-    return `${what}, but ${describe(one, other.value)} with ${which}`;
+      : phrase`revision ${other.revision} before${aside(`, at ${say.at(one.returnAt)}`)}`;
+    return phrase`${what}, but ${describe(one, other.value)} with ${which}`;
   }
   return null;
 }
 
-function describe(operation: Operation, value: Json): string {
-  return `${nameProcess(operation)} ${operation.f === 'get' ? 'read' : 'put'} ${valueText(value)}`;
+function describe(operation: Operation, value: Json): Phrase {
+  return phrase`${nameProcess(operation)} ${operation.f === 'get' ? 'read' : 'put'} ${valueText(value)}`;
 }
 
 /** Returns the value and revision that the operation observed or wrote; null if unknown. */

@@ -5,6 +5,7 @@ import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { describeWrongType, rejectUnknownOperation } from '../objections.ts';
 import { reportsChange } from '../operation-table.ts';
+import { explainWith } from '../phrase.ts';
 import { isCountedDelete } from '../register/facts.ts';
 import { interpretVersions, validateVersionOperation } from '../versioned-kv/versioned-kv.ts';
 import { explainRevision } from './explain.ts';
@@ -38,7 +39,7 @@ export const revisionKv: Model<Json> = {
   objection: validateRevisionOperation,
   relevant: dropUnseenInfos,
   firstWrong: verifyRevisionOrder,
-  explain: explainRevision,
+  explain: explainWith(explainRevision),
   monotonic: {
     name: 'revision',
     inState: (state) => Number((isList(state) ? state[1] : state) ?? 0),

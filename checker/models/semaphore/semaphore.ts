@@ -5,6 +5,7 @@ import { explainHolding } from '../lock/explain.ts';
 import { createOperationBy, LOCK_PARTS } from '../lock/lock.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { describeWrongType } from '../objections.ts';
+import { explainWith } from '../phrase.ts';
 
 /**
  * A semaphore per key, with one permit unless `withInitialValue` sets another number. Only a
@@ -30,7 +31,9 @@ export const semaphore: Model<Json> = {
       return holders.map((holder) => createOperationBy(holder, 'release'));
     },
   },
-  explain: (violation) => explainHolding(violation, Number(violation.initialValue ?? 1)),
+  explain: explainWith((violation) =>
+    explainHolding(violation, Number(violation.initialValue ?? 1)),
+  ),
 };
 
 /** The state is `[free permits, ...holders]`. A process is listed once per permit that it holds. */

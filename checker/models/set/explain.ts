@@ -2,6 +2,7 @@ import type { Json } from '../../history/event.ts';
 import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { valueText } from '../../history/text.ts';
+import { asProof, joinPhrases, type Phrase, phrase } from '../phrase.ts';
 import {
   createWording,
   describeUnwritten,
@@ -68,7 +69,7 @@ export interface WrongOrder {
 }
 
 /** Explains why a set has no linearization. */
-export function explainSet(history: ObjectHistory, conflict: SetConflict): string {
+export function explainSet(history: ObjectHistory, conflict: SetConflict): Phrase {
   switch (conflict.kind) {
     case 'never added':
       return explainNeverAdded(history, conflict);
@@ -83,65 +84,65 @@ export function explainSet(history: ObjectHistory, conflict: SetConflict): strin
   }
 }
 
-function explainNeverAdded(history: ObjectHistory, { seenBy, value }: NeverAdded): string {
+function explainNeverAdded(history: ObjectHistory, { seenBy, value }: NeverAdded): Phrase {
   const saw = describe(seenBy, createWording(history, NOUN, [seenBy]));
-  return `${saw}, but ${describeUnwritten(value, 'added', history.operations)}`;
+  return phrase`${saw}, but ${describeUnwritten(value, 'added', history.operations)}`;
 }
 
-function explainDuplicate(history: ObjectHistory, { read, value }: Duplicate): string {
+function explainDuplicate(history: ObjectHistory, { read, value }: Duplicate): Phrase {
   const say = createWording(history, NOUN, [read]);
-  const what = `${nameProcess(read)}'s read of ${say.where} ${say.when(read)}`;
-  return `${what} returned ${valueText(value)} twice, but a set holds a value only once`;
+  const what = phrase`${nameProcess(read)}'s read of ${say.where} ${say.when(read)}`;
+  return phrase`${what} returned ${valueText(value)} twice, but a set holds a value only once`;
 }
 
-function explainOneValue(history: ObjectHistory, { value, culprits, isRemoved }: OneValue): string {
+function explainOneValue(history: ObjectHistory, { value, culprits, isRemoved }: OneValue): Phrase {
   const say = createWording(history, NOUN, culprits);
   const all = culprits.toSorted((a, b) => a.callAt - b.callAt).map((one) => describe(one, say));
   const once = isRemoved ? 'added and removed once' : 'added once and never removed';
-  return `${valueText(value)} was ${once}, and no order explains these operations: ${all.join('; ')}`;
+  return phrase`${valueText(value)} was ${once}, and no order explains these operations${asProof(': ', joinPhrases(all, '; '))}`;
 }
 
-function explainIncomparable(history: ObjectHistory, reads: IncomparableReads): string {
+function explainIncomparable(history: ObjectHistory, reads: IncomparableReads): Phrase {
   const { one, other, onlyInOne, onlyInOther } = reads;
   const say = createWording(history, NOUN, [one, other]);
   const relevant = [onlyInOne, onlyInOther];
-  return `${describe(one, say, relevant)}, and ${describe(other, say, relevant)}: each lacks a value that the other has, but nothing was ever removed`;
+  return phrase`${describe(one, say, relevant)}, and ${describe(other, say, relevant)}${asProof(': ', 'each lacks a value that the other has, but nothing was ever removed')}`;
 }
 
-function explainWrongOrder(history: ObjectHistory, conflict: WrongOrder): string {
+function explainWrongOrder(history: ObjectHistory, conflict: WrongOrder): Phrase {
   const { first, second, firstAdd, secondAdd, between } = conflict;
   const say = createWording(history, NOUN, [first, second, ...(between === null ? [] : [between])]);
-  const [value, otherValue] = [firstAdd, secondAdd].map(({ input }) => valueText(input));
+  const [value = '', otherValue = ''] = [firstAdd, secondAdd].map(({ input }) => valueText(input));
   const why =
     between === null
       ? `${value} was added only once and never removed`
-      : `${describe(between, say)}, with ${value} and without ${otherValue}, so ${value} was added first`;
-  const [before, after] = [second, first].map((one) =>
+      : phrase`${describe(between, say)}, with ${value} and without ${otherValue}, so ${value} was added first`;
+  const [before = [], after = []] = [second, first].map((one) =>
     describe(one, say, [firstAdd.input ?? null]),
   );
-  return `${before}, and after that ${after}, but ${why}`;
+  return phrase`${before}, and after that ${after}${asProof(', but ', why)}`;
 }
 
 /**
  * Describes an operation. For a read with a long result, it gives only the number of values, and
  * says which of the `relevant` values are among them.
  */
-function describe(operation: Operation, say: Wording, relevant: readonly Json[] = []): string {
+function describe(operation: Operation, say: Wording, relevant: readonly Json[] = []): Phrase {
   const { f, input, output } = operation;
   const who = nameProcess(operation);
   const value = valueText(input);
-  const where = `${say.where} ${say.when(operation)}`;
+  const where = phrase`${say.where} ${say.when(operation)}`;
   switch (f) {
     case 'add':
-      return `${who} added ${value} to ${where}`;
+      return phrase`${who} added ${value} to ${where}`;
     case 'remove':
-      return `${who} ${isCountedChange(operation) ? 'found and removed' : 'removed'} ${value} from ${where}`;
+      return phrase`${who} ${isCountedChange(operation) ? 'found and removed' : 'removed'} ${value} from ${where}`;
     case 'contains':
-      return `${who} ${output === true ? 'found' : 'did not find'} ${value} in ${where}`;
+      return phrase`${who} ${output === true ? 'found' : 'did not find'} ${value} in ${where}`;
     default: {
       const isLong = isList(output) && output.length > MAX_SHOWN_ELEMENTS;
       const text = isLong ? summarizeList(output, relevant) : valueText(output);
-      return `${who} read ${text} from ${where}`;
+      return phrase`${who} read ${text} from ${where}`;
     }
   }
 }

@@ -12,6 +12,7 @@ import {
   rejectReadArgument,
   rejectUnknownOperation,
 } from '../objections.ts';
+import { explainWith } from '../phrase.ts';
 import { restrictToValues } from '../restrict-to-values.ts';
 import { operation } from '../state-operations.ts';
 import { explainCountedChange } from './counted-change.ts';
@@ -48,7 +49,7 @@ export const set: Model<Json> = {
   relevant: dropUnseenAdds,
   restrict: restrictToValues,
   firstWrong: verifySetOrder,
-  explain: explainCountedChange,
+  explain: explainWith(explainCountedChange),
   states: {
     reach: (state) => decodeElements(state).map((value) => operation('add', value)),
     confirm: (state) => [operation('read', undefined, decodeElements(state))],

@@ -3,6 +3,7 @@ import type { Operation } from '../../history/operation.ts';
 import { valueText } from '../../history/text.ts';
 import { explainCountedDelete } from '../kv/counted-delete.ts';
 import type { Violation } from '../model.ts';
+import { aside, type Phrase, phrase } from '../phrase.ts';
 import { isCountedDelete } from '../register/facts.ts';
 import { canProve, nameProcess, type Wording, wordViolation } from '../wording.ts';
 
@@ -12,7 +13,7 @@ import { canProve, nameProcess, type Wording, wordViolation } from '../wording.t
  *
  * @returns null if that is not enough to prove the violation
  */
-export function explainVersion(violation: Violation): string | null {
+export function explainVersion(violation: Violation): Phrase | null {
   const { operations, violatingOperation } = violation;
   if (isCountedDelete(violatingOperation)) return explainCountedDelete(violation);
   const { f, callAt, returnAt, input, output, outcome } = violatingOperation;
@@ -23,7 +24,7 @@ export function explainVersion(violation: Violation): string | null {
       f === 'get'
         ? `read ${valueText(value)} with version ${version} from ${say.where}`
         : `put ${valueText(value)} into ${say.where} as the successor of version ${version}`;
-    return `${nameProcess(violatingOperation)} ${did} ${say.when(violatingOperation)}`;
+    return phrase`${nameProcess(violatingOperation)} ${did} ${say.when(violatingOperation)}`;
   };
   const happened = operations.filter((one) => one.outcome === 'ok' || one.outcome === 'info');
   const isSource = (one: Operation) => {
@@ -37,7 +38,7 @@ export function explainVersion(violation: Violation): string | null {
   };
   if (f === 'get' && version > 0 && !happened.some(isSource)) {
     const text = describe(wordViolation(violation, 'the key'));
-    return `${text}, but nothing had put ${valueText(value)} as the successor of version ${version - 1}`;
+    return phrase`${text}, but nothing had put ${valueText(value)} as the successor of version ${version - 1}`;
   }
   // The check below assumes that versions only grow, but a delete resets the version to 0.
   if (happened.some((one) => one.f === 'delete')) return null;
@@ -51,7 +52,7 @@ export function explainVersion(violation: Violation): string | null {
   if (newer === undefined) return null;
   const say = wordViolation(violation, 'the key', newer.returnAt);
   const how = newer.f === 'get' ? 'had already read' : 'had already put';
-  return `${describe(say)}, but ${nameProcess(newer)} ${how} version ${getVersionAfter(newer)} at ${say.at(newer.returnAt)}`;
+  return phrase`${describe(say)}, but ${nameProcess(newer)} ${how} version ${getVersionAfter(newer)} ${aside(`at ${say.at(newer.returnAt)}`)}`;
 }
 
 /** The version that the key certainly had right after an operation with the outcome `ok`. */

@@ -14,6 +14,7 @@ import {
   rejectUnknownOperation,
 } from '../objections.ts';
 import { reportsChange } from '../operation-table.ts';
+import { explainWith } from '../phrase.ts';
 import { explainVersion } from './explain.ts';
 import { VERSIONED_OPERATIONS } from './operations.ts';
 
@@ -46,7 +47,7 @@ export const versionedKv: Model<Json> = {
   operations: VERSIONED_OPERATIONS,
   objection: (operation) => validateVersionOperation(operation) ?? rejectAbsentValue(operation),
   firstWrong: verifyVersionOrder,
-  explain: explainVersion,
+  explain: explainWith(explainVersion),
 };
 
 /** Translates an operation of a store with versions into the one that the model checks. */
