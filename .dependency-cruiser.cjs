@@ -18,7 +18,7 @@ const folders = {
   'src/runtimes/remote': ['src/base', contract],
   'src/runtimes/containers': ['src/base', 'workloads', 'checker', contract, 'src/runtimes/remote'],
   'src/runtimes/kubernetes': ['src/base', 'workloads', contract, 'src/runtimes/remote'],
-  'src/invariants': ['src/base', plural, contract],
+  'src/invariants': ['src/base', plural, 'checker/models/phrase.ts', contract],
   'src/nemesis': ['src/base', plural, contract],
   'src/systems': [
     'src/base',

@@ -34,6 +34,8 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
     'When each of these messages arrived: `time` and `id`. `lost` means that the network dropped it, or that its receiver was down. A message without a line was still on its way when the run ended.',
   'nodes/answers.jsonl':
     'In the simulator: when a node (`from`) sent an answer (`time`), and when its client got it (`received`). In this file and the two before it, subtract `traceNs` of the first observation to get the times of the history.',
+  'nodes/processes.jsonl':
+    'For the same nodes: `time`, `node` and `event`, which is `start`, `crash`, `power cut`, `shutdown`, `exit`, `failed write` or `failed sync`.',
   'nodes/senders.json':
     'For a simulated JavaScript node: the lines of source that sent the messages and answers around a violation, as {Senders}.',
   'nodes/raft.jsonl':

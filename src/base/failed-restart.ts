@@ -1,4 +1,3 @@
-import { HarnessError } from './errors.ts';
 import type { NodeId } from './network.ts';
 import { formatSeconds, NS_PER_MS } from './time.ts';
 
@@ -8,6 +7,20 @@ import { formatSeconds, NS_PER_MS } from './time.ts';
  */
 const SETTLE_MS = 2000;
 
+/** How a node has ended by itself, or has failed to start. */
+export interface NodeEnd {
+  /** What it did, as a sentence with its name and without the period. */
+  readonly what: string;
+  /** The line that names the exception or panic, if that is known to have ended it. */
+  readonly thrown?: string;
+  /** Whether it exited with a code. Otherwise the last lines of its log may be chance. */
+  readonly hasExited: boolean;
+  /** What to try, in sentences. */
+  readonly advice?: string;
+  /** Its stack, or the end of its log. */
+  readonly output: readonly string[];
+}
+
 /**
  * A node did not start again after a fault had stopped it. Unlike a `HarnessError`, this is a
  * finding about the store.
@@ -15,11 +28,13 @@ const SETTLE_MS = 2000;
 export class RestartError extends Error {
   override readonly name = 'RestartError';
   readonly node: NodeId;
+  readonly end: NodeEnd;
 
   /** @param message what the node did, with the last lines of its log */
-  constructor(node: NodeId, message: string) {
+  constructor(node: NodeId, message: string, end: NodeEnd) {
     super(message);
     this.node = node;
+    this.end = end;
   }
 }
 
@@ -33,16 +48,6 @@ export function describeStartMoment(servedMs: number | null): string | null {
   if (servedMs === null) return 'while it was starting again';
   const seconds = formatSeconds(servedMs * NS_PER_MS, 1);
   return servedMs < SETTLE_MS ? `just after it had started again (${seconds})` : null;
-}
-
-/**
- * The error for a node on a real disk that did not start again. A full disk is a problem of the
- * machine, and says nothing about the store.
- *
- * @param message what the node did, with the end of its log and the line about a full disk, if any
- */
-export function blameFailedRestart(node: NodeId, message: string): RestartError | HarnessError {
-  return mentionsFullDisk(message) ? new HarnessError(message) : new RestartError(node, message);
 }
 
 /** Whether a log says that the disk is full. Only the simulator fills disks on purpose. */

@@ -1,4 +1,4 @@
-import { mentionsFullDisk } from './failed-restart.ts';
+import { mentionsFullDisk, type NodeEnd } from './failed-restart.ts';
 import type { NodeId } from './network.ts';
 
 /** An uncaught exception or a panic that ended a program. */
@@ -12,10 +12,12 @@ export interface Uncaught {
 export class UncaughtError extends Error {
   override readonly name = 'UncaughtError';
   readonly node: NodeId;
+  readonly end: NodeEnd;
 
-  constructor(node: NodeId, message: string) {
-    super(message);
+  constructor(node: NodeId, end: NodeEnd) {
+    super([end.what, ...end.output].join('\n'));
     this.node = node;
+    this.end = end;
   }
 }
 
@@ -44,8 +46,10 @@ export function blameUncaught(
   }
   const isLong = stack.length > FIRST_LINES + LAST_LINES;
   const shown = isLong ? [...stack.slice(0, FIRST_LINES), '…', ...stack.slice(-LAST_LINES)] : stack;
-  const lines = [`${name} ended with ${reason}`, ...shown.slice(shown[0] === reason ? 1 : 0)];
-  return new UncaughtError(node, lines.map((line) => line.slice(0, LINE_LENGTH)).join('\n'));
+  const start = `${name} ended with `;
+  const thrown = reason.slice(0, LINE_LENGTH - start.length);
+  const output = shown.slice(shown[0] === reason ? 1 : 0).map((line) => line.slice(0, LINE_LENGTH));
+  return new UncaughtError(node, { what: start + thrown, thrown, hasExited: true, output });
 }
 
 /** What `go run`, npm and shells add after a program has ended. */

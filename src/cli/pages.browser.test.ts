@@ -227,7 +227,7 @@ describe.each(Object.keys(PAGES) as Kind[])('the page of: %s', (kind) => {
       async (page) => {
         expect((await read(page, '.badge')).slice(2)).toBe(PAGES[kind][0]);
         expect((await read(page, 'h1')).split(/\s+/).length).toBeLessThanOrEqual(20);
-        expect(await page.locator('main > .brief .command').count()).toBe(1);
+        expect(await page.locator('main > .first-screen > .brief .command').count()).toBe(1);
         const { y = 0, height = 0 } = (await page.locator('.picture').first().boundingBox()) ?? {};
         expect(height).toBeGreaterThan(50);
         expect(y + height).toBeLessThanOrEqual(800);
@@ -274,7 +274,7 @@ test('every view follows the cursor, and a link shows the same moment', async ()
     await page
       .locator('.lane')
       .first()
-      .click({ position: { x: 700, y: 2 } });
+      .click({ position: { x: 400, y: 2 } });
     const time = await read(page, 'output');
     expect(await read(page, '.nodes')).not.toBe(before);
     for (const panel of ['.nodes h2', '.events h2'])
@@ -288,7 +288,7 @@ test('every view follows the cursor, and a link shows the same moment', async ()
     await page.mouse.up();
     expect(await read(page, 'output')).toBe(time);
     await page.keyboard.press('/');
-    await page.keyboard.type('VOTEREQUEST term');
+    await page.keyboard.type('VOTEREQUEST term →');
     await page.keyboard.press('Enter');
     expect(await read(page, '.selection')).toMatch(/"type":"(preV|v)oteRequest"/);
     hash = await waitForAddress(page, 'event=message');
@@ -323,6 +323,32 @@ test('an outage shows the exchange that repeats, and the line that sent a messag
     await page.keyboard.press('Shift+Enter');
     expect(await read(page, '.selection')).toContain('It was dropped');
   }));
+
+test('a reply leads to its request, and a search counts its matches', () =>
+  show('outage', async (page) => {
+    await page.getByLabel('Events of a node').selectOption({ index: 1 });
+    await page.getByRole('searchbox').fill('in_reply_to');
+    expect(await read(page, '.events h2')).toMatch(/[\d,]+ matches/);
+    await page.keyboard.press('Shift+Enter');
+    expect(await read(page, '.events h2')).toMatch(/^Match [\d,]+ of/);
+    const id = /"in_reply_to":(\d+)/.exec(await read(page, '.selection'))?.[1];
+    await page.locator('.selection [data-event]').first().click();
+    expect(await read(page, '.selection')).toContain(`"msg_id":${id}`);
+  }));
+
+test('an exception shows the last arrival, and its own frames, in panes that fit the window', () =>
+  show(
+    'exception',
+    async (page) => {
+      expect(await read(page, '.log-excerpt')).toMatch(/^\s*at onAppendEntriesReply .*server\.ts/);
+      expect(await read(page, '.evidence li:last-child')).toMatch(/① .* old: AppendEntriesReply/);
+      for (const pane of ['.events .selected', '.selection']) {
+        const { y = 0, height = 0 } = (await page.locator(pane).boundingBox()) ?? {};
+        expect(y + height).toBeLessThanOrEqual(800);
+      }
+    },
+    WINDOWS[0],
+  ));
 
 test('what a node printed is among its messages, under the name that its log has', () =>
   show('exception', async (page) => {

@@ -1,10 +1,23 @@
-/** Files in the `nodes/` folder of a run that record what the nodes sent. */
+/** Files in the `nodes/` folder of a run that record what the nodes did. */
 export const NODE_FILES = {
   messages: 'messages.jsonl',
   arrivals: 'arrivals.jsonl',
   answers: 'answers.jsonl',
   senders: 'senders.json',
+  processes: 'processes.jsonl',
 } as const;
+
+/** What happens to the process of a node. An `exit` is one that no fault has asked for. */
+export const PROCESS_EVENTS = [
+  'start',
+  'crash',
+  'power cut',
+  'shutdown',
+  'exit',
+  'failed write',
+  'failed sync',
+] as const;
+export type ProcessEvent = (typeof PROCESS_EVENTS)[number];
 
 /** A file of messages or a program's log may lose its beginning once it has this size. */
 export const MESSAGES_BYTES: number = 32 * 1024 * 1024;

@@ -321,6 +321,8 @@ export interface System {
   readonly risks?: Readonly<Record<string, string>>;
   /** Which of Raft's rules are checked and why, as a phrase for the user. */
   readonly raft?: string;
+  /** What no run of it can test, each with the reason as a phrase. A pass names these. @internal */
+  readonly untested?: Readonly<Record<string, string>>;
   /** Whether a rule that its messages break is a violation even before the first fault. */
   readonly isRaftStrict?: boolean;
   /** The files that make its nodes count as durable, if that is a guess. */

@@ -63,30 +63,14 @@ export interface WrongRead {
   readonly answeredNs: number;
   /** The log entry at which it was served, if the answer says so. */
   readonly index?: number;
-  /** Missing if only the traces are known. */
-  readonly facts?: AnswerFacts;
-}
-
-/** What the history and the faults show about a wrong answer. Ages count back from that answer. */
-export interface AnswerFacts {
-  /** Whether it came before any fault, restart or change of leader. */
-  readonly isCalm: boolean;
-  /** Whether it says that the key does not exist. */
-  readonly isKeyLost: boolean;
-  /** Whether the network repeated a request that explains it if it was executed again. */
-  readonly isDeliveredAgain: boolean;
-  /** Whether it names an entry before the write that it missed, or its node later showed that write. */
-  readonly isOnlyBehind: boolean;
-  /** Of the call of the write that it missed, if there is one. */
-  readonly missedAgeNs?: number;
-  /** Of the call that wrote the value that it shows, if there is one. */
-  readonly oldValueAgeNs?: number;
 }
 
 /** One of the few events that decide a violation. */
 export interface Clue extends Pick<StoryEvent, 'node' | 'time' | 'text' | 'isWrong' | 'to'> {
   /** The messages or values that led to it, each in a line. */
   readonly messages?: readonly string[];
+  /** If the event is that the node sends a message: its `id` in `messages.jsonl`. */
+  readonly messageId?: number;
 }
 
 /** One event on a node that helps to explain a violation. */
@@ -184,26 +168,38 @@ export interface TraceFinding {
   readonly invariant: string;
   /** What happened, in a sentence. */
   readonly message: string;
+  /** The same in two parts, if it is too long for a headline. @internal */
+  readonly statement?: { readonly claim: string; readonly proof: string };
   /**
    * The events that contradict each other. `time` is in nanoseconds, on the clock of the traces.
    */
-  readonly events: readonly { readonly time: number; readonly node: NodeId }[];
+  readonly events: readonly {
+    readonly time: number;
+    readonly node: NodeId;
+    /** Why the node stopped, if it did. */
+    readonly message?: string;
+  }[];
   /** Whether a node found this when it read its disk, and refused to start. */
   readonly isAtStart?: boolean;
   /** How many later findings of the same kind are not listed. Missing if all are. */
   readonly more?: number;
 }
-/** The likely cause of a violation, and where to look for it. @internal */
+
+/** The rule behind a violation, and its likely cause. @internal */
 export interface Advice {
   /** The rule that prevents this violation, as a sentence that names its source. */
   readonly rule: string;
-  /** The mistake that the recorded values point at, or else questions that help to find it. */
+  /** The mistake that the cited events point at. Empty if they point at none. */
   readonly look: string;
+  /** The name of that mistake. Missing without one, and in runs of older versions. */
+  readonly cause?: string;
+  /** The times of the events that the cause rests on. A cause has at least one. */
+  readonly citedNs?: readonly number[];
   /** For an outage: the exchange that two nodes repeat, and how often, as a sentence. */
   readonly loop?: string;
   /** For an outage: who waits for whom, as a sentence. */
   readonly waits?: string;
-  /** Another mistake that fits the same values. */
+  /** Another guess. Only in runs of older versions. */
   readonly alternative?: string;
   /**
    * How often the same kind of event went wrong in this run, and how those cases differed from the

@@ -161,9 +161,14 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
 
 function nameGroup(finding: BrokenInvariant): BrokenInvariant {
   const group = finding.events[0]?.group;
-  return group === undefined
-    ? finding
-    : { ...finding, message: `in group ${group}, ${finding.message}` };
+  if (group === undefined) return finding;
+  const { message, statement } = finding;
+  const where = `in group ${group}, `;
+  return {
+    ...finding,
+    message: where + message,
+    ...(statement && { statement: { ...statement, claim: where + statement.claim } }),
+  };
 }
 
 function replayObserved(
@@ -237,8 +242,8 @@ function tellFirst(
   if (momentNs === Number.POSITIVE_INFINITY) return {};
   const first = brokenNs <= violatedNs ? finding : undefined;
   if (!hasTrueTime) {
-    const advice = first && ruleBehind(first);
-    return advice ? { advice } : {};
+    const rule = first && ruleBehind(first);
+    return rule ? { advice: { rule, look: '' } } : {};
   }
   const records = new Records(traces, findings, momentNs, context);
   return {

@@ -16,6 +16,9 @@ export interface LogEnd {
   readonly index: number;
 }
 
+/** Which message it was: its `id` in `messages.jsonl`, and when it left its sender. */
+export type Sent = readonly [id: number, time: number];
+
 /** The message that a node was handling during an event, without its entries and data. */
 export interface Cause {
   readonly from: NodeId;
@@ -31,6 +34,7 @@ export interface Cause {
   readonly lastIndex?: number;
   /** The term in the observed reply, if it is higher than that of the request. */
   readonly replyTerm?: number | undefined;
+  readonly sent?: Sent | undefined;
 }
 
 /** A reply that had reached a node before an event. It explains the event; no rule reads it. */
@@ -45,6 +49,7 @@ export interface HeardReply {
   readonly lastIndex?: number;
   /** What the reply itself names, if it does. */
   readonly matchIndex?: number | undefined;
+  readonly sent?: Sent | undefined;
 }
 
 export type PromiseName = 'acknowledged entries are on disk' | 'no vote during a lease';
@@ -129,7 +134,12 @@ type LogEndEvent =
       readonly campaignTerm?: number | undefined;
     }
   /** The leader sent a snapshot, or a part of one. `index` is its last entry, if it names that. */
-  | { readonly ev: 'snapshotSent'; readonly to: NodeId; readonly index?: number }
+  | {
+      readonly ev: 'snapshotSent';
+      readonly to: NodeId;
+      readonly index?: number;
+      readonly sent?: Sent | undefined;
+    }
   /** The leader named an entry with `namedTerm`, but the elections show that it has `entryTerm`. */
   | {
       readonly ev: 'wrongTerm';

@@ -1,6 +1,7 @@
+import { printPhrase, printRole, toPhrase, type Words } from '../../checker/models/phrase.ts';
 import { type NodeId, type NodeNames, nodeName } from '../base/network.ts';
 import type { RuleName } from '../contract/rule-cases.ts';
-import { brokenAtNs, type TraceContext } from '../contract/trace-check.ts';
+import { brokenAtNs, type TraceContext, type TraceFinding } from '../contract/trace-check.ts';
 import { CaseCounts } from './case-counts.ts';
 import { keyOf, type LogEnd, type PromiseName, type TraceLine } from './events.ts';
 
@@ -17,6 +18,7 @@ export interface BrokenInvariant {
   readonly invariant: InvariantName;
   /** What happened, in a sentence. */
   readonly message: string;
+  readonly statement?: NonNullable<TraceFinding['statement']>;
   readonly events: readonly TraceLine[];
   /** The entry that it is about, if the events do not show its term. */
   readonly entry?: LogEnd;
@@ -96,17 +98,24 @@ export class Findings {
   }
 
   /** @param lines the events that contradict each other; nulls are ignored */
-  add(invariant: InvariantName, message: string, ...lines: (TraceLine | null)[]): void {
+  add(invariant: InvariantName, message: Words, ...lines: (TraceLine | null)[]): void {
     this.addAbout({ invariant, message }, ...lines);
   }
 
   /** Like `add`, for a finding with more facts. */
-  addAbout(facts: Omit<BrokenInvariant, 'events'>, ...lines: (TraceLine | null)[]): void {
+  addAbout(
+    facts: Pick<BrokenInvariant, 'invariant' | 'entry'> & { readonly message: Words },
+    ...lines: (TraceLine | null)[]
+  ): void {
     const { invariant } = facts;
     const events = [...new Set(lines)].filter((line) => line !== null);
     if (this.#isExcused(invariant, events)) return;
     const known = this.#byInvariant.get(invariant) ?? [];
-    const earliest = byTime([...known, { ...facts, events }]);
+    const words = toPhrase(facts.message);
+    const statement = { claim: printRole(words, 'claim'), proof: printRole(words, 'proof') };
+    const message = printPhrase(words);
+    const told = { message, ...(statement.claim !== message && { statement }) };
+    const earliest = byTime([...known, { ...facts, ...told, events }]);
     this.#byInvariant.set(invariant, earliest.slice(0, MAX_PER_INVARIANT));
     this.#counts.set(invariant, (this.#counts.get(invariant) ?? 0) + 1);
     const wrong = wrongAmong(events);

@@ -7,6 +7,7 @@ import { KNOWN_OPERATIONS } from '../../checker/models/known-operations.ts';
 import { isChanged, type OperationSpec } from '../../checker/models/operation-table.ts';
 import { inflect } from '../../checker/plural.ts';
 import { formatSeconds, NS_PER_S } from '../base/time.ts';
+import type { ProcessEvent } from '../contract/node-files.ts';
 import type { PhaseName } from '../run/records/results.ts';
 import { isRead } from './data/is-read.ts';
 import { EVENT_NS, type ReportedOperation } from './data/operations.ts';
@@ -119,6 +120,11 @@ export function shorten(text: string, maxLength: number): string {
   return `${partOf(text, 0, maxLength - 1 - half)}…${partOf(text, -half)}`;
 }
 
+/** The type of a message in JSON; empty if it has none. */
+export function findMessageType(json: string): string {
+  return /"type":"([^"]*)"/.exec(json)?.[1] ?? '';
+}
+
 /** Words a message in JSON, which may be cut off: `AppendEntries term 4, entries []`. */
 export function formatBody(json: string): string {
   const [typed = '', type = ''] = /"type":"([^"]*)",?/.exec(json) ?? [];
@@ -143,3 +149,25 @@ export function joinWords(words: readonly string[], last: 'and' | 'or'): string 
 export function circle(number: number): string {
   return number >= 1 && number <= 20 ? String.fromCodePoint(0x245f + number) : `(${number})`;
 }
+
+/** Leaves a first word as it is if it may be the name of a node, such as kv1. */
+export function capitalize(text: string): string {
+  return /^[a-z]+\s/.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+}
+
+/** Makes a sentence of a phrase. */
+export function endSentence(phrase: string): string {
+  const text = capitalize(phrase.trim());
+  return text === '' || /[.?!:]$/.test(text) ? text : `${text}.`;
+}
+
+/** What happens to a process, as the rest of a sentence that begins with the name of its node. */
+export const PROCESS_PHRASES: Readonly<Record<ProcessEvent, string>> = {
+  start: 'starts',
+  crash: 'is killed',
+  'power cut': 'loses power',
+  shutdown: 'is shut down',
+  exit: 'exits by itself',
+  'failed write': 'fails to write: its disk is full',
+  'failed sync': 'fails to sync: its disk reports an error',
+};

@@ -23,7 +23,9 @@ test('the page of a history says what went wrong, and what that points at', () =
   expect(textsOf(html, 'h1')).toEqual([
     'Process 2 read 1 from x, but 1 had already been overwritten',
   ]);
-  expect(html).toContain('Process 3 read 2 later, at 0.008 s. So the wrong answer probably came');
+  expect(html).toContain(
+    'which a later answer has: process 3 got it at 0.008 s. So it probably came',
+  );
   expect(textsOf(html, 'text')).toEqual(
     expect.arrayContaining(['① write 1', '② write 2', '③ read → 1 ✗ impossible', '1 or 2']),
   );
@@ -48,7 +50,7 @@ test('the page offers to choose a key only if there are several', () => {
 test('without times, the page names events', () => {
   const history = STALE.map(({ time, ...event }) => event);
   const html = pageOf(history);
-  expect(html).toContain('Process 3 read 2 later, at event 7');
+  expect(html).toContain('process 3 got it at event 7');
   expect(html).toContain('Called at event 4, ended at event 5.');
   expect(dataOf(html)).toMatchObject({ areEvents: true });
 });
@@ -72,7 +74,8 @@ test('clients may have names, and faults and deploys are in the picture', () => 
 test('the page of a guarantee names the promise, and speaks of no order', () => {
   const history = historyOf('0 1 2 add 1 \n 0 3 4 add 2 fail \n 1 5 6 read [1,2] \n 1 7 8 read []');
   const html = renderReport(history, checkGuarantee(paired(history), setFull).result);
-  expect(html).toContain('</span> made-up element</span><h1>In x, process 1 returned 2 at 0.006 s');
+  expect(html).toContain('</span> made-up element</span><h1>The answer to ‘read → [1,2]’');
+  expect(html).toContain('<p>In x, process 1 returned 2 at 0.006 s');
   expect(html).toContain('no element is lost');
   expect(html).toContain('at the end, process 1 did not return 1');
   expect(dataOf(html).focus?.steps).toMatchObject([
@@ -90,4 +93,18 @@ test('an excerpt draws the operations near the violation, and its culprits', () 
   const result = check(history, 'register');
   expect(renderExcerpt(history, result, {}, 4)).toContain('The picture has 4 of 53 operations');
   expect(renderReport(history, result)).not.toContain('The picture has');
+});
+
+test('a value that looks like our own words stays a value', () => {
+  const odd = 'pay, unless late: so; but';
+  const history = historyOf(
+    '0 1 2 write 1 \n 1 3 4 write 2 \n 0 5 6 write 1 fail \n 2 7 8 read 1',
+  ).map((event) => (event.value === 2 ? { ...event, value: odd } : event));
+  const html = pageOf(history);
+  expect(textsOf(html, 'h1')).toEqual([
+    'Process 2 read 1 from x, but 1 had already been overwritten',
+  ]);
+  expect(textsOf(html, 'p').join()).toContain(
+    `write(&quot;${odd}&quot;) by process 1 finished at 0.004 s, and nothing wrote 1 again. That is a violation unless write(1) by process 0 took effect`,
+  );
 });

@@ -98,7 +98,9 @@ export function renderExcerpt(
   };
   const scene = new Scene(collectPageData(material, { ...NO_RUN, check }));
   const view = drawn.length === 0 ? null : new View(scene);
-  const brief = briefHistory({ result, check, scene, operations, drawn }, options);
+  const finalNs =
+    all.notes?.find(({ f, value }) => f === 'phase' && value === 'final')?.at ?? Infinity;
+  const brief = briefHistory({ result, check, scene, operations, drawn, finalNs }, options);
   const promise = describePromise(check);
   const answers = answersTable(check.counterexamples, areEvents);
   const checked = `${count(result.operations)} operations on ${countNoun(result.partitions, 'object')}`;

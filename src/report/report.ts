@@ -2,6 +2,7 @@ import type { HistoryEvent } from '../../checker/history/event.ts';
 import type { ModelWords } from '../../checker/models/model-words.ts';
 import { countSituations } from '../contract/situations.ts';
 import type { SourceLine } from '../contract/source-line.ts';
+import { upgradeVerdict } from '../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import { asset } from './assets.ts';
 import { renderBrief } from './brief/brief.ts';
@@ -62,7 +63,10 @@ function prepareRun(input: ReportInput): ShownRun {
   const { run, events, words = new Map(), records, source = null } = input;
   const { nodes, concurrency, system } = run.config;
   const { nodeNames } = system;
-  const wholeVerdict = { ...input.verdict, faults: nameLeaders(input.verdict, nodeNames) };
+  const wholeVerdict = {
+    ...upgradeVerdict(input.verdict, run.config),
+    faults: nameLeaders(input.verdict, nodeNames),
+  };
   const operations = addModelWords(operationsOf(events), words);
   const verdict = dropIdleCaveat(wholeVerdict, operations);
   const violations = (verdict.check?.counterexamples ?? []).map((one, at) =>
@@ -159,7 +163,11 @@ function originalSection(original: ShownRun): Html {
     ),
     h('details', null, [
       h('summary', null, 'Show how it failed'),
-      h('div', { id: 'original' }, renderBrief(briefRun(original), original.view, 'original')),
+      h(
+        'div',
+        { id: 'original' },
+        renderBrief(briefRun(original, 'original'), original.view, 'original'),
+      ),
     ]),
   );
 }

@@ -7,9 +7,9 @@ import { forFile } from '../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../base/errors.ts';
 import { requireRoomForPage } from '../base/page-file.ts';
 import { CULPRIT_PHRASES, SOURCE_FILE, type SourceLine } from '../contract/source-line.ts';
+import { upgradeVerdict } from '../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import type { ShrunkFile } from '../run/shrink/shrink-run.ts';
-import { isAboutAnswers } from './data/focus/answers.ts';
 import { findLogName, readNodeRecords } from './records/read-records.ts';
 import { type ReportInput, renderRun } from './report.ts';
 import type { SimplestRun } from './sections/simplest.ts';
@@ -57,8 +57,9 @@ function readVerdict(folder: string): VerdictFile {
   return readJson(join(folder, 'verdict.json')) as VerdictFile;
 }
 
-async function readRun(folder: string, verdict: VerdictFile): Promise<ReportInput> {
+async function readRun(folder: string, stored: VerdictFile): Promise<ReportInput> {
   const run = readJson(join(folder, 'run.json')) as RunFile;
+  const verdict = upgradeVerdict(stored, run.config);
   const scenario = readJson(join(folder, 'scenario.json'));
   const events = await readEvents(join(folder, 'history.jsonl'));
   const logs = run.config.nodes.flatMap((node) => findLogName(folder, run, node) ?? []);
@@ -87,8 +88,9 @@ async function readRun(folder: string, verdict: VerdictFile): Promise<ReportInpu
 
 /** When the failure in the headline happened; the end of the run if it has none. */
 function findFailureNs(verdict: VerdictFile): number {
-  const { check, clues = [], invariants, ending } = verdict;
-  const answeredNs = isAboutAnswers(verdict) ? check?.counterexamples[0]?.atNs : undefined;
+  const { check, clues = [], invariants, ending, failure } = verdict;
+  if (failure?.kind === 'exit') return failure.atNs ?? ending.atNs;
+  const answeredNs = failure?.kind === 'answer' ? check?.counterexamples[0]?.atNs : undefined;
   return answeredNs ?? clues.at(-1)?.atNs ?? invariants?.findings[0]?.atNs ?? ending.atNs;
 }
 

@@ -6,7 +6,6 @@ import type { Ability, Cluster, Evidence } from '../contract/system.ts';
 import { scenarioFile, toScenario } from '../nemesis/scenario/file-schema.ts';
 import { between } from '../nemesis/targets/links.ts';
 import { writeReport } from '../report/write.ts';
-import { ACKNOWLEDGED_ALONE } from './findings/advice.ts';
 import { plainStore } from './testing/plain-store.ts';
 import { runInFolder } from './testing/run-in-folder.ts';
 
@@ -65,7 +64,7 @@ describe('a partition that takes 200 ms', () => {
     };
     const { verdict } = await runSteps([{ partition: { target: 'leader' }, for: '4s' }], lieLater);
     expect(verdict.verdict).toBe('violation');
-    expect(verdict.advice).not.toEqual(ACKNOWLEDGED_ALONE);
+    expect(verdict.advice?.cause).not.toBe('acknowledges alone');
     expect(JSON.stringify(verdict.story)).not.toContain('cut off');
   });
 });

@@ -116,6 +116,11 @@ export async function recordRun(
     streamCheck?.push(event);
     rules?.advance(event.time ?? 0, recorder.observations);
   });
+  // Clients may take a while to notice it.
+  let failedNs: number | undefined;
+  void cluster.failure.then(() => {
+    failedNs = nowNs();
+  });
   try {
     requireAbilities(orders.system, cluster);
     await cluster.start();
@@ -133,7 +138,7 @@ export async function recordRun(
     recorder.observe({ type: 'start', traceNs, ...logs, ...(testsReading && { testsReading }) });
     await phases.run(startNs, stop);
   } catch (error) {
-    const finding = toFinding(error);
+    const finding = toFinding(error, failedNs ?? nowNs());
     if (finding !== null) recorder.observe(finding);
     else {
       failure = messageOf(error);
@@ -207,13 +212,13 @@ async function listDisturbed(cluster: Cluster): Promise<readonly NodeFacts[]> {
 }
 
 /** The record for an error that is the fault of the store; null for any other. */
-function toFinding(error: unknown): RunObservation | null {
+function toFinding(error: unknown, atNs: number): RunObservation | null {
   if (error instanceof RestartError || error instanceof UncaughtError) {
     const type = error instanceof RestartError ? 'failed restart' : 'uncaught exception';
-    return { type, node: error.node, message: error.message };
+    return { type, node: error.node, message: error.message, end: error.end, atNs };
   }
   // A node may also throw while its cluster starts.
-  return error instanceof ProgramError ? toFinding(error.cause) : null;
+  return error instanceof ProgramError ? toFinding(error.cause, atNs) : null;
 }
 
 /**

@@ -2,6 +2,7 @@ import { checkFile } from '../../../checker/formats/files/check-file.ts';
 import type { CheckSettings } from '../../../checker/formats/files/options.ts';
 import { describeWorkload } from '../../../workloads/own/own.ts';
 import { UsageError } from '../../base/errors.ts';
+import { readFindings } from '../../run/findings/stored-findings.ts';
 import { formatModelCommand, readRunFile, readVerdictFile } from '../../run/records/folder.ts';
 import { hashHistory } from '../../run/records/own-records.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
@@ -10,8 +11,6 @@ import type { HistoryCheckOptions } from '../../run/verdict/check-history.ts';
 import { conclude } from '../../run/verdict/conclude.ts';
 import { findBundledStore } from '../../systems/index.ts';
 import type { PathResult } from './path-result.ts';
-
-type Conclusion = Pick<VerdictFile, 'verdict' | 'sentence' | 'reasons'>;
 
 const NOT_STREAMED = 'a run is judged as a whole, so --stream has no effect';
 
@@ -91,16 +90,23 @@ function readStoredVerdict(folder: string): VerdictFile | null {
   }
 }
 
+type Judged = Parameters<typeof readFindings>[0] & Pick<VerdictFile, 'verdict' | 'sentence'>;
+
 /**
  * Returns the verdict's sentence. If an earlier version stored a different violation for this run,
  * the sentence names both, so that a reader of the old report still recognizes the run.
  */
-export function mentionStoredViolation(
-  { verdict, sentence, reasons }: Conclusion,
-  stored: Conclusion | null,
-): string {
-  const [reported] = stored?.verdict === 'violation' ? stored.reasons : [];
-  if (verdict !== 'violation' || reported === undefined || reasons.includes(reported))
-    return sentence;
-  return `${sentence} The run was reported with another violation: ${reported}`;
+export function mentionStoredViolation(run: Judged, stored: Judged | null): string {
+  const [reported] = stored?.verdict === 'violation' ? identifyFindings(stored) : [];
+  if (run.verdict !== 'violation' || reported === undefined) return run.sentence;
+  if (identifyFindings(run).includes(reported)) return run.sentence;
+  return `${run.sentence} The run was reported with another violation: ${stored?.reasons[0]}`;
+}
+
+/** What tells findings apart, however a version words them. */
+function identifyFindings(verdict: Judged): readonly string[] {
+  const wrong = verdict.check?.counterexamples.map(({ violatingOperation }) => violatingOperation);
+  return readFindings(verdict).map(({ kind, key }) =>
+    kind === 'counterexample' ? `operation ${wrong?.shift()}` : key,
+  );
 }

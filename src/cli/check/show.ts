@@ -118,18 +118,18 @@ export function describeDetails(entry: PathResult): string[] {
 
 /** Returns the remarks for the HTML page. They omit the explanation, which the page has already. */
 export function describeForPage(entry: CheckedFile): string[] {
-  const details = [...describeViolation(entry), ...describeCaveats(entry)];
+  const details = [...describeViolation(entry, 'the wrong operation'), ...describeCaveats(entry)];
   const reading = entry.reading === undefined ? [] : [entry.reading];
   return [...describeEvidence(entry), ...details, ...reading];
 }
 
 /** Says where the violation is, and which flags might resolve it. */
-function describeViolation(entry: CheckedFile): string[] {
+function describeViolation(entry: CheckedFile, subject = 'this operation'): string[] {
   const violation = findViolation(entry.result);
   // An anomaly names its transactions itself.
   if (violation === null || (entry.result as ShownResult).anomaly) return [];
   const lines = [
-    ...describeLocation(entry, violation.violatingOperation),
+    ...describeLocation(entry, violation.violatingOperation, subject),
     ...describeViolatingKeys(entry),
     ...suggestFlags(entry, violation),
   ];
@@ -140,11 +140,15 @@ function describeViolation(entry: CheckedFile): string[] {
   return lines;
 }
 
-function describeLocation({ calledAt, calledInLine = 0, details }: CheckedFile, id: number) {
-  if (calledAt !== undefined) return [`this operation was called in ${calledAt}`, CLOCK_WARNING];
-  if (calledInLine > 1) return [`this operation was called in line ${calledInLine}`];
+function describeLocation(
+  { calledAt, calledInLine = 0, details }: CheckedFile,
+  id: number,
+  subject: string,
+) {
+  if (calledAt !== undefined) return [`${subject} was called in ${calledAt}`, CLOCK_WARNING];
+  if (calledInLine > 1) return [`${subject} was called in line ${calledInLine}`];
   // In a history without times, the explanation already refers to events by number.
-  return details.hasTimes ? [`this operation was called at event ${id}, counted from 0`] : [];
+  return details.hasTimes ? [`${subject} was called at event ${id}, counted from 0`] : [];
 }
 
 function describeViolatingKeys({ result }: CheckedFile): string[] {

@@ -1,3 +1,4 @@
+import { asProof, phrase } from '../../../checker/models/phrase.ts';
 import type { NodeId } from '../../base/network.ts';
 import type { TraceContext } from '../../contract/trace-check.ts';
 import type { LogEnd, TraceLine, VoterConfiguration } from '../events.ts';
@@ -224,7 +225,7 @@ export class ClusterFacts {
         const what = lasts[i] === undefined ? 'nothing' : `entries up to ${lasts[i].index}`;
         return `${this.#findings.name(node)} had ${has} ${what}`;
       });
-      const message = `${claim} in term ${line.term} when only ${voters} had it: in that term, ${others.join(', and ')}`;
+      const message = phrase`${claim} in term ${line.term} when only ${voters} had it${asProof(': ', `in that term, ${others.join(', and ')}`)}`;
       const evidence = lasts.map((last) => last?.line ?? null);
       this.#findings.add('committed on a majority', message, ...evidence, line);
       return;

@@ -23,7 +23,7 @@ describe('the election restriction', () => {
     expect(check(candidate(1, 9), voter).findings).toMatchObject([
       {
         message:
-          'n2 voted for n1 in term 4, although that log ended with entry 9 of term 1, and its own with entry 2 of term 2',
+          'n2 voted for n1 in term 4, whose log was behind its own: that log ended with entry 9 of term 1, and its own with entry 2 of term 2',
         events: [{ ev: 'role' }, { ev: 'vote' }],
       },
     ]);

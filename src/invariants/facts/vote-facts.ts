@@ -1,3 +1,4 @@
+import { asProof, phrase } from '../../../checker/models/phrase.ts';
 import { findLogEnd, type LogEnd, type TraceLine } from '../events.ts';
 import type { Findings } from '../finding.ts';
 
@@ -51,7 +52,8 @@ export class VoteFacts {
       if (!isBroken) continue;
       const { node } = candidate;
       const own = line.source === undefined ? 'its own with' : 'its own had';
-      const message = `${this.#findings.name(line.node)} voted for ${this.#findings.name(node)} in term ${line.voteTerm}, although that log ended with ${nameEntry(offered)}, and ${own} ${nameEntry(end)}`;
+      const ends = `that log ended with ${nameEntry(offered)}, and ${own} ${nameEntry(end)}`;
+      const message = phrase`${this.#findings.name(line.node)} voted for ${this.#findings.name(node)} in term ${line.voteTerm}, whose log was behind its own${asProof(': ', ends)}`;
       const facts = { invariant: 'election restriction', message, entry: end } as const;
       this.#findings.addAbout(facts, shown, candidate, line);
     }

@@ -41,7 +41,8 @@ function compare(seed: number, source: TraceSource) {
   );
   const roles = new RoleTracker((node, { role, term }) =>
     pending.push(() => {
-      const isTrue = role === 'follower' || pasts[node]?.roles.has(`${role} ${term}`);
+      const isTrue =
+        role === null || role === 'follower' || pasts[node]?.roles.has(`${role} ${term}`);
       if (!isTrue) found.wrong.push(`n${node} ${role} ${term}`);
     }),
   );

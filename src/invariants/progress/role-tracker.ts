@@ -3,13 +3,15 @@ import { isUnclear, type Role, type TraceLine } from '../events.ts';
 
 /** A node's role, as far as its events show. */
 export interface KnownRole {
-  readonly role: Role;
+  /** Null after a start or an unclear message, until it shows one. */
+  readonly role: Role | null;
   readonly term: number;
   readonly isRestart?: true;
 }
 
 /** What the events so far show of one node. */
 interface NodeRole extends KnownRole {
+  readonly role: Role;
   /** False after a restart whose event does not show the term on the node's disk. */
   readonly isTermCertain: boolean;
   /** The term of its last `term` event. */
@@ -19,6 +21,8 @@ interface NodeRole extends KnownRole {
 /** Follows the roles and terms of nodes through the events of one source and one Raft group. */
 export class RoleTracker {
   readonly #nodes = new Map<NodeId, NodeRole>();
+  /** The nodes that have shown no role since then. */
+  readonly #hidden = new Set<NodeId>();
   readonly #onChange: (node: NodeId, role: KnownRole) => void;
 
   /** @param onChange may be called several times for one moment; the last call counts */
@@ -27,16 +31,29 @@ export class RoleTracker {
   }
 
   add(line: TraceLine): void {
+    if (line.ev === 'unread' && line.mayBe.includes('election') && !this.#hidden.has(line.node)) {
+      this.#hidden.add(line.node);
+      this.#onChange(line.node, { role: null, term: line.term });
+    }
     // A server that failed to start has no term, and a broken promise is no event of the node.
     if (line.incarnation === 0 || isUnclear(line) || line.ev === 'brokenPromise') return;
     const known = this.#nodes.get(line.node);
     const next = findNextRole(known, line);
-    if (next === undefined || next === known) return;
+    if (next === undefined) return;
     this.#nodes.set(line.node, next);
+    // A term alone does not show a role.
+    if (line.ev === 'term' && this.#hidden.has(line.node)) return;
     const { role, term } = next;
     const isRestart = line.ev === 'start' && known !== undefined;
+    // Messages do not show when a program has read its state.
+    if (line.ev === 'start' && line.source === 'messages') {
+      this.#hidden.add(line.node);
+      this.#onChange(line.node, { role: null, term, ...(isRestart && { isRestart }) });
+      return;
+    }
     const isNew = isRestart || role !== known?.role || term !== known.term;
-    if (isNew) this.#onChange(line.node, { role, term, ...(isRestart && { isRestart }) });
+    if (this.#hidden.delete(line.node) || isNew)
+      this.#onChange(line.node, { role, term, ...(isRestart && { isRestart }) });
   }
 }
 

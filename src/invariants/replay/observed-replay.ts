@@ -1,3 +1,4 @@
+import { aside, asProof, phrase } from '../../../checker/models/phrase.ts';
 import type { NodeId } from '../../base/network.ts';
 import type { RuleName } from '../../contract/rule-cases.ts';
 import { nameLostTrack } from '../certainty.ts';
@@ -258,7 +259,8 @@ export class ObservedReplay {
     const why = claimed
       ? `it had stood for election in term ${campaign.term} with ${nameEntry(claimed)}, and nothing had replaced that`
       : 'it cannot have that entry';
-    const message = `${findings.name(line.node)} ${deed} ${nameEntry(line.lacks)}, although ${why}`;
+    const doubt = claimed ? asProof(', although ', why) : `, although ${why}`;
+    const message = phrase`${findings.name(line.node)} ${deed} ${nameEntry(line.lacks)}${doubt}`;
     findings.add(rule, message, campaign ?? this.#held?.line ?? null, line);
   }
 
@@ -267,7 +269,8 @@ export class ObservedReplay {
     const { node, to, field, index, namedTerm, entryTerm } = line;
     const what = field === 'prevLogTerm' ? 'entries that follow' : 'a snapshot that ends with';
     const named = nameEntry({ index, term: namedTerm });
-    const message = `${findings.name(node)} sent ${findings.name(to)} ${what} ${named}, although that entry of its log must be of term ${entryTerm}`;
+    const truth = asProof(', although ', `that entry of its log must be of term ${entryTerm}`);
+    const message = phrase`${findings.name(node)} sent ${findings.name(to)} ${what} ${named}${truth}`;
     const elections = [entryTerm, line.term].map((term) => lineage.findLeader(term)?.line ?? null);
     findings.count('log matching', line);
     findings.add('log matching', message, ...elections, line);
@@ -316,7 +319,8 @@ export class ObservedReplay {
     const had = held.line.ev === 'log' ? 'had saved' : 'had acknowledged';
     const when = held.line.incarnation === line.incarnation ? 'later' : 'after a restart';
     const now = shown.index > 0 ? `ends with ${nameEntry(shown)}` : 'is empty';
-    const message = `${findings.name(line.node)} ${had} ${nameEntry(kept)}, but ${when} its log ${now}`;
+    const entry = phrase`entry ${kept.index}${aside(` of term ${kept.term}`)}`;
+    const message = phrase`${findings.name(line.node)} ${had} ${entry}, but ${when} its log ${now}`;
     findings.add('acknowledged entries stay', message, held.line, line);
     this.#held = null;
     this.#mayHold = null;

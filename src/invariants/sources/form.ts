@@ -1,4 +1,5 @@
 import type { NodeId } from '../../base/network.ts';
+import type { Sent } from '../events.ts';
 import {
   type Field,
   hasField,
@@ -22,6 +23,8 @@ export interface SentMessage extends ReadMessage {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly roster: Roster;
+  /** Missing in a trial. */
+  readonly sent?: Sent | undefined;
 }
 
 /** One way to explain the value of a property. A missing property has the value 0. */

@@ -219,7 +219,8 @@ export class GroupSource {
     const snapshot = isLeader ? readSnapshot(message) : null;
     if (snapshot === null) return null;
     const { index = 0, term: lastTerm = 0 } = snapshot;
-    node.report(term, { ev: 'snapshotSent', to: message.to, ...(index > 0 && { index }) });
+    const { to, sent } = message;
+    node.report(term, { ev: 'snapshotSent', to, sent, ...(index > 0 && { index }) });
     this.#checkNamed(node, message, 'lastIncludedTerm', { index, term: lastTerm });
     return snapshot.holdsMore ? null : snapshot;
   }
@@ -275,6 +276,7 @@ export class GroupSource {
       index: end.index,
       entryTerm: end.term,
       replyTerm: readLaterTerm(reply, term),
+      sent: message.sent,
     };
     node.follow(term, promisedTerm);
     node.inbox.markAccepted(from, term, 0);
@@ -298,6 +300,7 @@ export class GroupSource {
       lastIndex: end,
       leaderCommit: getNumber(message, 'leaderCommit'),
       replyTerm: readLaterTerm(reply, term),
+      sent: message.sent,
     };
     node.follow(term, promisedTerm, cause);
     const isHeartbeat = index <= prev.index;

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../base/network.ts';
 import type { HeardReply } from '../events.ts';
+import type { SentMessage } from './form.ts';
 import { getLastIndex, getNumber, type ReadMessage } from './message-fields.ts';
 
 /** Enough for some campaigns. */
@@ -21,17 +22,17 @@ export class HeardReplies {
     return [...this.#appends.values()];
   }
 
-  addVote(from: NodeId, request: ReadMessage, { isYes }: ReadMessage): void {
-    const vote = { from, term: getNumber(request, 'term'), isYes, inTerm: this.term };
+  addVote(from: NodeId, request: ReadMessage, { isYes, sent }: SentMessage): void {
+    const vote = { from, term: getNumber(request, 'term'), isYes, inTerm: this.term, sent };
     this.#votes = [...this.#votes.slice(1 - MAX_VOTES), vote];
   }
 
-  addAppend(from: NodeId, request: ReadMessage, reply: ReadMessage): void {
-    const { isYes } = reply;
+  addAppend(from: NodeId, request: ReadMessage, reply: SentMessage): void {
+    const { isYes, sent } = reply;
     const term = getNumber(request, 'term');
     const lastIndex = getLastIndex(request);
     const matchIndex = reply.fields.matchIndex as number | undefined;
-    const heard = { matchIndex, from, term, isYes, inTerm: this.term, lastIndex };
+    const heard = { matchIndex, from, term, isYes, inTerm: this.term, lastIndex, sent };
     this.#appends.set(isYes ? from : -from, heard);
   }
 }

@@ -88,7 +88,7 @@ const MISTAKES: readonly (readonly [invariant: string, message: string, play: Pl
   ],
   [
     'election restriction',
-    'c voted for b in term 2, although that log ended with entry 2 of term 1, and its own had entry 3 of term 1',
+    'c voted for b in term 2, whose log was behind its own: that log ended with entry 2 of term 1, and its own had entry 3 of term 1',
     (script) => {
       script.append(1, 3, 1, [2, 1], [1], 2)();
       script.askVote(2, 3, 2, [2, 1])();
@@ -353,7 +353,7 @@ test('the story names the nodes, and marks the wrong event and what it contradic
     'votes for b in term 2',
   ]);
   expect(story.map(({ text }) => text)).toContain('restarts after a crash');
-  expect(advice?.look).toContain('before it has written its vote');
+  expect(advice?.look).toContain('has not written its vote');
 });
 
 test('a missing name is found by trying the other properties', () => {

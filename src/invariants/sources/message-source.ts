@@ -1,5 +1,6 @@
 import type { NodeId } from '../../base/network.ts';
 import type { Probe } from '../../contract/situations.ts';
+import type { Sent } from '../events.ts';
 import type { Dialect } from './dialect.ts';
 import type { Roster, SentMessage } from './form.ts';
 import { GroupSource } from './group-source.ts';
@@ -43,9 +44,9 @@ export class MessageSource {
   }
 
   /** @returns what to call each time the message arrives */
-  sent(from: NodeId, to: NodeId, body: object): () => void {
+  sent(from: NodeId, to: NodeId, body: object, sent?: Sent): () => void {
     const arrivals = this.#reader.read(body).flatMap((read) => {
-      const message = Object.assign(read, { from, to, roster: this.#roster });
+      const message = Object.assign(read, { from, to, roster: this.#roster, sent });
       if (this.#isProposal(message)) return [];
       const own = this.#getGroup(message.group);
       this.#keepTrack(message);

@@ -195,7 +195,7 @@ function listCandidates(
   const spare = messages.flatMap(({ values }) =>
     [...values]
       .filter(([path]) => !taken.has(path))
-      .map(([path, value]) => ({ name: path.split('.').at(-1) ?? path, value })),
+      .map(([path, value]) => ({ name: nameProperty(path, taken), value })),
   );
   const measure = (name: string) => distance(simplifyName(name), simplifyName(field));
   const names = spare
@@ -212,6 +212,15 @@ function listCandidates(
   // Of two codes, the first is that of a vote.
   if (field === 'success') codes.reverse();
   return [...new Set([...names, ...opposites, ...codes])].slice(0, MAX_SPARE_NAMES);
+}
+
+/** A name that another field has too, such as `term` in `before.term`, needs that of its object. */
+function nameProperty(path: string, taken: ReadonlySet<string | undefined>): string {
+  const names = path.split('.');
+  const isShared = (other: string | undefined) => other?.split('.').at(-1) === names.at(-1);
+  return names
+    .slice([...taken].some(isShared) || /^(index|idx)$/i.test(names.at(-1) ?? '') ? -2 : -1)
+    .join('.');
 }
 
 function formatNames(names: RaftNames): string {

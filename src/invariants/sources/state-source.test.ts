@@ -94,7 +94,7 @@ test.each<[string, ...Step[]]>([
     [2, { lastIndex: 0, lastTerm: 0 }],
   ],
   [
-    'b voted for c in term 2, although that log ended with entry 0 of term 0, and its own had entry 2 of term 1',
+    'b voted for c in term 2, whose log was behind its own: that log ended with entry 0 of term 0, and its own had entry 2 of term 1',
     [3, { term: 2, votedFor: 3, role: 'candidate' }],
     [2, { term: 2, votedFor: 3 }],
   ],

@@ -119,7 +119,9 @@ const MESSAGES: Readonly<Record<Cause['type'], (cause: Cause) => string>> = {
   appendRequest: ({ index = 0, entryTerm, lastIndex, leaderCommit }) =>
     [
       `AppendEntries with prevLogIndex ${index}, prevLogTerm ${entryTerm}`,
-      ...(lastIndex === undefined ? [] : [plural(lastIndex - index, 'entry', 'entries')]),
+      ...(lastIndex === undefined
+        ? []
+        : [lastIndex === index ? 'no entries' : `entries up to ${lastIndex}`]),
       ...(leaderCommit === undefined ? [] : [`leaderCommit ${leaderCommit}`]),
     ].join(', '),
   appendReply: ({ index }) =>
@@ -137,6 +139,10 @@ const MESSAGES: Readonly<Record<Cause['type'], (cause: Cause) => string>> = {
   readIndexReply: () => 'an answer to a request for a read index',
 };
 
+export function nameMessage(cause: Cause): string {
+  return MESSAGES[cause.type](cause);
+}
+
 export function messageText(cause: Cause, names: NodeNames): string {
-  return `From ${nodeName(cause.from, names)} in term ${cause.term}: ${MESSAGES[cause.type](cause)}`;
+  return `From ${nodeName(cause.from, names)} in term ${cause.term}: ${nameMessage(cause)}`;
 }

@@ -27,7 +27,7 @@ test('a node is called cut off only if the fault was certainly in force from the
 
 test('a fault that had ended, or not begun, is told as such', () => {
   expect(brief({ startNs: 1e9, endNs: answeredNs - 0.5e9 })).toContain(
-    'cut off from a majority until 500 ms earlier',
+    'The last fault had ended 500 ms earlier.',
   );
   expect(brief({ startNs: 1e9, endNs: answeredNs - 5e9 })).toContain(
     'The last fault had ended 5.00 s earlier.',

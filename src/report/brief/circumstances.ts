@@ -1,19 +1,12 @@
-import { NS_PER_MS } from '../../base/time.ts';
-import type { Band } from '../data/page-data.ts';
 import type { RoleSpan, Scene } from '../explorer/scene.ts';
 import { circle, duration, joinWords } from '../format.ts';
 
-/** An event that the records should explain: what a node did between two times. */
+/** What a node did between two times. */
 interface Deed {
   readonly node: number;
   readonly fromNs: number;
   readonly toNs: number;
 }
-
-/** The effects of a fault, such as a restart, last longer than the fault. */
-const RECENT_NS = 2e9;
-
-const MAX_FAULTS = 2;
 
 /** What the records show of the cluster at the wrong step, in sentences. */
 export function describeCircumstances(scene: Scene): readonly string[] {
@@ -25,8 +18,7 @@ export function describeCircumstances(scene: Scene): readonly string[] {
   const deed = node === null ? null : { node, fromNs, toNs };
   const faults = deed === null ? [] : describeFaults(scene, deed);
   const calm = faults.length === 0 ? describeCalm(scene, toNs) : [];
-  if ('note' in step)
-    return /^(restarts|fails to start)/.test(scene.data.notes[step.note]?.text ?? '') ? [] : faults;
+  if ('note' in step) return faults;
   const earlier = (focus?.steps ?? [])
     .flatMap((one) => ('operation' in one ? one.operation : []))
     .filter((at) => scene.getOutcome(at) === 'ok' && scene.getAnswerNs(at) < fromNs);
@@ -142,24 +134,11 @@ function describeEntries(
   ];
 }
 
-/** The faults that change what a node knows. The picture has the others. */
+/** The list of what reached the node has its other faults. */
 function describeFaults(scene: Scene, { node, fromNs, toNs }: Deed): readonly string[] {
-  const name = scene.nameNode(node);
-  const isCutOff = ({ withoutMajority }: Band) => withoutMajority.includes(node);
-  if (scene.listFaults(node, fromNs, toNs).some(isCutOff)) {
-    return [`${name} was cut off from a majority.`];
-  }
-  const ago = ({ endNs }: Band) =>
-    toNs - endNs < NS_PER_MS ? 'just before' : `${duration(toNs - endNs)} earlier`;
-  const recent = scene.data.bands
-    .filter(
-      ({ nodes, endNs }) => nodes.includes(node) && endNs <= toNs && toNs - endNs <= RECENT_NS,
-    )
-    .sort((a, b) => b.endNs - a.endNs);
-  const stop = recent.find(({ aftermath }) => aftermath !== undefined);
-  if (stop !== undefined) return [`${name} ${stop.aftermath} ${ago(stop)}.`];
-  const cut = recent.find(isCutOff);
-  return cut === undefined ? [] : [`${name} had been cut off from a majority until ${ago(cut)}.`];
+  const faults = scene.listFaults(node, fromNs, toNs);
+  const isCutOff = faults.some(({ withoutMajority }) => withoutMajority.includes(node));
+  return isCutOff ? [`${scene.nameNode(node)} was cut off from a majority.`] : [];
 }
 
 function describeCalm({ data }: Scene, atNs: number): readonly string[] {
@@ -167,16 +146,4 @@ function describeCalm({ data }: Scene, atNs: number): readonly string[] {
   if (begun.length === 0) return ['No fault had begun.'];
   const endNs = Math.max(...begun.map((band) => band.endNs));
   return endNs < atNs ? [`The last fault had ended ${duration(atNs - endNs)} earlier.`] : [];
-}
-
-/** The faults during the wrong step, if they are few. Without a cause, they are the only lead. */
-export function describeActiveFaults(scene: Scene): string | undefined {
-  const step = scene.data.focus?.steps.findLast(({ isWrong }) => isWrong);
-  if (step === undefined) return undefined;
-  const [fromNs, toNs] = scene.getStepTimes(step);
-  const active = scene.data.bands
-    .filter(({ inForceNs }) => inForceNs !== null && inForceNs[0] <= toNs && fromNs <= inForceNs[1])
-    .map(({ what }) => what);
-  if (active.length === 0 || active.length > MAX_FAULTS) return undefined;
-  return `At that time, ${active.length === 1 ? 'a fault' : 'faults'} ${joinWords(active, 'and')}.`;
 }

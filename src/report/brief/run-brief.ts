@@ -1,43 +1,32 @@
 import { stripVTControlCharacters } from 'node:util';
+import { nodeName } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
 import { CULPRIT_PHRASES, describeFrame, type SourceLine } from '../../contract/source-line.ts';
-import { isInvariant, OUTAGE, WRONG_ANSWER_KINDS } from '../../run/findings/finding.ts';
+import { isInvariant, WRONG_ANSWER_KINDS } from '../../run/findings/finding.ts';
 import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
 import { describeLastStrike } from '../../run/findings/point-wording.ts';
 import { describePromise } from '../../run/findings/promise.ts';
-import { describeDoubt } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
-import { formatSymptom, type Symptom } from '../../run/findings/symptom.ts';
 import { describeLeftOut, describeRefusals, omitVerdict } from '../../run/findings/wording.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
-import { isAboutAnswers } from '../data/focus/answers.ts';
-import { hasNodeEnded } from '../data/focus/told-events.ts';
-import { isRead } from '../data/is-read.ts';
 import type { ReportedOperation } from '../data/operations.ts';
 import type { Scene } from '../explorer/scene.ts';
-import { countNoun, duration, durationOfMs, joinWords, shorten } from '../format.ts';
+import { countNoun, duration, durationOfMs, endSentence, joinWords } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { cycleFigure } from '../sections/cycle.ts';
 import { expectedIn } from '../sections/expected-violation.ts';
 import { countOtherFindings } from '../sections/findings.ts';
-import { findLeadingDoubt } from '../sections/headline.ts';
 import { ISOLATION_HINT, suggestNextStep } from '../sections/next-steps.ts';
 import { listBlindRules } from '../sections/rules.ts';
 import { repeatCommand } from '../shown-commands.ts';
-import {
-  type Brief,
-  CAUSE,
-  type Column,
-  linkFindings,
-  nameGuess,
-  paragraph,
-  RECORDS,
-  renderGuess,
-} from './brief.ts';
-import { describeActiveFaults, describeCircumstances } from './circumstances.ts';
-import { endSentence, splitHeadline } from './sentence.ts';
-import { type AnswerWords, findWrongOperation, wordCounterexample } from './wrong-answer.ts';
+import { type Block, type Brief, CAUSE, linkFindings, paragraph, RECORDS } from './brief.ts';
+import { findCitations, renderCause, renderRule } from './cause.ts';
+import { describeCircumstances } from './circumstances.ts';
+import { listEvidence } from './evidence.ts';
+import { type Headline, toHeadline } from './headline.ts';
+import { keepOwnFrames } from './own-frames.ts';
+import { wordCounterexample } from './wrong-answer.ts';
 
 /** What the brief of a run is made of. */
 export interface RunEvidence {
@@ -46,7 +35,7 @@ export interface RunEvidence {
   readonly scene: Scene;
   readonly operations: readonly ReportedOperation[];
   readonly source: SourceLine | null;
-  /** Set if the list of findings on the page is that of this run, and not of `run`. */
+  /** The run that failed first, if `run` is a simpler one. It decides how bad the failure is. */
   readonly original?: VerdictFile;
 }
 
@@ -64,124 +53,115 @@ const FALLBACKS = {
   error: 'The test setup or the machine failed, which says nothing about the store',
 } as const;
 
-/** The first screen of a run. */
-export function briefRun(evidence: RunEvidence): Brief {
-  const { run, verdict, scene, operations } = evidence;
-  const [first = '', ...log] = stripVTControlCharacters(omitVerdict(verdict)).split('\n');
-  const { kind, headline, rest } = wordVerdict(evidence, first);
-  const excerpt = log.length > 0 && h('pre', { class: 'log-excerpt', tabIndex: 0 }, log.join('\n'));
+/**
+ * The first screen of a run.
+ *
+ * @param name of the run in the address, if it is the second one of its page
+ */
+export function briefRun(evidence: RunEvidence, name?: string): Brief {
+  const { run, verdict, scene, operations, original } = evidence;
+  const { failure, check } = verdict;
+  const { headline, rest, lines } = wordVerdict(evidence);
+  const excerpt =
+    lines.length > 0 &&
+    h('pre', { class: 'log-excerpt', tabIndex: 0 }, stripVTControlCharacters(lines.join('\n')));
   const isViolation = verdict.verdict === 'violation';
-  const columns: readonly Column[] = isViolation
-    ? explainViolation(evidence, rest, excerpt)
+  const columns = isViolation
+    ? explainViolation(evidence, [rest, excerpt], name)
     : verdict.verdict === 'valid'
-      ? [describeTried(run, verdict, rest), describeUntried(verdict)]
+      ? [[describeTried(run, verdict, rest)], [describeUntried(verdict)]]
       : explainDoubt(evidence, rest, excerpt);
   const isUncertain = isViolation && !getTraits(run.config).isRepeatable;
-  const anomaly = isAboutAnswers(verdict) ? verdict.check?.counterexamples[0]?.anomaly : undefined;
+  const isAboutAnswers = failure?.kind === 'answer';
+  const { raft } = run.config.system;
   return {
     verdict: verdict.verdict,
-    kind,
+    kind: failure?.name ?? verdict.verdict,
     headline,
     columns,
     command: isUncertain
       ? ['Repeat it (timing varies, so 10 times)', `${repeatCommand(run)} --seeds 10`]
       : [isViolation ? 'Repeat it' : 'Run it again', repeatCommand(run)],
     remarks: [
-      isAboutAnswers(verdict) && scene.data.focus === null && NOT_RECORDED,
-      ...listRemarks(verdict),
+      isAboutAnswers && scene.data.focus === null && NOT_RECORDED,
+      // Rules that were checked would show where a wrong answer comes from.
+      (!isViolation || (isAboutAnswers && !verdict.invariants?.cases)) &&
+        raft !== undefined && [h('strong', null, 'Raft: '), `${raft}.`],
+      ...listRemarks(verdict, original),
     ],
-    figure: cycleFigure(anomaly, operations),
+    figure: cycleFigure(
+      isAboutAnswers ? check?.counterexamples[0]?.anomaly : undefined,
+      operations,
+    ),
   };
 }
 
-/** @param wording the first line of the verdict's sentence */
-function wordVerdict({ verdict, scene, operations }: RunEvidence, wording: string): AnswerWords {
-  const { check, symptom, invariants } = verdict;
-  const [counterexample] = check?.counterexamples ?? [];
-  if (check && counterexample && verdict.verdict === 'violation' && isAboutAnswers(verdict)) {
-    const words = wordCounterexample(check, counterexample, scene, operations);
-    // If a rule was broken too, the symptom names that rule.
-    const isNamed = (invariants?.findings.length ?? 0) === 0 && counterexample.kind === undefined;
-    // The symptom is that of all keys, and may be about another operation, or say less.
-    const isWrongRead = isRead(operations[findWrongOperation(scene) ?? -1]?.f);
-    const unfit = [
-      describePromise(check).violation,
-      ...(isWrongRead ? [] : ['stale read']),
-      ...(counterexample.failedOperations?.length ? [] : ['failed write took effect']),
-    ];
-    const isRefined = !unfit.includes(symptom?.kind ?? '');
-    const kind = isNamed && isRefined && symptom ? nameSymptom(symptom) : words.kind;
-    const isLoss =
-      kind === 'stale read' && /\bwas (probably )?lost\b/.test(verdict.advice?.look ?? '');
-    return { ...words, kind: isLoss ? 'missed write' : kind };
+/** The headline, the rest of the first reason, and the lines of a log or a stack that follow it. */
+function wordVerdict({
+  run,
+  verdict,
+  scene,
+}: RunEvidence): Headline & { readonly lines: readonly string[] } {
+  const { check, failure } = verdict;
+  if (check && failure?.kind === 'answer')
+    return { ...wordCounterexample(check, scene), lines: [] };
+  const statement = failure?.statement ?? { claim: omitVerdict(verdict) };
+  if (failure?.kind === 'exit') {
+    const name = nodeName(failure.node, run.config.system.nodeNames);
+    const fallback = `${name} ${failure.isAtStart ? 'did not start again' : 'ended with an uncaught exception'}`;
+    return { ...toHeadline(statement, fallback), lines: keepOwnFrames(failure.output) };
   }
-  const doubt = findLeadingDoubt(verdict);
-  if (doubt)
-    return {
-      kind: verdict.verdict,
-      headline: describeDoubt(doubt),
-      rest: endSentence(doubt.message),
-    };
-  const key = verdict.verdict === 'violation' ? readFindings(verdict)[0]?.key : undefined;
-  const isLabelled = key !== undefined && wording.startsWith(`${key}: `);
-  const { headline, rest } = splitHeadline(
-    isLabelled ? wording.slice(key.length + 2) : wording,
-    hasNodeEnded(verdict) || verdict.verdict === 'error',
-  );
-  const rule = /^broken invariant '(.*)'$/.exec(key ?? '')?.[1];
-  const name = key === OUTAGE ? 'outage' : isLabelled ? key : symptom?.kind;
-  return {
-    kind: rule === undefined ? (name ?? verdict.verdict) : `broken rule: ${rule}`,
-    headline: headline ?? FALLBACKS[verdict.verdict],
-    rest,
-  };
+  // The message of an error may go on with the lines of a log.
+  const [claim = '', ...lines] = stripVTControlCharacters(statement.claim ?? '').split('\n');
+  return { ...toHeadline({ ...statement, claim }, FALLBACKS[verdict.verdict]), lines };
 }
 
-/** A write that clients had seen may never have been acknowledged, so that detail matters. */
-function nameSymptom(symptom: Symptom): string {
-  return symptom.kind === 'lost write' ? formatSymptom(symptom) : symptom.kind;
-}
-
-function explainViolation(evidence: RunEvidence, rest: string, excerpt: Html): readonly Column[] {
-  const { run, verdict, scene, source, original } = evidence;
-  const { advice, check } = verdict;
+function explainViolation(
+  { run, verdict, scene, source, original }: RunEvidence,
+  [rest, excerpt]: readonly [string, Html],
+  name: string | undefined,
+): Brief['columns'] {
+  const { advice, check, failure } = verdict;
   const expected = expectedIn(run, verdict);
-  const isTransaction = isAboutAnswers(verdict) && check?.consistency !== undefined;
-  const guess = expected === undefined ? (advice?.look ?? '') : '';
-  const facts = (isTransaction ? [] : describeCircumstances(scene)).filter(
-    (fact) => !guess.includes(fact.slice(0, -1)),
-  );
-  const isGuessed = advice !== undefined || expected !== undefined;
-  const records = [
-    // The rest of the sentence may introduce the excerpt.
-    excerpt
-      ? paragraph(...facts, describeAnswers(verdict), rest)
-      : paragraph(advice?.loop, advice?.waits, rest, ...facts, describeAnswers(verdict)),
-    excerpt,
-    isGuessed && source !== null && renderSourceLine(source),
-    linkFindings(countOtherFindings(original ?? verdict), original && ' in the original run'),
-  ];
-  const setting =
-    expected &&
-    h('p', null, [
-      h('strong', null, ['Expected: the run used ', h('code', null, expected.option), '. ']),
-      expected.reason,
-    ]);
-  const hint =
-    source === null
-      ? paragraph(
-          ...(isTransaction
-            ? [ISOLATION_HINT, describeSettings(run)]
-            : [describeActiveFaults(scene), suggestNextStep(verdict) ?? undefined]),
-        )
-      : [renderSourceLine(source), h('p', null, h('code', null, shorten(source.text, 140)))];
-  return [
-    [RECORDS, records],
+  const isTransaction = failure?.kind === 'answer' && check?.consistency !== undefined;
+  const facts = isTransaction ? [] : describeCircumstances(scene);
+  const cause: readonly Html[] = expected
+    ? [
+        h('p', null, [
+          h('strong', null, ['Expected: the run used ', h('code', null, expected.option), '. ']),
+          expected.reason,
+        ]),
+      ]
+    : [renderCause(scene, advice, name)];
+  const records: Block = [
+    RECORDS,
     [
-      expected === undefined ? nameGuess(advice) : CAUSE,
-      isGuessed ? [setting, ...renderGuess(advice, expected !== undefined)] : [hint],
+      paragraph(advice?.loop, advice?.waits, rest, ...facts, describeAnswers(verdict, original)),
+      excerpt,
+      // The stack of an exception has that line already.
+      source !== null && !(excerpt && source.kind === 'exception') && renderSourceLine(source),
     ],
   ];
+  const more = linkFindings(
+    countOtherFindings(original ?? verdict),
+    original && ' in the original run',
+  );
+  const links = (advice || more) && h('div', { class: 'more' }, [more, renderRule(advice)]);
+  const hint: Block = [
+    'Where to look',
+    [isTransaction && paragraph(ISOLATION_HINT, describeSettings(run))],
+  ];
+  const reached = isTransaction
+    ? []
+    : listEvidence(scene, findCitations(scene, advice), name).filter(([, content]) =>
+        content.some(Boolean),
+      );
+  const told: Block = [
+    RECORDS,
+    [...records[1], reached.length === 0 || !cause.some(Boolean) ? links : null],
+  ];
+  const guess: Block = [CAUSE, cause.some(Boolean) ? [...cause, reached.length > 0 && links] : []];
+  return reached.length > 0 ? [[told, guess], reached] : [[told], [guess, hint]];
 }
 
 function describeSettings({ config }: RunFile): string | undefined {
@@ -205,14 +185,15 @@ function renderSourceLine(source: SourceLine): Html {
 }
 
 /** What clients saw, if the headline is about the nodes; and the other way round. */
-function describeAnswers(verdict: VerdictFile): string | undefined {
-  const { check, invariants } = verdict;
-  if (!isAboutAnswers(verdict)) {
-    if (check?.verdict === 'violation')
-      return `Clients also got answers that ${describePromise(check).broken}.`;
-    return check?.verdict === 'valid' && !isOrderProblem(verdict)
-      ? 'No client got a wrong answer.'
-      : undefined;
+function describeAnswers(verdict: VerdictFile, original = verdict): string | undefined {
+  const { check, invariants, failure } = verdict;
+  if (failure?.kind !== 'answer') {
+    const { broken } = describePromise(original.check);
+    const where = original === verdict ? 'Clients' : 'In the original run, clients';
+    if (original.check?.verdict === 'violation') return `${where} also got answers that ${broken}.`;
+    if (check?.verdict === 'violation') return `Clients also got answers that ${broken}.`;
+    const isRight = (one: VerdictFile) => one.check?.verdict === 'valid' && !isOrderProblem(one);
+    return isRight(verdict) && isRight(original) ? 'No client got a wrong answer.' : undefined;
   }
   const broken = invariants?.findings.find(({ invariant }) => isInvariant(invariant));
   const answeredNs = check?.counterexamples[0]?.atNs ?? 0;
@@ -225,20 +206,18 @@ function isOrderProblem(verdict: VerdictFile): boolean {
   return readFindings(verdict).some(({ kind }) => WRONG_ANSWER_KINDS.some((one) => one === kind));
 }
 
-function explainDoubt({ verdict }: RunEvidence, rest: string, excerpt: Html): readonly Column[] {
+function explainDoubt({ verdict }: RunEvidence, rest: string, excerpt: Html): Brief['columns'] {
   const others = verdict.reasons
     .slice(1, 1 + MAX_REASONS)
     .map((one) => paragraph(endSentence(one)));
+  const more = linkFindings(verdict.reasons.length - 1 - MAX_REASONS);
   return [
-    [
-      RECORDS,
-      [paragraph(rest), excerpt, ...others, linkFindings(verdict.reasons.length - 1 - MAX_REASONS)],
-    ],
-    ['What to do', [h('p', null, suggestNextStep(verdict))]],
+    [[RECORDS, [paragraph(rest), excerpt, ...others, more]]],
+    [['What to do', [h('p', null, suggestNextStep(verdict))]]],
   ];
 }
 
-function describeTried({ config }: RunFile, verdict: VerdictFile, rest: string): Column {
+function describeTried({ config }: RunFile, verdict: VerdictFile, rest: string): Block {
   const { faults, effects, leaderChanges, ending, situations = {} } = verdict;
   const planned = durationOfMs(config.durationMs);
   const length = ending.how === 'complete' ? planned : `${duration(ending.atNs)} of ${planned}`;
@@ -259,7 +238,7 @@ function describeTried({ config }: RunFile, verdict: VerdictFile, rest: string):
   return ['What was tried', [paragraph(rest, ...sentences)]];
 }
 
-function describeUntried(verdict: VerdictFile): Column {
+function describeUntried(verdict: VerdictFile): Block {
   const { faults, situations } = verdict;
   const never = SITUATION_NAMES.filter((name) => situations?.[name] === false);
   const unseen = SITUATION_NAMES.filter((name) => situations?.[name] === undefined).length;
@@ -298,15 +277,16 @@ function describeUntried(verdict: VerdictFile): Column {
 }
 
 /** What the verdict rests on. */
-function listRemarks(verdict: VerdictFile): readonly Html[] {
-  const { assumptions = [], refusals, disturbance, victim } = verdict;
+function listRemarks(verdict: VerdictFile, original?: VerdictFile): readonly Html[] {
+  const { disturbance, victim } = verdict;
+  const { assumptions = [], refusals } = original ?? verdict;
   const leftOut = verdict.verdict === 'violation' ? [] : describeLeftOut(verdict.leftOut);
   const strike = describeLastStrike(verdict);
   return [
     strike !== null && [h('strong', null, 'Crash point: '), strike],
     assumptions.length > 0 && [
-      h('strong', null, 'Assumed: '),
-      assumptions.map((one) => endSentence(one.replace('No client noticed it. ', ''))).join(' '),
+      h('strong', null, original ? 'Assumed in the original run: ' : 'Assumed: '),
+      assumptions.map(endSentence).join(' '),
     ],
     refusals && `The simulator ${describeRefusals(refusals)}.`,
     disturbance !== undefined && `Restarts: ${disturbance}.`,

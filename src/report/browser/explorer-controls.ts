@@ -1,5 +1,7 @@
 import { render } from 'preact';
+import { formatEventId } from '../explorer/events.ts';
 import { ACTIONS, renderExplorer } from '../explorer/explorer.ts';
+import type { Reach } from '../explorer/panels/event-panel.ts';
 import { findPlot } from '../explorer/picture/drawing.ts';
 import type { View, ViewState } from '../explorer/view.ts';
 
@@ -9,6 +11,10 @@ const DRAG_PX = 4;
 const NEAR_PX = 5;
 /** Browsers limit how often a page may change its address. */
 const ADDRESS_DELAY_MS = 150;
+
+/** The list of events has so many on each side of the cursor, and gets as many more near its ends. */
+const LISTED = 60;
+const NEAR_END_PX = 200;
 
 const KEYS: Readonly<Record<string, (view: View, state: ViewState) => ViewState>> = {
   ArrowLeft: ACTIONS.previous,
@@ -27,6 +33,7 @@ export class ExplorerControls {
   readonly element: HTMLElement;
   #state: ViewState;
   #widthPx = 0;
+  #reach: Reach = { before: LISTED, after: LISTED };
   #addressTimer: ReturnType<typeof setTimeout> | undefined;
   #drag: { readonly x: number; readonly state: ViewState; isMoving: boolean } | null = null;
   readonly #listeners: (() => void)[] = [];
@@ -43,8 +50,9 @@ export class ExplorerControls {
       this.#drag = isPicture ? { x: event.clientX, state: this.#state, isMoving: false } : null;
     });
     addEventListener('pointermove', (event) => this.#movePointer(event));
+    element.addEventListener('scroll', ({ target }) => this.#scroll(target as HTMLElement), true);
     new ResizeObserver(() => {
-      if (element.clientWidth !== this.#widthPx) this.#render();
+      if (this.#measure() !== this.#widthPx) this.#render();
     }).observe(element);
   }
 
@@ -60,6 +68,7 @@ export class ExplorerControls {
   restore(state: ViewState): void {
     clearTimeout(this.#addressTimer);
     this.#state = state;
+    this.#reach = { before: LISTED, after: LISTED };
     this.#render();
   }
 
@@ -93,20 +102,53 @@ export class ExplorerControls {
     event.preventDefault();
   }
 
-  #render(): void {
-    // A folded explorer has no width.
-    if (this.element.clientWidth === 0) return;
-    if (this.#widthPx === 0) this.element.replaceChildren();
-    this.#widthPx = this.element.clientWidth;
-    render(renderExplorer(this.view, this.#state, this.#widthPx), this.element);
-    this.element.classList.add('live');
+  /** The width of the picture. A folded explorer has none. */
+  #measure(): number {
+    return this.element.querySelector('.picture')?.clientWidth ?? 0;
+  }
+
+  /** @param anchor the line of the list that must stay in its place. Default: that of the cursor */
+  #render(anchor?: string): void {
+    const { element, view, state } = this;
+    const pictureWidthPx = this.#measure();
+    if (pictureWidthPx === 0) return;
+    if (this.#widthPx === 0) element.replaceChildren();
+    this.#widthPx = pictureWidthPx;
+    const name = anchor ?? (state.selected && formatEventId(state.selected));
+    const findLine = () => element.querySelector<HTMLElement>(`.events [data-event="${name}"]`);
+    const before = findLine();
+    const oldTop = before && before.offsetTop - (before.parentElement?.scrollTop ?? 0);
+    render(renderExplorer(view, state, { pictureWidthPx, reach: this.#reach }), element);
+    element.classList.add('live');
+    const list = element.querySelector('.events ol');
+    const line =
+      findLine() ?? element.querySelector<HTMLElement>('.events .later, .events li:last-child');
+    if (list !== null && line !== null) {
+      const room = list.clientHeight - line.offsetHeight;
+      const stays = oldTop !== null && (anchor !== undefined || (oldTop >= 0 && oldTop <= room));
+      list.scrollTop = line.offsetTop - (stays ? oldTop : 0.7 * room);
+    }
     for (const listener of this.#listeners) listener();
+  }
+
+  /** Lists more events when the reader comes near an end of the list. */
+  #scroll(list: HTMLElement): void {
+    if (!list.matches('.events ol')) return;
+    const { scrollTop, scrollHeight, clientHeight, children } = list;
+    const { before, after } = this.#reach;
+    const later = list.querySelectorAll('.later').length;
+    if (scrollTop < NEAR_END_PX && children.length - later >= before) {
+      this.#reach = { before: before + LISTED, after };
+    } else if (scrollHeight - scrollTop - clientHeight < NEAR_END_PX && later >= after) {
+      this.#reach = { before, after: after + LISTED };
+    } else return;
+    this.#render((children[0] as HTMLElement).dataset.event);
   }
 
   /** Where a pointer is along the time axis, from 0 to 1. */
   #findShare(clientX: number): number {
     const { left, right } = findPlot(this.#widthPx);
-    const x = clientX - this.element.getBoundingClientRect().left - this.element.clientLeft;
+    const x = clientX - (this.element.querySelector('.picture')?.getBoundingClientRect().left ?? 0);
     return (x - left) / (right - left);
   }
 
@@ -144,7 +186,10 @@ export class ExplorerControls {
   #edit(target: EventTarget | null): void {
     if (target instanceof HTMLInputElement) this.show({ ...this.#state, query: target.value });
     if (target instanceof HTMLSelectElement) {
-      this.show({ ...this.#state, key: target.value === '' ? null : Number(target.value) });
+      this.show({
+        ...this.#state,
+        [target.name]: target.value === '' ? null : Number(target.value),
+      });
     }
   }
 

@@ -102,7 +102,7 @@ function findExtent({ operations, moments = [], notes = [] }: Material, verdict:
   };
 }
 
-function showRecords(records: NodeRecords): NodeRecords {
+function showRecords({ messageIds: _, ...records }: NodeRecords): NodeRecords {
   return {
     ...records,
     messages: records.messages.map((one) => ({ ...one, body: visible(one.body) })),

@@ -4,7 +4,7 @@ import type { PageData } from './page-data.ts';
 type Columns = Readonly<Record<string, readonly unknown[]>>;
 type Timed = { readonly atNs: number };
 
-const LISTS = ['logs', 'messages', 'answers', 'output'] as const;
+const LISTS = ['logs', 'messages', 'processes', 'answers', 'output'] as const;
 
 /** `PageData` in a form that compresses to about half the size: columns, and differences of times. */
 export interface PackedData extends Omit<PageData, 'records'> {

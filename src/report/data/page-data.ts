@@ -59,6 +59,9 @@ export interface Note {
   readonly node: number;
   /** The rest of a sentence that begins with the name of the node. */
   readonly text: string;
+  /** If it is that the node sends a message: the position of that message, and when it arrived. */
+  readonly message?: number;
+  readonly arrivedNs?: number;
   /** Whether the node's process ends with it. */
   readonly isEnd?: boolean;
   /** The messages behind it, and what the nodes had by then. */

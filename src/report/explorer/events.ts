@@ -1,10 +1,21 @@
 import type { Step } from '../data/page-data.ts';
-import { formatBody } from '../format.ts';
+import { duration, formatBody, PROCESS_PHRASES } from '../format.ts';
 import type { NodeMessage } from '../records/node-records.ts';
-import { countEarly, type Scene } from './scene.ts';
+import { type Arrival, countEarly, type Scene } from './scene.ts';
 
 /** Events at the same time are listed in this order. */
-const KINDS = ['moment', 'fault', 'call', 'output', 'note', 'message', 'answer', 'heal'] as const;
+const KINDS = [
+  'moment',
+  'fault',
+  'call',
+  'arrival',
+  'output',
+  'note',
+  'message',
+  'process',
+  'answer',
+  'heal',
+] as const;
 export type EventKind = (typeof KINDS)[number];
 
 /** One event of a page. `at` is its position in its list of the data, such as that of an operation. */
@@ -24,6 +35,8 @@ export interface EventLine extends EventId {
 export interface EventFilter {
   /** Null for the operations on all keys. */
   readonly key: number | null;
+  /** Null for all nodes and clients. */
+  readonly node: number | null;
   /** Words that must all appear, in any case. */
   readonly query: string;
 }
@@ -56,10 +69,13 @@ function describeFate({ arrivalsNs }: NodeMessage): string {
   return arrivalsNs.length === 0 ? 'dropped' : `delivered ${arrivalsNs.length} times`;
 }
 
-/** The calls, answers, messages, output and faults of a page, as one list in the order of time. */
+/** The calls, answers, messages, arrivals, output and faults of a page, as one list in the order of time. */
 export class EventList {
   readonly #scene: Scene;
   readonly #healed: readonly number[];
+  /** The places of the events that match the last search, for each kind. */
+  #matches: { readonly name: string; readonly places: readonly (readonly number[])[] } | undefined;
+  readonly #texts = new Map<EventKind, string[]>();
 
   constructor(scene: Scene) {
     this.#scene = scene;
@@ -88,8 +104,11 @@ export class EventList {
         return bands[at]?.startNs ?? 0;
       case 'heal':
         return bands[at]?.endNs ?? 0;
+      case 'arrival':
+        return this.#scene.arrivals[at]?.atNs ?? 0;
       default: {
-        const lists = { message: records.messages, output: records.output, note: notes };
+        const { messages: message, processes: process, output } = records;
+        const lists = { message, process, output, note: notes };
         return (kind === 'moment' ? moments : lists[kind])[at]?.atNs ?? 0;
       }
     }
@@ -102,27 +121,74 @@ export class EventList {
 
   /** Up to `limit` events next to the cursor, the nearest first. The selected one is not among them. */
   list(cursor: Cursor, direction: 1 | -1, filter: EventFilter, limit: number): EventLine[] {
-    const words = filter.query.toLowerCase().split(/\s+/).filter(Boolean);
-    const lines = KINDS.flatMap((kind) => {
-      const found: EventLine[] = [];
-      const length = this.#count(kind);
-      const before = countEarly(
-        length,
-        (place) => this.#compare(this.#get(kind, place), cursor) < 0,
-      );
+    const matches = this.#search(filter);
+    const lines = KINDS.flatMap((kind, at) => {
+      const places = matches?.[at];
+      const length = places?.length ?? this.#count(kind);
+      const get = (place: number) => this.#get(kind, places?.[place] ?? place);
+      const before = countEarly(length, (place) => this.#compare(get(place), cursor) < 0);
+      const found: (EventId & { readonly atNs: number })[] = [];
       let place = direction === 1 ? before : before - 1;
       for (; place >= 0 && place < length && found.length < limit; place += direction) {
-        const id = this.#get(kind, place);
-        if (isSameEvent(id, cursor.selected) || !this.#isOnKey(id, filter.key)) continue;
-        const line = this.describe(id);
-        const text = words.length === 0 ? '' : `${line.who} ${line.text}`.toLowerCase();
-        if (words.every((word) => text.includes(word))) found.push(line);
+        const id = get(place);
+        if (!isSameEvent(id, cursor.selected) && this.#fits(id, filter))
+          found.push({ ...id, atNs: this.getTime(id) });
       }
       return found;
     });
     return lines
       .sort((a, b) => direction * this.#compare(a, { atNs: b.atNs, selected: b }))
-      .slice(0, limit);
+      .slice(0, limit)
+      .map(({ kind, at }) => this.describe({ kind, at }));
+  }
+
+  /** How many events match a search, and which of them is selected, counted from 1. */
+  countMatches(state: Cursor & EventFilter): {
+    readonly total: number;
+    readonly place: number | null;
+  } {
+    let [total, before, isMatch] = [0, 0, false];
+    for (const [at, places] of (this.#search(state) ?? []).entries()) {
+      const get = (place: number) => this.#get(KINDS[at] as EventKind, places[place] ?? -1);
+      const earlier = countEarly(places.length, (place) => this.#compare(get(place), state) < 0);
+      isMatch ||= earlier < places.length && isSameEvent(get(earlier), state.selected);
+      total += places.length;
+      before += earlier;
+    }
+    return { total, place: isMatch ? before + 1 : null };
+  }
+
+  /** Undefined without a search. */
+  #search(filter: EventFilter): readonly (readonly number[])[] | undefined {
+    const words = filter.query.toLowerCase().split(/\s+/).filter(Boolean);
+    if (words.length === 0) return undefined;
+    const name = JSON.stringify([words, filter.key, filter.node]);
+    if (this.#matches?.name === name) return this.#matches.places;
+    const places = KINDS.map((kind) => {
+      const texts = this.#listTexts(kind);
+      const isMatch = (place: number) =>
+        words.every((word) => texts[place]?.includes(word)) &&
+        this.#fits(this.#get(kind, place), filter);
+      return [...texts.keys()].filter(isMatch);
+    });
+    this.#matches = { name, places };
+    return places;
+  }
+
+  /** What a search reads. A message also has the ids that its line leaves out. */
+  #listTexts(kind: EventKind): readonly string[] {
+    const texts =
+      this.#texts.get(kind) ??
+      Array.from({ length: this.#count(kind) }, (_, place) => {
+        const id = this.#get(kind, place);
+        const body = kind === 'message' ? this.#scene.getMessage(id.at).body : '';
+        const ids = [...body.matchAll(/"(msg_id|in_reply_to)":(\d+)/g)].map(
+          ([, name, id]) => `${name} ${id}`,
+        );
+        return [...this.#word(id), ...ids].join(' ').toLowerCase();
+      });
+    this.#texts.set(kind, texts);
+    return texts;
   }
 
   #compare(id: EventId, { atNs, selected }: Cursor): number {
@@ -131,17 +197,36 @@ export class EventList {
     return KINDS.indexOf(id.kind) - KINDS.indexOf(selected.kind) || id.at - selected.at;
   }
 
-  #isOnKey({ kind, at }: EventId, key: number | null): boolean {
-    const isOperation = kind === 'call' || kind === 'answer';
-    return !isOperation || key === null || this.#scene.data.operations.key[at] === key;
+  #fits({ kind, at }: EventId, { key, node }: EventFilter): boolean {
+    const { operations, records, bands, notes } = this.#scene.data;
+    if (kind === 'call' || kind === 'answer') {
+      return (
+        (key === null || operations.key[at] === key) &&
+        (node === null || operations.node[at] === node)
+      );
+    }
+    if (node === null || kind === 'moment') return true;
+    if (kind === 'fault' || kind === 'heal') {
+      const { nodes = [] } = bands[at] ?? {};
+      return nodes.length === 0 || nodes.includes(node);
+    }
+    if (kind === 'message') return records.messages[at]?.from === node;
+    const lists = {
+      arrival: this.#scene.arrivals,
+      process: records.processes,
+      output: records.output,
+      note: notes,
+    };
+    return lists[kind][at]?.node === node;
   }
 
   #count(kind: EventKind): number {
     const { records, bands, notes, moments, operations } = this.#scene.data;
     if (kind === 'answer') return this.#scene.answered.length;
-    const { messages: message, output } = records;
+    if (kind === 'arrival') return this.#scene.arrivals.length;
+    const { messages: message, processes: process, output } = records;
     const lists = { moment: moments, fault: bands, call: operations.index, note: notes };
-    return { ...lists, message, output, heal: this.#healed }[kind].length;
+    return { ...lists, message, process, output, heal: this.#healed }[kind].length;
   }
 
   /** The event of a kind that has this place in the order of time. */
@@ -170,6 +255,20 @@ export class EventList {
         const fate = describeFate(message);
         const link = `${scene.nameNode(message.from)} → ${scene.nameNode(message.to)}`;
         return [link, `${fate && `(${fate}) `}${formatBody(message.body)}`];
+      }
+      case 'arrival': {
+        const { atNs, node, message } = scene.arrivals[at] as Arrival;
+        const { from, atNs: sentNs, body, arrivalsNs } = scene.getMessage(message);
+        const again = arrivalsNs?.[0] === atNs ? '' : ' again';
+        const age = `${duration(atNs - sentNs)} old`;
+        return [
+          scene.nameNode(node),
+          `gets${again} from ${scene.nameNode(from)}, ${age}: ${formatBody(body)}`,
+        ];
+      }
+      case 'process': {
+        const { node = 0, event = 'start' } = records.processes[at] ?? {};
+        return [scene.nameNode(node), PROCESS_PHRASES[event]];
       }
       case 'output':
       case 'note': {

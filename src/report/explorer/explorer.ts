@@ -1,5 +1,5 @@
 import { type Html, h } from '../html.ts';
-import { renderEvents } from './panels/event-panel.ts';
+import { type Reach, renderEvents } from './panels/event-panel.ts';
 import { renderNodes } from './panels/node-panel.ts';
 import { renderSelection } from './panels/selection-panel.ts';
 import { drawPicture } from './picture/picture.ts';
@@ -27,7 +27,8 @@ function button(action: keyof typeof ACTIONS, label: string, more: object): Html
 }
 
 function renderToolbar(view: View, state: ViewState): Html {
-  const { focus, keys, operations } = view.scene.data;
+  const { scene } = view;
+  const { focus, keys, operations } = scene.data;
   const isWhole = view.isWholeRun(state);
   const named = (title: string) => ({ title, 'aria-label': title });
   const { kind, at = 0 } = state.selected ?? {};
@@ -43,7 +44,7 @@ function renderToolbar(view: View, state: ViewState): Html {
         button('clients', 'All clients', { 'aria-pressed': state.rows === 'clients' && !isWhole }),
       button('whole', 'Whole run', { 'aria-pressed': isWhole }),
       keys.length > 1 &&
-        h('select', { 'aria-label': 'Key' }, [
+        h('select', { name: 'key', 'aria-label': 'Key' }, [
           h('option', { value: '', selected: state.key === null }, 'all keys'),
           options,
         ]),
@@ -54,6 +55,13 @@ function renderToolbar(view: View, state: ViewState): Html {
       button('next', '▶', named('Next event (→)')),
       button('out', '−', named('Zoom out (−)')),
       button('in', '+', named('Zoom in (+)')),
+      scene.nodes.length > 1 &&
+        h('select', { name: 'node', 'aria-label': 'Events of a node' }, [
+          h('option', { value: '', selected: state.node === null }, 'all nodes'),
+          scene.nodes.map((node) =>
+            h('option', { value: node, selected: node === state.node }, scene.nameNode(node)),
+          ),
+        ]),
       h('input', {
         type: 'search',
         placeholder: 'Search /',
@@ -79,7 +87,7 @@ function renderLegend({ scene }: View, state: ViewState): Html {
       orders.length > 0 && state.key !== null && swatch('point', 'linearization point'),
     ],
     records.messages.length > 0 &&
-      h('li', null, '―• message, × dropped, orange line: delivered twice'),
+      h('li', null, '→ message, × dropped, orange line: delivered twice'),
     h(
       'li',
       { class: 'keys' },
@@ -88,23 +96,36 @@ function renderLegend({ scene }: View, state: ViewState): Html {
   ]);
 }
 
+/** What depends on the window, and on how far the reader has scrolled. */
+export interface Layout {
+  readonly pictureWidthPx: number;
+  readonly reach: Reach;
+}
+
+/** For a window of 1,280 pixels. Without a script, the picture is scaled, and no list can scroll to the cursor. */
+export const STATIC_LAYOUT: Layout = { pictureWidthPx: 800, reach: { before: 3, after: 10 } };
+
 /**
  * The picture with the views that follow its cursor. The page holds its first state as plain HTML,
  * and the page's script renders each later one with this same function.
  */
-export function renderExplorer(view: View, state: ViewState, widthPx: number): Html {
+export function renderExplorer(view: View, state: ViewState, layout: Layout): Html {
   return [
     renderToolbar(view, state),
-    h(
-      'div',
-      { class: 'picture', tabIndex: 0, role: 'group', 'aria-label': 'Picture' },
-      drawPicture(view, state, widthPx),
-    ),
-    renderLegend(view, state),
-    h('div', { class: 'panels' }, [
-      renderNodes(view.scene, state),
-      renderEvents(view, state),
-      renderSelection(view, state),
+    h('div', { class: 'panes' }, [
+      h('div', { class: 'pane stage' }, [
+        h(
+          'div',
+          { class: 'picture', tabIndex: 0, role: 'group', 'aria-label': 'Picture' },
+          drawPicture(view, state, layout.pictureWidthPx),
+        ),
+        renderLegend(view, state),
+        renderNodes(view.scene, state),
+      ]),
+      h('div', { class: 'pane side' }, [
+        renderEvents(view, state, layout.reach),
+        renderSelection(view, state),
+      ]),
     ]),
   ];
 }

@@ -1,9 +1,10 @@
 import { nodeName } from '../../base/network.ts';
 import { NS_PER_S } from '../../base/time.ts';
+import type { ProcessEvent } from '../../contract/node-files.ts';
 import { isRead } from '../data/is-read.ts';
 import { EVENT_NS } from '../data/operations.ts';
 import { type Band, type Order, OUTCOMES, type PageData, type Step } from '../data/page-data.ts';
-import type { LogChange, RoleChange, SentAnswer } from '../records/node-records.ts';
+import type { LogChange, NodeMessage, RoleChange, SentAnswer } from '../records/node-records.ts';
 
 /** How an operation is drawn. Each style is also the name of a colour in tokens.css. */
 export type BarStyle = 'violation' | 'fail' | 'info' | 'ok-read' | 'ok-write';
@@ -12,9 +13,26 @@ export type BarStyle = 'violation' | 'fail' | 'info' | 'ok-read' | 'ok-write';
 export interface RoleSpan {
   readonly fromNs: number;
   readonly toNs: number;
-  readonly role: RoleChange['role'];
+  readonly role: NonNullable<RoleChange['role']>;
   readonly term: number | null;
 }
+
+/** A time in which a node had no process. */
+export interface DownSpan {
+  readonly fromNs: number;
+  readonly toNs: number;
+  readonly why: ProcessEvent;
+}
+
+/** A message reaches a node. A repeated one has several arrivals. */
+export interface Arrival {
+  readonly atNs: number;
+  readonly node: number;
+  /** Its position among the messages. */
+  readonly message: number;
+}
+
+const ENDS: readonly ProcessEvent[] = ['crash', 'power cut', 'shutdown', 'exit'];
 
 /** An order with a linearization point for each of its operations. */
 export interface TimedOrder extends Order {
@@ -117,6 +135,13 @@ export class Scene {
     return steps.findIndex((step) => 'operation' in step && step.operation === operation) + 1;
   }
 
+  /** The number of a message in the picture; 0 if it has none. */
+  findMessageStep(message: number | undefined): number {
+    const { focus, notes } = this.data;
+    const isSent = (step: Step) => 'note' in step && notes[step.note]?.message === message;
+    return message === undefined ? 0 : (focus?.steps ?? []).findIndex(isSent) + 1;
+  }
+
   findStepNode(step: Step): number | null {
     const { notes, operations } = this.data;
     return ('note' in step ? notes[step.note]?.node : operations.node[step.operation]) ?? null;
@@ -125,8 +150,8 @@ export class Scene {
   /** When a step began and ended. An operation without an answer is only its call. */
   getStepTimes(step: Step): readonly [fromNs: number, toNs: number] {
     if ('note' in step) {
-      const atNs = this.data.notes[step.note]?.atNs ?? 0;
-      return [atNs, atNs];
+      const { atNs = 0, arrivedNs = atNs } = this.data.notes[step.note] ?? {};
+      return [atNs, arrivedNs];
     }
     const callNs = this.getCallNs(step.operation);
     return [callNs, callNs + (this.data.operations.lengthNs[step.operation] ?? 0)];
@@ -141,6 +166,48 @@ export class Scene {
         .filter((at) => lengthNs[at] !== null)
         .sort((a, b) => (endsNs[a] as number) - (endsNs[b] as number));
     });
+  }
+
+  getMessage(at: number): NodeMessage {
+    return this.data.records.messages[at] as NodeMessage;
+  }
+
+  /** In the order of time. */
+  get arrivals(): readonly Arrival[] {
+    return this.#remember('arrivals', () => {
+      const all: Arrival[] = [];
+      for (const [message, { to: node, arrivalsNs }] of this.data.records.messages.entries()) {
+        for (const atNs of arrivalsNs ?? []) all.push({ atNs, node, message });
+      }
+      return all.sort((a, b) => a.atNs - b.atNs);
+    });
+  }
+
+  /** The messages that were on their way for all of this time. */
+  listInFlight(fromNs: number, toNs: number): readonly number[] {
+    return this.arrivals
+      .filter(({ atNs, message }) => atNs > toNs && this.getMessage(message).atNs < fromNs)
+      .map(({ message }) => message);
+  }
+
+  /** When a node had no process. In containers, this is empty, and only its faults say so. */
+  listDowns(node: number): readonly DownSpan[] {
+    return this.#remember(`downs ${node}`, () => {
+      const downs: DownSpan[] = [];
+      let end: Omit<DownSpan, 'toNs'> | null = null;
+      for (const { node: own, atNs, event } of this.data.records.processes) {
+        if (own !== node) continue;
+        if (ENDS.includes(event)) end ??= { fromNs: atNs, why: event };
+        if (event !== 'start' || end === null) continue;
+        downs.push({ ...end, toNs: atNs });
+        end = null;
+      }
+      return end === null ? downs : [...downs, { ...end, toNs: Infinity }];
+    });
+  }
+
+  findDown(node: number, atNs: number): DownSpan | undefined {
+    return this.listDowns(node).find(({ fromNs, toNs }) => fromNs <= atNs && atNs < toNs);
   }
 
   /** The order of the operations on a key. Each point is in the middle of the time that it may have. */
@@ -198,15 +265,19 @@ export class Scene {
           : leaders.map(({ atNs, term, ...seen }) => {
               return { atNs, term, role: seen.node === node ? ('leader' as const) : null };
             });
-      const stops = bands.flatMap(({ leavesNodes, nodes, inForceNs }) =>
-        leavesNodes === 'down' && nodes.includes(node) && inForceNs
-          ? { atNs: inForceNs[0], role: null, term: null }
-          : [],
-      );
+      const stopsNs =
+        records.processes.length > 0
+          ? this.listDowns(node).map(({ fromNs }) => fromNs)
+          : bands.flatMap(({ leavesNodes, nodes, inForceNs }) =>
+              leavesNodes === 'down' && nodes.includes(node) && inForceNs ? inForceNs[0] : [],
+            );
+      const stops = stopsNs.map((atNs) => ({ atNs, role: null, term: null }));
       const ends = notes
         .filter((note) => note.isEnd && note.node === node)
         .map(({ atNs }) => ({ atNs, role: null, term: null }));
-      const changes = [...shown, ...stops, ...ends]
+      // What a process sent may leave its machine after its end.
+      const living = shown.filter(({ atNs }) => this.findDown(node, atNs) === undefined);
+      const changes = [...living, ...stops, ...ends]
         .sort((a, b) => a.atNs - b.atNs)
         .filter(
           ({ role, term }, at, all) => role !== all[at - 1]?.role || term !== all[at - 1]?.term,
@@ -218,11 +289,16 @@ export class Scene {
   }
 
   findRole(node: number, atNs: number): RoleSpan | undefined {
+    if (this.findDown(node, atNs) !== undefined) return undefined;
     return this.listRoles(node).findLast(({ fromNs, toNs }) => fromNs <= atNs && atNs <= toNs);
   }
 
-  /** What is known of a node's log of entries at a moment. */
-  findLog(node: number, atNs: number): LogChange | undefined {
+  /**
+   * What a node has last shown of its log of entries at a moment.
+   *
+   * @returns also `keptIndex`, after which its entries are gone when it next shows its log
+   */
+  findLog(node: number, atNs: number): (LogChange & { readonly keptIndex: number }) | undefined {
     const { logs, excerpts } = this.data.records;
     if (atNs > (excerpts.logs?.[1] ?? Infinity)) return undefined;
     const own = this.#remember(`logs ${node}`, () => {
@@ -234,7 +310,12 @@ export class Scene {
           return { ...one, terms };
         });
     });
-    return own[countEarly(own.length, (at) => (own[at]?.atNs ?? 0) <= atNs) - 1];
+    const next = countEarly(own.length, (at) => (own[at]?.atNs ?? 0) <= atNs);
+    const log = own[next - 1];
+    if (log === undefined) return undefined;
+    let changed = next;
+    while (own[changed]?.lastIndex === log.lastIndex) changed++;
+    return { ...log, keptIndex: Math.min(log.lastIndex, own[changed]?.lastIndex ?? Infinity) };
   }
 
   /** The faults that were certainly in force on a node for all of this time. */
@@ -254,6 +335,11 @@ export class Scene {
 /** `leader, term 4`. */
 export function describeRole({ role, term }: RoleSpan): string {
   return term === null ? role : `${role}, term ${term}`;
+}
+
+/** Why a node is down, the most exact words first. */
+export function labelDown({ why }: DownSpan): readonly string[] {
+  return [`down after ${why === 'exit' ? 'its own exit' : `a ${why}`}`, 'down'];
 }
 
 /** What a fault means for one node, the most exact words first. */

@@ -47,7 +47,12 @@ test('the arrow keys visit every event once, also those at the same time, and go
 });
 
 test('a search finds a dropped message by its words, in any case and order', () => {
-  const found = view.events.list(view.initial, -1, { key: null, query: 'PING n2 dropped' }, 5);
+  const found = view.events.list(
+    view.initial,
+    -1,
+    { key: null, node: null, query: 'PING n2 dropped' },
+    5,
+  );
   expect(found.map(({ who }) => who)).toEqual(['n4 → n2']);
 });
 

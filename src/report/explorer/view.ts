@@ -50,7 +50,12 @@ export class View {
       steps.map((step) => ('operation' in step ? operations.key[step.operation] : undefined)),
     );
     const [stepKey] = stepKeys.size === 1 && focus?.outageNs === undefined ? stepKeys : [];
-    const common = { selected, query: '', key: keys.length === 1 ? 0 : (stepKey ?? null) };
+    const common = {
+      selected,
+      query: '',
+      node: null,
+      key: keys.length === 1 ? 0 : (stepKey ?? null),
+    };
     if (moments.length === 0) {
       this.initial = { ...common, rows: 'clients', fromNs: startNs, toNs: endNs, atNs: startNs };
       return;
@@ -143,7 +148,7 @@ export class View {
   }
 
   /** The state as the parameters of an address. */
-  toAddress({ rows, fromNs, toNs, atNs, selected, key, query }: ViewState): URLSearchParams {
+  toAddress({ rows, fromNs, toNs, atNs, selected, key, node, query }: ViewState): URLSearchParams {
     const inSeconds = (ns: number) => String(Math.round(ns) / NS_PER_S);
     return new URLSearchParams({
       ...(selected === null ? { at: inSeconds(atNs) } : { event: formatEventId(selected) }),
@@ -151,6 +156,7 @@ export class View {
       from: inSeconds(Math.floor(fromNs)),
       to: inSeconds(Math.ceil(toNs)),
       ...(key !== null && { key: this.scene.data.keys[key] ?? '' }),
+      ...(node !== null && { node: this.scene.nameNode(node) }),
       ...(query !== '' && { search: query }),
     });
   }
@@ -170,6 +176,7 @@ export class View {
       ...(fromNs !== null && toNs !== null && fromNs < toNs && { fromNs, toNs }),
       ...(address.has('rows') && scene.data.keys.length > 1 && { key: null }),
       ...(key >= 0 && { key }),
+      node: scene.nodes.find((one) => scene.nameNode(one) === address.get('node')) ?? null,
       query: address.get('search') ?? '',
     };
     const selected = this.events.parseId(address.get('event') ?? '');

@@ -1,6 +1,6 @@
-import { countNoun, date } from '../format.ts';
+import { capitalize, countNoun, date } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { capitalize, logExcerpt } from '../sections/headline.ts';
+import { logExcerpt } from '../sections/headline.ts';
 import { badge, command } from '../sections/parts.ts';
 import { type BugBrief, type BugFact, briefBug } from './briefing.ts';
 import type { BugRow, TrendPoint } from './night-page-data.ts';

@@ -1,8 +1,7 @@
 import { SITUATION_NAMES } from '../../contract/situations.ts';
 import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
-import { count, countNoun, durationOfMs } from '../format.ts';
+import { capitalize, count, countNoun, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { capitalize } from '../sections/headline.ts';
 import { badge, details, type Row, table } from '../sections/parts.ts';
 import { pointsTable, situationsTable } from '../sections/reached.ts';
 import { rulesTable } from '../sections/rules.ts';

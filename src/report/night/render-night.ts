@@ -1,9 +1,9 @@
 import { inflect } from '../../../checker/plural.ts';
 import { asset } from '../assets.ts';
-import { count, countNoun, date, durationOfMs } from '../format.ts';
+import { capitalize, count, countNoun, date, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { renderPage } from '../page.ts';
-import { capitalize, headline, logExcerpt } from '../sections/headline.ts';
+import { headline, logExcerpt } from '../sections/headline.ts';
 import { badge, command, facts, section } from '../sections/parts.ts';
 import { adviseOnKnownBugs, isNewBug, listErrors, listUnchecked } from './briefing.ts';
 import { bugCards } from './bugs.ts';

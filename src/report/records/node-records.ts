@@ -1,4 +1,5 @@
 import type { NodeId } from '../../base/network.ts';
+import type { ProcessEvent } from '../../contract/node-files.ts';
 import type { SourceFrame } from '../../contract/source-line.ts';
 
 /**
@@ -9,6 +10,9 @@ export interface NodeRecords {
   readonly roles: readonly RoleChange[];
   readonly logs: readonly LogChange[];
   readonly messages: readonly NodeMessage[];
+  /** The `id` of each message. A page does not keep them. */
+  readonly messageIds?: readonly unknown[];
+  readonly processes: readonly ProcessChange[];
   readonly answers: readonly SentAnswer[];
   readonly output: readonly OutputLine[];
   readonly sources: readonly SendingLine[];
@@ -25,6 +29,7 @@ export const NO_RECORDS: NodeRecords = {
   roles: [],
   logs: [],
   messages: [],
+  processes: [],
   answers: [],
   output: [],
   sources: [],
@@ -35,7 +40,8 @@ export const NO_RECORDS: NodeRecords = {
 export interface RoleChange {
   readonly atNs: number;
   readonly node: NodeId;
-  readonly role: 'follower' | 'candidate' | 'leader';
+  /** Null after a start or an unclear message, until it shows one. */
+  readonly role: 'follower' | 'candidate' | 'leader' | null;
   readonly term: number;
   /** Set if the node has just started again. */
   readonly isRestart?: true;
@@ -53,6 +59,13 @@ export interface LogChange {
    * is unknown. Missing if it is as in the node's previous change.
    */
   readonly terms?: readonly (readonly [firstIndex: number, term: number])[];
+}
+
+/** A process has started or ended, or its disk has failed. */
+export interface ProcessChange {
+  readonly atNs: number;
+  readonly node: NodeId;
+  readonly event: ProcessEvent;
 }
 
 /** A message between two nodes. */

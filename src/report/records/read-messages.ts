@@ -25,6 +25,7 @@ const TIME = /^{"time":([\d.e+]+),/;
 /** What the nodes sent each other and their clients. */
 export interface Traffic {
   readonly messages: Kept<NodeMessage>;
+  readonly messageIds: readonly unknown[];
   readonly answers: readonly SentAnswer[];
   readonly sources: readonly SendingLine[];
 }
@@ -51,7 +52,8 @@ export async function readTraffic(folder: NodesFolder, focusNs: number): Promise
     return source === undefined ? message : { ...message, source };
   });
   const answers = await readAnswers(folder, focusNs, senders);
-  return { messages: { items: messages, span }, answers, sources: senders.lines };
+  const messageIds = items.map(({ id }) => id);
+  return { messages: { items: messages, span }, messageIds, answers, sources: senders.lines };
 }
 
 async function readMessages(folder: NodesFolder, focusNs: number): Promise<Kept<NumberedMessage>> {

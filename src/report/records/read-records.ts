@@ -4,6 +4,7 @@ import type { RunFile } from '../../run/records/results.ts';
 import { NO_RECORDS, type NodeMessage, type NodeRecords, type RoleChange } from './node-records.ts';
 import { readTraffic } from './read-messages.ts';
 import { readOutput } from './read-output.ts';
+import { readProcesses } from './read-processes.ts';
 import { readProgress } from './read-progress.ts';
 import { measureFile, openNodesFolder } from './run-folder.ts';
 
@@ -25,12 +26,14 @@ export async function readNodeRecords(
   if (nodes === null) return NO_RECORDS;
   const atNs = focusNs < FAR_NS ? Math.max(focusNs, -FAR_NS) : FAR_NS;
   const { roles, logs } = await readProgress(nodes, atNs);
-  const { messages, answers, sources } = await readTraffic(nodes, atNs);
+  const { messages, messageIds, answers, sources } = await readTraffic(nodes, atNs);
   const output = await readOutput(nodes, atNs);
   return {
     roles: addStepDowns(roles, messages.items),
     logs: logs.items,
     messages: messages.items,
+    messageIds,
+    processes: await readProcesses(nodes),
     answers,
     output: output.items,
     sources,
@@ -61,7 +64,7 @@ export function addStepDowns(
     // The answer to a pre-vote may repeat a term that nobody has begun.
     const isTelling =
       own?.role === 'leader' ? !/pre.?vote/i.test(body) : /"success":false/i.test(body);
-    if (own === undefined || !isTelling) continue;
+    if (own === undefined || own.role === null || !isTelling) continue;
     const term = Number(/^[^[]*?"term":(\d+)/i.exec(body)?.[1]);
     if (!(term > own.term)) continue;
     const change = { atNs, node, role: 'follower', term } as const;

@@ -3,7 +3,6 @@ import type { FindingLabel } from '../../run/findings/finding.ts';
 import { adviseOnDoubt } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
-import { hasNodeEnded } from '../data/focus/told-events.ts';
 import { moment } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { doctorCommand, recheckCommand, repeatCommand } from '../shown-commands.ts';
@@ -29,7 +28,7 @@ export function nextSteps(
   { simplest, folder, nodeFiles }: RunExtras,
 ): Html {
   const isViolation = verdict.verdict === 'violation';
-  const doctor = isViolation && !hasNodeEnded(verdict) ? doctorCommand(run) : null;
+  const doctor = isViolation && verdict.failure?.kind !== 'exit' ? doctorCommand(run) : null;
   const files = nodeFiles.map((name, at) => [
     at === 0 ? 'What the nodes wrote: ' : ', ',
     h('a', { href: `nodes/${encodeURIComponent(name)}` }, name),
@@ -74,15 +73,12 @@ const DOUBT_STEPS: Partial<Record<FindingLabel['kind'], string>> = {
     'Read the logs of the other nodes, in the folder nodes next to this page. If they were only slow to take over, tell splitbrain how long that takes: electionTimeout in splitbrain.yaml.',
 };
 
-/** What to do if the records point at no cause. */
+/** What to do about a run that proves nothing. */
 export function suggestNextStep(verdict: VerdictFile): string | null {
   switch (verdict.verdict) {
     case 'valid':
-      return null;
     case 'violation':
-      if (hasNodeEnded(verdict))
-        return 'Read what the node printed before it ended. The events below have it.';
-      return 'The records prove no cause. Step through the events below.';
+      return null;
     case 'inconclusive':
       if (verdict.ending.how !== 'complete') return 'Let the run finish.';
       if (verdict.invariants?.doubt) return `${adviseOnDoubt(verdict.invariants.doubt)}.`;
@@ -129,7 +125,7 @@ function formatBugReport(run: RunFile, verdict: VerdictFile, simplest: SimplestR
       : [
           `The rule: ${advice.rule}`,
           ...(advice.loop === undefined ? [] : [advice.loop]),
-          advice.look,
+          ...(advice.cause === undefined ? [] : [advice.look]),
         ],
     ['To repeat it:', `    ${repeatCommand(run)}`],
     [

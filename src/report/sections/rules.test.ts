@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { toFailure } from '../../run/findings/failure.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { renderRun } from '../report.ts';
 import { textsOf } from '../testing/html.ts';
@@ -33,9 +34,10 @@ test('a rule in doubt is the headline, and the next step is the line that settle
     message: 'n1 did it',
     because: 'opaque message',
     type: 'Blob',
-  };
+  } as const;
   const findings = [{ kind: 'rule in doubt', key: '' }] as const;
-  const { page, card } = render({ doubt }, { verdict: 'inconclusive', findings });
+  const failure = toFailure({ kind: 'rule in doubt', ...doubt }, false);
+  const { page, card } = render({ doubt }, { verdict: 'inconclusive', findings, failure });
   expect(textsOf(page, 'h1')).toEqual([
     "'log matching' seemed broken after a message without a term",
   ]);

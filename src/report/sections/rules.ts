@@ -46,8 +46,8 @@ export function rulesSection({ invariants }: VerdictFile): Html {
 }
 
 /** Where a pass could not see. That belongs beside the verdict. */
-export function listBlindRules({ verdict, invariants }: VerdictFile): readonly Html[] {
-  if (verdict !== 'valid') return [];
+export function listBlindRules({ verdict, failure, invariants }: VerdictFile): readonly Html[] {
+  if (verdict !== 'valid' && failure?.kind !== 'answer') return [];
   return describeBlindness(addCases(Object.values(invariants?.cases ?? {}))).map((phrase) => [
     h('a', { href: '#rules' }, 'Blind rules'),
     `: ${phrase}.`,

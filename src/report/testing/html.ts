@@ -39,7 +39,7 @@ export function textsOf(html: string, tag: string): string[] {
 const LOADING = ['src', 'srcset', 'action', 'formaction', 'data', 'poster', 'style'];
 const FOREIGN_TAGS = ['img', 'iframe', 'object', 'embed', 'base', 'form', 'audio', 'video'];
 const OWN_LINK =
-  /^(#[\w-]+|data:,|nodes\/[\w.%-]+|[\w./-]+\/report\.html|([\w./-]+\/)?index\.html)$/;
+  /^(#[\w=&-]+|data:,|nodes\/[\w.%-]+|[\w./-]+\/report\.html|([\w./-]+\/)?index\.html)$/;
 
 /** Expects that a page loads nothing, and that only its own scripts can run. */
 export function expectSelfContained(html: string): void {

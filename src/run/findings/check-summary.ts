@@ -1,4 +1,5 @@
 import { getExplanation } from '../../../checker/counterexample/counterexample.ts';
+import { recallStatement, type Statement } from '../../../checker/counterexample/statement.ts';
 import type { Result } from '../../../checker/criteria.ts';
 import { listCulprits, type WrongAnswer } from '../../../checker/guarantees/guarantee-model.ts';
 import { visible } from '../../../checker/history/visible.ts';
@@ -20,6 +21,8 @@ export interface CounterexampleSummary {
   readonly atNs: number;
   /** What the violating operation did, and why no linearization includes it. */
   readonly explanation: string;
+  /** The same in parts. Missing in runs of older versions. @internal */
+  readonly statement?: Statement;
   /**
    * The longest partial linearization that was found: invoke indices, in the order of
    * linearization.
@@ -108,10 +111,11 @@ function summarizeCounterexample(
   isOfRun: boolean,
 ): Omit<CounterexampleSummary, 'atNs'> {
   const { key, explanation, minimal, refutedBy, violatingOperation } = one;
-  const { textWithoutHint, namedOperations, failedOperations } = getExplanation(one);
+  const { statement, textWithoutHint, namedOperations, failedOperations } = getExplanation(one);
   return {
     key,
     explanation,
+    statement,
     minimal,
     refutedBy,
     violatingOperation,
@@ -129,6 +133,7 @@ function summarizeWrongAnswer(wrong: WrongAnswer): Omit<CounterexampleSummary, '
     key: null,
     kind,
     explanation,
+    statement: recallStatement(wrong) ?? { claim: explanation },
     partialLinearization: [],
     violatingOperation,
     ...(contradicts.length > 0 && { conflictingOperations: listCulprits(wrong) }),

@@ -26,8 +26,11 @@ const STORED_KEYS: readonly (readonly [string, Finding])[] = [
   ['wrong answer', { kind: 'wrong answer', detail }],
   ['outdated state', { kind: 'outdated state', detail }],
   ['answers out of order', { kind: 'answers out of order', detail }],
-  ['failed restart', { kind: 'failed restart', detail }],
-  ['no service', { kind: 'no service', detail }],
+  [
+    'failed restart',
+    { kind: 'failed restart', node: 1, end: { what: '', hasExited: true, output: [] }, detail },
+  ],
+  ['no service', { kind: 'no service', of: 'writes', detail }],
   ['n… exited with code …', { kind: 'harness failure', message: 'n2 exited with code 137\nlog' }],
   ['node … stopped because its disk was full or failed', { kind: 'disk failure', node: 2, detail }],
   [

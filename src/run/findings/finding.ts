@@ -1,4 +1,7 @@
+import type { Statement } from '../../../checker/counterexample/statement.ts';
+import type { Words } from '../../../checker/models/phrase.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
+import type { NodeEnd } from '../../base/failed-restart.ts';
 import { NS_PER_S } from '../../base/time.ts';
 import type { RuleDoubt } from '../../contract/trace-check.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
@@ -6,9 +9,8 @@ import type { Promised } from './promise.ts';
 
 /**
  * One reason for the verdict of a run: its kind and its facts. `describeFinding` words it, and
- * `makeFindingKey` decides which findings are the same failure. A `detail` is text for readers, but
- * `src/report/` and `crash-symptom.ts` parse it too. Rewording it can change a report's first
- * screen, or the stored symptom of a bug.
+ * `makeFindingKey` decides which findings are the same failure. A `detail` is text for readers, and no
+ * code reads it.
  * @internal
  */
 export type Finding = ViolationFinding | ErrorFinding | DoubtFinding;
@@ -16,9 +18,15 @@ export type Finding = ViolationFinding | ErrorFinding | DoubtFinding;
 /** The store broke a promise. */
 type ViolationFinding =
   /** `name` is what the history violates: `not linearizable`, `lost element`. */
-  | { readonly kind: 'counterexample'; readonly name: string; readonly detail: string }
+  | {
+      readonly kind: 'counterexample';
+      readonly name: string;
+      readonly detail: string;
+      readonly statement?: Statement | undefined;
+    }
   | {
       readonly kind: 'trace finding';
+      readonly statement?: Statement | undefined;
       readonly invariant: string;
       readonly isAtStart: boolean;
       readonly atNs: number | null;
@@ -26,12 +34,32 @@ type ViolationFinding =
     }
   | { readonly kind: 'divergence'; readonly nodeNames: readonly string[]; readonly detail: string }
   | WrongAnswer
-  | { readonly kind: RecoveryProblem; readonly detail: string };
+  | ({ readonly kind: typeof OUTAGE } & Outage)
+  | DeadNode;
+
+/** A time in which the store did not serve. */
+export interface Outage {
+  /** What clients waited for in vain. */
+  readonly of: 'writes' | 'reads' | 'convergence';
+  readonly detail: Words;
+}
+
+/** A node has ended by itself, or did not start again. */
+export interface DeadNode {
+  readonly kind: typeof FAILED_RESTART | typeof UNCAUGHT;
+  readonly node: number;
+  readonly atNs?: number | undefined;
+  readonly end: NodeEnd;
+  /** The same as one text. */
+  readonly detail: string;
+  /** The faults that had stopped it: `after fault f3 (crash)`. */
+  readonly after?: string | undefined;
+}
 
 /** An answer that a correct store never gives, although the history may be linearizable. */
 export interface WrongAnswer {
   readonly kind: (typeof WRONG_ANSWER_KINDS)[number];
-  readonly detail: string;
+  readonly detail: Words;
 }
 
 /** The harness or the machine failed. */

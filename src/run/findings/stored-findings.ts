@@ -1,16 +1,29 @@
+/**
+ * Reads the findings of a verdict, whichever version wrote it. Older versions stored only sentences.
+ * Their wording is frozen, so this file, and no other, takes sentences apart.
+ */
+
+import type { Statement } from '../../../checker/counterexample/statement.ts';
+import type { NodeEnd } from '../../base/failed-restart.ts';
+import { nodeName } from '../../base/network.ts';
+import type { RunConfig } from '../plan/config.ts';
 import type { VerdictFile } from '../records/results.ts';
+import type { CounterexampleSummary } from './check-summary.ts';
+import type { Failure } from './failure.ts';
 import {
   dropDetails,
   FAILED_RESTART,
   type FindingLabel,
   OUTAGE,
+  UNCAUGHT,
   WRONG_ANSWER_KINDS,
 } from './finding.ts';
-import type { Symptom } from './symptom.ts';
+import { nameBadge, type Symptom } from './symptom.ts';
+import { omitVerdict } from './wording.ts';
 
 type StoredVerdict = Pick<VerdictFile, 'reasons' | 'findings' | 'check' | 'invariants'>;
 
-/** The kind and key of each reason of a verdict, whichever version wrote it. */
+/** The kind and key of each reason of a verdict. */
 export function readFindings(verdict: StoredVerdict): readonly FindingLabel[] {
   return verdict.findings ?? verdict.reasons.map((reason) => migrateReason(reason, verdict));
 }
@@ -20,10 +33,34 @@ export function readSymptom(verdict: VerdictFile): Symptom {
   return verdict.symptom ?? { kind: readFindings(verdict)[0]?.key ?? '' };
 }
 
-/**
- * Older versions stored only the text of a finding, and took its key from the start of that text.
- * Their wording is frozen, so it is safe to take apart.
- */
+/** A verdict with its `failure`, and with a `statement` in each counterexample. */
+export function upgradeVerdict(
+  verdict: VerdictFile,
+  { nodes, system }: Pick<RunConfig, 'nodes' | 'system'>,
+): VerdictFile {
+  if (verdict.failure !== undefined || verdict.verdict === 'valid') return verdict;
+  const check = verdict.check && {
+    ...verdict.check,
+    counterexamples: verdict.check.counterexamples.map((one) => ({
+      ...one,
+      statement: one.statement ?? splitExplanation(one),
+    })),
+  };
+  const findNode = (text: string) => {
+    const words = text.split(/[\s:,]+/);
+    return nodes.find((node) => words.includes(nodeName(node, system.nodeNames)));
+  };
+  return { ...verdict, check, failure: migrateFailure({ ...verdict, check }, findNode) };
+}
+
+/** How a node ended, from the message in an observation of an older version. */
+export function splitEnd(message: string): NodeEnd {
+  const [first = '', ...output] = message.split('\n');
+  const thrown = /^\S+ ended with (.*)/.exec(first)?.[1];
+  const what = first.replace(/\. (Its log ends with|The end of its log):$/, '');
+  return { what, output, hasExited: /\bexit/.test(first), ...(thrown !== undefined && { thrown }) };
+}
+
 function migrateReason(reason: string, { check, invariants }: StoredVerdict): FindingLabel {
   const key = dropDetails(reason);
   if (check?.counterexamples.some(({ explanation }) => reason.endsWith(explanation))) {
@@ -34,4 +71,51 @@ function migrateReason(reason: string, { check, invariants }: StoredVerdict): Fi
   }
   const kinds = [...WRONG_ANSWER_KINDS, FAILED_RESTART, OUTAGE] as const;
   return { kind: kinds.find((kind) => kind === key) ?? 'unknown', key };
+}
+
+function migrateFailure(
+  verdict: VerdictFile,
+  findNode: (text: string) => number | undefined,
+): Failure {
+  const { kind = 'unknown', key = '' } = readFindings(verdict)[0] ?? {};
+  const whole = omitVerdict(verdict);
+  if (verdict.verdict !== 'violation') return { kind: 'other', statement: splitSentence(whole) };
+  const text = whole.startsWith(`${key}: `) ? whole.slice(key.length + 2) : whole;
+  const [first] = verdict.check?.counterexamples ?? [];
+  if (first !== undefined && (kind === 'counterexample' || kind === 'unknown')) {
+    const symptom = verdict.invariants?.findings.length ? undefined : verdict.symptom;
+    const name = first.kind ?? (symptom ? nameBadge(symptom) : 'not linearizable');
+    return { kind: 'answer', name, statement: first.statement ?? {} };
+  }
+  if (kind === OUTAGE) {
+    const of = /no (write|operation) succeeded/.test(text) ? 'writes' : 'reads';
+    return { kind: 'outage', name: 'outage', of, statement: splitSentence(text) };
+  }
+  const { what, output } = splitEnd(text);
+  const node = kind === UNCAUGHT || kind === FAILED_RESTART ? findNode(what) : undefined;
+  if (node === undefined) {
+    const name = key.replace(/^broken invariant '(.*)'$/, 'broken rule: $1');
+    const isNamed = text !== whole && name !== '';
+    return { kind: 'other', name: isNamed ? name : 'violation', statement: splitSentence(text) };
+  }
+  const isAtStart = kind === FAILED_RESTART;
+  return { kind: 'exit', name: kind, statement: { claim: what }, node, isAtStart, output };
+}
+
+function splitExplanation(one: CounterexampleSummary): Statement {
+  const { explanation, failedOperations = [], anomaly } = one;
+  if (anomaly?.cycle.length) return {};
+  const at = failedOperations.length > 0 ? explanation.lastIndexOf(', unless ') : -1;
+  const text = (at < 0 ? explanation : explanation.slice(0, at)).replace(`${anomaly?.name}: `, '');
+  return {
+    ...(!text.startsWith('no order ') && splitSentence(text)),
+    ...(at >= 0 && { caveat: explanation.slice(at + 2) }),
+  };
+}
+
+/** Splits at the first colon or semicolon outside of quotes, and drops the times in parentheses. */
+function splitSentence(sentence: string): Statement {
+  const text = sentence.replaceAll(/ \((called at [^()]*|[\d.]+ s into the run)\)/g, '');
+  const [, claim = text, proof] = /^((?:"[^"]*"|[^"])+?)[:;] (.*)$/s.exec(text) ?? [];
+  return { claim: claim.replace(/\.$/, ''), ...(proof !== undefined && { proof }) };
 }

@@ -18,3 +18,8 @@ export function isSameSymptom(a: Symptom, b: Symptom): boolean {
 export function formatSymptom({ kind, detail }: Symptom): string {
   return detail === undefined ? kind : `${kind} ${detail}`;
 }
+
+/** A write that clients had seen may never have been acknowledged, so that detail is on the badge. */
+export function nameBadge(symptom: Symptom): string {
+  return symptom.kind === 'lost write' ? formatSymptom(symptom) : symptom.kind;
+}

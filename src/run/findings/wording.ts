@@ -1,3 +1,12 @@
+import {
+  aside,
+  asProof,
+  type Phrase,
+  phrase,
+  printPhrase,
+  toPhrase,
+  type Words,
+} from '../../../checker/models/phrase.ts';
 import { inflect, plural } from '../../../checker/plural.ts';
 import { advise, describeRestarts, type NodeFacts } from '../../base/diagnosis.ts';
 import { nameLogFile, nodeName } from '../../base/network.ts';
@@ -8,40 +17,69 @@ import { adviseOnDoubt, describeDoubt } from './rule-wording.ts';
 
 const BUG = 'this is a bug in splitbrain';
 
-/** Words a finding for readers. No code depends on this text. */
+/** The whole sentence of a finding. No code reads it. */
 export function describeFinding(finding: Finding): string {
+  return printPhrase(wordFinding(finding));
+}
+
+/** Words a finding for readers. */
+export function wordFinding(finding: Finding): Phrase {
+  return toPhrase(chooseWords(finding));
+}
+
+/** A claim, and what a page shows below it. */
+function join(claim: Words, joint: string, proof: Words): Phrase {
+  return phrase`${claim}${asProof(joint, proof)}`;
+}
+
+function label(name: string, words: Words): Phrase {
+  return phrase`${aside(`${name}: `)}${words}`;
+}
+
+function chooseWords(finding: Finding): Words {
   switch (finding.kind) {
     case 'counterexample':
-      return `${finding.name}: ${finding.detail}`;
+      return label(finding.name, finding.detail);
     case 'trace finding': {
       const { invariant, isAtStart, atNs, detail } = finding;
       const name = isInvariant(invariant) ? `broken invariant '${invariant}'` : invariant;
       const when = atNs === null ? '' : ` (${describeMoment(atNs)})`;
-      return `${isAtStart ? `${FAILED_RESTART}: ` : ''}${name}: ${detail}${when}`;
+      return label(
+        isAtStart ? `${FAILED_RESTART}: ${name}` : name,
+        phrase`${detail}${aside(when)}`,
+      );
     }
     case 'divergence':
       return finding.detail;
     case 'wrong answer':
     case 'outdated state':
     case 'answers out of order':
-    case FAILED_RESTART:
     case OUTAGE:
+      return label(finding.kind, finding.detail);
+    case FAILED_RESTART:
     case UNCAUGHT:
+      return label(finding.kind, `${finding.after ? `${finding.after}, ` : ''}${finding.detail}`);
     case 'incomplete traces':
-      return `${finding.kind}: ${finding.detail}`;
+      return join(finding.kind, ': ', finding.detail);
     case 'harness failure':
       return finding.message;
     case 'disk failure':
-      return `${finding.name ?? nodeName(finding.node)} stopped because its disk was full or failed: ${finding.detail}`;
+      return join(
+        `${finding.name ?? nodeName(finding.node)} stopped because its disk was full or failed`,
+        ': ',
+        finding.detail,
+      );
     case 'unexplained stop': {
       const { node, name = nodeName(node), starts, stopsByFaults } = finding;
-      return (
-        `${name} stopped although no fault took it down: it started ${plural(starts, 'time')}, but ` +
-        `faults stopped it only ${plural(stopsByFaults, 'time')}; see the end of nodes/${nameLogFile(node, name)}`
+      const counts = `it started ${plural(starts, 'time')}, but faults stopped it only ${plural(stopsByFaults, 'time')}`;
+      return join(
+        `${name} stopped although no fault took it down`,
+        ': ',
+        `${counts}; see the end of nodes/${nameLogFile(node, name)}`,
       );
     }
     case 'live check failed':
-      return `the check during the run failed: ${finding.detail}; ${BUG}`;
+      return join('the check during the run failed', ': ', `${finding.detail}; ${BUG}`);
     case 'live check missed':
       return `the check during the run missed this violation: ${BUG}`;
     case 'live check unconfirmed': {
@@ -49,8 +87,8 @@ export function describeFinding(finding: Finding): string {
       const where = key === null ? '' : ` of key ${key}`;
       const found = `the check during the run found a violation${where} at event ${event}`;
       return finalVerdict === 'valid'
-        ? `${found}, but the recorded history is linearizable: ${BUG}`
-        : `${found}, but the check of the recorded history ended early: ${exhausted}`;
+        ? join(found, ', but ', `the recorded history is linearizable: ${BUG}`)
+        : join(found, ', but ', `the check of the recorded history ended early: ${exhausted}`);
     }
     case 'ended early':
       return describeEarlyEnd(finding);
@@ -59,84 +97,109 @@ export function describeFinding(finding: Finding): string {
     case 'no traces':
       return 'the nodes left no traces to check';
     case 'check inconclusive':
-      return `the check was inconclusive: ${finding.exhausted}`;
+      return join('the check was inconclusive', ': ', finding.exhausted);
     case 'weak phase': {
       const { phase, okReads, okWrites, needed, waitedNs, error } = finding;
       const counts = `${plural(okReads, 'read')} and ${plural(okWrites, 'write')}`;
       const wait =
         waitedNs === undefined ? '' : `, and the run waited ${formatSeconds(waitedNs, 0)} for them`;
       const why = error === undefined ? '' : `; the most frequent error was '${error}'`;
-      return `only ${counts} succeeded in phase '${phase}'; a verdict needs ${needed} of each${wait}${why}`;
+      return join(
+        `only ${counts} succeeded in phase '${phase}'`,
+        '; ',
+        `a verdict needs ${needed} of each${wait}${why}`,
+      );
     }
     case 'mostly timed out': {
       const { timeout, timedOut, operations, phase } = finding;
       const which = phase === undefined ? '' : ` of the ${phase}`;
       const when = timeout === 'connect' ? ' while connecting' : '';
-      return `most operations${which} timed out${when} (${timedOut} of ${operations}); if the store or its client needs longer, raise 'timeouts.${timeout}' in splitbrain.yaml`;
+      return join(
+        `most operations${which} timed out${when} (${timedOut} of ${operations})`,
+        '; ',
+        `if the store or its client needs longer, raise 'timeouts.${timeout}' in splitbrain.yaml`,
+      );
     }
     case 'disturbed nodes': {
       const advice = finding.nodes.map((facts) => advise(facts, 'restart')).find(Boolean);
-      return `${describeRestarts(finding.nodes)}${advice ? `.${advice}` : ''}`;
+      const restarts = describeRestarts(finding.nodes);
+      return advice ? join(restarts, '. ', advice.trimStart()) : restarts;
     }
     case 'links bypassed': {
       const { operations, requests, otherAddresses } = finding;
       const others =
         otherAddresses.length === 0 ? '' : `, and the client tried ${otherAddresses.join(', ')}`;
-      return (
-        `the operations did not pass through splitbrain's links to the nodes: ${operations} succeeded, but the ` +
-        `links carried ${plural(requests, 'request')}${others}; let the client use only the addresses that it gets (see docs/drivers.md)`
+      return join(
+        "the operations did not pass through splitbrain's links to the nodes",
+        ': ',
+        `${operations} succeeded, but the links carried ${plural(requests, 'request')}${others}; let the client use only the addresses that it gets (see docs/drivers.md)`,
       );
     }
     case 'scenario missed':
-      return `the scenario did not happen in ${plural(finding.rounds, 'round')}: ${finding.detail}`;
+      return join(
+        `the scenario did not happen in ${plural(finding.rounds, 'round')}`,
+        ': ',
+        finding.detail,
+      );
     case 'unread keys':
       return `${plural(finding.keys, 'key')} could not be read after the faults`;
     case 'silent nodes':
-      return `not every node answered: ${finding.detail}`;
+      return join('not every node answered', ': ', finding.detail);
     case 'no convergence':
-      return `the nodes did not reach the same state: ${finding.detail}`;
+      return join('the nodes did not reach the same state', ': ', finding.detail);
     case 'unread nodes':
-      return `not all keys were read through every node: ${finding.detail}`;
+      return join('not all keys were read through every node', ': ', finding.detail);
     case 'fault disproved': {
       const { id, what, operations } = finding;
-      return (
-        `${plural(operations, 'operation')} succeeded across a cut, so fault ${id} (${what}) did not hold; ` +
-        'let each client use only its own connections, to the addresses that it gets (see docs/drivers.md)'
+      return join(
+        `${plural(operations, 'operation')} succeeded across a cut`,
+        ', ',
+        `so fault ${id} (${what}) did not hold; let each client use only its own connections, to the addresses that it gets (see docs/drivers.md)`,
       );
     }
     case 'rule in doubt':
-      return `${describeDoubt(finding)}: ${finding.message}. ${adviseOnDoubt(finding)}`;
+      return phrase`${join(describeDoubt(finding), ': ', finding.message)}${aside(`. ${adviseOnDoubt(finding)}`)}`;
     case 'standstill': {
       const { id, what, lastedNs, canSetElectionTimeout } = finding;
       const fix = canSetElectionTimeout
         ? "; if it needs longer, raise 'electionTimeout' in splitbrain.yaml"
         : '';
-      return (
-        `the store took no write and showed no new leader for ${formatSeconds(lastedNs, 1)} after fault ${id} ${what}, ` +
-        `although a majority was healthy${fix}; the logs of the other nodes may say what they waited for`
+      return join(
+        `the store took no write and showed no new leader for ${formatSeconds(lastedNs, 1)} after fault ${id} ${what}`,
+        ', although ',
+        `a majority was healthy${fix}; the logs of the other nodes may say what they waited for`,
       );
     }
     case 'unfinished fault':
-      return `the fault '${finding.fault}' may not have ended on ${finding.name}, so nobody knows whether the store recovers: ${finding.detail}; fix it in the client, or raise 'timeouts.fault' in splitbrain.yaml`;
+      return join(
+        `the fault '${finding.fault}' may not have ended on ${finding.name}`,
+        ', ',
+        `so nobody knows whether the store recovers: ${finding.detail}; fix it in the client, or raise 'timeouts.fault' in splitbrain.yaml`,
+      );
     case 'fault not injected':
       return `no '${finding.fault}' fault was injected`;
     case 'fault without effect': {
       const { fault, injected, detail } = finding;
-      return `no '${fault}' fault had a measurable effect (${injected} injected): ${detail}`;
+      return join(
+        `no '${fault}' fault had a measurable effect (${injected} injected)`,
+        ': ',
+        detail,
+      );
     }
   }
 }
 
 /** Says where the run ended, and the result for the part that was recorded. */
-function describeEarlyEnd(finding: Extract<Finding, { kind: 'ended early' }>): string {
+function describeEarlyEnd(finding: Extract<Finding, { kind: 'ended early' }>): Phrase {
   const { how, atNs, plannedNs, check } = finding;
   const cut = `the run was ${how} after ${formatSeconds(atNs, 1)} of ${plannedNs / NS_PER_S} s`;
-  if (check === null || check.operations === 0) return `${cut}; no operation was recorded`;
+  if (check === null || check.operations === 0) return join(cut, '; ', 'no operation was recorded');
   const { isOrder, describeKept } = describePromise(check);
-  if (!isOrder) return `${cut}; until then, no answer was wrong`;
-  if (check.verdict !== 'valid') return `${cut}; the check ended early: ${check.exhausted}`;
+  if (!isOrder) return join(cut, '; ', 'until then, no answer was wrong');
+  if (check.verdict !== 'valid')
+    return join(cut, '; ', `the check ended early: ${check.exhausted}`);
   const recorded = `the ${plural(check.operations, 'recorded operation')}`;
-  return `${cut}; ${describeKept(check.operations, recorded)}`;
+  return join(cut, '; ', describeKept(check.operations, recorded));
 }
 
 /** The restarts that no fault of the run has caused, as a phrase. Null if there were none. */

@@ -80,7 +80,10 @@ export function planRun(given: PlanOptions): PlannedRun {
   }
   const settings = chooseSettings(drawn.settings, options, system);
   const drawnOptions = drawnIn({ ...fixed, workload: options.workload });
-  const leftOut = drawnOptions.includes('faults') ? explainUndrawn(system) : {};
+  const leftOut = {
+    ...(drawnOptions.includes('faults') && explainUndrawn(system)),
+    ...system.untested,
+  };
   const config = {
     seed,
     cluster: system.cluster,

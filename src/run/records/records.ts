@@ -1,6 +1,7 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
+import type { NodeEnd } from '../../base/failed-restart.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
 import type { UnfinishedFault } from '../../contract/own-faults.ts';
@@ -72,9 +73,9 @@ export type RunObservation =
    * A node did not start again after a fault, which ends the run. The message has the last lines of
    * its log.
    */
-  | { readonly type: 'failed restart'; readonly node: number; readonly message: string }
+  | ({ readonly type: 'failed restart' } & EndRecord)
   /** An exception or a panic ended a node, which ends the run. The message has the stack. */
-  | { readonly type: 'uncaught exception'; readonly node: number; readonly message: string }
+  | ({ readonly type: 'uncaught exception' } & EndRecord)
   /** A node tried to use something that cannot be simulated. */
   | { readonly type: 'refusal'; readonly what: string }
   /** The final reads are over. */
@@ -98,6 +99,14 @@ export type RunObservation =
   /** How busy the machine was after the faults. Only for containers. */
   | ({ readonly type: 'machine' } & MachineRecord)
   | ({ readonly type: 'end' } & RunEnd);
+
+/** A node has ended by itself, or did not start. Older versions have recorded only the message. */
+export interface EndRecord {
+  readonly node: number;
+  readonly message: string;
+  readonly end?: NodeEnd;
+  readonly atNs?: number;
+}
 
 /** The harness has stopped the cluster. A run that was killed has no such line. */
 export interface RunEnd {

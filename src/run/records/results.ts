@@ -12,6 +12,7 @@ import type {
 } from '../../contract/trace-check.ts';
 import type { ByKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
+import type { Failure } from '../findings/failure.ts';
 import type { FindingLabel } from '../findings/finding.ts';
 import type { Symptom } from '../findings/symptom.ts';
 import type { RunConfig } from '../plan/config.ts';
@@ -161,6 +162,8 @@ export interface VerdictFile {
   readonly reasons: readonly string[];
   /** The kind and key of each reason. Missing if there is none, and in runs of older versions. */
   readonly findings?: readonly FindingLabel[];
+  /** The first reason, as data. Missing if there is none, and in runs of older versions. @internal */
+  readonly failure?: Failure;
   /** How a violation shows. Missing for other verdicts, and in runs of older versions. */
   readonly symptom?: Symptom;
   /** Whether the run finished, or why and when it ended early. */
@@ -234,8 +237,7 @@ export interface VerdictFile {
   /** The few events that decide that violation. Missing if no traces show them. */
   readonly clues?: readonly ClueLine[];
   /**
-   * The likely cause of the first violation, and where to look for it. Missing if the violation
-   * matches no known pattern.
+   * The rule behind the first violation, and its likely cause if the records point at one.
    */
   readonly advice?: Advice;
   /** The result of the check during the run. Only with `--stop-on-violation`. */

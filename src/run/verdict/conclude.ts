@@ -2,19 +2,21 @@ import type { HistoryEvent } from '../../../checker/index.ts';
 import { addPointCounts, type PointCounts } from '../../contract/crash-points.ts';
 import { describeSharing } from '../../contract/link-sharing.ts';
 import type { Evidence } from '../../contract/system.ts';
+import { nameBadge, type Symptom } from '../findings/symptom.ts';
 import { describeOtherRestarts } from '../findings/wording.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
 import type { PhaseRecord, VerdictFile } from '../records/results.ts';
 import { countTakeovers } from '../watch.ts';
-import { listSuspectRepeats } from './answer-facts.ts';
 import { describeShards, listAssumptions } from './assumptions.ts';
 import type { HistoryCheckOptions } from './check-history.ts';
 import { explain } from './explain.ts';
 import { type GatheredFacts, gatherFacts } from './gather-facts.ts';
 import { type Judgement, judge } from './judge.ts';
 import { measurePropagation } from './propagation.ts';
+import { listSuspectRepeats } from './repeated-requests.ts';
 import { findLeaderSituations } from './situations.ts';
 import { rateShortfall, withoutServiceMs } from './statistics.ts';
+import { nameAnomaly } from './symptom/anomaly-symptom.ts';
 import { findSymptom } from './symptom/find-symptom.ts';
 
 /**
@@ -24,8 +26,16 @@ import { findSymptom } from './symptom/find-symptom.ts';
 export function conclude(records: RunRecords, options: HistoryCheckOptions = {}): VerdictFile {
   const gathered = gatherFacts(records, options);
   const judgement = judge(gathered.facts);
-  const symptom = findSymptom(records, gathered, judgement);
-  return assembleVerdict(records, gathered, { ...judgement, ...(symptom && { symptom }) });
+  const { failure } = judgement;
+  const anomaly = failure?.kind === 'answer' ? nameAnomaly(records, gathered) : null;
+  const symptom = findSymptom(records, gathered, judgement, anomaly);
+  const [first] = gathered.facts.check?.counterexamples ?? [];
+  const name = anomaly && (first?.anomaly?.name ?? first?.kind ?? nameBadge(anomaly));
+  const named = {
+    ...(symptom && { symptom }),
+    ...(failure && name && { failure: { ...failure, name } }),
+  };
+  return assembleVerdict(records, gathered, { ...judgement, ...named }, anomaly);
 }
 
 /** Adds to a judgement what explains it, and the figures that pages and nights show. */
@@ -33,6 +43,7 @@ function assembleVerdict(
   records: RunRecords,
   { facts, workload, contradiction, traces, restarts, victim, isMistake }: GatheredFacts,
   judgement: Judgement & Pick<VerdictFile, 'symptom'>,
+  anomaly: Symptom | null,
 ): VerdictFile {
   const { run, history, observations } = records;
   const { config } = run;
@@ -46,6 +57,7 @@ function assembleVerdict(
     faults,
     leaders,
     phases,
+    anomaly,
   });
   const repeated = listSuspectRepeats(records, contradiction.answers, workload.reads);
   const sharing = findLast(observations, 'client traffic')?.linkSharing;

@@ -54,7 +54,9 @@ export function adviseOnDamage(
   if (node !== first?.nodes[0] || time < damagedNs) return null;
   return {
     rule: 'A node whose files are damaged repairs them, or refuses to serve.',
-    look: `${nodeName(node, names)} gave this answer after its files were damaged. Does it verify a checksum of all that it reads, and get from its peers what it has lost?`,
+    look: `${nodeName(node, names)} gave this answer after its files were damaged. So it probably does not verify all that it reads, or does not get from its peers what it has lost.`,
+    cause: 'serves damaged data',
+    citedNs: [first?.startNs ?? 0],
   };
 }
 

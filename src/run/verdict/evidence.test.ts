@@ -5,7 +5,15 @@ import { failsLike } from './evidence.ts';
 /** A violation whose reasons all have the same text. */
 function violate(...found: readonly Finding[]) {
   const traced = found.flatMap((one) =>
-    one.kind === 'trace finding' ? { ...one, message: one.detail, events: [] } : [],
+    one.kind === 'trace finding'
+      ? {
+          invariant: one.invariant,
+          isAtStart: one.isAtStart,
+          atNs: null,
+          message: one.detail,
+          events: [],
+        }
+      : [],
   );
   return {
     verdict: 'violation',
@@ -16,8 +24,9 @@ function violate(...found: readonly Finding[]) {
   } as const;
 }
 
-const OUTAGE = { kind: 'no service', detail: '' } as const;
-const RESTART = { kind: 'failed restart', detail: '' } as const;
+const OUTAGE = { kind: 'no service', of: 'writes', detail: '' } as const;
+const END = { what: '', hasExited: true, output: [] };
+const RESTART = { kind: 'failed restart', node: 1, end: END, detail: '' } as const;
 const STALE = { kind: 'counterexample', name: 'not linearizable', detail: '' } as const;
 const traced = (invariant: string, isAtStart = false) =>
   ({ kind: 'trace finding', invariant, isAtStart, atNs: null, detail: '' }) as const;

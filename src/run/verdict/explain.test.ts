@@ -46,34 +46,16 @@ test('a repeated request is blamed, and quoted, only if it has the value that ca
   expect(blamed.look).toContain('executed twice');
   expect(blamed.assumptions).toEqual([expect.stringContaining('"value":1')]);
   expect(JSON.stringify(explainHistory(STALE, LOSSY, repeat(2, 5)))).not.toContain('twice');
-  expect(explainHistory(STALE, LOSSY, repeat(1, 2)).look).not.toContain('twice');
+  expect(explainHistory(STALE, LOSSY, repeat(1, 2)).look).toBeUndefined();
 });
 
-test('a key that is gone after a restart of its node points at how the state is rebuilt', () => {
-  const lost = '0 1 2 write 1 \n 1 8 9 read null';
-  const told = explainHistory(lost, fault('crash', 2, 4), repeat(1, 5));
-  expect(told.look).toMatch(/^n2 restarted, and afterwards the key was gone/);
-  expect(told.assumptions).toEqual([]);
-  expect(explainHistory(MISMATCH, fault('crash', 2, 4)).look).toMatch(/^n2 restarted/);
-  expect(explainHistory(lost, fault('crash', 2, 0)).look).not.toContain('restarted');
-  expect(explainHistory(lost, fault('crash', 3, 4)).look).not.toContain('restarted');
-});
-
-test.each([MISMATCH, '0 1 2 write 1 \n 1 3 4 cas 1 2 \n 0 5 6 cas 1 3', '0 1 2 read 7'])(
-  'without a fault, the state machine comes first: %j',
+test.each([STALE, MISMATCH, '0 1 2 write 1 \n 1 8 9 read null', '0 1 2 read 7'])(
+  'an answer that fits several causes gets none, also after a restart: %j',
   (text) => {
-    const told = explainHistory(text, fault('crash', 1, 20));
-    expect(told.look).toContain('the state machine itself');
-    expect(JSON.stringify(told)).not.toContain('twice');
-    expect(explainHistory(text, LOSSY).look ?? '').not.toContain('the state machine itself');
+    expect(explainHistory(text).look).toBeUndefined();
+    expect(explainHistory(text, fault('crash', 2, 4)).look).toBeUndefined();
   },
 );
-
-test('a read that misses what another node has just acknowledged points at an old copy', () => {
-  const { look, alternative } = explainHistory(STALE);
-  expect(look).toContain('old copy');
-  expect(alternative).toContain('the state machine itself');
-});
 
 test('an outage names the exchange that repeats, and a run that serves does not', () => {
   const line = (time: number, from: string, to: string, body: object) =>

@@ -1,31 +1,27 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { pairEvents } from '../../../workloads/pair-events.ts';
 import { nodeName } from '../../base/network.ts';
 import { listReplicas } from '../../base/roles.ts';
-import type { Advice, AnswerFacts, WrongRead } from '../../contract/trace-check.ts';
-import {
-  guessWrongState,
-  type PastEvent,
-  type StateGuesses,
-} from '../../invariants/story/causes/wrong-state.ts';
+import type { RepeatedRequest } from '../../contract/system.ts';
+import type { Advice, WrongRead } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
-import { getFaultType } from '../../nemesis/faults/list.ts';
 import {
-  ACKNOWLEDGED_ALONE,
-  adviceFor,
-  adviceOnOrder,
+  adviseOnAnswer,
   adviseOnError,
-  findMissedWrite,
-  isMismatch,
+  adviseOnOrder,
+  cite,
   ONCE_RULE,
-} from '../findings/advice.ts';
+} from '../findings/answers/advice.ts';
+import { findKeyProblems } from '../findings/answers/misses.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
+import type { Symptom } from '../findings/symptom.ts';
 import type { RunRecords } from '../records/records.ts';
 import type { ClueLine, StoryLine, VerdictFile } from '../records/results.ts';
-import { gatherAnswerFacts } from './answer-facts.ts';
 import { wordOperations } from './check-history.ts';
 import { adviseOnDamage } from './damage.ts';
 import type { LogOrderProblem } from './log-order.ts';
 import { explainOutage } from './outage.ts';
+import { findExplainingRepeat } from './repeated-requests.ts';
 import {
   acknowledgedAlone,
   addNamedAnswers,
@@ -39,8 +35,7 @@ import {
   wrongAnswersOf,
 } from './story.ts';
 
-/** Without faults, a replica is not further behind than this. */
-const MAX_LAG_NS = 1e9;
+const MAJORITY_RULE = 'A write is acknowledged only when a majority has it on disk.';
 
 /** What the checks of the history have found, and what they assumed about its operations. */
 export interface CheckedAnswers {
@@ -60,8 +55,6 @@ export interface Contradiction extends CheckedAnswers {
   /** Set if an operation that failed for certain seems to have happened. */
   readonly onError: Advice | null;
   readonly staleRead: WrongRead | null;
-  /** Null without a wrong answer. */
-  readonly facts: AnswerFacts | null;
 }
 
 /** What led to a violation, as far as the records show it. */
@@ -86,13 +79,11 @@ export function findContradiction(
       : wrongAnswersOf(history, check, misordered);
   const lastNs = answers.at(-1)?.time;
   const alone = knowsWrites ? acknowledgedAlone(history, faults, reads, lastNs) : null;
-  const facts = gatherAnswerFacts(records, answers, reads, faults);
-  const onError = adviseOnError(findDoubtedErrors(history, check), answers, facts?.isCalm);
-  const read =
+  const onError = adviseOnError(findDoubtedErrors(history, check), answers);
+  const staleRead =
     knowsWrites && (alone ?? onError) === null ? findStaleRead(history, answers, reads) : null;
   const violatedNs = check?.counterexamples[0]?.atNs ?? lastNs;
-  const staleRead = read && facts && { ...read, facts };
-  return { ...checked, answers, violatedNs, alone, onError, staleRead, facts };
+  return { ...checked, answers, violatedNs, alone, onError, staleRead };
 }
 
 /**
@@ -109,7 +100,10 @@ export function explain(
     leaders,
     phases,
     findings = [],
-  }: Pick<VerdictFile, 'faults' | 'leaders' | 'phases' | 'findings'>,
+    anomaly,
+  }: Pick<VerdictFile, 'faults' | 'leaders' | 'phases' | 'findings'> & {
+    readonly anomaly: Symptom | null;
+  },
 ): Explanation {
   const { check, answers, alone, staleRead, reads } = contradiction;
   const outage = explainOutage(records, findings, phases, reads);
@@ -127,75 +121,50 @@ export function explain(
     advice:
       adviseOnDamage(faults, last, records.run.config.system.nodeNames) ??
       traced.advice ??
-      adviseOnAnswers(records, contradiction, faults),
+      adviseOnAnswers(records, contradiction, faults, anomaly),
   };
 }
 
 function adviseOnAnswers(
-  { run: { config }, history }: RunRecords,
+  records: RunRecords,
   contradiction: Contradiction,
   faults: readonly FaultRecord[],
+  anomaly: Symptom | null,
 ): Advice | null {
+  const {
+    run: { config },
+    history,
+  } = records;
   const { check, reads, knowsWrites, alone, onError } = contradiction;
-  if (!knowsWrites) return null;
-  if (onError !== null) return onError;
-  if (alone !== null) return ACKNOWLEDGED_ALONE;
   const { nodeNames } = config.system;
   const answers = hideProxies(contradiction.answers, config);
-  const isOrder = answers.length > 0 && check?.verdict !== 'violation';
-  if (isOrder) return adviceOnOrder(answers, reads, nodeNames);
-  const advice = adviceFor(hideProxies(history, config), answers, reads, { nodeNames });
-  const look = explainCutOffRead(history, answers, { faults, reads, nodeNames });
-  if (advice !== null && look !== null) return { ...advice, look };
-  const hidden = { ...contradiction, answers };
-  const { likely, possible } = guessFromState(hidden, faults, nodeNames);
-  const [guess] = likely;
-  if (guess === undefined) {
-    // A cas depends on the state machine's comparison, whatever the faults were.
-    const alternative = answers.at(-1)?.f === 'cas' ? possible.at(-1) : undefined;
-    if (advice === null) return alternative ? { rule: ONCE_RULE, look: alternative } : null;
-    return { ...advice, ...(alternative && { alternative }) };
-  }
-  if (advice === null || advice.rule === ONCE_RULE) return { rule: ONCE_RULE, look: guess };
-  return mayLag(hidden)
-    ? { ...advice, alternative: guess }
-    : { rule: advice.rule, look: guess, alternative: advice.look };
-}
-
-/** Why the state behind a wrong answer was wrong, if the history and the faults point at a cause. */
-function guessFromState(
-  { answers, facts }: Contradiction,
-  faults: readonly FaultRecord[],
-  nodeNames: readonly string[] | undefined,
-): StateGuesses {
-  const { node, f, time = 0 } = answers.at(-1) ?? {};
-  if (facts === null || facts.isOnlyBehind) return { likely: [], possible: [] };
-  const startNs = faults.findLast(
-    ({ kind, nodes, startNs }) =>
-      restartsForCertain(kind) && nodes.some((one) => one === node) && (startNs ?? time) < time,
-  )?.startNs;
-  // Without traces, an old value in a read may as well come from a node that is catching up.
-  const restart: PastEvent | undefined =
-    (facts.isKeyLost || f === 'cas') && node !== undefined && typeof startNs === 'number'
-      ? { name: nodeName(node, nodeNames), ageNs: time - startNs }
-      : undefined;
-  return guessWrongState(facts, { restart });
-}
-
-/** A node need not stop when its disk fails. */
-function restartsForCertain(kind: FaultRecord['kind']): boolean {
-  const { restartsNodes, failsDisks } = getFaultType({ kind });
-  return restartsNodes === 'once' && !failsDisks;
-}
-
-/** Whether a read missed a write that another node had just acknowledged, without any fault. */
-function mayLag({ answers, reads, facts }: Contradiction): boolean {
   const wrong = answers.at(-1);
-  const write = findMissedWrite(answers, reads);
-  if (!facts?.isCalm || wrong === undefined || write === undefined || isMismatch(wrong))
-    return false;
-  const isSameNode = wrong.node !== undefined && wrong.node === write.node;
-  return !isSameNode && (wrong.time ?? 0) - (write.time ?? 0) < MAX_LAG_NS;
+  if (!knowsWrites || wrong === undefined) return null;
+  if (onError !== null) return onError;
+  if (alone !== null) {
+    const look = `${nodeName(alone.node ?? 0, nodeNames)} acknowledged a write while a partition cut it off from a majority. So it probably does not wait for one.`;
+    return cite('acknowledges alone', MAJORITY_RULE, look, alone);
+  }
+  if (check?.verdict !== 'violation') return adviseOnOrder(answers, reads, nodeNames);
+  const ofKey = pairEvents(
+    hideProxies(
+      history.filter(({ key }) => key === wrong.key),
+      config,
+    ),
+  );
+  return (
+    explainCutOffRead(history, answers, { faults, reads, nodeNames }) ??
+    adviseOnRepeat(findExplainingRepeat(records, contradiction.answers, reads)) ??
+    (anomaly && adviseOnAnswer(wrong, findKeyProblems(ofKey, reads), anomaly, { nodeNames }))
+  );
+}
+
+function adviseOnRepeat(repeat: RepeatedRequest | undefined): Advice | null {
+  const look =
+    'The network delivered a request again that explains this answer. So that request is probably executed twice (§8).';
+  return repeat === undefined
+    ? null
+    : cite('executed twice', ONCE_RULE, look, { time: repeat.atNs });
 }
 
 /** Words an answer as the user's own model does. */

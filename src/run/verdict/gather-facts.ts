@@ -11,6 +11,7 @@ import { brokenAtNs, type StallActivity } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { latestRecords } from '../../nemesis/nemesis.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
+import { type Outage, UNCAUGHT } from '../findings/finding.ts';
 import { wasIdleEnough } from '../machine-watch.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { needsReads, phasesOf, planPhases } from '../plan/phases.ts';
@@ -28,7 +29,7 @@ import {
 import { compareWithHistory } from './fault-evidence.ts';
 import type { RunFacts } from './judge.ts';
 import { logOrderProblems } from './log-order.ts';
-import { explainFailedRestarts, findOtherRestarts } from './restarts.ts';
+import { explainFailedRestarts, findOtherRestarts, toDeadNode } from './restarts.ts';
 import { findCalmEndNs } from './rule-watch.ts';
 import {
   describeStuckMajority,
@@ -126,7 +127,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
       .map((one) => describeStuckMajority(one, system.nodeNames)),
     failedRestarts,
     unfinished: findLast(observations, 'unfinished')?.faults ?? [],
-    uncaught: ofType(observations, 'uncaught exception').map(({ message }) => message),
+    uncaught: ofType(observations, UNCAUGHT).map((one) => toDeadNode(UNCAUGHT, one)),
     otherRestarts: restarts.length,
     disturbedNodes: findLast(observations, 'disturbed nodes')?.nodes ?? [],
     rounds: countRounds(ofType(observations, 'round')),
@@ -172,7 +173,7 @@ function findServiceProblems(
   phases: readonly PhaseRecord[],
   reads: readonly string[],
   restarts: readonly RestartRecord[],
-): readonly string[] {
+): readonly Outage[] {
   const { run, history, observations } = records;
   const { system, durationMs, electionTimeoutMs } = run.config;
   if (!isJudgedByService(records)) {
@@ -280,6 +281,11 @@ function readTraces(
     ...event,
     atNs: time - (traceNs ?? 0),
   });
-  const told = { story: story.map(onRunClock), clues: clues.map(onRunClock), advice };
+  const citedNs = advice?.citedNs?.map((time) => time - (traceNs ?? 0));
+  const told = {
+    story: story.map(onRunClock),
+    clues: clues.map(onRunClock),
+    advice: advice && { ...advice, ...(citedNs && { citedNs }) },
+  };
   return { invariants: { ...rest, findings }, situations, stall, ...told };
 }

@@ -136,6 +136,7 @@ const COUNTEREXAMPLE = {
   violatingOperation: 3,
   atNs: 2e9,
 };
+const NO_LEADER = { of: 'writes', detail: 'no leader' } as const;
 const CUT = { how: 'interrupted', atNs: 12.34e9, ofNs: 60e9 } as const;
 const VIOLATION = { ...CHECK, verdict: 'violation', counterexamples: [COUNTEREXAMPLE] } as const;
 
@@ -189,7 +190,7 @@ describe('the verdict of a run', () => {
     const wrong = judge(
       facts({
         wrongAnswers: [{ kind: 'wrong answer', detail: 'stale' }],
-        serviceProblems: ['no leader'],
+        serviceProblems: [NO_LEADER],
       }),
     );
     expect(wrong.sentence).toBe('violation: wrong answer: stale');
@@ -212,7 +213,7 @@ describe('the verdict of a run', () => {
     const refusal = { ...finding, invariant: 'corrupted log', isAtStart: true };
     const findings = [refusal, { ...finding, invariant: 'log matching' }];
     const invariants = { events: 100, unread: [], diskFailures: [], starts: {}, findings };
-    expect(judge(facts({ invariants, serviceProblems: ['no leader'] })).reasons).toEqual([
+    expect(judge(facts({ invariants, serviceProblems: [NO_LEADER] })).reasons).toEqual([
       "broken invariant 'log matching': node 1: bad",
       'failed restart: corrupted log: node 1: bad',
       'no service: no leader',
@@ -220,7 +221,7 @@ describe('the verdict of a run', () => {
   });
 
   it('does not blame the store for an outage if the run ended early or a disk failed', () => {
-    const serviceProblems = ['no leader'];
+    const serviceProblems = [NO_LEADER];
     const diskFailures = [{ node: 1, atNs: 0, message: 'ENOSPC' }];
     const invariants = { events: 100, unread: [], diskFailures, starts: {}, findings: [] };
     expect(judge(facts({ serviceProblems, ending: CUT })).verdict).toBe('inconclusive');
@@ -463,7 +464,11 @@ describe("a client's fault that may never have ended", () => {
   const unfinished = [{ name: 'freeze', node: 2, reason: 'heal failed: timeout' }];
 
   it('never makes the store to blame for not recovering', () => {
-    const stuck = { serviceProblems: ['no write succeeded'], failedRestarts: ['n2 exited'] };
+    const end = { what: 'n2 exited', hasExited: true, output: [] };
+    const stuck = {
+      serviceProblems: [NO_LEADER],
+      failedRestarts: [{ kind: 'failed restart', node: 2, end, detail: end.what }],
+    } as const;
     expect(judge(facts(stuck)).verdict).toBe('violation');
     expect(judge(facts({ ...stuck, unfinished })).sentence).toMatch(
       /^inconclusive: the fault 'freeze' may not have ended on n2, .*heal failed: timeout/,

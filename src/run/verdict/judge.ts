@@ -1,3 +1,4 @@
+import { phrase } from '../../../checker/models/phrase.ts';
 import { plural } from '../../../checker/plural.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import { nodeName } from '../../base/network.ts';
@@ -8,14 +9,15 @@ import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import { getFaultType } from '../../nemesis/faults/list.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
+import { toFailure } from '../findings/failure.ts';
 import {
+  type DeadNode,
   type DisprovedFault,
-  FAILED_RESTART,
   type Finding,
   makeFindingKey,
   OUTAGE,
+  type Outage,
   type TimeoutsFinding,
-  UNCAUGHT,
   type WrongAnswer,
 } from '../findings/finding.ts';
 import { describePromise } from '../findings/promise.ts';
@@ -45,18 +47,18 @@ export interface RunFacts {
   readonly convergence: Convergence | null;
   readonly nodeNames?: readonly string[] | undefined;
   readonly wrongAnswers: readonly WrongAnswer[];
-  /** How the store failed to serve after the faults, in a sentence each. */
-  readonly serviceProblems: readonly string[];
+  /** How the store failed to serve after the faults. */
+  readonly serviceProblems: readonly Outage[];
   /** How bare majorities failed to serve. Default: none did */
-  readonly stuckMajorities?: readonly string[];
+  readonly stuckMajorities?: readonly Outage[];
   /**
    * What each node did that could not start again after a fault, with the last lines of its log.
    */
-  readonly failedRestarts: readonly string[];
+  readonly failedRestarts: readonly DeadNode[];
   /** The client's faults that may never have ended. Default: none */
   readonly unfinished?: readonly UnfinishedFault[];
   /** The exceptions and panics that ended nodes, with their stacks. Default: none */
-  readonly uncaught?: readonly string[];
+  readonly uncaught?: readonly DeadNode[];
   /** How often something else restarted a node. Default: never */
   readonly otherRestarts?: number;
   /** Those that Kubernetes has restarted by itself, or keeps down. Default: none */
@@ -91,7 +93,7 @@ type Effects = VerdictFile['effects'];
 /** A verdict with its reasons. */
 export type Judgement = Pick<
   VerdictFile,
-  'verdict' | 'sentence' | 'summary' | 'reasons' | 'findings' | 'effects'
+  'verdict' | 'sentence' | 'summary' | 'reasons' | 'findings' | 'failure' | 'effects'
 >;
 
 type RunCheck = (facts: RunFacts) => readonly Finding[];
@@ -142,6 +144,7 @@ export function judge(all: RunFacts): Judgement {
       summary,
       reasons,
       findings,
+      ...(found[0] && { failure: toFailure(found[0], verdict === 'violation') }),
       effects,
     };
   };
@@ -177,8 +180,8 @@ export function judge(all: RunFacts): Judgement {
 function findBrokenSafety(facts: RunFacts): Finding[] {
   const { check, invariants } = facts;
   const counterexamples = (check?.counterexamples ?? []).map(
-    ({ kind: name = 'not linearizable', explanation: detail }) =>
-      ({ kind: 'counterexample', name, detail }) as const,
+    ({ kind: name = 'not linearizable', explanation: detail, statement }) =>
+      ({ kind: 'counterexample', name, detail, statement }) as const,
   );
   const broken = listTraceFindings(facts).filter(({ isAtStart }) => !isAtStart);
   const leading = invariants?.rules === undefined ? 0 : 1;
@@ -187,8 +190,8 @@ function findBrokenSafety(facts: RunFacts): Finding[] {
 
 function listTraceFindings({ invariants }: RunFacts) {
   return (invariants?.findings ?? []).map(
-    ({ invariant, isAtStart = false, atNs, message: detail }) =>
-      ({ kind: 'trace finding', invariant, isAtStart, atNs, detail }) as const,
+    ({ invariant, isAtStart = false, atNs, message: detail, statement }) =>
+      ({ kind: 'trace finding', invariant, isAtStart, atNs, detail, statement }) as const,
   );
 }
 
@@ -198,8 +201,8 @@ function findWrongAnswers({ wrongAnswers }: RunFacts): readonly Finding[] {
 
 function findDeadNodes(facts: RunFacts): Finding[] {
   return [
-    ...(facts.uncaught ?? []).map((detail): Finding => ({ kind: UNCAUGHT, detail })),
-    ...facts.failedRestarts.map((detail): Finding => ({ kind: FAILED_RESTART, detail })),
+    ...(facts.uncaught ?? []),
+    ...facts.failedRestarts,
     ...listTraceFindings(facts).filter(({ isAtStart }) => isAtStart),
   ];
 }
@@ -218,9 +221,9 @@ function findOutages(facts: RunFacts): Finding[] {
   if (ending.how !== 'complete' || findBrokenDisks(facts).length > 0) return [];
   // These times must not be taken for the length of the other outage.
   const stuck = stuckMajorities.map((one) =>
-    serviceProblems.length > 0 ? `during a fault, ${one}` : one,
+    serviceProblems.length > 0 ? { ...one, detail: phrase`during a fault, ${one.detail}` } : one,
   );
-  return [...serviceProblems, ...stuck].map((detail) => ({ kind: OUTAGE, detail }));
+  return [...serviceProblems, ...stuck].map((outage) => ({ kind: OUTAGE, ...outage }));
 }
 
 /** Nodes that stopped because of their disks, although no fault affected these. */

@@ -1,5 +1,6 @@
 import { keyText } from '../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { aside, asProof, phrase } from '../../../checker/models/phrase.ts';
 import { pairEvents } from '../../../workloads/pair-events.ts';
 import { formatSeconds } from '../../base/time.ts';
 import type { WrongAnswer } from '../findings/finding.ts';
@@ -38,18 +39,18 @@ export function logOrderProblems(
       const when = `called at ${secondsText(call)}, answered at ${secondsText(event)}`;
       reversed ??= {
         kind: isRead ? 'outdated state' : 'answers out of order',
-        detail: `${operationText(event)} (${when}) ${verb} entry ${event.logIndex}, but ${earlierText(before, reads)}`,
+        detail: phrase`${operationText(event)} ${aside(`(${when})`)} ${verb} entry ${event.logIndex}${asProof(', ', `but ${earlierText(before, reads)}`)}`,
         answers: [before, event],
       };
     }
     const other = isRead ? undefined : writes.get(event.logIndex);
     if (other !== undefined) {
-      const [one, two] = [other, event].map(
-        (each) => `${operationText(each)} (answered at ${secondsText(each)})`,
+      const [one = [], two = []] = [other, event].map(
+        (each) => phrase`${operationText(each)} ${aside(`(answered at ${secondsText(each)})`)}`,
       );
       shared ??= {
         kind: 'answers out of order',
-        detail: `${one} and ${two} both became log entry ${event.logIndex}`,
+        detail: phrase`${one} and ${two} both became log entry ${event.logIndex}`,
         answers: [other, event],
       };
     }

@@ -8,6 +8,7 @@ export interface LoggedMessage {
   readonly atNs: number;
   readonly from: string;
   readonly to: string;
+  readonly id?: number | undefined;
   readonly body: unknown;
 }
 

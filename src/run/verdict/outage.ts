@@ -24,17 +24,6 @@ const MAX_TEXT = 240;
 const RULE =
   'Nodes that can reach each other must make progress. A refusal or an acknowledgement changes what is sent next.';
 const SERVICE_RULE = 'A store must serve again after all faults have healed.';
-const QUESTIONS: Readonly<Record<Loop['kind'] | 'vote', string>> = {
-  snapshot:
-    'Does the receiver install the snapshot and say so? Does the sender then continue with the entry after it (nextIndex and matchIndex in Raft)?',
-  'refused request':
-    'What does the sender do with this refusal? A Raft leader must lower nextIndex, or send a snapshot if it no longer has those entries. If the request is right, why is it refused?',
-  'same refusal':
-    'The requests differ, but none fits. What does the sender do with this refusal? A Raft leader must go back to an entry that the follower has, or send a snapshot.',
-  entries:
-    'Does the receiver acknowledge these entries? Does the sender then continue after them (nextIndex and matchIndex in Raft)?',
-  vote: 'Why is this vote refused? A voter compares the terms of the last entries first, and their indexes only if the terms are equal. It may vote again in each new term.',
-};
 
 /** Names the exchange that repeats during an outage, and who waits for whom. Null if neither shows. */
 export function explainOutage(
@@ -59,7 +48,11 @@ export function explainOutage(
   const tell = (message: LoggedMessage | undefined, text: string): readonly ClueLine[] => {
     const [node, to] = [message?.from, message?.to].map(findNode);
     if (message === undefined || node === undefined) return [];
-    const receiver = to === undefined ? {} : { to };
+    const { id: messageId } = message;
+    const receiver = {
+      ...(to !== undefined && { to }),
+      ...(messageId !== undefined && { messageId }),
+    };
     return [{ node, ...receiver, atNs: message.atNs, text, messages: [quote(message.body)] }];
   };
   const isRefused = kind === 'refused request' || kind === 'same refusal';
@@ -77,7 +70,7 @@ export function explainOutage(
       rule: RULE,
       loop: describeLoop(loop),
       waits: `${request.from} waits for ${request.to} to ${describeRequest(loop)}${clients}.`,
-      look: QUESTIONS[isVote ? 'vote' : kind],
+      look: '',
     },
     clues: [
       ...tell(request, `sends ${request.to} the last of these ${loop.type} messages`),
@@ -113,33 +106,23 @@ function adviseOnRoles(
     );
   const silent = roles.filter(({ isUp }) => !isUp);
   const leaders = roles.filter(({ role }) => role === 'leader');
-  const advise = (waits: string, look: string) => ({ rule: SERVICE_RULE, waits, look });
+  const advise = (waits: string) => ({ rule: SERVICE_RULE, waits, look: '' });
   if (2 * silent.length >= roles.length) {
-    return advise(
-      `Clients wait for ${list(silent)}, which did not answer at the end.`,
-      `Without ${list(silent)}, there is no majority. The end of the logs may say what keeps a node from serving.`,
-    );
+    return advise(`Clients wait for ${list(silent)}, which did not answer at the end.`);
   }
   const [leader] = leaders;
   if (leader === undefined) {
     if (roles.some(({ isUp, role = 'unknown' }) => isUp && role === 'unknown')) return null;
-    return advise(
-      'Clients wait for a leader, but no node said at the end that it leads.',
-      'A majority of the nodes answered, and still none led. Do they start elections, and why is a vote refused?',
-    );
+    return advise('Clients wait for a leader, but no node said at the end that it leads.');
   }
   if (leaders.length > 1) {
-    return advise(
-      `Clients wait for ${list(leaders)}, which each said at the end that it leads.`,
-      'Several nodes lead although no fault is in force. Do they reach each other again, and does a replaced leader step down?',
-    );
+    return advise(`Clients wait for ${list(leaders)}, which each said at the end that it leads.`);
   }
   const answers = records.history.filter(({ node }) => node === leader.node);
   const error = findCommonestError(answers, healedNs);
   if (error === undefined) return null;
   return advise(
     `Clients wait for ${name(leader)}, which said at the end that it leads. Its most frequent error was ${visible(valueText(error))}.`,
-    `${name(leader)} leads, but no write succeeds. Does it reach its followers again after a fault, and do they accept its entries? Its log may say what it waits for.`,
   );
 }
 
@@ -201,8 +184,8 @@ function* readMessages(
     const atNs = Number(/^{"time":([\d.e+]+)/.exec(line)?.[1]) - startNs;
     if (!isWanted(atNs)) continue;
     try {
-      const { from, to, body, repeated } = JSON.parse(line);
-      if (repeated !== true) yield { atNs, from, to, body };
+      const { from, to, id, body, repeated } = JSON.parse(line);
+      if (repeated !== true) yield { atNs, from, to, id, body };
     } catch {
       // A kill has cut off the last line.
     }

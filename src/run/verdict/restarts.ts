@@ -1,29 +1,27 @@
 import { inflect } from '../../../checker/plural.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { getFaultType } from '../../nemesis/faults/list.ts';
+import { type DeadNode, FAILED_RESTART } from '../findings/finding.ts';
+import { splitEnd } from '../findings/stored-findings.ts';
+import type { EndRecord } from '../records/records.ts';
 import type { RestartRecord } from '../records/results.ts';
-
-/** A node that did not start again after a fault. */
-interface FailedRestart {
-  readonly node: number;
-  readonly message: string;
-}
 
 /**
  * Puts the nodes that did not start again together with the faults that had stopped them. Such a
  * fault had an effect, although its usual sign, a new process, never came.
  */
 export function explainFailedRestarts(
-  restarts: readonly FailedRestart[],
+  restarts: readonly EndRecord[],
   measured: readonly FaultRecord[],
-): { readonly failedRestarts: readonly string[]; readonly faults: readonly FaultRecord[] } {
+): { readonly failedRestarts: readonly DeadNode[]; readonly faults: readonly FaultRecord[] } {
   const causes = restarts.flatMap(({ node }) => findCauses(node, measured));
   const evidence = 'a node went down and could not start again';
   return {
-    failedRestarts: restarts.map(({ node, message }) => {
-      const names = findCauses(node, measured).map(({ id, kind }) => `${id} (${kind})`);
+    failedRestarts: restarts.map((record) => {
+      const names = findCauses(record.node, measured).map(({ id, kind }) => `${id} (${kind})`);
       const noun = inflect(names.length, 'fault');
-      return names.length === 0 ? message : `after ${noun} ${names.join(', ')}, ${message}`;
+      const after = names.length === 0 ? undefined : `after ${noun} ${names.join(', ')}`;
+      return { ...toDeadNode(FAILED_RESTART, record), after };
     }),
     faults: measured.map((fault) =>
       fault === causes[0] && fault.hadEffect !== true
@@ -31,6 +29,13 @@ export function explainFailedRestarts(
         : fault,
     ),
   };
+}
+
+export function toDeadNode(
+  kind: DeadNode['kind'],
+  { node, message, end, atNs }: EndRecord,
+): DeadNode {
+  return { kind, node, atNs, end: end ?? splitEnd(message), detail: message };
 }
 
 /** The faults that stopped a node since it was last seen to start again. */

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { printPhrase, toPhrase } from '../../../checker/models/phrase.ts';
+import type { Outage } from '../findings/finding.ts';
 import { flawedRun } from '../testing/flawed-run.ts';
 import { runInFolder } from '../testing/run-in-folder.ts';
 import { endlessOutage, type ServiceRecords, serviceProblems } from './service.ts';
@@ -20,7 +22,7 @@ function writes(error?: string): readonly HistoryEvent[] {
 }
 
 function problems(changes: Partial<ServiceRecords>): readonly string[] {
-  return serviceProblems({
+  const found = serviceProblems({
     history: writes(),
     phases: PHASES,
     reads: ['read'],
@@ -30,7 +32,10 @@ function problems(changes: Partial<ServiceRecords>): readonly string[] {
     electionTimeoutMs: 200,
     ...changes,
   });
+  return found.map(print);
 }
+
+const print = ({ detail }: Outage) => printPhrase(toPhrase(detail));
 
 describe('a store of which nobody knows how soon it has to serve', () => {
   const warmUp = { name: 'warm-up', startNs: 0, endNs: 10e9, ...COUNTS, okWrites: 9 } as const;
@@ -38,7 +43,7 @@ describe('a store of which nobody knows how soon it has to serve', () => {
   const history = writes('no such table');
 
   it('must do something in 40 s, and the most frequent error is named', () => {
-    expect(endlessOutage({ history, phases }, 1_000)).toEqual([
+    expect(endlessOutage({ history, phases }, 1_000).map(print)).toEqual([
       "no operation succeeded for 40 s after the last fault had healed; the most frequent error was 'no such table'",
     ]);
     expect(endlessOutage({ history, phases: PHASES }, 1_000)).toEqual([]);

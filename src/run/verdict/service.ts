@@ -1,5 +1,6 @@
 import { onlyReads, TXN } from '../../../checker/history/steps.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { aside, asProof, phrase, type Words } from '../../../checker/models/phrase.ts';
 import { plural } from '../../../checker/plural.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
@@ -7,6 +8,7 @@ import type { Observation } from '../../contract/system.ts';
 import type { MajorityRecord } from '../../nemesis/majorities.ts';
 import type { Service } from '../../nemesis/scenario/clients.ts';
 import { endpointNames } from '../../nemesis/targets/links.ts';
+import type { Outage } from '../findings/finding.ts';
 import type { PhaseRecord } from '../records/results.ts';
 import type { Convergence } from './convergence.ts';
 
@@ -71,7 +73,7 @@ export interface ServiceRecords {
  * How a store failed to serve before the first fault, or after the last one had healed. Empty if it
  * served. This is fair only if the machine was not too busy.
  */
-export function serviceProblems(records: ServiceRecords): readonly string[] {
+export function serviceProblems(records: ServiceRecords): readonly Outage[] {
   const { phases, unreadKeys, convergence, stuck, roles, warmUpMs = Infinity } = records;
   const phaseOf = (name: PhaseRecord['name']) => phases.find((phase) => phase.name === name);
   const warmUp = phaseOf('warm-up');
@@ -80,27 +82,30 @@ export function serviceProblems(records: ServiceRecords): readonly string[] {
   if (healed === undefined || final === undefined) return [];
   const endNs = Math.min(warmUp?.endNs ?? 0, warmUpMs * NS_PER_MS);
   const before = warmUp === undefined ? [] : outagesIn(records, { ...warmUp, endNs });
-  const after = outagesIn(records, healed).map((lastedNs) =>
+  const doing = `at the end, ${roles.map((role) => describeRole(role, records.nodeNames)).join(', ')}`;
+  const outages: Outage[] = before.map((lastedNs) => ({
+    of: 'writes',
+    detail: `${describeOutage(lastedNs)} before the first fault`,
+  }));
+  const add = (of: Outage['of'], words: Words) =>
+    outages.push({ of, detail: phrase`${words}${asProof('; ', doing)}` });
+  for (const lastedNs of outagesIn(records, healed)) {
     // Such an outage has not ended, so the length of the phase is not its length.
-    lastedNs === healed.endNs - healed.startNs
-      ? `no write succeeded ${AFTER_FAULTS}, although clients tried for ${formatSeconds(lastedNs, 0)}`
-      : `${describeOutage(lastedNs)} ${AFTER_FAULTS}`,
-  );
+    const isEndless = lastedNs === healed.endNs - healed.startNs;
+    const endless = `no write succeeded ${AFTER_FAULTS}, although clients tried for ${formatSeconds(lastedNs, 0)}`;
+    add('writes', isEndless ? endless : `${describeOutage(lastedNs)} ${AFTER_FAULTS}`);
+  }
   const lasted = formatSeconds(final.endNs - healed.startNs, 0);
   if (unreadKeys > 0) {
-    after.push(`${plural(unreadKeys, 'key')} could not be read for ${lasted} ${AFTER_FAULTS}`);
+    add('reads', `${plural(unreadKeys, 'key')} could not be read for ${lasted} ${AFTER_FAULTS}`);
   }
   if (convergence !== null && !convergence.reached && !convergence.diverged) {
-    after.push(
-      `the nodes did not reach the same state within ${lasted} (${convergence.detail}) ${AFTER_FAULTS}`,
-    );
+    const why = phrase`${aside(' (')}${asProof('', convergence.detail)}${aside(')')}`;
+    const detail = phrase`the nodes did not reach the same state within ${lasted}${why} ${AFTER_FAULTS}${asProof('', `; ${doing}`)}`;
+    outages.push({ of: 'convergence', detail });
   }
-  const doing = roles.map((role) => describeRole(role, records.nodeNames)).join(', ');
-  return [
-    ...before.map((lastedNs) => `${describeOutage(lastedNs)} before the first fault`),
-    ...after.map((problem) => `${problem}; at the end, ${doing}`),
-    ...(stuck === undefined ? [] : [`${describeStuck(stuck)}; at the end, ${doing}`]),
-  ];
+  if (stuck !== undefined) add('reads', describeStuck(stuck));
+  return outages;
 }
 
 function describeOutage(lastedNs: number): string {
@@ -120,7 +125,7 @@ function describeStuck({ lastedMs, errors }: NonNullable<Convergence['stuck']>):
 export function endlessOutage(
   { history, phases }: Pick<ServiceRecords, 'history' | 'phases'>,
   electionTimeoutMs: number,
-): readonly string[] {
+): readonly Outage[] {
   const phaseOf = (name: PhaseRecord['name']) => phases.find((phase) => phase.name === name);
   const warmUp = phaseOf('warm-up');
   const healed = phaseOf('healed');
@@ -134,17 +139,21 @@ export function endlessOutage(
   if (history.some(({ error, time = 0 }) => error === 'mismatch' && time >= healed.startNs))
     return [];
   const error = findCommonestError(history, healed.startNs);
-  const why = error === undefined ? '' : `; the most frequent error was '${error}'`;
+  const why = error === undefined ? '' : asProof('; ', `the most frequent error was '${error}'`);
   const lasted = formatSeconds(final.endNs - healed.startNs, 0);
-  return [`no operation succeeded for ${lasted} ${AFTER_FAULTS}${why}`];
+  return [
+    { of: 'writes', detail: phrase`no operation succeeded for ${lasted} ${AFTER_FAULTS}${why}` },
+  ];
 }
 
 /** How a bare majority failed to serve. */
 export function describeStuckMajority(
   { nodes, lastedNs }: MajorityRecord,
   names: NodeNames,
-): string {
-  return `no write succeeded for ${formatSeconds(lastedNs, 0)}, although ${endpointNames(nodes, names)} were up and connected, and are a majority`;
+): Outage {
+  const majority = `${endpointNames(nodes, names)} were up and connected`;
+  const detail = `${describeOutage(lastedNs)}, although ${majority}, and are a majority`;
+  return { of: 'writes', detail };
 }
 
 /** Without faults, a write is hardly ever so many times later than on average. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { describeWorkload } from '../../../workloads/own/own.ts';
-import { adviseOnError } from '../findings/advice.ts';
+import { adviseOnError } from '../findings/answers/advice.ts';
 import type { RunRecords } from '../records/records.ts';
 import { checkHistory } from './check-history.ts';
 import {
@@ -49,7 +49,7 @@ test('a refused write that took effect is in the story, and the advice is about 
     'answers process 0: write 2 on x failed ("no leader")',
     'answers process 1: read 2 on x',
   ]);
-  expect(advice).toContain('code 0 or 13');
+  expect(advice).toContain('must not get a definite error');
   expect(tell(REFUSED, { type: 'ok', f: 'cas', value: [2, 3] }).advice).toBe(advice);
 });
 

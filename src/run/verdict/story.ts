@@ -4,9 +4,9 @@ import type { HistoryEvent } from '../../../checker/index.ts';
 import { findAnswer, pairEvents } from '../../../workloads/pair-events.ts';
 import { wasInForce } from '../../base/fault-times.ts';
 import { nodeName } from '../../base/network.ts';
-import type { WrongRead } from '../../contract/trace-check.ts';
+import type { Advice, WrongRead } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
-import { findMissedWrite } from '../findings/advice.ts';
+import { cite, findMissedWrite, READ_RULE } from '../findings/answers/advice.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import type { ClueLine, LeaderRecord, StoryLine } from '../records/results.ts';
 import type { LogOrderProblem } from './log-order.ts';
@@ -25,25 +25,25 @@ export function acknowledgedAlone(
 ): HistoryEvent | null {
   for (const { call, answer } of pairEvents(history.filter(({ time = 0 }) => time <= untilNs))) {
     if (answer?.type !== 'ok' || answer.node === undefined || reads.includes(answer.f)) continue;
-    if (isCutOff(faults, answer.node, call.time ?? 0, answer.time ?? 0)) return answer;
+    if (findCut(faults, answer.node, call.time ?? 0, answer.time ?? 0)) return answer;
   }
   return null;
 }
 
-/** Whether one fault kept a node from reaching a majority for all of this time. */
-function isCutOff(
+/** The fault that kept a node from reaching a majority for all of this time. */
+function findCut(
   faults: readonly FaultRecord[],
   node: number,
   fromNs: number,
   toNs: number,
-): boolean {
-  return faults.some(
+): FaultRecord | undefined {
+  return faults.find(
     (fault) => fault.withoutMajority?.includes(node) && wasInForce(fault, fromNs, toNs),
   );
 }
 
 /**
- * Where to look if the node of a stale read was cut off ever since the others took the write that it
+ * The advice if the node of a stale read was cut off ever since the others took the write that it
  * missed. That explains the answer, so nothing suggests that the write is lost. Null otherwise.
  *
  * @param answers those that contradict each other. The last one is wrong
@@ -52,7 +52,7 @@ export function explainCutOffRead(
   history: readonly HistoryEvent[],
   answers: readonly HistoryEvent[],
   { faults, reads, nodeNames }: CutOffContext,
-): string | null {
+): Advice | null {
   const wrong = answers.at(-1);
   const write = findMissedWrite(answers, reads);
   if (wrong?.node === undefined || write?.node === undefined || write.node === wrong.node)
@@ -60,9 +60,11 @@ export function explainCutOffRead(
   const call = history.findLast(
     ({ process, index }) => process === write.process && index < write.index,
   );
-  if (!isCutOff(faults, wrong.node, call?.time ?? 0, wrong.time ?? 0)) return null;
+  const cut = findCut(faults, wrong.node, call?.time ?? 0, wrong.time ?? 0);
+  if (cut === undefined) return null;
   const [reader, writer] = [wrong.node, write.node].map((node) => nodeName(node, nodeNames));
-  return `${reader} was cut off from a majority from before ${writer} took the write until it answered the read. So ${reader} probably answered from an old copy. How does a node make sure that it still leads, and has applied everything, before it answers?`;
+  const look = `${reader} was cut off from a majority from before ${writer} took the write until it answered the read. So ${reader} probably answered from an old copy.`;
+  return cite('cut-off node reads', READ_RULE, look, { time: cut.startNs ?? 0 });
 }
 
 /** What is needed to tell whether a node was cut off when it answered. */

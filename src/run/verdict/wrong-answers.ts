@@ -1,5 +1,6 @@
 import { keyText, valueText } from '../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { aside, asProof, type Phrase, phrase } from '../../../checker/models/phrase.ts';
 import { formatSeconds } from '../../base/time.ts';
 import type { WrongAnswer } from '../findings/finding.ts';
 
@@ -15,7 +16,9 @@ export function wrongAnswers(
   const answers = history.filter(({ process, type }) => process !== 'nemesis' && type !== 'invoke');
   const errors = Object.entries(impossibleErrors).flatMap(([error, reason]) => {
     const first = answers.find((answer) => answer.error === error);
-    return first === undefined ? [] : [`${answerText(first)} was answered '${error}': ${reason}`];
+    return first === undefined
+      ? []
+      : [phrase`${answerText(first)} was answered '${error}'${asProof(': ', reason)}`];
   });
   return [...errors, ...misplacedValue(history, answers)].map((detail) => ({
     kind: 'wrong answer',
@@ -27,7 +30,7 @@ export function wrongAnswers(
 function misplacedValue(
   history: readonly HistoryEvent[],
   answers: readonly HistoryEvent[],
-): readonly string[] {
+): readonly Phrase[] {
   const keysOf = new Map<string, Set<string>>();
   const appended = new Set<string>();
   for (const { type, f, key = '', value } of history) {
@@ -45,12 +48,12 @@ function misplacedValue(
     if (keys === undefined || keys.has(key)) continue;
     const [other = ''] = keys;
     return [
-      `${answerText(answer)} returned ${valueText(value)}, which was written to ${keyText(other)} but never to ${keyText(key)}`,
+      phrase`${answerText(answer)} returned ${valueText(value)}, which was written to ${keyText(other)} but never to ${keyText(key)}`,
     ];
   }
   return [];
 }
 
-function answerText({ process, f, key = '', time = 0 }: HistoryEvent): string {
-  return `process ${process}'s ${f} of ${keyText(key)}, which ended at ${formatSeconds(time)},`;
+function answerText({ process, f, key = '', time = 0 }: HistoryEvent): Phrase {
+  return phrase`process ${process}'s ${f} of ${keyText(key)}${aside(`, which ended at ${formatSeconds(time)},`)}`;
 }

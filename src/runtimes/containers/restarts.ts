@@ -1,15 +1,11 @@
 import type { Clock } from '../../base/clock.ts';
 import { advise, type NodeFacts } from '../../base/diagnosis.ts';
 import { HarnessError } from '../../base/errors.ts';
-import {
-  blameFailedRestart,
-  describeStartMoment,
-  mentionsFullDisk,
-} from '../../base/failed-restart.ts';
+import { describeStartMoment, mentionsFullDisk } from '../../base/failed-restart.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { blameUncaught, findLastWords, findUncaught } from '../../base/uncaught.ts';
 import type { NodeId } from '../../contract/system.ts';
-import { describeLogEnd } from '../remote/log-end.ts';
+import { blameFailedRestart, describeLogEnd } from '../remote/log-end.ts';
 import type { Exit, NodeProcesses } from './node-processes.ts';
 
 /** The default of `RestartsOptions.restartMs`. */
@@ -102,8 +98,12 @@ export class Restarts {
       // Only a store of the user's has this timeout.
       const fix =
         exitCode === null && restartMs !== undefined ? advise(inspect(node), 'restart') : '';
-      const log = describeLogEnd(await readLog(node));
-      fail(blameFailedRestart(node, `${services.get(node)} ${what} ${when}.${fix} ${log}`));
+      const end = {
+        what: `${services.get(node)} ${what} ${when}`,
+        hasExited: exitCode !== null,
+        advice: fix.trim(),
+      };
+      fail(blameFailedRestart(node, end, await readLog(node)));
     };
     const isDue = (node: NodeId) => this.#isStarting(node) && !this.damaged.has(node);
     await Promise.all([...this.#restarts].filter(([node]) => isDue(node)).map(wait));
@@ -150,7 +150,8 @@ export class Restarts {
       return fail(new HarnessError(`${name} exited after an interrupted call, and ${why}. ${log}`));
     }
     if (when === null) return fail(blameExit(exit, name, lines));
-    fail(blameFailedRestart(node, `${name} exited with code ${exitCode} ${when}. ${log}`));
+    const end = { what: `${name} exited with code ${exitCode} ${when}`, hasExited: true };
+    fail(blameFailedRestart(node, end, lines));
   }
 
   async #start(node: NodeId, isHealed: boolean, exitCode: number | null = null): Promise<void> {

@@ -74,6 +74,10 @@ export class PodLog {
     return describeLogEnd(this.#tail);
   }
 
+  get lastLines(): readonly string[] {
+    return this.#tail;
+  }
+
   async close(): Promise<void> {
     this.#stream?.stop();
     await this.#stream?.ended;

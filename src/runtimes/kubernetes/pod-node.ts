@@ -1,9 +1,9 @@
 import { Socket } from 'node:net';
 import { advise, describeNode, type NodeFacts } from '../../base/diagnosis.ts';
 import { HarnessError } from '../../base/errors.ts';
-import { blameFailedRestart } from '../../base/failed-restart.ts';
 import { getPort } from '../../base/roles.ts';
 import type { ClusterConfig, NodeId } from '../../contract/system.ts';
+import { blameFailedRestart } from '../remote/log-end.ts';
 import type { NodeState } from '../remote/observer.ts';
 import { Agent } from './agent/agent.ts';
 import type { Peer } from './agent/rules.ts';
@@ -251,12 +251,16 @@ export class PodNode {
   /** It is a finding about the store only if Kubernetes has given it all that it needs. */
   async makeRestartError(when: string): Promise<Error> {
     const facts = await this.inspect();
-    const message = `${describeNode(facts)} (${when}).${advise(facts, 'restart')} ${this.log.describe()}`;
+    const [what, advice] = [`${describeNode(facts)} (${when})`, advise(facts, 'restart')];
     const isSilent = !this.isStarting && !this.#isCrashed;
     const hasFailed = this.hasExited && this.#findExit()?.reason === 'Error';
     return isSilent || hasFailed
-      ? blameFailedRestart(this.#options.node, message)
-      : new HarnessError(message);
+      ? blameFailedRestart(
+          this.#options.node,
+          { what, advice: advice.trim(), hasExited: hasFailed },
+          this.log.lastLines,
+        )
+      : new HarnessError(`${what}.${advice} ${this.log.describe()}`);
   }
 
   async close(): Promise<void> {

@@ -93,7 +93,11 @@ export class ProcessMachine implements Machine {
       // Unlike `exit`, this comes after the last output.
       child.on('close', (code, signal) => {
         if (signal === null) return end(exitWithCode(code ?? 0));
-        end({ ...exitWithCode(128 + constants.signals[signal]), what: `was killed by ${signal}` });
+        end({
+          ...exitWithCode(128 + constants.signals[signal]),
+          what: `was killed by ${signal}`,
+          hasExited: false,
+        });
       });
     });
   }

@@ -16,6 +16,8 @@ export interface MachineEvents {
   log(bytes: Uint8Array, virtualNs?: number): void;
   /** The program is between two calls to its simulated disk. */
   changedDisk?(moment: DiskMoment): void;
+  /** A call to its simulated disk has failed because of a fault. */
+  diskFailed?(call: 'write' | 'sync'): void;
   /** The program ended by itself. */
   ended(exit: ProgramExit): void;
 }
@@ -30,6 +32,8 @@ export interface ProgramExit {
   readonly mayBeMachine?: boolean;
   /** As a shell shows it. Missing if the simulator ended the program. */
   readonly code?: number;
+  /** Whether it has chosen that code itself. */
+  readonly hasExited?: boolean;
   /** The exception or trap that ended it, if the machine saw one. Otherwise only its log can tell. */
   readonly uncaught?: Uncaught;
 }
@@ -38,7 +42,12 @@ export interface ProgramExit {
 const KILLED_CODE = 137;
 
 export function exitWithCode(code: number): ProgramExit {
-  return { what: `exited with code ${code}`, code, mayBeMachine: code === KILLED_CODE };
+  return {
+    what: `exited with code ${code}`,
+    code,
+    hasExited: true,
+    mayBeMachine: code === KILLED_CODE,
+  };
 }
 
 /**

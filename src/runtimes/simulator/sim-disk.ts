@@ -59,6 +59,8 @@ export class SimDisk implements Disk {
   readonly content: DiskContent = new DiskContent();
   /** Called after a change that is not durable yet. It may kill the process. */
   onChange: (moment: DiskMoment) => void = () => {};
+  /** Called when a fault makes a call fail. */
+  onFailure: (call: 'write' | 'sync') => void = () => {};
   readonly #random: Random;
   readonly #later: (delayNs: number, action: () => void) => void;
   readonly #rates: DiskFailureRates | null;
@@ -189,6 +191,7 @@ export class SimDisk implements Disk {
     if (failsNextSync && isSync) this.#problem = { ...this.#problem, failsNextSync: false };
     if ((isFull && operation === 'append') || (failsNextSync && isSync)) {
       this.#affectedCalls += 1;
+      this.onFailure(isSync ? 'sync' : 'write');
       return isSync ? this.#syncFailure() : this.#noSpace(length);
     }
     if (this.#rates === null) return null;

@@ -18,7 +18,9 @@ test.each([
 test('the end of a log has its last lines, and an error before them', () => {
   const log = new NodeLog(null, () => 0);
   log.write(Buffer.from(['Error: no epoch', ...frames('  at '), 'giving up'].join('\n')));
-  expect(log.describeEnd()).toMatch(/with:\nError: no epoch\n…\n {2}at frame 21\n.*\ngiving up$/s);
+  expect(log.listLastLines().join('\n')).toMatch(
+    /^Error: no epoch\n…\n {2}at frame 21\n.*\ngiving up$/s,
+  );
 });
 
 test.each([

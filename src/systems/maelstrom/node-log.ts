@@ -89,15 +89,13 @@ export class NodeLog {
     return `Its log ends with:\n${quote(shown)}`;
   }
 
-  /** Like `describe`, but always with the very last lines, and with a line about a full disk. */
-  describeEnd(): string {
+  /** The very last lines, and before them the line about a full disk or another reason. */
+  listLastLines(): readonly string[] {
     this.#splitter.end();
-    const lines = this.#lines;
-    if (lines.length === 0) return this.describe();
-    const last = lines.slice(-LAST_LINES);
-    const reason = this.#fullDisk ?? lines.findLast(isReason);
+    const last = this.#lines.slice(-LAST_LINES);
+    const reason = this.#fullDisk ?? this.#lines.findLast(isReason);
     const shown = reason === undefined || last.includes(reason) ? last : [reason, '…', ...last];
-    return `Its log ends with:\n${quote(shown)}`;
+    return shown.map((line) => line.slice(0, SHOWN_LENGTH));
   }
 
   /** The exception or panic that ended the program; null if it ended otherwise. */

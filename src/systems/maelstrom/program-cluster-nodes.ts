@@ -4,6 +4,7 @@ import { HarnessError } from '../../base/errors.ts';
 import { describeStartMoment } from '../../base/failed-restart.ts';
 import { type NodeId, nodeName } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
+import type { ProcessEvent } from '../../contract/node-files.ts';
 import type { DiskMoment } from '../../runtimes/simulator/ambush.ts';
 import {
   describeExit,
@@ -47,6 +48,7 @@ interface NodesOwner {
   breakConnections(id: NodeId): void;
   crash(id: NodeId): Promise<void>;
   changedDisk(id: NodeId, moment: DiskMoment): void;
+  record(name: string, event: ProcessEvent): void;
 }
 
 /** The nodes of a `ProgramCluster`: creates and restarts them, and decides what an exit means. */
@@ -155,6 +157,7 @@ export class ClusterNodes {
     const names = sortNodeNames(nodes.map(nameOf));
     const file = nodesFolder === null ? null : new LogFile(nodesFolder, id, nameOf(id));
     if (file !== null) this.#logFiles.push(file);
+    const record = (event: ProcessEvent) => this.#owner.record(nameOf(id), event);
     return new ProgramNode({
       id,
       name: nameOf(id),
@@ -166,11 +169,16 @@ export class ClusterNodes {
         () => this.#runtime.timeMs(),
         (line) => this.#takeLine(id, line),
       ),
-      onStart: (hasLostPower) => this.#config.watch?.started(id, hasLostPower),
+      onKill: record,
+      onStart: (hasLostPower) => {
+        record('start');
+        this.#config.watch?.started(id, hasLostPower);
+      },
       makeMachine: (events) =>
         this.#runtime.makeMachine(id, random, {
           ...events,
           changedDisk: (moment) => this.#owner.changedDisk(id, moment),
+          diskFailed: (call) => record(`failed ${call}`),
         }),
       onMessage: (message, atNs) => {
         const laterNs = atNs - clock.nowNs();
@@ -204,6 +212,7 @@ export class ClusterNodes {
 
   #onEnded(id: NodeId, exit: ProgramExit, servedMs: number | null): void {
     const program = this.get(id);
+    this.#owner.record(program.name, 'exit');
     this.#owner.breakConnections(id);
     if (this.damaged.has(id) && !exit.mayBeMachine) {
       this.damaged.set(id, program.describeEnd(exit));
@@ -212,7 +221,8 @@ export class ClusterNodes {
     if (this.#disksFailed.has(id)) return;
     const when = program.starts === 1 || exit.mayBeMachine ? null : describeStartMoment(servedMs);
     const uncaught = servedMs === null ? null : program.makeUncaughtError(exit);
-    if (when !== null) this.#fail(program.makeRestartError(describeExit(exit, when)));
+    if (when !== null)
+      this.#fail(program.makeRestartError(describeExit(exit, when), exit.hasExited));
     else if (uncaught !== null) this.#fail(uncaught);
     else this.reportMistake(id, describeExit(exit));
   }

@@ -97,6 +97,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
       },
       breakConnections: (id) => this.#router.breakConnections(id),
       crash: (id) => this.crash(id),
+      record: (name, event) => this.#messages?.addProcessEvent(name, event),
       changedDisk: (id, moment) =>
         this.#ambush.noticedDisk(id, moment, !this.#programs.get(id).isServing),
     });
@@ -132,10 +133,10 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
         if (runtime.hasVirtualTime) this.#messages?.addAnswer(id, this.nameOf(from), sentNs);
         config.listener?.answered(from, answer, id);
       },
-      onSent: ({ from, to, body, text }) => {
+      onSent: ({ from, to, body, text, id }) => {
         // Without Raft's events, any message may be the first of a new role.
         if (!config.watch) this.#observer.forget(from.id);
-        const onArrival = config.watch?.sent(from.id, to.id, body);
+        const onArrival = config.watch?.sent(from.id, to.id, body, id);
         if (this.#rareMessages.add(body.type)) this.#ambush.noticed(from.id, rare);
         let arrivals = 0;
         return () => {

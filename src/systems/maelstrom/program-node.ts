@@ -32,6 +32,8 @@ export interface ProgramNodeOptions {
   readonly onReply: (reply: Body) => void;
   /** A number that no node of the cluster has had in a question. */
   readonly nextQuestion: () => number;
+  /** Called when a fault stops the program. */
+  readonly onKill: (how: 'crash' | 'power cut' | 'shutdown') => void;
   /** Called just before each start of the program. */
   readonly onStart: (hasLostPower: boolean) => void;
   /** Called if the program prints what is no message. */
@@ -158,19 +160,23 @@ export class ProgramNode {
   }
 
   async kill(): Promise<void> {
+    if (this.machine.isUp) this.#options.onKill('crash');
     const killed = this.machine.kill();
     this.#reset();
     await killed;
   }
 
   async shutDown(): Promise<'exited' | 'killed'> {
+    const wasUp = this.machine.isUp;
     const end = await this.machine.shutDown?.();
+    if (wasUp) this.#options.onKill('shutdown');
     this.#reset();
     return end ?? 'killed';
   }
 
   async powerCut(): Promise<void> {
     this.#hasLostPower = true;
+    this.#options.onKill('power cut');
     const cut = this.machine.powerCut?.();
     this.#reset();
     await cut;
@@ -197,9 +203,12 @@ export class ProgramNode {
   }
 
   /** @param problem as for `describe` */
-  makeRestartError(problem: string): Error {
-    const message = `${this.name} ${problem}. ${this.#options.log.describeEnd()}`;
-    return this.#hasFullRealDisk ? new HarnessError(message) : new RestartError(this.id, message);
+  makeRestartError(problem: string, hasExited = false): Error {
+    const [what, output] = [`${this.name} ${problem}`, this.#options.log.listLastLines()];
+    const log = output.length === 0 ? [this.describeLog()] : ['Its log ends with:', ...output];
+    const message = `${what}. ${log.join('\n')}`;
+    if (this.#hasFullRealDisk) return new HarnessError(message);
+    return new RestartError(this.id, message, { what, hasExited, output });
   }
 
   /** The finding for a program that an exception or a panic has ended; null for any other end. */

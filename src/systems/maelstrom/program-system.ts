@@ -44,6 +44,9 @@ const SIMULATOR: readonly Ability[] = [
 const IN_MEMORY =
   'The nodes write nothing to their disks, so no fault stops them. To kill them anyway, add --faults crash,partition';
 
+const NO_MESSAGES =
+  'the nodes exchange no messages through splitbrain. If they have sockets of their own, see docs/simulate-javascript.md#a-store-with-its-own-transport';
+
 /** What the nodes of a program can do. */
 interface Capabilities {
   /** Whether they say who leads. */
@@ -96,6 +99,8 @@ export async function programSystem(
       ? { durableFiles: capabilities.files ?? [] }
       : { remarks: [IN_MEMORY] }),
     ...(raft && { raft }),
+    ...((isKeyValue || hasTransactions(workload)) &&
+      nodeCount > 1 && { untested: listUntested(capabilities) }),
     ...(definition.raftNames?.strict && { isRaftStrict: true }),
     // As processes, the time differs from one start to the next, and so would the faults of a seed.
     ...(isSimulated && failoverMs !== null && { failoverMs }),
@@ -142,6 +147,13 @@ export async function programSystem(
         }, OPERATION_TIMEOUT_MS),
       }),
   };
+}
+
+/** A program that looks like a Raft has a line of its own about its rules. */
+function listUntested({ usesLinks, raft }: Capabilities): Readonly<Record<string, string>> {
+  if (!usesLinks) return { 'network faults': NO_MESSAGES, "Raft's rules": NO_MESSAGES };
+  const isOther = raft !== null && raft !== undefined && describeRaft(raft) === null;
+  return isOther ? { "Raft's rules": 'its messages do not look like those of a Raft' } : {};
 }
 
 /** So low that elections succeed, and that a program can sync each entry by itself. */

@@ -12,8 +12,11 @@ import { parseStateLine, StateSource } from '../../invariants/sources/state-sour
 export interface ProgramWatch {
   /** @param hasLostPower since its last start */
   started(node: NodeId, hasLostPower: boolean): void;
-  /** @returns what to call each time the message arrives */
-  sent(from: NodeId, to: NodeId, body: object): (() => void) | undefined;
+  /**
+   * @param id as in `messages.jsonl`
+   * @returns what to call each time the message arrives
+   */
+  sent(from: NodeId, to: NodeId, body: object, id: number): (() => void) | undefined;
   /**
    * Gets each line that a node prints to standard error.
    *
@@ -70,8 +73,9 @@ export class RaftWatch implements ProgramWatch {
     this.#messages?.started(node, hasLostPower);
   }
 
-  sent(from: NodeId, to: NodeId, body: object): (() => void) | undefined {
-    return from === to ? undefined : this.#messages?.sent(from, to, body);
+  sent(from: NodeId, to: NodeId, body: object, id: number): (() => void) | undefined {
+    if (from === to) return undefined;
+    return this.#messages?.sent(from, to, body, [id, this.#nowNs()]);
   }
 
   printed(node: NodeId, line: string): boolean | string {

@@ -15,6 +15,8 @@ import { isService, Services } from './services.ts';
 
 /** A message between two nodes. */
 export interface SentMessage extends Pick<Message, 'body' | 'text'> {
+  /** As in `messages.jsonl`. */
+  readonly id: number;
   readonly from: ProgramNode;
   readonly to: ProgramNode;
 }
@@ -94,7 +96,7 @@ export class Router {
       const connection = String(body.connection ?? '');
       const id = ++this.#lastMessage;
       const recorded = files?.addMessage(id, from.name, node.name, text);
-      const onArrival = onSent({ from, to: node, body, text });
+      const onArrival = onSent({ from, to: node, body, text, id });
       const carry = () => {
         this.counts.offered(from.id, node.id, carries);
         const arrive = () => {

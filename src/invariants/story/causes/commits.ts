@@ -1,10 +1,6 @@
-import { plural } from '../../../../checker/plural.ts';
 import type { HeardReply, Line } from '../../events.ts';
 import type { BrokenInvariant } from '../../finding.ts';
-import { type Diagnosis, listFitting, type Records } from './records.ts';
-
-/** A wrong test for a majority breaks the rule at once, and many times in each term. */
-const MISCOUNT = { withinCommits: 2, timesPerLeader: 3 };
+import { chooseGuess, type Diagnosis, type Guess, type Records } from './records.ts';
 
 /** For `leader commits own term`. */
 export function diagnoseOldCommit(
@@ -13,15 +9,67 @@ export function diagnoseOldCommit(
 ): Diagnosis | null {
   const [election, commit] = events;
   if (election === undefined || commit?.ev !== 'commit' || entry === undefined) return null;
-  const name = records.name(commit.node);
-  const guess =
-    commit.heard?.every(({ inTerm }) => inTerm < commit.term) === true
-      ? `${name} sent this commit index before any reply of its term had reached it, and no earlier leader could commit that far. So as a follower it probably commits too much: the limit is the lower of leaderCommit and the last entry of the request.`
-      : `Entry ${entry.index} is of term ${entry.term}, and ${name} leads term ${commit.term}. So it probably commits whatever a majority has, without checking that the term of that entry is its current term.`;
-  return {
-    clues: [...records.tell(election), ...records.tellWrong(commit, tellReplies(commit, records))],
-    guesses: [guess],
-  };
+  const { node, term, heard } = commit;
+  const clues = [
+    ...records.tell(election),
+    ...records.tellWrong(commit, tellReplies(commit, records)),
+  ];
+  if (!records.isClear(election.time, commit.time)) return { clues };
+  const replies = heard?.filter(({ inTerm }) => inTerm === term);
+  if (replies?.length === 0) {
+    const earlier = diagnoseEarlierRise(commit, election.time, records);
+    return { ...earlier, clues: [...earlier.clues, ...clues] };
+  }
+  const reaching = replies?.filter(({ isYes, lastIndex = 0 }) => isYes && lastIndex >= entry.index);
+  const guess = chooseGuess([
+    'counts copies of old entries',
+    reaching ? tellHeard(reaching.slice(-1), commit, records) : records.tell(commit),
+    `Entry ${entry.index} is of term ${entry.term}, and ${records.name(node)} leads term ${term}. So it probably commits whatever a majority has, without checking that the term of that entry is its current term.`,
+  ]);
+  return { clues, guess };
+}
+
+/** A leader had its commit index before any reply of its term reached it. So it rose earlier. */
+function diagnoseEarlierRise(
+  commit: Line<'commit'>,
+  electedNs: number,
+  records: Records,
+): Diagnosis {
+  const { node, index, incarnation } = commit;
+  const name = records.name(node);
+  const isOwn = (line: { readonly incarnation: number }) => line.incarnation === incarnation;
+  const last = records
+    .list('commit', node, electedNs)
+    .findLast((one) => isOwn(one) && one.term < commit.term);
+  const accepted = records
+    .list('acknowledge', node, electedNs)
+    .filter((line) => isOwn(line) && line.time >= (last?.time ?? 0));
+  const excess = accepted.find(
+    ({ cause }) => (cause?.leaderCommit ?? 0) >= index && (cause?.lastIndex ?? index) < index,
+  );
+  const next = last && records.list('role', node, electedNs).find(({ term }) => term > last.term);
+  const refusals = (commit.heard ?? []).filter(
+    ({ isYes, inTerm, sent }) => !isYes && inTerm === last?.term && (sent?.[1] ?? 0) > last.time,
+  );
+  const isAlone =
+    last !== undefined && accepted.length === 0 && records.isClear(last.time, electedNs);
+  const guess = chooseGuess(
+    [
+      'follower commits too much',
+      records.tellRequest(excess),
+      `${name} had this commit index before any reply of its term reached it. As a follower, it had got leaderCommit ${excess?.cause?.leaderCommit} in a request that ends at entry ${excess?.cause?.lastIndex}. So it probably commits beyond the last entry of a request.`,
+    ],
+    [
+      'commit index rises between terms',
+      isAlone && [
+        ...records.tell(last),
+        ...tellHeard(refusals.slice(-1), commit, records),
+        ...records.tell(next),
+      ],
+      `The commit index of ${name} rose from ${last?.index} to ${index} between its terms ${last?.term} and ${commit.term} as leader, and it accepted no request in between. So it probably raises the index itself, when it steps down or is elected.`,
+    ],
+  );
+  return { clues: [], guess };
 }
 
 /** For `committed on a majority`: what a leader counted instead of copies. */
@@ -32,12 +80,13 @@ export function diagnoseEarlyCommit(
   const commit = events.at(-1);
   if (commit?.ev !== 'commit' || commit.heard === undefined) return null;
   const election = records.findRole('leader', commit.node, commit.term, commit.time);
+  const isClear = records.isClear(election?.time ?? 0, commit.time);
   return {
     clues: [
       ...records.tell(election, ...events.slice(0, -1)),
-      ...records.tellWrong(commit, tellReplies(commit, records)),
+      ...records.tellWrong(commit, isClear ? tellReplies(commit, records) : []),
     ],
-    guesses: guessMiscount(commit, commit.heard, records),
+    guess: isClear ? guessMiscount(commit, commit.heard, election, records) : undefined,
   };
 }
 
@@ -55,81 +104,74 @@ function tellReplies({ heard = [], term, index }: Line<'commit'>, records: Recor
     });
 }
 
+function tellHeard(replies: readonly HeardReply[], commit: Line<'commit'>, records: Records) {
+  return replies.flatMap(({ from, sent, isYes, term, lastIndex }) => {
+    const what = `${isYes ? 'an acknowledgement' : 'a refusal'} of a request of term ${term} up to entry ${lastIndex}`;
+    return records.tellMessage({ from, to: commit.node, sent }, what, commit);
+  });
+}
+
 function guessMiscount(
   commit: Line<'commit'>,
   heard: readonly HeardReply[],
+  election: Line<'role'> | undefined,
   records: Records,
-): readonly string[] {
+): Guess | undefined {
   const { node, term, index, time } = commit;
   const { nodes, majority } = records;
   const name = records.name(node);
   const valid = heard.filter((reply) => reply.isYes && reply.term === term);
   const reaches = ({ lastIndex = 0 }: HeardReply) => lastIndex >= index;
-  const isEnough = (more: readonly HeardReply[]) =>
-    1 + new Set([...valid.filter(reaches), ...more].map(({ from }) => from)).size >= majority;
+  const count = (more: readonly HeardReply[]) =>
+    1 + new Set([...valid.filter(reaches), ...more].map(({ from }) => from)).size;
+  const citeIfEnough = (more: readonly HeardReply[]) =>
+    count(more) >= majority && tellHeard(more.slice(0, majority - 1), commit, records);
+  // With exactly half of the copies, a wrong size of the majority explains it as well as any of these.
+  if (2 * count([]) === nodes.length) return undefined;
   const old = heard.filter((reply) => reply.isYes && reply.term < term && reaches(reply));
   const indexes = nodes.map((one) =>
     one === node ? index : (valid.find(({ from }) => from === one)?.lastIndex ?? 0),
   );
   const asText = indexes.map(String).sort().reverse();
-  const commits = records.list('commit', null, time);
   // Some programs put the next index into this field.
-  const isLastIndex = commits.some((line) =>
-    line.heard?.some((reply) => reply.isYes && reply.matchIndex === reply.lastIndex),
-  );
+  const isLastIndex = records
+    .list('commit', null, time)
+    .some((line) =>
+      line.heard?.some((reply) => reply.isYes && reply.matchIndex === reply.lastIndex),
+    );
   const boasts = valid.filter((reply) => !reaches(reply) && (reply.matchIndex ?? 0) >= index);
-  const isOneShort = valid.filter(reaches).length + 2 >= majority;
-  const count = records
-    .listFindings('committed on a majority')
-    .reduce((sum, { more = 0 }) => sum + 1 + more, 0);
-  const leaders = records
-    .list('role', null, Number.POSITIVE_INFINITY)
-    .filter(({ role }) => role === 'leader');
-  const isConstant =
-    commits.length <= MISCOUNT.withinCommits && count > MISCOUNT.timesPerLeader * leaders.length;
-  const miscount = `its test for a majority of ${nodes.length} is probably off by one: it takes the wrong one of the sorted matchIndex values, or counts itself twice.`;
-  const copies = 1 + new Set(valid.filter(reaches).map(({ from }) => from)).size;
-  const isHalf = 2 * copies === nodes.length;
-  return listFitting(
+  return chooseGuess(
     [
-      isHalf,
-      `Exactly half of the ${nodes.length} nodes had entry ${index}, and a majority is ${majority}. So ${name} probably takes half for a majority: it needs more than n / 2 copies, and the lower one of the two middle matchIndex values.`,
-    ],
-    [
-      isLastIndex && isEnough(boasts),
+      'follower reports its whole log',
+      isLastIndex && citeIfEnough(boasts),
       `A follower answered with matchIndex ${boasts[0]?.matchIndex} to a request that ends at entry ${boasts[0]?.lastIndex}. So followers probably report the end of their own log. Only prevLogIndex plus the number of entries is known to match.`,
     ],
     [
-      isEnough(old.filter(({ inTerm }) => inTerm === term)),
+      'counts late acknowledgements',
+      citeIfEnough(old.filter(({ inTerm }) => inTerm === term)),
       `An acknowledgement of an earlier term arrived while ${name} led term ${term}. So it probably handles a reply without comparing its term with the current one.`,
     ],
     [
-      isEnough(old.filter(({ inTerm }) => inTerm < term)),
+      'keeps matchIndex',
+      citeIfEnough(old.filter(({ inTerm }) => inTerm < term)),
       `With the acknowledgements from an earlier term that it led, ${name} would have a majority. So it probably does not reset matchIndex to 0 when it is elected.`,
     ],
     [
-      asText[majority - 1] === String(index),
+      'sorts indexes as text',
+      asText[majority - 1] === String(index) && tellHeard(valid.slice(-2), commit, records),
       `Sorted as text, the nodes’ indexes are ${asText.join(', ')}, with ${index} in the middle. So ${name} probably sorts them as strings instead of numbers.`,
     ],
     [
-      !isHalf && isConstant && (isOneShort || valid.length === 0),
-      `It went wrong at once, and ${count} times in this run. So ${miscount}`,
-    ],
-    [
-      valid.length === 0 && !isConstant,
-      `${name} had no acknowledgement of term ${term} at all. This run has ${plural(count, 'such commit')} under ${plural(leaders.length, 'leader')}, and all other commits waited for a majority. So a new leader probably starts matchIndex at the end of its own log, like nextIndex, instead of at 0.`,
-    ],
-    [
-      isEnough(valid),
+      'counts what it has sent',
+      // Up to there, the value with which a leader starts matchIndex explains it as well.
+      index > (election?.lastIndex ?? 0) + 1 &&
+        citeIfEnough(valid.filter((reply) => !reaches(reply))),
       `The acknowledgements that ${name} had were for requests that end before entry ${index}. So it probably sets matchIndex to what it has sent by now (nextIndex − 1, or the end of its log), instead of the end of the request that was answered.`,
     ],
     [
-      isEnough(heard.filter((reply) => reply.term === term && reaches(reply))),
+      'counts refusals as copies',
+      citeIfEnough(heard.filter((reply) => !reply.isYes && reply.term === term && reaches(reply))),
       `With the refusals, ${name} would have a majority. So it probably updates matchIndex without looking at success.`,
-    ],
-    [
-      !isHalf && isOneShort && !isConstant && valid.length > 0,
-      `${name} lacked just one copy. So ${miscount}`,
     ],
   );
 }

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import type { AnswerFacts } from '../../../contract/trace-check.ts';
 import { checkObserved } from '../../check-traces.ts';
 import type { RaftEvent, TraceLine } from '../../events.ts';
 import type { BrokenInvariant } from '../../finding.ts';
@@ -22,6 +21,7 @@ const refuseVote = (script: Script, term: number) =>
     { voteGranted: false },
   )();
 
+/** The guess is empty where the events fit several mistakes. */
 const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
   [
     'without checking that votedFor is empty',
@@ -39,7 +39,7 @@ const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
     },
   ],
   [
-    'a candidate probably does not set votedFor to itself',
+    '',
     (script) => {
       elect(script);
       script.askVote(1, 2, 2, [2, 1])();
@@ -47,7 +47,7 @@ const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
     },
   ],
   [
-    'lost power, perhaps right after its answer. No node was seen to lose a term or an entry',
+    'has not written and synced its vote',
     (script, restart) => {
       elect(script);
       restart(3, true);
@@ -55,14 +55,14 @@ const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
     },
   ],
   [
-    'sends its answer before it has written its entries',
+    'its disk kept everything that it had written',
     (script, restart) => {
       restart(3, false);
       script.askVote(3, 2, 2, [1, 1]);
     },
   ],
   [
-    'writes its entries without fsync',
+    'has not written and synced its entries',
     (script, restart) => {
       restart(3, true);
       script.askVote(3, 2, 2, [1, 1]);
@@ -87,14 +87,14 @@ const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
     },
   ],
   [
-    'starts matchIndex at the end of its own log',
+    '',
     (script) => {
       elect(script);
       script.append(2, 3, 2, [2, 1], [2], 3);
     },
   ],
   [
-    'candidates showed their logs after 4 restarts',
+    '',
     (script, restart) => {
       script.append(1, 3, 1, [2, 1], [1], 2)();
       for (const term of [2, 3, 4, 5]) {
@@ -139,10 +139,7 @@ const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
     'does not check that its log reaches prevLogIndex',
     (script) => script.append(1, 3, 1, [7, 1], [1])(),
   ],
-  [
-    'stays the leader instead of becoming a follower',
-    (script) => script.append(1, 3, 2, [2, 1], []),
-  ],
+  ['', (script) => script.append(1, 3, 2, [2, 1], [])],
   [
     'it had led term 1. So it probably adopts a higher term',
     (script) => {
@@ -218,9 +215,12 @@ const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
   ],
 ];
 
-test.each(MISTAKES)('the values point at the mistake: %s', (guess, play) => {
+test.each(MISTAKES)('the values point at the mistake %#: %s', (guess, play) => {
   const { advice, clues = [] } = checkMessages(play);
-  expect(advice?.look).toContain(guess);
+  expect(advice?.look).toEqual(guess && expect.stringContaining(guess));
+  const cited = advice?.citedNs ?? [];
+  expect(cited.length > 0).toBe(guess !== '');
+  expect(clues.map(({ time }) => time)).toEqual(expect.arrayContaining([...cited]));
   expect(clues.filter(({ isWrong }) => isWrong)).toHaveLength(1);
 });
 
@@ -232,7 +232,7 @@ test('the clues have the deciding messages with their values', () => {
   expect(clues.map(({ text, messages = [] }) => [text, ...messages])).toEqual([
     [
       'acknowledges entries up to 2 in term 1',
-      'From a in term 1: AppendEntries with prevLogIndex 0, prevLogTerm 0, 2 entries, leaderCommit 0',
+      'From a in term 1: AppendEntries with prevLogIndex 0, prevLogTerm 0, entries up to 2, leaderCommit 0',
     ],
     ['restarts after a power cut'],
     ['stands for election in term 2, with a log up to entry 1 of term 1'],
@@ -261,15 +261,12 @@ test('of two states, the part that differs is named', () => {
   );
   const { clues, advice } = checkObserved(lines, CONTEXT);
   expect(clues?.at(-1)?.messages).toEqual(['sessions is 1 on n1, but 2 on n2']);
-  expect(advice?.look).toContain(
-    'differ only in sessions. Since both had the same state after entry 4, neither node restarted',
-  );
+  expect(advice?.look).toBe('');
 });
 
 test.each([
   [1, 'n2 already led term 2 when n1, last seen as the leader of term 1, answered'],
   [2, 'n2 was not yet seen to commit an entry of its own term 2'],
-  [3, 'n3 did not lead when it answered'],
 ])('a stale read from node %i is explained by what that node was', (node, guess) => {
   const leader: RaftEvent = { ev: 'role', role: 'leader' };
   const lines = listStateLines([1, 1, leader], [2, 2, leader]);
@@ -278,46 +275,17 @@ test.each([
   expect(advice?.look).toContain(guess);
 });
 
-const FAULTY = { isCalm: false, isKeyLost: false, isDeliveredAgain: false, isOnlyBehind: false };
-
-/** The advice on a read from node 2 that waited for an entry, after this event. */
-function adviseOnState(facts: Partial<AnswerFacts>, event: Partial<TraceLine> = {}) {
-  const lines = listStateLines(
-    [1, 1, { ev: 'role', role: 'leader' }],
-    [2, 1, { ev: 'term' }],
-    [2, event.term ?? 1, { ev: 'acknowledge', index: 1 }],
-  ).map((line, i) => (i === 1 ? ({ ...line, ...event } as TraceLine) : line));
-  const wrongRead = { node: 2, calledNs: 2, answeredNs: 3, facts: { ...FAULTY, ...facts } };
-  return checkObserved(lines, { ...CONTEXT, violatedNs: 3, wrongRead }).advice;
-}
-
-const TAKEOVER = { node: 3, term: 2, ev: 'role', role: 'leader' } as const;
-
-test.each([
-  ['executed twice', { isDeliveredAgain: true }, {}],
-  ['executed twice', { oldValueAgeNs: 3 }, TAKEOVER],
-])('a wrong read that waited for new entries points at the state: %s', (guess, facts, event) => {
-  expect(adviseOnState(facts, event)?.look).toContain(guess);
+test("a follower's stale read has a cause only if its last request is known", () => {
+  const advise = (...events: (readonly [number, number, RaftEvent])[]) => {
+    const lines = listStateLines([1, 1, { ev: 'role', role: 'leader' }], ...events);
+    const wrongRead = { node: 2, calledNs: 5, answeredNs: 6 };
+    return checkObserved(lines, { ...CONTEXT, violatedNs: 6, wrongRead }).advice;
+  };
+  expect(advise([2, 1, { ev: 'acknowledge', index: 1 }])?.look).toContain('n2 did not lead');
+  expect(advise()).toBeUndefined();
 });
 
-test.each([
-  ['the state machine itself', { isCalm: true, oldValueAgeNs: 3 }, {}],
-  ['how the state machine executes', { oldValueAgeNs: 3 }, {}],
-  ['commit beyond the last entry', { oldValueAgeNs: 1 }, TAKEOVER],
-  [
-    'n2 restarted, and afterwards the key was gone',
-    { isKeyLost: true, missedAgeNs: 3 },
-    { ev: 'start', incarnation: 2 } as const,
-  ],
-  ['n2 was sent a snapshot', { missedAgeNs: 3 }, { ev: 'snapshotSent', node: 1, to: 2 } as const],
-  ['before it has applied everything', { isCalm: true, isOnlyBehind: true }, {}],
-])('no request is blamed that nothing has repeated: %s', (guess, facts, event) => {
-  const advice = adviseOnState(facts, event);
-  expect(advice?.look).toContain(guess);
-  expect(JSON.stringify(advice)).not.toContain('twice');
-});
-
-test('exactly half of the copies or votes points at the size of the majority first', () => {
+test('exactly half of the copies or votes fits several mistakes', () => {
   const nodes = [1, 2, 3, 4];
   const heard = [
     { from: 2, term: 1, inTerm: 1, isYes: true, lastIndex: 2 },
@@ -331,18 +299,16 @@ test('exactly half of the copies or votes points at the size of the majority fir
   const traces = [{ node: 1, unread: null, lines: [campaign] }];
   const records = new Records(traces, [], 1, { ...CONTEXT, nodes });
   const find = (event: TraceLine) => ({ events: [event] }) as unknown as BrokenInvariant;
-  expect(diagnoseEarlyCommit(find(commit), records)?.guesses).toEqual([
-    expect.stringContaining('takes half for a majority'),
-    expect.stringContaining('sets matchIndex to what it has sent'),
-  ]);
-  expect(diagnoseElection(find(leader), records)?.guesses).toEqual([
-    expect.stringContaining('takes half for a majority'),
-    expect.stringContaining('counts replies instead of voters'),
-  ]);
+  expect(diagnoseEarlyCommit(find(commit), records)).toMatchObject({ guess: undefined });
+  expect(diagnoseElection(find(leader), records)).toMatchObject({ guess: undefined });
+  const ofFive = new Records(traces, [], 1, { ...CONTEXT, nodes: [...nodes, 5] });
+  expect(diagnoseEarlyCommit(find(commit), ofFive)?.guess?.cause).toBe('counts what it has sent');
+  expect(diagnoseElection(find(leader), ofFive)?.guess?.cause).toBe('counts a vote twice');
 });
 
 test('a broken rule is told, even if clients saw a violation earlier', () => {
   const lines = listStateLines([1, 2, { ev: 'term' }], [1, 1, { ev: 'term' }]);
-  const { advice } = checkObserved(lines, { ...CONTEXT, violatedNs: 0 });
-  expect(advice?.look).toContain('copies the term of a message even if it is lower');
+  const { advice, clues } = checkObserved(lines, { ...CONTEXT, violatedNs: 0 });
+  expect(clues?.at(-1)).toMatchObject({ time: 1, isWrong: true });
+  expect(advice?.rule).toContain('term');
 });

@@ -1,4 +1,4 @@
-import type { Advice, TraceCheck, WrongRead } from '../../../contract/trace-check.ts';
+import type { TraceCheck, WrongRead } from '../../../contract/trace-check.ts';
 import { type BrokenInvariant, type InvariantName, wrongAmong } from '../../finding.ts';
 import { ruleBehind } from '../../rules.ts';
 import { diagnoseEarlyCommit, diagnoseOldCommit } from './commits.ts';
@@ -38,37 +38,34 @@ const READ_RULE =
 export function explainFinding(finding: BrokenInvariant, records: Records): Explanation {
   const diagnosis =
     DIAGNOSES[finding.invariant]?.(finding, records) ?? listContradiction(finding, records);
-  const general = ruleBehind(finding);
-  return { clues: sortClues(diagnosis), ...(general && { advice: advise(general, diagnosis) }) };
+  return toExplanation(diagnosis, ruleBehind(finding));
 }
 
 /** The same for a read that missed a write. Nothing if the events do not point at a mistake. */
 export function explainRead(read: WrongRead, records: Records): Explanation {
   const diagnosis = diagnoseRead(read, records);
-  if (diagnosis === null || diagnosis.guesses.length === 0) return {};
-  return { clues: sortClues(diagnosis), advice: advise({ rule: READ_RULE, look: '' }, diagnosis) };
+  return diagnosis?.guess === undefined ? {} : toExplanation(diagnosis, READ_RULE);
 }
 
 /** The events that contradict each other, and the restarts between them. */
 function listContradiction({ events }: BrokenInvariant, records: Records): Diagnosis {
   const wrong = wrongAmong(events);
-  if (wrong === undefined) return { clues: [], guesses: [] };
+  if (wrong === undefined) return { clues: [] };
   const others = events.filter((line) => line !== wrong);
   const first = others.find(({ node }) => node === wrong.node) ?? wrong;
   const restarts = records.listRestarts(first, wrong);
   return {
     clues: [...records.tell(...others, ...restarts), ...records.tellWrong(wrong)],
-    guesses: [],
   };
 }
 
-/** In the order of time. The wrong event comes last in a diagnosis, and may be in it twice. */
-function sortClues({ clues }: Diagnosis): Diagnosis['clues'] {
-  const unique = new Map(clues.map((clue) => [`${clue.node} ${clue.time} ${clue.text}`, clue]));
-  return [...unique.values()].sort((a, b) => a.time - b.time);
-}
-
-/** General questions are only for values that point at nothing. */
-function advise(general: Advice, { guesses: [look, alternative] }: Diagnosis): Advice {
-  return { ...general, ...(look && { look }), ...(alternative && { alternative }) };
+function toExplanation({ clues, guess }: Diagnosis, rule: string | undefined): Explanation {
+  // The wrong event comes last in a diagnosis, and may be in it twice.
+  const all = [...(guess?.cited ?? []), ...clues];
+  const unique = new Map(all.map((clue) => [`${clue.node} ${clue.time} ${clue.text}`, clue]));
+  const cause = guess && { cause: guess.cause, citedNs: guess.cited.map(({ time }) => time) };
+  return {
+    clues: [...unique.values()].sort((a, b) => a.time - b.time),
+    ...(rule && { advice: { rule, look: guess?.text ?? '', ...cause } }),
+  };
 }

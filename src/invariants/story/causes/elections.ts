@@ -1,7 +1,7 @@
 import { plural } from '../../../../checker/plural.ts';
 import type { HeardReply, Line } from '../../events.ts';
 import type { BrokenInvariant } from '../../finding.ts';
-import { type Diagnosis, listFitting, type Records, withReason } from './records.ts';
+import { chooseGuess, type Diagnosis, type Guess, type Records } from './records.ts';
 
 /** More replies would hide those that matter. */
 const MAX_SHOWN = 4;
@@ -34,7 +34,10 @@ export function diagnoseElection({ events }: BrokenInvariant, records: Records):
       ...records.tell(...leaders.filter((one) => one !== leader), campaign, ...listVotes(leader)),
       ...records.tellWrong(leader, messages),
     ],
-    guesses: heard === undefined ? [] : guessMiscount(leader, heard, records),
+    guess:
+      heard && records.isClear(campaign.time, time)
+        ? guessMiscount(leader, heard, records)
+        : undefined,
   };
 }
 
@@ -53,60 +56,60 @@ export function diagnoseWithoutCampaign(leader: Line<'role'>, records: Records):
       ...records.tell(before, ...restarts, other?.node === node ? undefined : other),
       ...records.tellWrong(leader),
     ],
-    guesses: listFitting(
-      [
-        isSameProcess && before.role === 'leader',
-        `${reason}, but it had led term ${before?.term}. So it probably adopts a higher term from a message, but stays the leader instead of becoming a follower.`,
-      ],
-      [
-        isSameProcess && before.role === 'candidate',
-        `${reason}, but it had in term ${before?.term}. So it probably adopts a higher term from a message, but stays a candidate and goes on counting votes.`,
-      ],
-    ),
+    guess: chooseGuess([
+      'keeps its role in a higher term',
+      isSameProcess &&
+        records.isClear(before.time, time) &&
+        records.tell(other?.node === node ? undefined : other),
+      before?.role === 'leader'
+        ? `${reason}, but it had led term ${before.term}. So it probably adopts a higher term from a message, but stays the leader instead of becoming a follower.`
+        : `${reason}, but it had in term ${before?.term}. So it probably adopts a higher term from a message, but stays a candidate and goes on counting votes.`,
+    ]),
   };
 }
 
 /** Which replies, counted as votes, would have made a majority. */
 function guessMiscount(
-  { node, term }: Line<'role'>,
+  leader: Line<'role'>,
   heard: readonly HeardReply[],
   records: Records,
-): readonly string[] {
+): Guess | undefined {
+  const { node, term } = leader;
   const { majority, nodes } = records;
   const valid = heard.filter((reply) => reply.isYes && reply.term === term);
   const count = (more: readonly HeardReply[]) =>
     1 + new Set([...valid, ...more].map(({ from }) => from)).size;
+  // With exactly half of the votes, a wrong size of the majority explains it as well as any of these.
+  if (2 * count([]) === nodes.length) return undefined;
   const old = heard.filter((reply) => reply.isYes && reply.term < term);
   const late = old.filter(({ inTerm }) => inTerm === term);
-  const kept = old.filter(({ inTerm }) => inTerm < term);
-  const refusals = heard.filter(({ isYes, inTerm }) => !isYes && inTerm === term);
+  const cite = (replies: readonly HeardReply[]) =>
+    replies.slice(-majority).flatMap(({ from, sent, isYes, term: ofTerm }) => {
+      const what = `${isYes ? 'its vote' : 'a refusal of its vote'} for term ${ofTerm}`;
+      return records.tellMessage({ from, to: node, sent }, what, leader);
+    });
+  const citeIfEnough = (more: readonly HeardReply[]) => count(more) >= majority && cite(more);
   const has = `${records.name(node)} had ${plural(count([]), 'vote')} of term ${term}, with its own, and needs ${majority}.`;
-  const isHalf = 2 * count([]) === nodes.length;
-  const guesses = listFitting(
+  return chooseGuess(
     [
-      isHalf,
-      `That is exactly half of the ${nodes.length} nodes. So it probably takes half for a majority: it needs more than n / 2 votes.`,
+      'counts late votes',
+      citeIfEnough(late),
+      `${has} A vote for term ${late.at(-1)?.term} arrived during the campaign. So it probably counts a reply without comparing its term with the current one.`,
     ],
     [
-      count(late) >= majority,
-      `A vote for term ${late.at(-1)?.term} arrived during the campaign. So it probably counts a reply without comparing its term with the current one.`,
+      'counts a vote twice',
+      1 + valid.length >= majority && cite(valid),
+      `${has} One vote arrived twice. So it probably counts replies instead of voters.`,
     ],
     [
-      1 + valid.length >= majority,
-      `One vote arrived twice. So it probably counts replies instead of voters.`,
+      'counts refusals as votes',
+      citeIfEnough(heard.filter(({ isYes, inTerm }) => !isYes && inTerm === term)),
+      `${has} With the refusals, it would have enough. So it probably counts a reply without looking at voteGranted.`,
     ],
     [
-      count(refusals) >= majority,
-      `With the refusals, it would have enough. So it probably counts a reply without looking at voteGranted.`,
-    ],
-    [
-      count(kept) >= majority,
-      `With the votes of its earlier campaigns, it would have enough. So it probably does not reset its votes when it starts an election.`,
-    ],
-    [
-      !isHalf && count([]) === majority - 1,
-      `Its test for a majority of ${nodes.length} is probably off by one, or it counts its own vote twice.`,
+      'keeps old votes',
+      citeIfEnough(old.filter(({ inTerm }) => inTerm < term)),
+      `${has} With the votes of its earlier campaigns, it would have enough. So it probably does not reset its votes when it starts an election.`,
     ],
   );
-  return withReason(has, guesses);
 }

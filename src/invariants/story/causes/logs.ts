@@ -1,7 +1,7 @@
 import { findLogEnd, type Line, type TraceLine } from '../../events.ts';
 import type { BrokenInvariant } from '../../finding.ts';
 import { guessLoss } from './losses.ts';
-import { type Diagnosis, listFitting, type Records } from './records.ts';
+import { chooseGuess, type Diagnosis, type Records } from './records.ts';
 
 /** For `acknowledged entries stay`. */
 export function diagnoseLostEntries(
@@ -11,46 +11,48 @@ export function diagnoseLostEntries(
   const [held, shown] = events;
   const end = (shown?.ev === 'log' || shown?.ev === 'role') && findLogEnd(shown);
   if (held === undefined || shown === undefined || !end) return null;
+  const name = records.name(held.node);
   const restarts = records.listRestarts(held, shown);
-  const late = findLateRequest(records, held, shown, end.index);
+  const acknowledged = records.list('acknowledge', held.node, shown.time);
   const firstLost =
-    records
-      .list('acknowledge', held.node, held.time)
-      .find(({ term, index }) => term === held.term && index > end.index) ?? held;
-  const isExactCut = late?.cause?.lastIndex === end.index;
+    acknowledged.find(({ term, index }) => term === held.term && index > end.index) ?? held;
+  const late = listLateRequests(records, held, shown).findLast(({ index }) => index === end.index);
+  const snapshot = records
+    .list('snapshotSent', null, shown.time)
+    .findLast(({ to, index }) => to === held.node && index === end.index);
   const hasOldTail = 'index' in held && end.index >= held.index && end.term < held.term;
-  const guesses = [
-    ...listFitting([
-      hasOldTail,
-      `The log of ${records.name(held.node)} is long enough, but still ends with an entry of the older term ${end.term}. So it probably keeps entries whose term conflicts with those of a request${restarts.length > 0 ? ', at least on its disk' : ''}. It must remove them, and all that follow.`,
-    ]),
-    ...(late && (isExactCut || restarts.length === 0) ? [guessCut(records, late)] : []),
-    ...guessLoss(records, 'acknowledged entries stay', firstLost, restarts),
-    ...listFitting([
-      restarts.length === 0 && late === undefined && !hasOldTail,
-      `${records.name(held.node)} did not restart, and no later leader lacked the entry. So it probably cuts its log for a request that has no conflicting entry, such as a heartbeat or a request that it refuses.`,
-    ]),
-  ];
+  const guess = chooseGuess(
+    [
+      'keeps conflicting entries',
+      hasOldTail && records.tellRequest(held),
+      `The log of ${name} is long enough, but still ends with an entry of the older term ${end.term}. So it probably keeps entries whose term conflicts with those of a request${restarts.length > 0 ? ', at least on its disk' : ''}. It must remove them, and all that follow.`,
+    ],
+    [
+      'cuts its log after a request',
+      records.tellRequest(late),
+      `${name} accepted a request that ends at entry ${end.index}, when it already had later entries. Its log then ends there. So it probably cuts its log after every request. It may cut only from an entry whose term conflicts.`,
+    ],
+    [
+      'drops entries after a snapshot',
+      restarts.length === 0 && records.tell(snapshot),
+      `${name} was sent a snapshot up to entry ${end.index}, and its log then ends there. So it probably drops the entries after a snapshot. It must keep them if its log has the snapshot’s last entry.`,
+    ],
+  );
   return {
-    clues: [...records.tell(firstLost, held, late, ...restarts), ...records.tellWrong(shown)],
-    guesses,
+    clues: [...records.tell(firstLost, held, ...restarts), ...records.tellWrong(shown)],
+    guess: guess ?? guessLoss(records, 'acknowledged entries stay', firstLost, restarts),
   };
 }
 
-/** The last request that a node accepted between two events, if it ends at `index` or before. */
-export function findLateRequest(
+/** The requests that a node accepted between two events, and that end before what it had at the first. */
+export function listLateRequests(
   records: Records,
   from: TraceLine,
   to: TraceLine,
-  index: number,
-): Line<'acknowledge'> | undefined {
-  const last = records.list('acknowledge', from.node, to.time).at(-1);
-  const isShorter = last !== undefined && 'index' in from && last.index < from.index;
-  return isShorter && last.time >= from.time && last.index <= index ? last : undefined;
-}
-
-export function guessCut(records: Records, { node, index }: Line<'acknowledge'>): string {
-  return `The last request that ${records.name(node)} accepted ends at entry ${index}, before entries that it already had: a heartbeat, or a request that was late or repeated. So it probably cuts its log after every request. It may cut only from an entry whose term conflicts.`;
+): readonly Line<'acknowledge'>[] {
+  return records
+    .list('acknowledge', from.node, to.time)
+    .filter(({ time, index }) => time >= from.time && 'index' in from && index < from.index);
 }
 
 /** For `log matching`, if a follower accepted entries after one that it cannot have. */
@@ -58,7 +60,6 @@ export function diagnoseMismatch({ events }: BrokenInvariant, records: Records):
   const wrong = events.at(-1);
   if (wrong?.ev !== 'acknowledge' || wrong.lacks === undefined || wrong.campaignTerm) return null;
   const { node, time, lacks } = wrong;
-  const name = records.name(node);
   const held = events.length > 1 ? events[0] : undefined;
   const led = records
     .list('role', node, time)
@@ -66,11 +67,14 @@ export function diagnoseMismatch({ events }: BrokenInvariant, records: Records):
   const longer = records
     .list('acknowledge', node, time - 1)
     .findLast(({ index }) => index >= lacks.index);
-  const lacked = `No request had given ${name} entry ${lacks.index} of term ${lacks.term}`;
+  const lacked = `No request had given ${records.name(node)} entry ${lacks.index} of term ${lacks.term}`;
   const other = led ?? longer;
-  const guess =
+  const guess = chooseGuess([
+    'does not check the previous entry',
+    records.tellRequest(wrong),
     other === undefined
       ? `${lacked}, and it had acknowledged no entry that far. So it probably does not check that its log reaches prevLogIndex, or does not compare the term there with prevLogTerm.`
-      : `${lacked}. It may have another entry at that index, from the time of term ${other.term}. So it probably does not compare the term of its entry at prevLogIndex with prevLogTerm.`;
-  return { clues: [...records.tell(held, other), ...records.tellWrong(wrong)], guesses: [guess] };
+      : `${lacked}. It may have another entry at that index, from the time of term ${other.term}. So it probably does not compare the term of its entry at prevLogIndex with prevLogTerm.`,
+  ]);
+  return { clues: [...records.tell(held, other), ...records.tellWrong(wrong)], guess };
 }

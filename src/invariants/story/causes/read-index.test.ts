@@ -32,14 +32,13 @@ function explain(node: number, beforeCall: readonly Event[], afterCall: readonly
 
 const CASES: readonly (readonly [guess: string, ...Parameters<typeof explain>])[] = [
   ['its read index is probably too low', 1, LED, [confirm(4)]],
-  ['n2 probably took the answer to an earlier request', 2, LED, [confirm(4), confirm(5)]],
+  ['n2 took the answer to an earlier request', 2, LED, [confirm(4), confirm(5)]],
   ['a new leader probably answers reads before', 2, [lead(1, 2, 5)], [confirm(4, 2)]],
   ['counts answers to earlier heartbeats', 1, [lead(2, 2, 4)], [confirm(4, 1, [8, 0])]],
   ['does not wait until a majority has answered', 1, [lead(2, 2, 4)], [confirm(4, 1, [3, 3])]],
   ['the lease probably lasts too long', 3, [lead(2, 2, 4)], [lease(4)]],
-  ['n2 probably reads at its own commit index', 2, [lease(4), commit(2, 4)], [lease(5)]],
+  ['n2 probably answers from its own state', 2, [lease(4), commit(2, 4)], [lease(5)]],
   ['confirmed before the read arrived', 2, [confirm(4)], []],
-  ['from its own state, without a read index', 2, [confirm(2)], []],
   [
     'does not wait for its entries',
     2,
@@ -48,13 +47,14 @@ const CASES: readonly (readonly [guess: string, ...Parameters<typeof explain>])[
   ],
 ];
 
-test.each(CASES)('the first guess about a stale read is: %s', (guess, ...events) => {
-  expect(explain(...events)?.guesses[0]).toContain(guess);
+test.each(CASES)('the guess about a stale read is: %s', (guess, ...events) => {
+  expect(explain(...events)?.guess?.text).toContain(guess);
 });
 
 test('a read that was confirmed as it should be points at nothing', () => {
-  expect(explain(1, [lead(1, 1, 0), commit(1, 4)], [confirm(4)])?.guesses).toEqual([]);
-  expect(explain(1, [lead(2, 2, 4)], [confirm(4)])?.guesses).toEqual([]);
+  expect(explain(1, [lead(1, 1, 0), commit(1, 4)], [confirm(4)])?.guess).toBeUndefined();
+  expect(explain(1, [lead(2, 2, 4)], [confirm(4)])?.guess).toBeUndefined();
+  expect(explain(2, [confirm(2)], [])?.guess).toBeUndefined();
   expect(explain(1, LED, [])).toBeNull();
 });
 

@@ -1,7 +1,7 @@
 import { plural } from '../../../../checker/plural.ts';
 import type { WrongRead } from '../../../contract/trace-check.ts';
 import type { Line } from '../../events.ts';
-import { type Diagnosis, listFitting, type Records, withReason } from './records.ts';
+import { type Candidate, chooseGuess, type Diagnosis, type Records } from './records.ts';
 
 /** A leader confirmed reads, by a round of heartbeats or by its lease. */
 type Confirmation = Line<'read' | 'lease'>;
@@ -24,8 +24,11 @@ export function diagnoseReadIndex(wrong: WrongRead, records: Records): Diagnosis
   const during = confirmations.filter(({ time }) => time >= calledNs);
   const source = during.findLast((line) => line.index === index);
   if (state !== undefined && state.index < index) {
-    const guess = `${records.name(node)} had applied only entry ${state.index} when it answered, but the read index was ${index}. So the read probably does not wait for its entries.`;
-    return { clues: records.tell(state, source), guesses: [guess] };
+    const text = `${records.name(node)} had applied only entry ${state.index} when it answered, but the read index was ${index}. So the read probably does not wait for its entries.`;
+    return {
+      clues: records.tell(state, source),
+      guess: chooseGuess(['read does not wait', records.tell(state), text]),
+    };
   }
   return source
     ? diagnoseConfirmed(read, source, records)
@@ -44,7 +47,7 @@ function diagnoseConfirmed(read: IndexedRead, source: Confirmation, records: Rec
     const deposed = `${records.name(successor.node)} already led term ${successor.term} when ${name} confirmed the read in term ${term}`;
     return {
       clues: records.tell(led, successor, source),
-      guesses: guessForDeposed(deposed, source),
+      guess: chooseGuess(...listForDeposed(deposed, source, records)),
     };
   }
   const commit = records.list('commit', node, read.calledNs).at(-1);
@@ -54,30 +57,32 @@ function diagnoseConfirmed(read: IndexedRead, source: Confirmation, records: Rec
   const isNew = !isBehind && index <= (led?.lastIndex ?? -1);
   return {
     clues: records.tell(led, commit, source),
-    guesses: listFitting(
+    guess: chooseGuess(
       [
-        isNew,
+        'new leader reads too early',
+        isNew && records.tell(led),
         `${name} confirmed the read at entry ${index}, but its own entries of term ${term} begin after entry ${led?.lastIndex}. So a new leader probably answers reads before it knows what is committed. It must first commit an entry of its own.`,
       ],
       [
-        isBehind && isForwarded,
-        `${behind} That was right only for reads that had arrived earlier. So ${records.name(read.node)} probably took the answer to an earlier request for a read index.`,
-      ],
-      [
-        isBehind,
+        'read index too low',
+        isBehind && records.tell(commit),
         isForwarded
-          ? `The read index of ${name} may be lower than its commit index.`
+          ? `${behind} So its read index is probably too low, or ${records.name(read.node)} took the answer to an earlier request for one.`
           : `${behind} So its read index is probably too low, or a read joins a round of heartbeats that began before it arrived.`,
       ],
     ),
   };
 }
 
-function guessForDeposed(deposed: string, source: Confirmation): readonly string[] {
+function listForDeposed(
+  deposed: string,
+  source: Confirmation,
+  records: Records,
+): readonly Candidate[] {
+  const cited = records.tell(source);
   if (source.ev === 'lease') {
-    return [
-      `${deposed}, by its lease. So the lease probably lasts too long, or a node votes while it lasts.`,
-    ];
+    const text = `${deposed}, by its lease. So the lease probably lasts too long, or a node votes while it lasts.`;
+    return [['lease lasts too long', cited, text]];
   }
   const { round, answers } = source;
   const fresh = answers.filter(([, answered]) => answered >= round).length;
@@ -85,16 +90,18 @@ function guessForDeposed(deposed: string, source: Confirmation): readonly string
   // The cluster may have fewer voters than nodes.
   const isMajority = (followers: number) => 2 * (followers + 1) > answers.length + 1;
   const reason = `${deposed}. ${plural(fresh, 'follower')} had answered the heartbeats that it sent after the read arrived`;
-  return listFitting(
+  return [
     [
-      !isMajority(fresh) && isMajority(withPrevious),
+      'counts earlier heartbeats',
+      !isMajority(fresh) && isMajority(withPrevious) && cited,
       `${reason}, but ${withPrevious} the round before. So it probably counts answers to earlier heartbeats.`,
     ],
     [
-      !isMajority(withPrevious),
+      'read without a majority',
+      !isMajority(withPrevious) && cited,
       `${reason}. So a leader probably does not wait until a majority has answered them.`,
     ],
-  );
+  ];
 }
 
 /** No leader confirmed the read's index between the call and the answer. */
@@ -110,16 +117,10 @@ function diagnoseUnconfirmed(
   const reason = last
     ? `${name} read at entry ${index}, but after the call ${records.name(last.node)} confirmed entry ${last.index}.`
     : `${name} read at entry ${index}, and no leader confirmed a read between the call and the answer.`;
-  const isOwn = commit !== undefined && last !== undefined;
-  const own = `${name} probably reads at its own commit index, which was ${index}, instead of the leader’s.`;
-  const reused = `${name} probably uses a read index that was confirmed before the read arrived.`;
-  const guesses = listFitting(
-    [isOwn, own],
-    [earlier !== undefined, reused],
-    [!isOwn, `${name} probably answers from its own state, without a read index.`],
-  );
-  return {
-    clues: records.tell(commit, earlier, last),
-    guesses: withReason(`${reason} So`, guesses),
-  };
+  const guess = chooseGuess([
+    'read without a fresh index',
+    records.tell(last ?? earlier ?? commit),
+    `${reason} So ${name} probably answers from its own state, or uses a read index that was confirmed before the read arrived.`,
+  ]);
+  return { clues: records.tell(commit, earlier, last), guess };
 }

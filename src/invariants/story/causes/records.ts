@@ -1,30 +1,41 @@
 import { type NodeId, nodeName } from '../../../base/network.ts';
 import type { Clue, TraceContext } from '../../../contract/trace-check.ts';
-import { keyOf, type Line, type RaftEvent, type TraceLine } from '../../events.ts';
+import {
+  isUnclear,
+  keyOf,
+  type Line,
+  type RaftEvent,
+  type Sent,
+  type TraceLine,
+} from '../../events.ts';
 import type { BrokenInvariant, InvariantName } from '../../finding.ts';
 import type { NodeTrace } from '../../read-trace.ts';
-import { messageText, textOf } from '../wording.ts';
+import { messageText, nameMessage, textOf } from '../wording.ts';
 
-/** The events that decide a violation, and the mistakes that would lead to exactly these. */
+/** The events that decide a violation, and the mistake that would lead to exactly these. */
 export interface Diagnosis {
   readonly clues: readonly Clue[];
-  /** Sentences that give their reason, the most likely first. Empty if the values do not decide. */
-  readonly guesses: readonly string[];
+  /** Missing if the events do not decide. */
+  readonly guess?: Guess | undefined;
 }
 
-/** A guess, and whether the values fit it. */
-export type Candidate = readonly [fits: boolean, guess: string];
-
-export function listFitting(...candidates: readonly Candidate[]): readonly string[] {
-  return candidates.flatMap(([fits, guess]) => (fits ? [guess] : []));
+/** A mistake, and the events that point at it. */
+export interface Guess {
+  /** Benchmarks count by this name how often it is right. */
+  readonly cause: string;
+  /** Never empty. */
+  readonly cited: readonly Clue[];
+  readonly text: string;
 }
 
-/** Puts what several guesses have in common before the first one. */
-export function withReason(
-  reason: string,
-  [first, ...others]: readonly string[],
-): readonly string[] {
-  return first === undefined ? [] : [`${reason} ${first}`, ...others];
+/** `cited` is false or empty unless the recorded events fit the mistake. */
+export type Candidate = readonly [cause: string, cited: readonly Clue[] | false, text: string];
+
+/** The first mistake that has an event to cite. */
+export function chooseGuess(...candidates: readonly Candidate[]): Guess | undefined {
+  return candidates.flatMap(([cause, cited, text]) =>
+    cited && cited.length > 0 ? { cause, cited, text } : [],
+  )[0];
 }
 
 /** A long run has too many events to keep. Of older ones, only starts and roles are kept. */
@@ -107,6 +118,14 @@ export class Records {
     return (last?.time ?? time) - time;
   }
 
+  /** Whether every message of this time was understood. Only then does a missing event mean anything. */
+  isClear(fromNs: number, toNs: number): boolean {
+    return !this.#lines.some(
+      (line) =>
+        isUnclear(line) && !('bindsNothing' in line) && fromNs <= line.time && line.time <= toNs,
+    );
+  }
+
   listFindings(invariant: InvariantName): readonly BrokenInvariant[] {
     return this.#findings.filter((finding) => finding.invariant === invariant);
   }
@@ -131,10 +150,35 @@ export class Records {
       const text = textOf(line, true, nodeNames);
       // The message that changes a role has no value that matters.
       const messages = line.cause && line.ev !== 'role' && [messageText(line.cause, nodeNames)];
+      const sent = line.ev === 'snapshotSent' &&
+        line.sent && { to: line.to, messageId: line.sent[0] };
       return text === null
         ? []
-        : [{ node: line.node, time: line.time, text, ...(messages && { messages }) }];
+        : [{ node: line.node, time: line.time, text, ...(messages && { messages }), ...sent }];
     });
+  }
+
+  /** Words the request that a node answered in this event. */
+  tellRequest(line: TraceLine | undefined): readonly Clue[] {
+    if (line?.cause === undefined) return this.tell(line);
+    const { from, sent, term } = line.cause;
+    const what = `${nameMessage(line.cause)}, in term ${term}`;
+    return this.tellMessage({ from, to: line.node, sent }, what, line);
+  }
+
+  /** @param effect what its receiver did. It stands for a message that cannot be identified */
+  tellMessage(
+    {
+      from,
+      to,
+      sent,
+    }: { readonly from: NodeId; readonly to: NodeId; readonly sent?: Sent | undefined },
+    what: string,
+    effect: TraceLine,
+  ): readonly Clue[] {
+    if (sent === undefined) return this.tell(effect);
+    const [messageId, time] = sent;
+    return [{ node: from, to, time, messageId, text: `sends ${this.name(to)} ${what}` }];
   }
 
   /** Words the event that must not happen. */

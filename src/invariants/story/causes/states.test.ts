@@ -39,9 +39,7 @@ const COMMITTED = FOLLOWER.slice(0, -1);
 test('of two states after the same entries, the parts that differ are named', () => {
   expect(explain([...COMMITTED, state('apply', 1, { timeMs: 10 })])).toEqual([
     ['timeMs is 9 on n1, but 10 on n2'],
-    expect.stringMatching(
-      /^The states differ only in timeMs\. Before that, neither node restarted/,
-    ),
+    '',
   ]);
 });
 

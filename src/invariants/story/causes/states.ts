@@ -1,7 +1,7 @@
 import type { Line, TraceLine } from '../../events.ts';
 import type { BrokenInvariant } from '../../finding.ts';
 import { isRecord } from '../../sources/message-fields.ts';
-import { type Diagnosis, listFitting, type Records } from './records.ts';
+import { chooseGuess, type Diagnosis, type Records } from './records.ts';
 
 const MAX_PARTS = 3;
 const MAX_LENGTH = 80;
@@ -43,18 +43,16 @@ export function diagnoseDivergence(
   const when = `${only === null ? '' : `${only} `}${period}`;
   return {
     clues: [...records.tell(...starts, ...loads, one), ...records.tellWrong(other, parts)],
-    guesses: listFitting(
+    guess: chooseGuess(
       [
-        loads.length > 0,
+        'diverges after a snapshot',
+        records.tell(...loads),
         `${when}, ${nameAll(loads)} loaded a snapshot. So the snapshot probably lacks a part of the state, such as the clients’ sessions, or has the wrong index.`,
       ],
       [
-        loads.length === 0 && starts.length > 0,
+        'diverges after a restart',
+        records.tell(...starts),
         `${when}, ${nameAll(starts)} restarted. So a restart probably skips entries, or applies some twice.`,
-      ],
-      [
-        loads.length === 0 && starts.length === 0,
-        `${when}, neither node restarted or was seen to load a snapshot. So they probably applied different entries, or a command depends on more than the log, such as a clock or the order of a map.`,
       ],
     ),
   };
@@ -71,8 +69,8 @@ export function diagnoseSnapshot({ events }: BrokenInvariant, records: Records):
     ...records.tellWrong(snapshot, describeDifferences(known, snapshot, records)),
   ];
   if (known.index !== snapshot.index) {
-    const guess = `${records.name(snapshot.node)} had applied entry ${known.index}, but labelled its snapshot with entry ${snapshot.index}. So the label probably comes from ${snapshot.index > known.index ? 'the commit index or the end of the log' : 'an earlier moment, or is off by one'}. It must be the last applied entry.`;
-    return { clues, guesses: [guess] };
+    const text = `${records.name(snapshot.node)} had applied entry ${known.index}, but labelled its snapshot with entry ${snapshot.index}. So the label probably comes from ${snapshot.index > known.index ? 'the commit index or the end of the log' : 'an earlier moment, or is off by one'}. It must be the last applied entry.`;
+    return { clues, guess: chooseGuess(['wrong label of a snapshot', records.tell(known), text]) };
   }
   const only = describeOnlyParts(known, snapshot);
   const step =
@@ -81,7 +79,11 @@ export function diagnoseSnapshot({ events }: BrokenInvariant, records: Records):
       : 'captured at the moment of the label';
   return {
     clues,
-    guesses: listFitting([only !== null, `${only} So that is probably not ${step}.`]),
+    guess: chooseGuess([
+      'snapshot lacks a part',
+      only !== null && records.tell(snapshot),
+      `${only} So that is probably not ${step}.`,
+    ]),
   };
 }
 

@@ -2,12 +2,9 @@ import { findLogEnd, type Line, type LogEnd, type TraceLine } from '../../events
 import { nameEntry } from '../../facts/vote-facts.ts';
 import type { BrokenInvariant } from '../../finding.ts';
 import { diagnoseWithoutCampaign } from './elections.ts';
-import { findLateRequest, guessCut } from './logs.ts';
+import { listLateRequests } from './logs.ts';
 import { guessLoss } from './losses.ts';
-import { type Diagnosis, listFitting, type Records, withReason } from './records.ts';
-
-/** If so many logs were whole after a restart, the disk is hardly to blame. */
-const MIN_SHOWN_LOGS = 4;
+import { chooseGuess, type Diagnosis, type Records } from './records.ts';
 
 /** For `one vote per term`. */
 export function diagnoseSecondVote(
@@ -35,32 +32,32 @@ export function diagnoseSecondVote(
     .listFindings('one vote per term')
     .filter(({ events: [one, other] }) => one?.incarnation === other?.incarnation);
   if (restarts.length > 0 && withoutRestart.length === 0) {
-    return { clues, guesses: guessLoss(records, 'one vote per term', first, restarts) };
+    return { clues, guess: guessLoss(records, 'one vote per term', first, restarts) };
   }
   const reason =
     restarts.length === 0
       ? `${name} did not restart between the two votes.`
       : 'Later in this run, a node voted twice without a restart.';
+  // Then a candidate may as well fail to record its own vote.
   const isAlwaysOwn = withoutRestart.every((finding) => finding.events.some(isOwnVote));
-  const guesses = listFitting(
+  const guess = chooseGuess(
     [
-      second.ev === 'role',
-      `It stood for election in a term in which it had voted. So it probably does not increment its term when it becomes a candidate.`,
+      'stands in an old term',
+      second.ev === 'role' && records.tellRequest(first),
+      `${reason} It stood for election in a term in which it had voted. So it probably does not increment its term when it becomes a candidate.`,
     ],
     [
-      obeyed !== undefined,
-      `In between, it heard from the leader of the same term. So it probably clears votedFor when it becomes a follower. Only a higher term may clear it.`,
+      'clears its vote',
+      records.tellRequest(obeyed),
+      `${reason} In between, it heard from the leader of the same term. So it probably clears votedFor when it becomes a follower. Only a higher term may clear it.`,
     ],
     [
-      isAlwaysOwn,
-      `In every such case, one of the votes was a candidate’s own. So a candidate probably does not set votedFor to itself, or clears it when a request of the same term arrives.`,
-    ],
-    [
-      true,
-      `It probably grants a vote without checking that votedFor is empty or names this candidate.`,
+      'does not check its vote',
+      !isAlwaysOwn && records.tellRequest(second),
+      `${reason} So it probably grants a vote without checking that votedFor is empty or names this candidate.`,
     ],
   );
-  return { clues, guesses: withReason(reason, guesses) };
+  return { clues, guess };
 }
 
 function isOwnVote(line: TraceLine): boolean {
@@ -71,11 +68,11 @@ function isOwnVote(line: TraceLine): boolean {
 export function diagnoseBadVote(finding: BrokenInvariant, records: Records): Diagnosis | null {
   const bad = readBadVote(finding);
   if (bad === null) return null;
-  const { lines, guesses } = examineVoter(records, bad);
+  const { lines, guess } = examineVoter(records, bad);
   const candidate = finding.events.at(-2);
   return {
     clues: [...records.tell(bad.shown, ...lines, candidate), ...records.tellWrong(bad.vote)],
-    guesses,
+    guess,
   };
 }
 
@@ -111,7 +108,7 @@ export function diagnoseLostCommit(
   const voter = examineVoter(records, { shown, vote, own: entry, offered });
   return {
     clues: [...records.tell(commit, shown, ...voter.lines, vote), ...records.tellWrong(election)],
-    guesses: voter.guesses,
+    guess: voter.guess,
   };
 }
 
@@ -127,28 +124,19 @@ interface BadVote {
 /** The voter has lost entries, or it compares logs in the wrong way. */
 function examineVoter(records: Records, { shown, vote, own, offered }: BadVote) {
   const restarts = shown ? records.listRestarts(shown, vote) : [];
-  const late = shown && findLateRequest(records, shown, vote, offered.index);
-  const losses = [
-    ...(shown ? guessLoss(records, 'acknowledged entries stay', shown, restarts) : []),
-    ...(late ? [guessCut(records, late)] : []),
-  ];
-  const comparison = isOwnVote(vote) ? [] : [guessComparison(own, offered, records)];
+  const late = shown ? listLateRequests(records, shown, vote) : [];
   const hasLost = records.listFindings('acknowledged entries stay').length > 0;
-  const lines = [...restarts, late];
-  if (hasLost) return { lines, guesses: [...losses, ...comparison] };
-  const shownLogs = countLogsAfterRestarts(records);
-  if (restarts.length === 0 || comparison.length === 0 || shownLogs < MIN_SHOWN_LOGS)
-    return { lines, guesses: [...comparison, ...losses] };
-  const kept = `The restart is probably not the cause: in this run, candidates showed their logs after ${shownLogs} restarts, and none had lost an entry.`;
-  return { lines, guesses: comparison.map((guess) => `${guess} ${kept}`) };
-}
-
-/** After how many restarts a node stood for election, which shows where its log ends. */
-function countLogsAfterRestarts(records: Records): number {
-  const campaigns = records
-    .list('role', null, Number.POSITIVE_INFINITY)
-    .filter((line) => line.role === 'candidate' && line.incarnation > 1 && findLogEnd(line));
-  return new Set(campaigns.map(({ node, incarnation }) => `${node} ${incarnation}`)).size;
+  if (hasLost || isOwnVote(vote)) {
+    const guess = shown && guessLoss(records, 'acknowledged entries stay', shown, restarts);
+    return { lines: [...restarts, late.at(-1)], guess };
+  }
+  const guess = chooseGuess([
+    'compares logs wrongly',
+    // After a restart, it may as well have lost its entries.
+    restarts.length === 0 && records.tellRequest(vote),
+    guessComparison(own, offered, records),
+  ]);
+  return { lines: restarts, guess };
 }
 
 function guessComparison(own: LogEnd, offered: LogEnd, records: Records): string {

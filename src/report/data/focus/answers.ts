@@ -1,10 +1,9 @@
 import { isList, sameJson } from '../../../../checker/history/json.ts';
 import { visible } from '../../../../checker/history/visible.ts';
 import type { Possibilities } from '../../../../checker/states.ts';
-import { DEFINITE_ERROR_RULE } from '../../../run/findings/advice.ts';
+import { FAILED_WRITE } from '../../../run/findings/answers/advice.ts';
 import type { CounterexampleSummary } from '../../../run/findings/check-summary.ts';
 import { describePromise } from '../../../run/findings/promise.ts';
-import { readFindings } from '../../../run/findings/stored-findings.ts';
 import type { VerdictFile } from '../../../run/records/results.ts';
 import { isRead } from '../is-read.ts';
 import type { ReportedOperation } from '../operations.ts';
@@ -22,20 +21,8 @@ export type Operations = readonly ReportedOperation[];
 export type Blame = Pick<CounterexampleSummary, 'violatingOperation'> &
   Partial<CounterexampleSummary>;
 
-/** Whether the first reason for a verdict is what clients saw. */
-export function isAboutAnswers(verdict: VerdictFile): boolean {
-  const kind = readFindings(verdict)[0]?.kind ?? 'unknown';
-  const hasCounterexample = (verdict.check?.counterexamples.length ?? 0) > 0;
-  return hasCounterexample && (kind === 'counterexample' || kind === 'unknown');
-}
-
-/** Whether the checker's sentence gives a reason, and does not only list operations. */
-export function hasReason(explanation = ''): boolean {
-  return !/^no order (explains|of the operations on)/.test(explanation);
-}
-
 /** Whether an operation wrote the value that another one read, or that a cas expected. */
-export function isSource(write: ReportedOperation, read: ReportedOperation): boolean {
+function isSource(write: ReportedOperation, read: ReportedOperation): boolean {
   const pick = ({ f, input = null }: ReportedOperation, at: number) =>
     f === 'cas' && isList(input) ? (input[at] ?? null) : input;
   const seen = read.f === 'cas' ? pick(read, 0) : (read.output ?? null);
@@ -56,12 +43,12 @@ export function dropIdleCaveat(verdict: VerdictFile, operations: Operations): Ve
     !check ||
     !first?.failedOperations ||
     wrong?.error !== 'mismatch' ||
-    advice?.rule === DEFINITE_ERROR_RULE
+    advice?.cause === FAILED_WRITE
   ) {
     return verdict;
   }
-  const explanation = first.explanation.replace(/, unless .*/, '.');
-  const counterexamples = [{ ...first, explanation, failedOperations: [] }, ...others];
+  const { caveat: _, ...statement } = first.statement ?? {};
+  const counterexamples = [{ ...first, statement, failedOperations: [] }, ...others];
   return { ...verdict, check: { ...check, counterexamples } };
 }
 
@@ -77,7 +64,8 @@ export function narrowBlame<T extends Blame>(operations: Operations, blame: T): 
   const wanted = new Set([...needed, ...(blame.conflictingOperations ?? [])]);
   const found = operations.filter(({ index }) => wanted.has(index));
   const wrong = found.find(({ index }) => index === violatingOperation);
-  const isTold = needed.size > 1 && hasReason(blame.explanation);
+  const isTold =
+    needed.size > 1 && (blame.statement?.claim ?? blame.statement?.proof) !== undefined;
   if (wrong === undefined || found.length <= (isTold ? TOLD_STEPS : MAX_STEPS)) {
     return { ...blame, conflictingOperations: [...wanted] };
   }

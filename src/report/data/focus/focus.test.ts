@@ -39,13 +39,13 @@ test.each([
     'a queue',
     'fifo-queue',
     historyOf('0 1 2 enqueue 1 \n 0 3 4 enqueue 2 \n 1 5 6 dequeue 2'),
-    /process 1/,
+    /^Process 1 dequeued 2/,
   ],
   [
     'a key with a colon',
     'register',
     historyOf('0 1 2 write 1 \n 1 3 4 read 2').map((one) => ({ ...one, key: 'a:b: c' })),
-    /read → 2/,
+    /^Process 1 read 2 from a:b: c, but/,
   ],
 ])('the headline about %s names the wrong answer', (_, model, history, headline) => {
   expect(textsOf(renderReport(history, check(history, model)), 'h1')[0]).toMatch(headline);

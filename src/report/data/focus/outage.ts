@@ -1,5 +1,3 @@
-import { OUTAGE } from '../../../run/findings/finding.ts';
-import { readFindings } from '../../../run/findings/stored-findings.ts';
 import type { VerdictFile } from '../../../run/records/results.ts';
 import { formatBody } from '../../format.ts';
 import { isRead } from '../is-read.ts';
@@ -12,9 +10,8 @@ const REPETITIONS_NS = 0.3e9;
 const CALM_NS = 2e9;
 
 /** Other outages are about reads, or about nodes that do not reach the same state. */
-export function hasStoppedWrites(verdict: VerdictFile): boolean {
-  const isOutage = readFindings(verdict)[0]?.key === OUTAGE;
-  return isOutage && /no (write|operation) succeeded/.test(verdict.reasons[0] ?? '');
+export function hasStoppedWrites({ failure }: VerdictFile): boolean {
+  return failure?.kind === 'outage' && failure.of === 'writes';
 }
 
 /** The last write that succeeded, the exchange that repeats, and a write that waits in vain. */
@@ -29,12 +26,7 @@ export function focusOnOutage(
   const repeating = exchange.flatMap((step) => ('note' in step ? step.note : []));
   const notes = told.map((note, at) => {
     const [body] = repeating.includes(at) ? note.details : [];
-    return body === undefined
-      ? note
-      : {
-          ...note,
-          text: `${note.text.replace(/ the last of these .*?(requests|messages)/, '')}: ${formatBody(body)}`,
-        };
+    return body === undefined ? note : { ...note, text: `sends ${formatBody(body)}` };
   });
   const repeatNs = notes[repeating[0] ?? -1]?.atNs;
   const common = { title: 'The outage', verdict: 'repeats', hasLoop: repeatNs !== undefined };

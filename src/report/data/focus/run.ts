@@ -1,17 +1,11 @@
 import type { Possibilities } from '../../../../checker/states.ts';
 import type { NodeNames } from '../../../base/network.ts';
 import type { VerdictFile } from '../../../run/records/results.ts';
-import type { NodeRecords } from '../../records/node-records.ts';
+import { NO_RECORDS, type NodeRecords } from '../../records/node-records.ts';
 import type { Focus, Note, Step } from '../page-data.ts';
-import {
-  focusOnAnswers,
-  isAboutAnswers,
-  MAX_STEPS,
-  nameWrongAnswer,
-  type Operations,
-} from './answers.ts';
+import { focusOnAnswers, MAX_STEPS, nameWrongAnswer, type Operations } from './answers.ts';
 import { focusOnOutage, hasStoppedWrites } from './outage.ts';
-import { hasNodeEnded, listLastEvents, listToldEvents } from './told-events.ts';
+import { listLastEvents, listToldEvents } from './told-events.ts';
 
 /** How much is shown before a failure without steps, and before one whose steps are at one moment. */
 const LAST_MOMENTS_NS = 3e9;
@@ -23,10 +17,13 @@ export function focusOnRun(
   operations: Operations,
   names: NodeNames,
   possibilities: Possibilities | null,
-  records: NodeRecords | undefined,
+  records: NodeRecords = NO_RECORDS,
 ): { readonly focus: Focus | null; readonly notes: readonly Note[] } {
-  const ending = listLastEvents(verdict, records, names);
-  const told = ending.length > 0 ? ending : listToldEvents(verdict, names);
+  const { failure, ending } = verdict;
+  const told =
+    failure?.kind === 'exit'
+      ? listLastEvents(failure, records, names, ending.atNs)
+      : listToldEvents(verdict, records, names);
   // The page has the calls and answers of clients already.
   const findOperation = ({ node, atNs }: Note, edge: 'startNs' | 'endNs') =>
     operations.findIndex((one) => one.node === node && one[edge] === atNs);
@@ -34,6 +31,10 @@ export function focusOnRun(
   const notes = told.filter((one) => answered.get(one) === -1 && findOperation(one, 'startNs') < 0);
   const steps = told
     .filter(({ isDeciding }) => isDeciding)
+    .sort(
+      (a, b) =>
+        (a.arrivedNs ?? a.atNs) - (b.arrivedNs ?? b.atNs) || Number(a.isWrong) - Number(b.isWrong),
+    )
     .flatMap((event): Step[] => {
       const { isWrong } = event;
       const operation = answered.get(event) ?? -1;
@@ -41,7 +42,7 @@ export function focusOnRun(
       return notes.includes(event) ? [{ note: notes.indexOf(event), isWrong }] : [];
     });
   const [counterexample] = verdict.check?.counterexamples ?? [];
-  if (counterexample !== undefined && isAboutAnswers(verdict)) {
+  if (counterexample !== undefined && failure?.kind === 'answer') {
     const name = nameWrongAnswer(verdict.check);
     return { focus: focusOnAnswers(operations, counterexample, name, possibilities), notes };
   }
@@ -56,7 +57,7 @@ function focusOnEvents(
   all: readonly Step[],
   notes: readonly Note[],
 ): Focus | null {
-  const hasEnded = hasNodeEnded(verdict);
+  const hasEnded = verdict.failure?.kind === 'exit';
   const common = { title: 'The failure', verdict: hasEnded ? '' : 'must not happen' };
   const steps = all.filter(({ isWrong }, at) => isWrong || at > all.length - MAX_STEPS);
   const timesNs = steps.flatMap((step) => ('note' in step ? (notes[step.note]?.atNs ?? []) : []));
@@ -65,7 +66,6 @@ function focusOnEvents(
     verdict.invariants?.findings[0]?.atNs ??
     (hasEnded ? verdict.ending.atNs : null);
   if (atNs === null) return steps.length === 0 ? null : { ...common, steps, momentsNs: [] };
-  const beforeNs =
-    steps.length === 0 ? LAST_MOMENTS_NS : hasEnded || steps.length === 1 ? LAST_EVENTS_NS : 0;
+  const beforeNs = steps.length === 0 ? LAST_MOMENTS_NS : steps.length === 1 ? LAST_EVENTS_NS : 0;
   return { ...common, steps, momentsNs: [atNs - beforeNs, atNs] };
 }

@@ -1,18 +1,10 @@
 import { visible } from '../../../../checker/history/visible.ts';
 import { type NodeNames, nodeName } from '../../../base/network.ts';
-import { NS_PER_MS } from '../../../base/time.ts';
-import { FAILED_RESTART, UNCAUGHT } from '../../../run/findings/finding.ts';
-import { readFindings } from '../../../run/findings/stored-findings.ts';
-import type { VerdictFile } from '../../../run/records/results.ts';
-import { formatBody } from '../../format.ts';
+import type { Failure } from '../../../run/findings/failure.ts';
+import type { ClueLine, VerdictFile } from '../../../run/records/results.ts';
+import { formatBody, PROCESS_PHRASES } from '../../format.ts';
 import type { NodeRecords } from '../../records/node-records.ts';
 import type { Note } from '../page-data.ts';
-
-/** A shorter line may appear in a verdict by chance. */
-const MIN_QUOTED_LENGTH = 12;
-/** Lines within this time belong to one end of a node. */
-const SAME_END_NS = 0.1e9;
-const MAX_LAST_MESSAGES = 2;
 
 /** An event of the verdict, with its part in the failure. */
 interface ToldEvent extends Note {
@@ -23,16 +15,17 @@ interface ToldEvent extends Note {
 /** The clues and the story of a verdict, each event once. */
 export function listToldEvents(
   { clues = [], story = [] }: VerdictFile,
+  records: NodeRecords,
   names: NodeNames,
 ): ToldEvent[] {
   const describeStates = ({ states = {} }: Partial<(typeof story)[number]> = {}) =>
     Object.entries(states).map(([node, lines]) => `${nodeName(+node, names)}: ${lines.join('; ')}`);
-  const isSame = (a: Omit<Note, 'details'>, b: Omit<Note, 'details'>) =>
-    a.node === b.node &&
-    a.atNs === b.atNs &&
-    (a.text.startsWith(b.text) || b.text.startsWith(a.text));
+  const isSame = (a: ClueLine, b: ClueLine) =>
+    a.node === b.node && a.atNs === b.atNs && a.text === b.text;
+  const wrongNs = clues.findLast(({ isWrong }) => isWrong)?.atNs ?? Infinity;
   const deciding = clues.map((clue) => ({
     ...clue,
+    sent: findMessage(records, clue, wrongNs),
     details: [...(clue.messages ?? []), ...describeStates(story.find((one) => isSame(one, clue)))],
     isDeciding: true,
   }));
@@ -40,15 +33,17 @@ export function listToldEvents(
     .filter((line) => !clues.some((clue) => isSame(clue, line)))
     .map((line) => ({
       ...line,
+      sent: {},
       details: [...(line.message === undefined ? [] : [line.message]), ...describeStates(line)],
       isDeciding: clues.length === 0 && (line.isWrong === true || line.isPremise === true),
     }));
   return [...deciding, ...others]
-    .map(({ atNs, node, text, details, isDeciding, isWrong = false }) => {
+    .map(({ atNs, node, text, sent, details, isDeciding, isWrong = false }) => {
       return {
         atNs,
         node,
         text: visible(text),
+        ...sent,
         details: details.map(visible),
         isDeciding,
         isWrong,
@@ -57,60 +52,61 @@ export function listToldEvents(
     .sort((a, b) => a.atNs - b.atNs);
 }
 
-/** Whether the first reason for a verdict is that a node has ended, or cannot start. */
-export function hasNodeEnded(verdict: VerdictFile): boolean {
-  const key = readFindings(verdict)[0]?.key;
-  return key === FAILED_RESTART || key === UNCAUGHT;
+/** The message that a clue stands for, and its last arrival that can have mattered. */
+function findMessage(
+  { messages, messageIds = [] }: NodeRecords,
+  { node, to, atNs, messageId }: ClueLine,
+  untilNs: number,
+): Pick<Note, 'message' | 'arrivedNs'> {
+  if (to === undefined) return {};
+  // Older versions have recorded no ids.
+  const message =
+    messageId === undefined
+      ? messages.findIndex(
+          (one) => one.from === node && one.to === to && Math.abs(one.atNs - atNs) <= 1,
+        )
+      : messageIds.indexOf(messageId);
+  if (message < 0) return {};
+  const arrivalsNs = messages[message]?.arrivalsNs ?? [];
+  const arrivedNs = arrivalsNs.findLast((one) => one <= untilNs) ?? arrivalsNs[0];
+  return { message, ...(arrivedNs !== undefined && { arrivedNs }) };
 }
 
-/**
- * How a node has ended. The verdict has no time for that, but it quotes the node's output, which has
- * one. Empty if that line is not found.
- */
+/** How a node has ended: the stop before a failed restart, the last arrival, and the end itself. */
 export function listLastEvents(
-  verdict: VerdictFile,
-  records: NodeRecords | undefined,
+  { node, isAtStart, atNs: noticedNs = Infinity }: Extract<Failure, { readonly kind: 'exit' }>,
+  { processes, output, messages }: NodeRecords,
   names: NodeNames,
+  runEndNs: number,
 ): ToldEvent[] {
-  const [reason = ''] = verdict.reasons;
-  if (!hasNodeEnded(verdict) || records === undefined || verdict.clues !== undefined) return [];
-  const words = reason.split('\n')[0]?.split(/[\s:,]+/) ?? [];
-  const quoted = records.output.filter(
-    ({ node, text }) =>
-      text.trim().length >= MIN_QUOTED_LENGTH &&
-      words.includes(nodeName(node, names)) &&
-      reason.includes(text.trim()),
+  const own = processes.filter((one) => one.node === node && one.atNs <= noticedNs);
+  const start = own.findLastIndex(({ event }) => event === 'start');
+  const exit = own.slice(start + 1).find(({ event }) => event === 'exit');
+  const lastLine = own.length === 0 ? output.findLast((line) => line.node === node) : undefined;
+  const atNs = (exit ?? lastLine)?.atNs ?? Math.min(noticedNs, runEndNs);
+  const common = { details: [], isDeciding: true, isWrong: false };
+  const stops = isAtStart ? own.slice(Math.max(0, start - 1), start + 1) : [];
+  const arrivals = messages.flatMap((one, message) =>
+    (one.to === node ? (one.arrivalsNs ?? []) : [])
+      .filter((arrivedNs) => arrivedNs <= atNs && arrivedNs >= (own[start]?.atNs ?? -Infinity))
+      .map((arrivedNs) => ({ ...one, message, arrivedNs })),
   );
-  const endNs = quoted.at(-1)?.atNs ?? 0;
-  const line = quoted.find(({ atNs }) => atNs >= endNs - SAME_END_NS);
-  if (line === undefined) return [];
-  const { node, atNs } = line;
-  // The times of the output are rounded to milliseconds.
-  const arrivals = records.messages
-    .flatMap((message) =>
-      message.to === node ? (message.arrivalsNs ?? []).map((atNs) => ({ ...message, atNs })) : [],
-    )
-    .filter((one) => Math.abs(one.atNs - atNs) < NS_PER_MS)
-    .sort((a, b) => a.atNs - b.atNs)
-    .slice(-MAX_LAST_MESSAGES);
-  const common = { node, details: [], isDeciding: true };
-  const isRestart = readFindings(verdict)[0]?.key === FAILED_RESTART;
-  const text = isRestart ? 'fails to start' : 'ends with an uncaught exception';
   return [
-    ...arrivals.map(({ atNs, from, body }) => {
-      return {
-        ...common,
-        atNs,
-        isWrong: false,
-        text: visible(`gets from ${nodeName(from, names)}: ${formatBody(body)}`),
-      };
-    }),
+    ...stops.map(({ atNs, event }) => ({ ...common, node, atNs, text: PROCESS_PHRASES[event] })),
+    ...arrivals
+      .sort((a, b) => a.arrivedNs - b.arrivedNs)
+      .slice(-1)
+      .map(({ from, body, atNs, message, arrivedNs }) => {
+        const text = visible(`sends ${nodeName(node, names)} ${formatBody(body)}`);
+        return { ...common, node: from, atNs, text, message, arrivedNs };
+      }),
     {
       ...common,
-      atNs: arrivals.at(-1)?.atNs ?? atNs,
+      node,
+      atNs,
       isWrong: true,
       isEnd: true,
-      text,
+      text: isAtStart ? 'fails to start' : 'ends with an uncaught exception',
     },
-  ];
+  ].sort((a, b) => a.atNs - b.atNs);
 }

@@ -1,21 +1,26 @@
+import { count, countNoun } from '../../format.ts';
 import { type Html, h } from '../../html.ts';
 import { type EventLine, formatEventId, isSameEvent } from '../events.ts';
 import type { View, ViewState } from '../view.ts';
 
-const BEFORE = 9;
-const SHOWN = 14;
+/** How many events the list has on each side of the cursor. */
+export interface Reach {
+  readonly before: number;
+  readonly after: number;
+}
 
-/** The events before and after the cursor that match the search. */
-export function renderEvents({ events, scene }: View, state: ViewState): Html {
-  const later = events.list(state, 1, state, SHOWN);
-  const earlier = events.list(state, -1, state, Math.max(BEFORE, SHOWN - later.length));
+const QUIET: readonly EventLine['kind'][] = ['message', 'arrival', 'output'];
+
+/** The events before and after the cursor that match the filters. */
+export function renderEvents({ events, scene }: View, state: ViewState, reach: Reach): Html {
+  const later = events.list(state, 1, state, reach.after);
+  const earlier = events.list(state, -1, state, reach.before).reverse();
   const selected = state.selected === null ? [] : [events.describe(state.selected)];
-  const lines = [...earlier.reverse(), ...selected, ...later.slice(0, SHOWN - earlier.length)];
-  const renderLine = (line: EventLine) => {
+  const renderLine = (line: EventLine, isLater: boolean) => {
+    const id = formatEventId(line);
     const isSelected = isSameEvent(line, state.selected);
-    const isLater = later.includes(line);
-    const name = `${['message', 'output'].includes(line.kind) ? '' : 'told'}${isSelected ? ' selected' : ''}${isLater ? ' later' : ''}`;
-    return h('li', { class: name, 'data-event': formatEventId(line), title: line.text }, [
+    const name = `${QUIET.includes(line.kind) ? '' : 'told'}${isSelected ? ' selected' : ''}${isLater ? ' later' : ''}`;
+    return h('li', { key: id, class: name, 'data-event': id, title: line.text }, [
       h('span', null, scene.formatTime(line.atNs)),
       h('span', null, line.who),
       h('span', null, line.text),
@@ -25,15 +30,25 @@ export function renderEvents({ events, scene }: View, state: ViewState): Html {
     const [from, to] = scene.data.records.excerpts[name]?.map((ns) => scene.formatTime(ns)) ?? [];
     return from === undefined ? [] : `This page has the ${name} from ${from} to ${to}.`;
   });
-  const isSearching = state.query.trim() !== '';
-  const isEmpty = earlier.length + later.length === 0;
-  const remarks = [
-    ...(isSearching && isEmpty ? ['No other event has these words.'] : []),
-    ...excerpts,
-  ];
   return h('div', { class: 'panel events' }, [
-    h('h2', null, `${isSearching ? 'Matches' : 'Events'} around ${scene.formatTime(state.atNs)}`),
-    h('ol', null, lines.map(renderLine)),
-    remarks.length > 0 && h('p', { class: 'note' }, remarks.join(' ')),
+    h(
+      'h2',
+      { 'aria-live': 'polite' },
+      `${nameList({ events }, state)} around ${scene.formatTime(state.atNs)}`,
+    ),
+    h('ol', { tabIndex: 0, 'aria-label': 'Events' }, [
+      ...[...earlier, ...selected].map((line) => renderLine(line, false)),
+      ...later.map((line) => renderLine(line, true)),
+    ]),
+    excerpts.length > 0 && h('p', { class: 'note' }, excerpts.join(' ')),
   ]);
+}
+
+/** `Events`, `17 matches`, or `Match 3 of 17,`. */
+function nameList({ events }: Pick<View, 'events'>, state: ViewState): string {
+  if (state.query.trim() === '') return 'Events';
+  const { total, place } = events.countMatches(state);
+  return place === null
+    ? countNoun(total, 'match', 'matches')
+    : `Match ${count(place)} of ${count(total)},`;
 }

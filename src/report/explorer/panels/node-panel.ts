@@ -1,14 +1,14 @@
 import { type Html, h } from '../../html.ts';
-import type { LogChange } from '../../records/node-records.ts';
 import type { Cursor } from '../events.ts';
-import { colourTerm, describeRole, labelFault, type Scene } from '../scene.ts';
+import { colourTerm, describeRole, labelDown, labelFault, type Scene } from '../scene.ts';
 
 const SHOWN_ENTRIES = 7;
 
 /** The role, the faults and the log of entries of each node, at the cursor. */
 export function renderNodes(scene: Scene, cursor: Cursor): Html {
   const { records, leaders } = scene.data;
-  if (records.roles.length + records.logs.length + leaders.length === 0) return null;
+  if (records.roles.length + records.logs.length + records.processes.length + leaders.length === 0)
+    return null;
   // A node may do many things in one instant, and later ones would hide why it did this one.
   const isBefore = cursor.selected?.kind === 'note';
   const atNs = cursor.atNs - (isBefore ? 2 : 0);
@@ -16,8 +16,13 @@ export function renderNodes(scene: Scene, cursor: Cursor): Html {
   const lastIndex = Math.max(0, ...[...logs.values()].map((log) => log?.lastIndex ?? 0));
   const rows = scene.nodes.map((node) => {
     const role = scene.findRole(node, atNs);
-    const faults = scene.listFaults(node, atNs).map((band) => labelFault(band, node)[0]);
-    const facts = [...(role ? [describeRole(role)] : []), ...new Set(faults)];
+    const down = scene.findDown(node, atNs);
+    const faults = scene
+      .listFaults(node, atNs)
+      .filter(({ leavesNodes }) => leavesNodes !== 'down' || records.processes.length === 0)
+      .map((band) => labelFault(band, node)[0]);
+    const state = down ? labelDown(down)[0] : role && describeRole(role);
+    const facts = [...(state ? [state] : []), ...new Set(faults)];
     return h('li', null, [
       h('strong', null, scene.nameNode(node)),
       h('span', null, facts.join(' · ') || '–'),
@@ -26,7 +31,7 @@ export function renderNodes(scene: Scene, cursor: Cursor): Html {
   });
   const note =
     lastIndex > 0
-      ? 'Each log reaches at least this far. Colour is the term. Dashed: not known to be committed there.'
+      ? 'As each node last showed it. Colour is the term. Dashed: not known to be committed there. Struck out: gone when it next shows its log.'
       : records.roles.length === 0 && 'Nodes were asked every 0.25 s who leads.';
   return h('div', { class: 'panel nodes' }, [
     h('h2', null, `The nodes ${isBefore ? 'just before' : 'at'} ${scene.formatTime(cursor.atNs)}`),
@@ -36,7 +41,7 @@ export function renderNodes(scene: Scene, cursor: Cursor): Html {
 }
 
 /** Equal indexes are in one column. A log that is far behind shows only its last entry, on the left. */
-function renderLog(log: LogChange | undefined, newestIndex: number): Html {
+function renderLog(log: ReturnType<Scene['findLog']>, newestIndex: number): Html {
   if (log === undefined || newestIndex === 0) return null;
   const first = Math.max(1, newestIndex - SHOWN_ENTRIES + 1);
   const isBehind = log.lastIndex < first && log.lastIndex > 0;
@@ -45,8 +50,9 @@ function renderLog(log: LogChange | undefined, newestIndex: number): Html {
   const cells = indexes.map((index) => {
     const [, term] = log.terms?.findLast(([from]) => from <= index) ?? [];
     const isCommitted = index <= (log.commitIndex ?? 0);
-    const name = `entry ${term === undefined ? '' : colourTerm(term)} ${isCommitted ? 'committed' : ''}`;
-    const title = `entry ${index}, ${term === undefined ? 'term unknown' : `term ${term}`}`;
+    const isLost = index > log.keptIndex;
+    const name = `entry ${term === undefined ? '' : colourTerm(term)} ${isCommitted ? 'committed' : ''} ${isLost ? 'lost' : ''}`;
+    const title = `entry ${index}, ${term === undefined ? 'term unknown' : `term ${term}`}${isLost ? ', lost' : ''}`;
     return h('span', { class: name, title }, index);
   });
   const gap = isBehind && h('span', { class: 'behind' }, 'is the last one known');

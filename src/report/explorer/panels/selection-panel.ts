@@ -1,8 +1,9 @@
 import { describeFrame } from '../../../contract/source-line.ts';
 import type { Band } from '../../data/page-data.ts';
-import { circle, count, duration, joinWords, shorten } from '../../format.ts';
+import { circle, count, duration, findMessageType, joinWords, shorten } from '../../format.ts';
 import { type Html, h } from '../../html.ts';
-import type { NodeMessage } from '../../records/node-records.ts';
+import { formatEventId } from '../events.ts';
+import { findPartner } from '../partner.ts';
 import { countEarly, type Scene } from '../scene.ts';
 import type { View, ViewState } from '../view.ts';
 
@@ -13,7 +14,17 @@ const line = (...parts: Html[]) => h('p', null, parts);
 export function renderSelection({ scene, events }: View, state: ViewState): Html {
   const { selected, atNs } = state;
   const wrap = (title: string, body: Html) =>
-    h('div', { class: 'panel selection', 'aria-live': 'polite' }, [h('h2', null, title), body]);
+    h(
+      'div',
+      {
+        class: 'panel selection',
+        'aria-live': 'polite',
+        tabIndex: 0,
+        role: 'group',
+        'aria-label': 'Selection',
+      },
+      [h('h2', null, title), body],
+    );
   if (selected === null) {
     return wrap('Selection', [
       renderState(scene, state),
@@ -28,11 +39,16 @@ export function renderSelection({ scene, events }: View, state: ViewState): Html
     case 'answer':
       return wrap(`Operation of ${who}`, renderOperation(scene, at));
     case 'message':
-      return wrap(`Message ${who}`, renderMessage(scene, records.messages[at] as NodeMessage));
+      return wrap(`Message ${who}`, renderMessage(scene, at));
+    case 'arrival':
+      return wrap(`Arrival at ${who}`, renderMessage(scene, scene.arrivals[at]?.message ?? 0));
     case 'fault':
     case 'heal':
       return wrap(`Fault ${bands[at]?.id}`, renderFault(scene, bands[at] as Band));
     default: {
+      const message = kind === 'note' ? notes[at]?.message : undefined;
+      if (message !== undefined)
+        return wrap(`${who} at ${scene.formatTime(atNs)}`, renderMessage(scene, message));
       const details = kind === 'note' ? (notes[at]?.details ?? []) : [];
       const sent =
         kind === 'note' &&
@@ -95,7 +111,10 @@ function renderPlace(scene: Scene, operation: number): Html {
   if (order === undefined) return null;
   const place = order.operations.indexOf(operation);
   if (place < 0) {
-    const last = scene.data.wrong.includes(operation) ? order.states.at(-1) : undefined;
+    // The candidates of the numbered operations say more, and may name another state.
+    const { wrong, focus } = scene.data;
+    const isTold = wrong.includes(operation) && !focus?.possibilities?.candidates.length;
+    const last = isTold ? order.states.at(-1) : undefined;
     return (
       last !== undefined &&
       line('With all earlier operations, one possible state is ', code(last), '.')
@@ -129,10 +148,11 @@ function renderCandidates(scene: Scene, operation: number): Html {
           ];
     return h('li', null, [`${start}, the state is `, code(state), why]);
   });
-  return [line('Each place among the numbered operations fails:'), h('ul', null, items)];
+  return [line('Among the numbered operations alone, each place fails:'), h('ul', null, items)];
 }
 
-function renderMessage(scene: Scene, { atNs, body, arrivalsNs, source }: NodeMessage): Html {
+function renderMessage(scene: Scene, at: number): Html {
+  const { atNs, body, arrivalsNs, source } = scene.getMessage(at);
   const delays = (arrivalsNs ?? []).map((arrivalNs) => duration(arrivalNs - atNs));
   const fate =
     arrivalsNs === null
@@ -143,8 +163,19 @@ function renderMessage(scene: Scene, { atNs, body, arrivalsNs, source }: NodeMes
   return [
     line(code(body)),
     line(`Sent at ${scene.formatTime(atNs)}. ${fate}.`),
+    renderPartner(scene, at),
     renderSource(scene, source),
   ];
+}
+
+/** A button that leads from a reply to its request, or back. */
+function renderPartner(scene: Scene, at: number): Html {
+  const partner = findPartner(scene, at);
+  if (partner === undefined) return null;
+  const { atNs, body } = scene.getMessage(partner.message);
+  const event = formatEventId({ kind: 'message', at: partner.message });
+  const label = `${partner.relation}: ${findMessageType(body)} at ${scene.formatTime(atNs)}`;
+  return line(h('button', { type: 'button', 'data-event': event }, label));
 }
 
 function renderSource(scene: Scene, source: number | undefined): Html {

@@ -6,7 +6,7 @@ import type { View, ViewState } from '../view.ts';
 import { CHARACTER_PX, type Extent, type Labelled, measure, placeLabels } from './labels.ts';
 
 /** From back to front. Lines never cross the front of a label. */
-const LAYERS = ['back', 'lines', 'marks', 'cursor', 'labels'] as const;
+const LAYERS = ['back', 'lines', 'marks', 'arrows', 'cursor', 'labels'] as const;
 type Layer = (typeof LAYERS)[number];
 
 const RIGHT_MARGIN_PX = 10;
@@ -44,6 +44,7 @@ export class Drawing {
     back: [],
     lines: [],
     marks: [],
+    arrows: [],
     cursor: [],
     labels: [],
   };

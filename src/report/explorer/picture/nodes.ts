@@ -1,13 +1,14 @@
 import type { Band } from '../../data/page-data.ts';
 import { countNoun, shorten } from '../../format.ts';
 import { h } from '../../html.ts';
-import { colourTerm, describeRole, labelFault } from '../scene.ts';
+import { colourTerm, describeRole, labelDown, labelFault } from '../scene.ts';
 import type { Bar, Drawing } from './drawing.ts';
+import { listDecidingMessages } from './messages.ts';
 
 const ROLE_PX = 16;
 const FAULT_PX = 14;
 /** The space between the lanes fills the picture up to this height, which fits on the first screen. */
-const WANTED_HEIGHT_PX = 440;
+const WANTED_HEIGHT_PX = 340;
 const MIN_GAP_PX = 8;
 const MAX_GAP_PX = 32;
 /** If the steps span more faults than this, only those near a step are drawn. */
@@ -47,13 +48,15 @@ export function drawNodes(drawing: Drawing): ReadonlyMap<number, number> {
   const lanes = chooseNodes(drawing).map((node) => {
     const own = shown.filter((band) => band.nodes.includes(node) && !isShared(band));
     const rows = [...listAmbushes(drawing, node), ...arrange(drawing, own, node)];
-    return { node, rows, heightPx: ROLE_PX + rows.length * (FAULT_PX + 1) };
+    const labels = listArrowLabels(drawing, node);
+    const heightPx = ROLE_PX + (rows.length + Math.sign(labels.length)) * (FAULT_PX + 1);
+    return { node, rows, labels, heightPx };
   });
   const freePx = lanes.reduce((free, lane) => free - lane.heightPx, WANTED_HEIGHT_PX - drawing.y);
   const wantedPx = scene.data.records.messages.length > 0 ? MAX_GAP_PX : MAX_GAP_PX / 2;
   const gapPx = Math.max(MIN_GAP_PX, Math.min(wantedPx, Math.floor(freePx / lanes.length)));
   const lanesY = new Map<number, number>();
-  for (const [at, { node, rows, heightPx }] of lanes.entries()) {
+  for (const [at, { node, rows, labels, heightPx }] of lanes.entries()) {
     const box = { x: 0, y: drawing.y, width: widthPx, height: heightPx + gapPx };
     if (at % 2 === 0) drawing.add('back', h('rect', { ...box, class: 'lane' }));
     drawing.y += Math.floor(gapPx / 2);
@@ -63,7 +66,9 @@ export function drawNodes(drawing: Drawing): ReadonlyMap<number, number> {
     drawing.nameRow([scene.nameNode(node)], middleY);
     drawing.path('back', 'rule', `M${plot.left} ${middleY}H${plot.right}`);
     drawing.barRow(listRoleBars(drawing, node), drawing.y, ROLE_PX, true);
-    drawing.y += ROLE_PX + Math.ceil(gapPx / 2);
+    drawing.y += ROLE_PX;
+    drawing.labelBars(labels, drawing.y + FAULT_PX / 2 + 4);
+    drawing.y += Math.sign(labels.length) * (FAULT_PX + 1) + Math.ceil(gapPx / 2);
   }
   return lanesY;
 }
@@ -111,8 +116,24 @@ function chooseFaults(drawing: Drawing): readonly Band[] {
   return chosen;
 }
 
+/** The labels of the deciding arrows that end at a node. They have a row of their own. */
+function listArrowLabels(drawing: Drawing, node: number): readonly Bar[] {
+  return listDecidingMessages(drawing)
+    .filter(({ to, arrivedNs }) => to === node && drawing.isVisible(arrivedNs))
+    .map(({ arrivedNs, texts }) => ({ ...drawing.clip(arrivedNs, arrivedNs), class: '', texts }))
+    .sort((a, b) => a.left - b.left);
+}
+
 function listRoleBars(drawing: Drawing, node: number): readonly Bar[] {
-  return drawing.scene
+  const downs = drawing.scene
+    .listDowns(node)
+    .filter(({ fromNs, toNs }) => drawing.isVisible(fromNs, toNs))
+    .map((span) => {
+      const texts = labelDown(span);
+      const extent = drawing.clip(span.fromNs, Math.min(span.toNs, drawing.state.toNs), 2);
+      return { ...extent, class: 'down', texts, title: texts[0] ?? '' };
+    });
+  const roles = drawing.scene
     .listRoles(node)
     .filter(({ fromNs, toNs }) => drawing.isVisible(fromNs, toNs))
     .map((span) => {
@@ -122,13 +143,15 @@ function listRoleBars(drawing: Drawing, node: number): readonly Bar[] {
       const name = role === 'leader' ? `leader ${colourTerm(term)}` : role;
       return { ...drawing.clip(fromNs, toNs), class: name, texts: [title, role, ...short], title };
     });
+  return [...downs, ...roles].sort((a, b) => a.left - b.left);
 }
 
 type FaultBar = Bar & Pick<Band, 'inForceNs'>;
 
-/** A row with the restarts that an ambush has caused. The fault itself says only when it waited. */
+/** For runs of older versions, which have no processes: the restarts that an ambush has caused. */
 function listAmbushes(drawing: Drawing, node: number): FaultBar[][] {
   const { bands, records } = drawing.scene.data;
+  if (records.processes.length > 0) return [];
   const ambushes = bands.filter(({ kind, nodes }) => kind === 'ambush' && nodes.includes(node));
   const bars = records.roles
     .filter(

@@ -1,6 +1,6 @@
 import { isRead } from '../../data/is-read.ts';
 import type { Step } from '../../data/page-data.ts';
-import { circle, countNoun, shorten } from '../../format.ts';
+import { circle, countNoun, duration, shorten } from '../../format.ts';
 import { h } from '../../html.ts';
 import { findStepEvent, formatEventId, isSameEvent } from '../events.ts';
 import { type Drawing, round } from './drawing.ts';
@@ -47,7 +47,14 @@ function countOtherWrites({ scene, view }: Drawing, steps: readonly Step[]): num
 function describeStep({ scene, state }: Drawing, step: Step): string {
   const { notes, operations, keys, isKeyless, focus } = scene.data;
   const verdict = step.isWrong ? ` ✗ ${focus?.verdict}`.trimEnd() : '';
-  if ('note' in step) return shorten(notes[step.note]?.text ?? '', MAX_NOTE_LENGTH) + verdict;
+  if ('note' in step) {
+    const { text = '', atNs = 0, arrivedNs } = notes[step.note] ?? {};
+    const age =
+      arrivedNs === undefined || focus?.hasLoop
+        ? ''
+        : `; it arrives ${duration(arrivedNs - atNs)} later`;
+    return shorten(text, MAX_NOTE_LENGTH) + age + verdict;
+  }
   const { operation } = step;
   const key = operations.key[operation] ?? 0;
   const node = operations.node[operation] ?? null;
@@ -78,7 +85,10 @@ function drawStep(drawing: Drawing, step: Step, number: number): number {
   // An operation with an unknown outcome may take effect at any later time.
   const isOpen = operation !== null && scene.getOutcome(operation) === 'info';
   const extent = drawing.clip(fromNs, isOpen ? scene.getAnswerNs(operation) : toNs, 6);
-  const mark = operation === null ? { left: extent.left - 5, right: extent.left + 5 } : extent;
+  const mark =
+    operation === null
+      ? { left: extent.left - 5, right: Math.max(extent.left + 5, extent.right) }
+      : extent;
   const text = `${circle(number)} ${describeStep(drawing, step)}`;
   const style = operation === null ? 'event' : scene.getStyle(operation);
   const name = step.isWrong ? 'violation' : style === 'violation' ? 'ok-write' : style;
@@ -98,9 +108,15 @@ function drawStep(drawing: Drawing, step: Step, number: number): number {
       drawing.path('lines', 'open', `M${round(mark.right)} ${middleY + BAR_PX / 2}H${plot.right}`);
   }
   const process = operation === null ? '' : scene.nameProcess(operation);
-  const node = 'note' in step ? scene.data.notes[step.note]?.node : undefined;
+  const { node, message } = ('note' in step && scene.data.notes[step.note]) || {};
+  const link =
+    message === undefined
+      ? []
+      : [drawing.view.events.describe({ kind: 'message', at: message }).who];
   drawing.nameRow(
-    node === undefined ? [process, process.replace(/^process /, 'p')] : [scene.nameNode(node)],
+    node === undefined
+      ? [process, process.replace(/^process /, 'p')]
+      : [...link, scene.nameNode(node)],
     middleY,
   );
   drawing.y += ROW_PX;
@@ -118,7 +134,7 @@ export function connectSteps(
   for (const [at, rowY] of rowsY.entries()) {
     const step = focus?.steps[at] as Step;
     const laneY = lanesY.get(scene.findStepNode(step) ?? 0);
-    const [, endNs] = scene.getStepTimes(step);
+    const endNs = scene.getStepTimes(step)['note' in step ? 0 : 1];
     const sentNs = 'note' in step ? endNs : scene.findSentAnswer(step.operation)?.atNs;
     if (laneY === undefined || !drawing.isVisible(endNs) || !drawing.isVisible(sentNs ?? endNs))
       continue;

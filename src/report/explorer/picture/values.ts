@@ -48,7 +48,11 @@ function listTexts(states: readonly string[]): readonly string[] {
       states.map((one) => (one === 'unknown' && length < 60 ? '?' : shorten(one, length))),
       'or',
     );
-  return [join(60), join(16), ...(states.length > 1 ? ['several'] : [])];
+  if (states.length > 1) return [join(60), join(16), 'several'];
+  // The last words say most, such as who holds a lock, or what was appended.
+  const words = states.join().split(' ');
+  const ends = [2, 1].map((count) => `…${words.slice(-count).join(' ')}`);
+  return [join(60), ...(words.length > 2 ? ends : [join(16)])];
 }
 
 function drawPossibilities(drawing: Drawing, { spans, candidates }: Possibilities): void {

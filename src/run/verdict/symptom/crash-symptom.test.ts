@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { splitEnd } from '../../findings/stored-findings.ts';
 import { nameCrash, nameStop } from './crash-symptom.ts';
 
 function title(report: string, kind = 'uncaught exception'): string {
-  return Object.values(nameCrash(kind, report, ['alpha', 'beta'])).join(' ');
+  return Object.values(nameCrash(kind, splitEnd(report), ['alpha', 'beta'])).join(' ');
 }
 
 const SCRIPT = `TypeError: Cannot read properties of undefined (reading 'term')
@@ -86,11 +87,9 @@ test('the last lines of a node that hangs are no part of its symptom', () => {
   expect(title(report, 'failed restart')).toBe('failed restart');
 });
 
-test('a failed assertion keeps its words, but not its node and values', () => {
-  expect(nameStop('failed assertion', 'node 3 stopped: entry 12 is {"term":4}', undefined)).toEqual(
-    {
-      kind: 'failed assertion',
-      detail: "with 'entry … is …'",
-    },
-  );
+test('a failed assertion keeps its words, but not its values', () => {
+  expect(nameStop('failed assertion', 'entry 12 is {"term":4}', undefined)).toEqual({
+    kind: 'failed assertion',
+    detail: "with 'entry … is …'",
+  });
 });

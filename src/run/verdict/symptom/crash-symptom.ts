@@ -1,3 +1,4 @@
+import type { NodeEnd } from '../../../base/failed-restart.ts';
 import type { NodeNames } from '../../../base/network.ts';
 import { findLastWords } from '../../../base/uncaught.ts';
 import type { Symptom } from '../../findings/symptom.ts';
@@ -7,8 +8,8 @@ import { listOwnFunctions } from './stack.ts';
 /** The top frame alone may be a helper that many mistakes fail in. More would depend on the caller. */
 const FRAMES = 2;
 
-/** What stands before an exception in a finding or a log. */
-const PREFIX = /^(\S+ ended with |Uncaught exception: |Exception in thread ".*?" )/;
+/** What stands before an exception in a log. */
+const PREFIX = /^(Uncaught exception: |Exception in thread ".*?" )/;
 const EXCEPTION = /^(?:\w+\.)*(\w*(?:Error|Exception))\b(?: \[\w+\])?(?:: (.*))?$/;
 const PANIC = /^(panic|fatal error|a trap): (.*)/;
 const RUST_PANIC = /^thread '.*' (\(\d+\) )?panicked at .*:$/;
@@ -27,13 +28,15 @@ interface Reason {
  * came soon after a restart.
  *
  * @param kind for an end without an exception
- * @param report a sentence on what the node did, and then its stack or the end of its log
  */
-export function nameCrash(kind: string, report: string, nodeNames: NodeNames): Symptom {
-  const lines = report.split('\n');
+export function nameCrash(
+  kind: string,
+  { thrown, output, hasExited }: NodeEnd,
+  nodeNames: NodeNames,
+): Symptom {
+  const lines = [thrown ?? '', ...output].flatMap((text) => text.split('\n'));
   const reason = findReason(lines);
   // JavaScript can throw any value, and other languages have types with any name.
-  const thrown = /^\S+ ended with (.*)/.exec(report)?.[1];
   const stack = reason !== null || thrown !== undefined ? lines : [];
   const functions = listOwnFunctions(stack, reason?.at ?? 0).slice(0, FRAMES);
   const type = reason?.type ?? kind;
@@ -46,14 +49,13 @@ export function nameCrash(kind: string, report: string, nodeNames: NodeNames): S
     return { kind: type, detail: [`in ${functions.join(', ')}`, detail ?? []].flat().join(' ') };
   }
   // The last words of a node that hangs are chance.
-  const hasExited = /\bexit/.test(lines[0] ?? '');
   const lastWords = hasExited ? findLastWords(lines.slice(1), 1).replace(/^: /, '') : '';
   return withMessage(type, reason?.message ?? thrown ?? lastWords, nodeNames);
 }
 
-/** The same for a node that traced why it stopped. `message` names the node before a colon. */
+/** The same for a node that traced why it stopped. `message` is what it traced. */
 export function nameStop(kind: string, message: string, nodeNames: NodeNames): Symptom {
-  return withMessage(kind, message.replace(/^.*?: /, ''), nodeNames);
+  return withMessage(kind, message, nodeNames);
 }
 
 function withMessage(kind: string, message: string, nodeNames: NodeNames): Symptom {
@@ -61,7 +63,7 @@ function withMessage(kind: string, message: string, nodeNames: NodeNames): Sympt
   return { kind, detail: `with ${quoteWithoutValues(message, nodeNames)}` };
 }
 
-/** The first line of a report names its exception. In a log, the last one has ended the node. */
+/** The first line names what was thrown. In a log, the last one has ended the node. */
 function findReason(lines: readonly string[]): Reason | null {
   const reasons = lines.flatMap((line, at): Reason[] => {
     if (RUST_PANIC.test(line)) return [{ type: 'panic', message: lines[at + 1] ?? '', at }];

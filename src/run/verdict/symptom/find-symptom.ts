@@ -1,12 +1,10 @@
-import type { NodeNames } from '../../../base/network.ts';
 import type { RuleBreak } from '../../../contract/trace-check.ts';
 import { CONSEQUENCES } from '../../../invariants/rule-break.ts';
 import { FAILED_RESTART, isInvariant, OUTAGE, UNCAUGHT } from '../../findings/finding.ts';
 import type { Symptom } from '../../findings/symptom.ts';
-import { ofType, type RunRecords } from '../../records/records.ts';
+import type { RunRecords } from '../../records/records.ts';
 import type { GatheredFacts } from '../gather-facts.ts';
-import type { Judgement } from '../judge.ts';
-import { nameAnomaly } from './anomaly-symptom.ts';
+import type { Judgement, RunFacts } from '../judge.ts';
 import { nameCrash, nameStop } from './crash-symptom.ts';
 import { nameOutage } from './outage-symptom.ts';
 
@@ -36,11 +34,14 @@ const WAYS: Readonly<Record<NonNullable<RuleBreak['way']>, string>> = {
 /**
  * Finds how the bug of a run shows; null without a violation. A broken rule comes first, as the likely
  * cause of all else. Nights store symptoms, so a change of their words makes known bugs new.
+ *
+ * @param anomaly what the wrong answers are called, if they are the first finding
  */
 export function findSymptom(
   records: RunRecords,
   gathered: GatheredFacts,
   { verdict, findings: [first] = [] }: Judgement,
+  anomaly: Symptom | null,
 ): Symptom | null {
   if (verdict !== 'violation' || first === undefined) return null;
   const { facts, workload, traces } = gathered;
@@ -50,17 +51,21 @@ export function findSymptom(
   if (broken !== undefined) {
     const { rule, way } = facts.invariants?.ruleBreak ?? { rule: broken.invariant };
     // Many mistakes have the same consequence, so an exception says more.
-    const crash = CONSEQUENCES.includes(rule) ? findCrash(records, nodeNames) : null;
+    const crash = CONSEQUENCES.includes(rule) ? findCrash(facts) : null;
     return crash ?? { kind: SHORT_NAMES[rule] ?? rule, ...(way && { detail: WAYS[way] }) };
   }
   switch (first.kind) {
     case 'counterexample':
-      return nameAnomaly(records, gathered);
+      return anomaly;
     case 'trace finding':
-      return nameStop(traced[0]?.invariant ?? first.key, traced[0]?.message ?? '', nodeNames);
+      return nameStop(
+        traced[0]?.invariant ?? first.key,
+        traced[0]?.events.at(-1)?.message ?? '',
+        nodeNames,
+      );
     case UNCAUGHT:
     case FAILED_RESTART:
-      return findCrash(records, nodeNames) ?? { kind: first.kind };
+      return findCrash(facts) ?? { kind: first.kind };
     case OUTAGE:
       return nameOutage(records, {
         reads: workload.reads,
@@ -76,7 +81,7 @@ export function findSymptom(
   }
 }
 
-function findCrash({ observations }: RunRecords, nodeNames: NodeNames): Symptom | null {
-  const [crash] = [...ofType(observations, UNCAUGHT), ...ofType(observations, FAILED_RESTART)];
-  return crash === undefined ? null : nameCrash(crash.type, crash.message, nodeNames);
+function findCrash({ uncaught = [], failedRestarts, nodeNames }: RunFacts): Symptom | null {
+  const [crash] = [...uncaught, ...failedRestarts];
+  return crash === undefined ? null : nameCrash(crash.kind, crash.end, nodeNames);
 }

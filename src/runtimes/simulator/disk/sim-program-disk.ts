@@ -43,6 +43,8 @@ interface Pending {
 export class SimProgramDisk {
   /** Called after a change, before the program learns of it. It may kill the program. */
   onChange: (moment: DiskMoment) => void = () => {};
+  /** Called when a fault makes a call fail. */
+  onFailure: (call: 'write' | 'sync') => void = () => {};
   readonly #syncLatencyUs: number;
   readonly #volume = new Volume();
   readonly #timeline: Timeline;
@@ -161,6 +163,7 @@ export class SimProgramDisk {
     this.#problem = { ...this.#problem, failsNextSync: false };
     this.#volume.file(call.node).content.failSync();
     this.#hasFailedSync = true;
+    this.onFailure('sync');
     return failure(ERRNO.io);
   }
 
@@ -180,6 +183,7 @@ export class SimProgramDisk {
 
   /** The first write may use the last space, and be done partly. */
   #writeToFullDisk(call: DiskCall): DiskAnswer {
+    this.onFailure('write');
     this.#affectedCalls += 1;
     const { length } = call.bytes;
     const roomBytes = this.#isFilled

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { MESSAGES_BYTES, NODE_FILES } from '../../../contract/node-files.ts';
+import { MESSAGES_BYTES, NODE_FILES, type ProcessEvent } from '../../../contract/node-files.ts';
 import type { CopyWatcher } from '../network.ts';
 import { BoundedFile } from './bounded-file.ts';
 
@@ -10,10 +10,11 @@ interface Files {
   readonly nowNs: () => number;
 }
 
-/** Writes the messages between nodes, their arrivals and losses, and the answers to clients. */
+/** Writes the messages between nodes, their fates, the answers to clients, and when processes start and end. */
 export class MessageFiles {
   readonly #files: Files;
   readonly #answers: BoundedFile;
+  readonly #processes: BoundedFile;
 
   /** @param nowNs the clock of the run's traces */
   constructor(nodesFolder: string, nowNs: () => number) {
@@ -25,6 +26,7 @@ export class MessageFiles {
       nowNs,
     };
     this.#answers = open(NODE_FILES.answers);
+    this.#processes = open(NODE_FILES.processes);
   }
 
   /**
@@ -51,8 +53,13 @@ export class MessageFiles {
     this.#answers.write(`{"time":${sentNs},"from":"${from}",${number}"received":${nowNs}}\n`);
   }
 
+  addProcessEvent(node: string, event: ProcessEvent): void {
+    this.#processes.write(`{"time":${this.#files.nowNs()},"node":"${node}","event":"${event}"}\n`);
+  }
+
   close(): void {
-    for (const file of [this.#files.messages, this.#files.arrivals, this.#answers]) file.close();
+    const { messages, arrivals } = this.#files;
+    for (const file of [messages, arrivals, this.#answers, this.#processes]) file.close();
   }
 }
 

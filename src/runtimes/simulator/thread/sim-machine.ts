@@ -46,6 +46,7 @@ export class SimMachine implements Machine {
       options.syncLatencyMs,
     );
     this.#disk.onChange = (moment) => options.events.changedDisk?.(moment);
+    this.#disk.onFailure = (call) => options.events.diskFailed?.(call);
   }
 
   get isUp(): boolean {

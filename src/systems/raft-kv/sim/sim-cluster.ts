@@ -75,6 +75,7 @@ export class SimCluster extends NetworkedCluster implements Cluster {
   readonly #traces: TraceFiles | TraceMemory;
   /** Null if no files are written. */
   readonly #messages: MessageFiles | null;
+  #isStopped = false;
   readonly #promises: Promises;
   readonly #ambush: Ambush;
   /** Null if messages are passed as they are. */
@@ -118,6 +119,9 @@ export class SimCluster extends NetworkedCluster implements Cluster {
     });
     for (const id of config.nodes) {
       const node = new SimNode(serverConfigOf(config, id), random.fork(`node ${id}`), {
+        record: (node, event) => {
+          if (!this.#isStopped) this.#messages?.addProcessEvent(nodeName(node), event);
+        },
         timeline: this.clock,
         send: (from, to, isReply, message) => {
           const received = this.#wire?.message(from, message) ?? deepFreeze(message);
@@ -166,6 +170,7 @@ export class SimCluster extends NetworkedCluster implements Cluster {
   }
 
   async stop(): Promise<void> {
+    this.#isStopped = true;
     for (const node of this.#simNodes.values()) node.kill();
     this.flushTraces();
     this.#messages?.close();

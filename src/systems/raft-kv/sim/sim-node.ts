@@ -1,4 +1,5 @@
 import type { Random } from '../../../base/random.ts';
+import type { ProcessEvent } from '../../../contract/node-files.ts';
 import { SimClock } from '../../../runtimes/simulator/sim-clock.ts';
 import type { SimDisk } from '../../../runtimes/simulator/sim-disk.ts';
 import type { Timeline } from '../../../runtimes/simulator/timeline.ts';
@@ -23,6 +24,8 @@ export interface SimEnvironment {
   /** Sends a message over the network. */
   send(from: NodeId, to: NodeId, isReply: boolean, message: PeerMessage): void;
   trace(node: NodeId, record: TraceRecord): void;
+  /** Called when its process starts or ends, and when its disk fails. */
+  record?(node: NodeId, event: ProcessEvent): void;
   /** Called when the node ended itself. */
   died(node: NodeId, reason: string): void;
   /** Default: the rules of the paper. */
@@ -62,6 +65,7 @@ export class SimNode {
       environment.timeline.after(delayNs, this.#forThisProcess('disk', action));
     };
     this.disk = environment.makeDisk(random.fork('disk'), later);
+    this.disk.onFailure = (call) => environment.record?.(this.id, `failed ${call}`);
   }
 
   get isUp(): boolean {
@@ -86,6 +90,7 @@ export class SimNode {
   }
 
   start(done: (error: Error | null) => void): void {
+    this.#environment.record?.(this.id, 'start');
     this.#process += 1;
     this.#onStarted = (error) => {
       this.#onStarted = () => {};
@@ -96,19 +101,21 @@ export class SimNode {
       this.#isServing = error === null;
       this.#onStarted(error);
       // Calls that it has left to its disk would block those of the next process.
-      if (error !== null) this.kill();
+      if (error !== null) this.kill('exit');
     });
   }
 
   /** SIGKILL. */
-  kill(): void {
+  kill(why: 'crash' | 'exit' = 'crash'): void {
     if (this.#server === null) return;
+    this.#environment.record?.(this.id, why);
     this.#end();
     this.disk.kill();
     this.#onStarted(null);
   }
 
   powerCut(): void {
+    this.#environment.record?.(this.id, 'power cut');
     if (this.#server !== null) this.#end();
     this.disk.cutPower();
     this.#onStarted(null);
@@ -196,7 +203,7 @@ export class SimNode {
       trace: (record) => this.#environment.trace(id, record),
       fatal: (reason) => {
         this.#onStarted(new Error(reason));
-        this.kill();
+        this.kill('exit');
         this.#environment.died(id, reason);
       },
     };

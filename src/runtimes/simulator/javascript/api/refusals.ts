@@ -7,6 +7,11 @@ export function describeWayOut({ script }: Sandbox): string {
   return `run it as processes with --node ${shellWord(script.processCommand)}`;
 }
 
+const IS_SOCKET = /^(net|tls|dgram|https?|http2)\b|^WebSocket$/;
+/** As processes, sockets would work, but no fault would touch them. */
+const USE_MESSAGES =
+  'network faults need the traffic between nodes in messages on standard input and output. docs/simulate-javascript.md#a-store-with-its-own-transport has an adapter for that';
+
 /** These report errors through the promise that they return. */
 const RETURNS_PROMISE = /^fetch$|\b(promises|subtle|locks)\./;
 
@@ -44,7 +49,7 @@ export function findRefusalExit(
   if (what === undefined) return null;
   return {
     what: `used ${what}, which cannot be simulated`,
-    detail: `do without it, or ${describeWayOut(sandbox)}`,
+    detail: IS_SOCKET.test(what) ? USE_MESSAGES : `do without it, or ${describeWayOut(sandbox)}`,
     mayBeMachine: true,
   };
 }

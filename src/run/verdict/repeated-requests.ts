@@ -1,13 +1,13 @@
+/** Finds the requests that the network delivered again, and that may explain a wrong answer. */
 import type { Json } from '../../../checker/history/event.ts';
 import { sameJson } from '../../../checker/history/json.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { pairEvents } from '../../../workloads/pair-events.ts';
 import type { RepeatedRequest } from '../../contract/system.ts';
-import type { AnswerFacts } from '../../contract/trace-check.ts';
-import type { FaultRecord } from '../../nemesis/fault-record.ts';
-import { expectedBy, findMissedWrite, isMismatch, writtenBy } from '../findings/advice.ts';
+import { findMissedWrite } from '../findings/answers/advice.ts';
+import { listWrittenTexts } from '../findings/answers/anomaly.ts';
+import { expectedBy, isMismatch, writtenBy } from '../findings/answers/misses.ts';
 import { ofType, type RunRecords } from '../records/records.ts';
-import { countTakeovers } from '../watch.ts';
 
 type Records = Pick<RunRecords, 'history' | 'observations'>;
 
@@ -18,51 +18,36 @@ interface Write {
   readonly isCertain: boolean;
 }
 
-/** The names and values in the text of a message, which may be cut off. */
-const PROPERTY = /"(\w+)":("[^"]*"|[^,{}[\]"]+)/g;
-const NOT_WRITTEN = /id$|^(key|from|term|in_reply_to)$/i;
-
 /**
- * Collects what tells the possible causes of a wrong answer apart.
+ * The repeated request that explains a wrong answer if it was executed again. Undefined if there is
+ * none, or if the answer's node was only behind.
  *
  * @param answers those that contradict each other. The last one is wrong
- * @returns null if there are none
  */
-export function gatherAnswerFacts(
+export function findExplainingRepeat(
   records: Records,
   answers: readonly HistoryEvent[],
   reads: readonly string[],
-  faults: readonly FaultRecord[],
-): AnswerFacts | null {
+): RepeatedRequest | undefined {
   const wrong = answers.at(-1);
-  if (wrong === undefined) return null;
-  const { time: answeredNs = 0 } = wrong;
+  if (wrong === undefined) return undefined;
   const writes = listWrites(records.history, wrong, reads);
-  const earlier = writes.filter(({ call }) => call.index < wrong.index);
-  const seen = findSeenValue(wrong, reads);
-  const isKeyLost = seen === null;
   const answer = findMissedWrite(answers, reads);
-  const missed = earlier.findLast(({ call, value }) =>
-    isMismatch(wrong)
-      ? sameJson(value, expectedBy(wrong))
-      : call.process === answer?.process && call.index < answer.index,
+  const missed = writes
+    .filter(({ call }) => call.index < wrong.index)
+    .findLast(({ call, value }) =>
+      isMismatch(wrong)
+        ? sameJson(value, expectedBy(wrong))
+        : call.process === answer?.process && call.index < answer.index,
+    );
+  const isOnlyBehind =
+    (reads.includes(wrong.f) && (wrong.logIndex ?? Infinity) < (answer?.logIndex ?? 0)) ||
+    (missed !== undefined && isReadLater(records.history, wrong, missed, writes, reads));
+  if (isOnlyBehind) return undefined;
+  const [fromNs, toNs] = [missed?.call.time ?? 0, wrong.time ?? 0];
+  return listSuspectRepeats(records, answers, reads).findLast(
+    ({ key, atNs }) => isKeyOf(wrong, key) && fromNs <= atNs && atNs <= toNs,
   );
-  // Without the key, a node also refuses every later cas. So any write of it may be the lost one.
-  const lost = isKeyLost ? earlier.find(({ isCertain }) => isCertain) : missed;
-  const old = earlier.findLast(({ value }) => !isKeyLost && sameJson(value, seen ?? null));
-  const overwrittenNs = missed?.call.time ?? 0;
-  return {
-    isCalm: isCalmUntil(records, faults, answeredNs),
-    isKeyLost,
-    isDeliveredAgain: listSuspectRepeats(records, answers, reads).some(
-      ({ key, atNs }) => isKeyOf(wrong, key) && overwrittenNs <= atNs && atNs <= answeredNs,
-    ),
-    isOnlyBehind:
-      (reads.includes(wrong.f) && (wrong.logIndex ?? Infinity) < (answer?.logIndex ?? 0)) ||
-      (missed !== undefined && isReadLater(records.history, wrong, missed, writes, reads)),
-    ...(lost && { missedAgeNs: answeredNs - (lost.call.time ?? 0) }),
-    ...(old && { oldValueAgeNs: answeredNs - (old.call.time ?? 0) }),
-  };
 }
 
 /** The requests that the network delivered again, except those that cannot explain the answer. */
@@ -84,13 +69,6 @@ export function listSuspectRepeats(
     .map(({ call }) => expectedBy(call));
   const texts = [seen, ...sources].map((value) => JSON.stringify(value));
   return repeats.filter(({ text }) => listWrittenTexts(text).some((one) => texts.includes(one)));
-}
-
-/** The values that a request may write, as JSON, from the text of its message. */
-export function listWrittenTexts(message: string): readonly string[] {
-  return [...message.matchAll(PROPERTY)].flatMap(([, name = '', value = '']) =>
-    NOT_WRITTEN.test(name) ? [] : value.trim(),
-  );
 }
 
 /** The value that the key had according to an answer. Undefined if the answer does not say. */
@@ -134,16 +112,4 @@ function isReadLater(
 
 function isKeyOf({ key }: HistoryEvent, sent: string): boolean {
   return sent === key || sent === String(key).replace(/^[a-z]+/, '');
-}
-
-function isCalmUntil(
-  { observations }: Records,
-  faults: readonly FaultRecord[],
-  untilNs: number,
-): boolean {
-  const starts = [...faults, ...ofType(observations, 'restart')].map(({ startNs }) => startNs);
-  return (
-    starts.every((startNs) => startNs === null || startNs > untilNs) &&
-    countTakeovers(observations, (atNs) => atNs <= untilNs) === 0
-  );
 }

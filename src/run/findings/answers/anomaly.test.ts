@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Json } from '../../../../checker/history/event.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
-import { nameProblems } from './anomaly-symptom.ts';
+import { pairEvents } from '../../../../workloads/pair-events.ts';
+import { nameProblems } from './anomaly.ts';
 import { findKeyProblems } from './misses.ts';
 
 type Step = readonly [f: string, value: Json, answer?: Partial<HistoryEvent>];
@@ -20,7 +21,7 @@ function title(steps: readonly Step[], context: Partial<Context> = {}): string {
     },
     { index: 2 * i + 1, time: i * 1e9 + 1, process: i, type: 'ok', f, value, node: 1, ...answer },
   ]);
-  const problems = [findKeyProblems(events, ['read'])];
+  const problems = [findKeyProblems(pairEvents(events), ['read'])];
   const usual = { finalNs: Infinity, repeats: [], leaders: [] };
   return Object.values(nameProblems(problems, { ...usual, ...context })).join(' ');
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { pairEvents } from '../../../../workloads/pair-events.ts';
 import { findBundledStore } from '../../../systems/index.ts';
 import { readRecords } from '../../records/run-records.ts';
 import { runInFolder } from '../../testing/run-in-folder.ts';
@@ -15,11 +16,12 @@ test.each(['register', 'kv', 'list-append', 'set'])(
     const { history } = await readRecords(folder, findBundledStore);
     for (const key of new Set(history.flatMap((event) => event.key ?? []))) {
       const events = history.filter((event) => event.key === key);
-      expect(findKeyProblems(events, ['read', 'get']), key).toEqual({
+      expect(findKeyProblems(pairEvents(events), ['read', 'get']), key).toEqual({
         misses: [],
         failed: [],
         hasUnwrittenValue: false,
         hasDuplicateElement: false,
+        duplicates: [],
       });
     }
     const stale = await run({ ...options, settings: { reads: 'stale' } });

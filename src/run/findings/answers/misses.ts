@@ -1,8 +1,7 @@
 import type { Json } from '../../../../checker/history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../../../../checker/history/json.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
-import { type EventPair, pairEvents } from '../../../../workloads/pair-events.ts';
-import { expectedBy, writtenBy } from '../../findings/advice.ts';
+import type { EventPair } from '../../../../workloads/pair-events.ts';
 
 /** An answer that shows the value of a key: of a read, or of a cas that succeeded. */
 interface Sighting {
@@ -18,6 +17,8 @@ interface Write extends EventPair {
   readonly value: Json;
   /** The answers that show its value. None unless the value is unique. */
   readonly sightings: readonly Sighting[];
+  /** Whether another write has the same value, so that nobody knows who has seen this one. */
+  readonly isShared: boolean;
   /** The position in the history from which it had certainly taken effect, or Infinity. */
   readonly doneAt: number;
 }
@@ -37,6 +38,8 @@ export interface KeyProblems {
   readonly failed: readonly Write[];
   readonly hasUnwrittenValue: boolean;
   readonly hasDuplicateElement: boolean;
+  /** The answers that have an element twice, although only one operation has added it. */
+  readonly duplicates: readonly { readonly sighting: Sighting; readonly write: Write }[];
 }
 
 const ADDS = ['append', 'add'];
@@ -45,19 +48,26 @@ const ADDS = ['append', 'add'];
  * Compares each answer for a register or a list with the writes before it. Unlike the checker, this
  * goes on after the first contradiction, but it does not find all of them.
  *
- * @param events of one key
+ * @param pairs of one key
  */
 export function findKeyProblems(
-  events: readonly HistoryEvent[],
+  pairs: readonly EventPair[],
   reads: readonly string[],
 ): KeyProblems {
-  const pairs = pairEvents(events);
   const isListKey = pairs.some(({ call }) => ADDS.includes(call.f));
   const listParts = (value: Json) => (isListKey && isList(value) ? value : [value]);
+  // Some stores append to a text.
+  const pieces = pairs.flatMap(({ call: { f, value } }) =>
+    isListKey && !reads.includes(f) && typeof value === 'string' ? value : [],
+  );
+  const listShown = (value: Json) =>
+    typeof value === 'string' && pieces.length > 0 && !pieces.includes(value)
+      ? [...new Set(pieces.filter((piece) => value.includes(piece)))]
+      : listParts(value);
   const sightings = pairs.flatMap(({ call, answer }): Sighting[] => {
     if (answer?.type !== 'ok' || !(reads.includes(call.f) || call.f === 'cas')) return [];
     const value = call.f === 'cas' ? expectedBy(call) : (answer.value ?? null);
-    return [{ call, answer, shown: countValues(listParts(value)) }];
+    return [{ call, answer, shown: countValues(listShown(value)) }];
   });
   const changes = pairs
     .filter(({ call }) => !reads.includes(call.f))
@@ -74,7 +84,8 @@ export function findKeyProblems(
       const seen = counts.get(key) === 1 ? sightings.filter(({ shown }) => shown.has(key)) : [];
       const proofs = [...(answer?.type === 'ok' ? [answer] : []), ...seen.map((one) => one.answer)];
       const doneAt = Math.min(...proofs.map(({ index }) => index));
-      return { call, answer, value, sightings: seen, doneAt };
+      const isShared = value !== null && counts.get(key) !== 1;
+      return { call, answer, value, sightings: seen, isShared, doneAt };
     })
     .filter((one) => one.answer?.type !== 'fail' || one.sightings.length > 0);
   const findMiss = isListKey ? findMissInList : findMissInRegister;
@@ -84,7 +95,38 @@ export function findKeyProblems(
     failed: writes.filter(({ answer }) => answer?.type === 'fail'),
     hasUnwrittenValue: parts.some(([key]) => !counts.has(key)),
     hasDuplicateElement: parts.some(([key, count]) => count > (counts.get(key) ?? Infinity)),
+    duplicates: writes.flatMap((write) =>
+      write.sightings
+        .filter(({ shown }) => (shown.get(jsonKey(write.value)) ?? 0) > 1)
+        .map((sighting) => ({ sighting, write })),
+    ),
   };
+}
+
+/** The answers to later calls that show a write which this one lacks, earliest first. */
+export function listLaterSightings({
+  sighting,
+  missed,
+}: Miss): readonly { readonly write: Write; readonly answer: HistoryEvent }[] {
+  return missed
+    .flatMap((write) => write.sightings.map(({ call, answer }) => ({ write, call, answer })))
+    .filter(({ call }) => call.index > sighting.answer.index)
+    .sort((a, b) => a.answer.index - b.answer.index);
+}
+
+export function isMismatch({ f, type, error }: HistoryEvent): boolean {
+  return f === 'cas' && type === 'fail' && error === 'mismatch';
+}
+
+/** The value that a cas compares with. */
+export function expectedBy({ value = null }: HistoryEvent): Json {
+  return isList(value) ? (value[0] ?? null) : null;
+}
+
+/** The value that an operation writes, appends or adds. */
+export function writtenBy({ f, value = null }: HistoryEvent): Json {
+  if (f === 'delete') return null;
+  return f === 'cas' && isList(value) ? (value[1] ?? null) : value;
 }
 
 function countValues(values: readonly Json[]): ReadonlyMap<JsonKey, number> {

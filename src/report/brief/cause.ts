@@ -1,0 +1,69 @@
+import type { Advice } from '../../contract/trace-check.ts';
+import { type EventId, findStepEvent, formatEventId } from '../explorer/events.ts';
+import type { Scene } from '../explorer/scene.ts';
+import { circle } from '../format.ts';
+import { type Html, h } from '../html.ts';
+import { details } from '../sections/parts.ts';
+
+/** An event that a cause rests on. */
+export interface Citation {
+  readonly event: EventId;
+  readonly atNs: number;
+  /** Its number in the picture; 0 if it has none. */
+  readonly step: number;
+}
+
+/** The cited events. Empty if the records refute one of them: a message that never arrived. */
+export function findCitations(scene: Scene, advice: Advice | undefined): readonly Citation[] {
+  const { focus, notes, bands, records } = scene.data;
+  const steps = focus?.steps ?? [];
+  const find = (atNs: number): EventId[] => {
+    const isThen = (timeNs: number | undefined) => Math.abs((timeNs ?? Infinity) - atNs) <= 1;
+    const sent = notes.findIndex((note) => note.message !== undefined && isThen(note.atNs));
+    const places = {
+      note: sent >= 0 ? sent : notes.findIndex((note) => isThen(note.atNs)),
+      answer: scene.answered.find((at) => isThen(scene.getAnswerNs(at))) ?? -1,
+      fault: bands.findIndex(({ startNs }) => isThen(startNs)),
+      arrival: scene.arrivals.findIndex((one) => isThen(one.atNs)),
+    };
+    const found = Object.entries(places).find(([, at]) => at >= 0);
+    return found === undefined ? [] : [{ kind: found[0] as keyof typeof places, at: found[1] }];
+  };
+  const citations = [...new Set(advice?.citedNs)].flatMap((atNs) =>
+    find(atNs).map((event) => {
+      const name = formatEventId(event);
+      const step = steps.findIndex((one) => formatEventId(findStepEvent(scene, one)) === name) + 1;
+      return { event, atNs, step };
+    }),
+  );
+  const isLost = ({ event: { kind, at } }: Citation) =>
+    kind === 'note' && records.messages[notes[at]?.message ?? -1]?.arrivalsNs?.length === 0;
+  return focus?.hasLoop || !citations.some(isLost) ? citations : [];
+}
+
+/** A link that selects an event in the explorer of this run. */
+export function linkEvent(event: EventId, run: string | undefined, ...content: Html[]): Html {
+  return h('a', { href: `#event=${formatEventId(event)}${run ? `&run=${run}` : ''}` }, content);
+}
+
+/** The cause of a violation with its evidence. Nothing unless the page has the events that it cites. */
+export function renderCause(scene: Scene, advice: Advice | undefined, run?: string): Html {
+  const citations = findCitations(scene, advice).toSorted((a, b) => a.atNs - b.atNs);
+  const links = citations.map(({ event, atNs, step }, at) => [
+    at === 0 ? ' See ' : ', ',
+    linkEvent(event, run, step > 0 ? circle(step) : scene.formatTime(atNs)),
+  ]);
+  return links.length > 0 && h('p', null, [advice?.look, links, '.']);
+}
+
+/** The rule behind a violation, folded. So is the guess of an older version, which cites nothing. */
+export function renderRule(advice: Advice | undefined): Html {
+  if (advice === undefined) return null;
+  const { rule, look, cause, alternative, contrast } = advice;
+  const old = cause === undefined ? [look, alternative].filter(Boolean).join(' Or: ') : '';
+  return details(
+    'The rule',
+    h('p', null, [rule, contrast].filter(Boolean).join(' ')),
+    old !== '' && h('p', null, `An older version of splitbrain guessed, without evidence: ${old}`),
+  );
+}

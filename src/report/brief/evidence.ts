@@ -1,0 +1,231 @@
+/** Lists what reached the guilty node between its last right state and its first wrong one. */
+import type { Step } from '../data/page-data.ts';
+import { type EventId, EventList, formatEventId } from '../explorer/events.ts';
+import { type Arrival, countEarly, type Scene } from '../explorer/scene.ts';
+import { circle, count, findMessageType } from '../format.ts';
+import { type Html, h } from '../html.ts';
+import type { Block } from './brief.ts';
+import { type Citation, linkEvent } from './cause.ts';
+
+/** More lines would push the picture out of the first screen. */
+const MAX_LINES = 6;
+/** What stores print when something goes wrong. */
+const COMPLAINT = /panic|fatal|error|warn|corrupt|fail/i;
+
+/** The time in which a node went wrong. Without a node, all nodes are suspects. */
+interface Window {
+  readonly node: number | null;
+  readonly fromNs: number;
+  readonly toNs: number;
+}
+
+/** The last event of its kind. */
+interface Item {
+  readonly event: EventId;
+  /** How many of that kind the window has. */
+  readonly count: number;
+}
+
+/**
+ * The block with these events. Nothing if no single step is wrong, as in an outage or a cycle.
+ *
+ * @param run names the run in links
+ */
+export function listEvidence(
+  scene: Scene,
+  citations: readonly Citation[],
+  run?: string,
+): readonly Block[] {
+  const window = findWindow(scene);
+  if (window === null) return [];
+  const { node, fromNs, toNs } = window;
+  const events = new EventList(scene);
+  const arrivals = listArrivals(scene, window);
+  const kinds = [
+    // Without a last right state, only the last message is suspect.
+    chooseArrivals(scene, arrivals).slice(0, fromNs === -Infinity ? 1 : undefined),
+    listFaults(scene, window),
+    scene.data.records.messages.length === 0 ? listOutput(scene, window) : [],
+  ];
+  const cited = citations.flatMap(({ event, step }): Item[] => {
+    const note = event.kind === 'note' ? scene.data.notes[event.at] : undefined;
+    const arrival = arrivals.find(
+      ({ message, atNs }) => message === note?.message && atNs === note.arrivedNs,
+    );
+    if (arrival !== undefined) return [{ event: { kind: 'arrival', at: arrival.at }, count: 1 }];
+    return step === 0 ? [{ event, count: 1 }] : [];
+  });
+  // The kinds take turns, so that none pushes the others out.
+  const inTurns = kinds
+    .flatMap((items) => items.map((item, turn) => ({ item, turn })))
+    .sort((a, b) => a.turn - b.turn)
+    .map(({ item }) => item);
+  const items = [...cited, ...listProcessEvents(scene, window), ...inTurns];
+  const all = new Map(items.map((item) => [formatEventId(item.event), item]));
+  const shown = [...all.values()]
+    .slice(0, MAX_LINES)
+    .map(({ event, count }) => ({ ...events.describe(event), count }))
+    .sort((a, b) => a.atNs - b.atNs);
+  const renderLine = (line: (typeof shown)[number]) => {
+    const step =
+      line.kind === 'arrival' ? scene.findMessageStep(scene.arrivals[line.at]?.message) : 0;
+    const who = line.who === (node && scene.nameNode(node)) ? '' : `${line.who} `;
+    const often = line.count > 1 ? `(last of ${count(line.count)}) ` : '';
+    const text = `${step > 0 ? `${circle(step)} ` : ''}${often}${who}${line.text}`;
+    return h('li', { title: text }, [linkEvent(line, run, scene.formatTime(line.atNs)), ' ', text]);
+  };
+  const name = node === null ? 'the nodes' : scene.nameNode(node);
+  const more = all.size - shown.length;
+  const notes = [
+    ...(node !== null && arrivals.length === 0 && hasAllArrivals(scene, window)
+      ? [`No message of another node reached ${name} in this time.`]
+      : []),
+    ...(more > 0 ? [`The list of events has ${count(more)} more.`] : []),
+  ];
+  const content: Html[] = [
+    shown.length > 0 && h('ol', { class: 'evidence' }, shown.map(renderLine)),
+    notes.length > 0 && h('p', null, notes.join(' ')),
+  ];
+  const since = fromNs === -Infinity ? 'before' : `from ${scene.formatTime(fromNs)} to`;
+  return [[`What reached ${name} ${since} ${scene.formatTime(toNs)}`, content]];
+}
+
+function findWindow(scene: Scene): Window | null {
+  const { focus, notes, nodes } = scene.data;
+  const wrong = focus?.steps.findLast(({ isWrong }) => isWrong);
+  if (!focus || !wrong || focus.hasLoop || focus.isCycle || nodes.length === 0) return null;
+  const node = scene.findStepNode(wrong);
+  const [startNs, endNs] = scene.getStepTimes(wrong);
+  const getStart = (step: Step) => scene.getStepTimes(step)[0];
+  const earlier = focus.steps.filter((step) => step !== wrong && getStart(step) <= startNs);
+  if ('operation' in wrong) {
+    // The node was right at least until the last of the other operations was called.
+    const fromNs = Math.min(startNs, Math.max(...earlier.map(getStart)));
+    const toNs = scene.findSentAnswer(wrong.operation)?.atNs ?? endNs;
+    return { node, fromNs: earlier.length === 0 ? startNs : fromNs, toNs };
+  }
+  const own = earlier.find(
+    (step) =>
+      'note' in step &&
+      notes[step.note]?.message === undefined &&
+      scene.findStepNode(step) === node,
+  );
+  const first = notes[wrong.note]?.isEnd ? undefined : (own ?? earlier[0]);
+  return { node, fromNs: first === undefined ? -Infinity : getStart(first), toNs: endNs };
+}
+
+function isInside(
+  { node, fromNs, toNs }: Window,
+  event: { readonly node: number; readonly atNs: number },
+): boolean {
+  return (node === null || event.node === node) && fromNs <= event.atNs && event.atNs <= toNs;
+}
+
+/** The last event of each kind, the latest first. */
+function takeLasts<T>(
+  all: readonly T[],
+  getKind: (one: T) => string,
+  getEvent: (one: T) => EventId,
+): Item[] {
+  const lasts = new Map<string, Item>();
+  for (const one of all.toReversed()) {
+    const last = lasts.get(getKind(one));
+    lasts.set(getKind(one), { event: last?.event ?? getEvent(one), count: (last?.count ?? 0) + 1 });
+  }
+  return [...lasts.values()];
+}
+
+function listProcessEvents({ data }: Scene, window: Window): readonly Item[] {
+  const { processes } = data.records;
+  const inside = processes
+    .map((one, at) => ({ ...one, at }))
+    // An exit at the very end is the wrong step itself, and the first start is no news.
+    .filter(
+      (one) =>
+        isInside(window, one) &&
+        one.atNs > 0 &&
+        !(one.event === 'exit' && one.atNs === window.toNs),
+    );
+  return takeLasts(
+    inside,
+    ({ event }) => event,
+    ({ at }) => ({ kind: 'process', at }),
+  );
+}
+
+/** Those that were still in force come first. Events of processes say more than the faults behind them. */
+function listFaults({ data }: Scene, { node, fromNs, toNs }: Window): readonly Item[] {
+  const hasProcesses = data.records.processes.length > 0;
+  const inside = data.bands
+    .map((band, at) => ({ ...band, at }))
+    .filter(
+      ({ startNs, endNs, hadEffect }) => startNs <= toNs && endNs >= fromNs && hadEffect !== false,
+    )
+    .filter(({ nodes }) => node === null || nodes.length === 0 || nodes.includes(node))
+    .filter(({ leavesNodes }) => !hasProcesses || leavesNodes !== 'down')
+    .sort((a, b) => Math.min(a.endNs, toNs) - Math.min(b.endNs, toNs));
+  return takeLasts(
+    inside,
+    ({ kind, point }) => `${kind} ${point}`,
+    ({ at }) => ({ kind: 'fault', at }),
+  );
+}
+
+function listArrivals(
+  { arrivals }: Scene,
+  window: Window,
+): readonly (Arrival & { readonly at: number })[] {
+  if (window.node === null) return [];
+  const from = countEarly(arrivals.length, (at) => (arrivals[at] as Arrival).atNs < window.fromNs);
+  const to = countEarly(arrivals.length, (at) => (arrivals[at] as Arrival).atNs <= window.toNs);
+  return arrivals
+    .slice(from, to)
+    .flatMap((one, at) => (isInside(window, one) ? { ...one, at: from + at } : []));
+}
+
+/** The last message, the oldest one that another had overtaken, the last of each other type, and then of each sender. */
+function chooseArrivals(scene: Scene, arrivals: ReturnType<typeof listArrivals>): readonly Item[] {
+  const getMessage = ({ message }: Arrival) => scene.getMessage(message);
+  const measureAge = (one: Arrival) => one.atNs - getMessage(one).atNs;
+  const newest = new Map<number, number>();
+  const overtaken = arrivals.filter((one) => {
+    const { from, atNs } = getMessage(one);
+    const newestNs = newest.get(from) ?? atNs;
+    newest.set(from, Math.max(atNs, newestNs));
+    return atNs < newestNs;
+  });
+  const late = overtaken.sort((a, b) => measureAge(b) - measureAge(a)).slice(0, 1);
+  const getType = (one: Arrival) => findMessageType(getMessage(one).body);
+  const toEvent = ({ at }: (typeof arrivals)[number]): EventId => ({ kind: 'arrival', at });
+  const lasts = takeLasts(arrivals, getType, toEvent);
+  const ofSenders = takeLasts(
+    arrivals,
+    (one) => `${getMessage(one).from} ${getType(one)}`,
+    toEvent,
+  );
+  const lates = late.map(({ at }): Item => ({ event: { kind: 'arrival', at }, count: 1 }));
+  return [...lasts.slice(0, 1), ...lates, ...lasts.slice(1), ...ofSenders];
+}
+
+/** The last complaints in the node's log, and then its last other lines. */
+function listOutput({ data }: Scene, window: Window): readonly Item[] {
+  const lines = data.records.output.flatMap((line, at) =>
+    isInside(window, line) && line.text !== '' ? { ...line, at } : [],
+  );
+  const last = (isComplaint: boolean) =>
+    lines
+      .filter(({ text }) => COMPLAINT.test(text) === isComplaint)
+      .slice(-3)
+      .reverse();
+  return [...last(true), ...last(false).slice(0, 2)].map(({ at }) => ({
+    event: { kind: 'output', at },
+    count: 1,
+  }));
+}
+
+/** Whether the page knows of every message that can have arrived in this time. */
+function hasAllArrivals({ data: { records } }: Scene, { fromNs, toNs }: Window): boolean {
+  const [firstNs = -Infinity, lastNs = Infinity] = records.excerpts.messages ?? [];
+  const isKnown = records.messages.some(({ arrivalsNs }) => arrivalsNs !== null);
+  return isKnown && firstNs <= fromNs && toNs <= lastNs;
+}

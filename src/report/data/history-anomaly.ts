@@ -1,0 +1,107 @@
+import type { HistoryEvent } from '../../../checker/history/event.ts';
+import { recallModel } from '../../../checker/model-states/checked-model.ts';
+import { READ_NAMES } from '../../../checker/models/known-operations.ts';
+import type { CheckResult } from '../../../checker/result.ts';
+import type { EventPair } from '../../../workloads/pair-events.ts';
+import type { Advice } from '../../contract/trace-check.ts';
+import { adviseOnAnswer, adviseOnError } from '../../run/findings/answers/advice.ts';
+import { nameProblems, UNNAMED, VALUE_MODELS } from '../../run/findings/answers/anomaly.ts';
+import { findKeyProblems } from '../../run/findings/answers/misses.ts';
+import type { CounterexampleSummary } from '../../run/findings/check-summary.ts';
+import type { Symptom } from '../../run/findings/symptom.ts';
+import type { ReportedOperation } from './operations.ts';
+
+/** Each answer is compared with each write, so only so many operations near a violation count. */
+const MAX_COMPARED = 2000;
+const MAX_KEYS = 50;
+
+/** A history with a violation. */
+interface WrongHistory {
+  readonly result: CheckResult;
+  readonly counterexamples: readonly CounterexampleSummary[];
+  readonly operations: readonly ReportedOperation[];
+  /** When the final reads began, if a run has recorded it. */
+  readonly finalNs: number;
+}
+
+/** Names the wrong answers of a history, and their cause, as a run would. */
+export function examineHistory(
+  { result, counterexamples, operations, finalNs }: WrongHistory,
+  momentOf: (ns: number) => string,
+): { readonly anomaly: Symptom; readonly advice: Advice | undefined } {
+  const [first] = counterexamples;
+  if (first === undefined) return { anomaly: UNNAMED, advice: undefined };
+  const hasValues = VALUE_MODELS.includes(result.model);
+  const { initialValue = null, isInitialUnknown = false } = recallModel(result.results) ?? {};
+  const keys = counterexamples
+    .slice(0, hasValues ? MAX_KEYS : 1)
+    .map((one) => pairNear(operations, one));
+  const problems = (hasValues ? keys : []).map(({ pairs, isWhole }) => {
+    const found = findKeyProblems([...pairs.values()], READ_NAMES);
+    return isWhole && initialValue === null && !isInitialUnknown
+      ? found
+      : { ...found, hasUnwrittenValue: false, hasDuplicateElement: found.duplicates.length > 0 };
+  });
+  const anomaly = nameProblems(problems, { finalNs, repeats: [], leaders: [] });
+  const findAnswers = (ids: readonly number[] = []) =>
+    ids.flatMap((id) => keys[0]?.pairs.get(id)?.answer ?? []);
+  const [wrong] = findAnswers([first.violatingOperation]);
+  const answers = findAnswers([...(first.conflictingOperations ?? []), first.violatingOperation]);
+  const advice =
+    adviseOnError(findAnswers(first.failedOperations), answers) ??
+    (wrong && problems[0] && adviseOnAnswer(wrong, problems[0], anomaly, { momentOf }));
+  return { anomaly, advice: advice ?? undefined };
+}
+
+/** The operations near a violation on its key, as events in the order of time, by their ids. */
+function pairNear(
+  operations: readonly ReportedOperation[],
+  {
+    key,
+    violatingOperation,
+    conflictingOperations = [],
+    failedOperations = [],
+  }: CounterexampleSummary,
+): { readonly pairs: ReadonlyMap<number, EventPair>; readonly isWhole: boolean } {
+  const all = operations.filter((one) => one.key === key);
+  const centre = all.findIndex(({ index }) => index === violatingOperation);
+  const needed = new Set([...conflictingOperations.slice(-MAX_COMPARED), ...failedOperations]);
+  const near = all.filter(
+    ({ index }, at) => 2 * Math.abs(at - centre) < MAX_COMPARED || needed.has(index),
+  );
+  // At equal times, a call comes first, so the operations count as concurrent.
+  const ranks = new Map(
+    [...new Set(near.flatMap(({ startNs, endNs }) => [startNs, endNs ?? startNs]))]
+      .sort((a, b) => a - b)
+      .map((ns, at) => [ns, 2 * at]),
+  );
+  const toPair = (one: ReportedOperation, at: number): EventPair => {
+    const { process, f, input = null, output = null, outcome, error, startNs, endNs } = one;
+    const place = (ns: number, late: number) => (ranks.get(ns) ?? 0) + late + at / near.length;
+    const call: HistoryEvent = {
+      index: place(startNs, 0),
+      process,
+      type: 'invoke',
+      f,
+      value: input,
+      time: startNs,
+    };
+    if (endNs === null) return { call, answer: null };
+    const value = READ_NAMES.includes(f) ? output : input;
+    return {
+      call,
+      answer: {
+        ...call,
+        index: place(endNs, 1),
+        type: outcome,
+        value,
+        time: endNs,
+        ...(error !== null && { error }),
+      },
+    };
+  };
+  return {
+    pairs: new Map(near.map((one, at) => [one.index, toPair(one, at)])),
+    isWhole: near.length === all.length,
+  };
+}

@@ -1,0 +1,22 @@
+import { join } from 'node:path';
+import { NODE_FILES, PROCESS_EVENTS } from '../../contract/node-files.ts';
+import type { ProcessChange } from './node-records.ts';
+import { type NodesFolder, parseObject, readHalves, toRunTime } from './run-folder.ts';
+
+/** When the processes of the nodes started and ended. Of calls that fail in a row, only the first. */
+export async function readProcesses(folder: NodesFolder): Promise<readonly ProcessChange[]> {
+  const changes: ProcessChange[] = [];
+  const lasts = new Map<number, ProcessChange['event']>();
+  await readHalves(join(folder.path, NODE_FILES.processes), (text) => {
+    const line = parseObject(text);
+    const [atNs, node] = [
+      toRunTime(line?.time, folder.traceNs),
+      folder.nodesByName.get(line?.node),
+    ];
+    const event = PROCESS_EVENTS.find((one) => one === line?.event);
+    if (atNs === null || node === undefined || event === undefined) return;
+    if (event !== 'failed write' || lasts.get(node) !== event) changes.push({ atNs, node, event });
+    lasts.set(node, event);
+  });
+  return changes;
+}

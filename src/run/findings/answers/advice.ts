@@ -1,0 +1,160 @@
+/**
+ * What wrong answers point at. This needs only the history, so it works for every store. Each cause
+ * cites the answers that it rests on. If they fit several causes, there is no advice.
+ */
+import type { Json } from '../../../../checker/history/event.ts';
+import { isList, sameJson } from '../../../../checker/history/json.ts';
+import { valueText } from '../../../../checker/history/text.ts';
+import type { HistoryEvent } from '../../../../checker/index.ts';
+import { type NodeNames, nodeName } from '../../../base/network.ts';
+import { formatSeconds } from '../../../base/time.ts';
+import type { Advice } from '../../../contract/trace-check.ts';
+import type { Symptom } from '../symptom.ts';
+import {
+  expectedBy,
+  isMismatch,
+  type KeyProblems,
+  listLaterSightings,
+  type Miss,
+  writtenBy,
+} from './misses.ts';
+
+export const READ_RULE =
+  'An answer includes every write that was acknowledged before the question.';
+export const ONCE_RULE = 'Every command takes effect at one moment, and only once.';
+const DEFINITE_ERROR_RULE =
+  'A definite error promises that the operation has not taken effect, and never will.';
+
+export const FAILED_WRITE = 'failed write';
+
+/** How advice names moments and nodes. */
+interface Wording {
+  /** Default: seconds. */
+  readonly momentOf?: (ns: number) => string;
+  readonly nodeNames?: NodeNames;
+}
+
+/** Advice that rests on these answers. */
+export function cite(
+  cause: string,
+  rule: string,
+  look: string,
+  ...answers: readonly Pick<HistoryEvent, 'time'>[]
+): Advice {
+  return { rule, look, cause, citedNs: answers.map(({ time = 0 }) => time) };
+}
+
+/**
+ * For a violation that would be none if a failed operation took effect. Almost any refused write
+ * could explain a failed comparison, so this needs an answer that shows the operation's value.
+ *
+ * @param errors the answers to such operations
+ * @param answers those that contradict each other
+ */
+export function adviseOnError(
+  errors: readonly HistoryEvent[],
+  answers: readonly HistoryEvent[],
+): Advice | null {
+  const seen = answers.map((one) => (one.f === 'cas' ? { ...one, value: expectedBy(one) } : one));
+  const failed = errors.find((error) => {
+    const value = writtenBy(error);
+    return value !== null && seen.some((one) => hasValue(one, value));
+  });
+  if (failed === undefined) return null;
+  const { process, f, error } = failed;
+  const fact = `Process ${process} was told that its ${f} had failed, but a client saw its value ${valueText(writtenBy(failed))}.`;
+  const guess =
+    error === 'mismatch'
+      ? 'So it probably ran twice and the client got the second result, or it wrote although its comparison failed.'
+      : 'So it probably took effect. A request that may be in a log or on its way has an unknown outcome, and must not get a definite error.';
+  return cite(FAILED_WRITE, DEFINITE_ERROR_RULE, `${fact} ${guess}`, failed);
+}
+
+/** For two answers that contradict the order of the log. The second one is wrong. */
+export function adviseOnOrder(
+  [earlier, wrong]: readonly HistoryEvent[],
+  reads: readonly string[],
+  nodeNames?: NodeNames,
+): Advice | null {
+  if (earlier?.term === undefined || wrong?.term === undefined || wrong.term >= earlier.term)
+    return null;
+  const describe = ({ node, logIndex, term }: HistoryEvent) =>
+    `${node === undefined ? 'a node' : nodeName(node, nodeNames)} answered with entry ${logIndex} in term ${term}`;
+  const isRead = isReading(wrong, reads);
+  const look = `After ${describe(earlier)}, ${describe(wrong)}. So a leader that was replaced probably still ${isRead ? 'serves reads' : 'acknowledges writes'}.`;
+  return cite('answer of an old term', isRead ? READ_RULE : ONCE_RULE, look, earlier);
+}
+
+/**
+ * For an answer that lacks a write, or has an element twice.
+ *
+ * @param problems of its key
+ * @param anomaly what all answers of the history amount to
+ */
+export function adviseOnAnswer(
+  wrong: HistoryEvent,
+  problems: KeyProblems,
+  anomaly: Symptom,
+  wording: Wording = {},
+): Advice | null {
+  const twice = problems.duplicates.find(({ sighting }) => sighting.answer.index === wrong.index);
+  if (twice !== undefined) {
+    const look = `The list has ${valueText(twice.write.value)} twice, but one client appended it once. So that request was probably executed twice.`;
+    return cite('executed twice', ONCE_RULE, look, twice.write.answer ?? twice.write.call);
+  }
+  const miss = problems.misses.find(({ sighting }) => sighting.answer.index === wrong.index);
+  if (miss === undefined) return null;
+  if (anomaly.kind === 'stale read') return adviseOnOldCopy(miss, wording);
+  return anomaly.kind === 'lost write' ? adviseOnLoss(miss, problems.misses, wording) : null;
+}
+
+function adviseOnOldCopy(miss: Miss, wording: Wording): Advice | null {
+  const { nodeNames, momentOf = (ns) => formatSeconds(ns) } = wording;
+  const [later] = listLaterSightings(miss);
+  if (later === undefined) return null;
+  const { write, answer } = later;
+  const from = answer.node === undefined ? '' : ` from ${nodeName(answer.node, nodeNames)}`;
+  const again = `process ${answer.process} got it${from} at ${momentOf(answer.time ?? 0)}`;
+  const wasSeen = write.sightings.some((one) => one.answer.index < miss.sighting.call.index);
+  const others = wasSeen ? 'an earlier and a later answer have' : 'a later answer has';
+  const look = `The answer lacks ${valueText(write.value)}, which ${others}: ${again}. So it probably came from an old copy.`;
+  return cite('old copy', READ_RULE, look, answer);
+}
+
+/** A node that lags, or believes that it still leads, can give any number of old answers. */
+function adviseOnLoss(miss: Miss, all: readonly Miss[], { nodeNames }: Wording): Advice | null {
+  for (const write of miss.missed) {
+    const { node, type } = write.answer ?? {};
+    const lacking = all.filter(({ missed }) => missed.includes(write));
+    const own = lacking.find(({ sighting }) => sighting.answer.node === node)?.sighting.answer;
+    if (node === undefined || type !== 'ok' || own === undefined || lacking.length < 2) continue;
+    const look = `${lacking.length} answers lack ${valueText(write.value)}, even one of ${nodeName(node, nodeNames)}, which had acknowledged it. So that write was probably lost.`;
+    return cite('lost write', READ_RULE, look, write.answer ?? write.call, own);
+  }
+  return null;
+}
+
+/** If the last of these answers is that of a read: the last write before it that it lacks. */
+export function findMissedWrite(
+  answers: readonly HistoryEvent[],
+  reads: readonly string[],
+): HistoryEvent | undefined {
+  const wrong = answers.at(-1);
+  if (wrong === undefined || !isReading(wrong, reads)) return undefined;
+  const isMissed = (value: Json) =>
+    isMismatch(wrong) ? sameJson(value, expectedBy(wrong)) : !hasValue(wrong, value);
+  return answers
+    .slice(0, -1)
+    .findLast((answer) => !isReading(answer, reads) && isMissed(writtenBy(answer)));
+}
+
+/** A cas whose comparison failed has only read. */
+function isReading(answer: HistoryEvent, reads: readonly string[]): boolean {
+  return reads.includes(answer.f) || isMismatch(answer);
+}
+
+/** Whether a read has a value, or has it in its list. */
+function hasValue({ type, value = null }: HistoryEvent, written: Json): boolean {
+  if (type !== 'ok') return false;
+  return sameJson(value, written) || (isList(value) && value.some((one) => sameJson(one, written)));
+}

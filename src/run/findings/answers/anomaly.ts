@@ -1,0 +1,108 @@
+/** Decides what wrong answers are called: on a badge, in the symptom of a bug, and in advice. */
+import { NS_PER_MS } from '../../../base/time.ts';
+import type { RepeatedRequest } from '../../../contract/system.ts';
+import type { LeaderRecord } from '../../records/results.ts';
+import { WATCH_INTERVAL_MS } from '../../watch.ts';
+import type { Symptom } from '../symptom.ts';
+import { isMismatch, type KeyProblems, listLaterSightings, type Miss } from './misses.ts';
+
+/** The models in which reads show the values that were written. */
+export const VALUE_MODELS: readonly string[] = [
+  'register',
+  'cas-register',
+  'kv',
+  'list-append',
+  'set',
+  'porcupine-kv',
+];
+
+export const STALE_READ: Symptom = { kind: 'stale read' };
+export const UNNAMED: Symptom = { kind: 'not linearizable' };
+
+/** The names and values in the text of a message, which may be cut off. */
+const PROPERTY = /"(\w+)":("[^"]*"|[^,{}[\]"]+)/g;
+const NOT_WRITTEN = /id$|^(key|from|term|in_reply_to)$/i;
+
+/** What besides the answers of a run helps to name their anomaly. */
+interface AnomalyContext {
+  /** When the final reads began. All nodes have had time to catch up by then. */
+  readonly finalNs: number;
+  readonly repeats: readonly RepeatedRequest[];
+  /** Empty if the nodes cannot tell who leads. */
+  readonly leaders: readonly LeaderRecord[];
+}
+
+/** Names the anomaly that explains most of what is wrong with the keys of a run. */
+export function nameProblems(
+  problems: readonly KeyProblems[],
+  { finalNs, repeats, leaders }: AnomalyContext,
+): Symptom {
+  if (problems.some((key) => key.hasUnwrittenValue)) return { kind: 'value never written' };
+  const misses = problems.flatMap((key) => key.misses);
+  const isRepeated = misses.length > 0 && misses.every((miss) => isWrittenAgain(miss, repeats));
+  if (isRepeated || problems.some((key) => key.hasDuplicateElement)) {
+    return { kind: 'write executed twice' };
+  }
+  const isSeen = misses.some(({ missed }) => missed.some(({ sightings }) => sightings.length > 0));
+  // One wrong read is all that a rare stale read leaves, so a loss needs a second answer.
+  const confirmed = misses.filter(
+    (miss) => miss.sighting.call.f === 'cas' || isMissedAgain(miss, misses),
+  );
+  // A node that answers reads from an old copy still gets a cas and the final reads right.
+  const isLasting = confirmed.some(
+    ({ sighting: { call } }) => call.f === 'cas' || (call.time ?? 0) >= finalNs,
+  );
+  // Without a read that agrees, a cas may just have compared wrongly.
+  const isRead = misses.some(({ sighting }) => sighting.call.f !== 'cas');
+  if (isRead && isSeen && isLasting) return { kind: 'lost write', detail: 'that clients had seen' };
+  const failed = problems.flatMap((key) => key.failed);
+  if (failed.length > 0) {
+    const isCompared = failed.every(({ answer }) => answer !== null && isMismatch(answer));
+    return { kind: 'failed write took effect', ...(isCompared && { detail: 'after a mismatch' }) };
+  }
+  if (!isRead) return UNNAMED;
+  if (isSeen) return nameStaleReads(misses, leaders);
+  // Nobody saw the write, and only one read missed it: it may be lost, or the read may be stale.
+  const mayBeSeen = misses.some(({ missed }) => missed.some(({ isShared }) => isShared));
+  if (confirmed.length === 0 || mayBeSeen) return { kind: 'missed write' };
+  const isOnlyCas = misses.every(({ missed }) => missed.every(({ call }) => call.f === 'cas'));
+  return { kind: 'lost write', detail: isOnlyCas ? 'of a cas' : 'that nobody saw' };
+}
+
+function nameStaleReads(misses: readonly Miss[], leaders: readonly LeaderRecord[]): Symptom {
+  const isFromOther = ({ sighting: { answer } }: Miss) => {
+    // The observer may see a new leader only at its next look.
+    const untilNs = (answer.time ?? 0) + WATCH_INTERVAL_MS * NS_PER_MS;
+    const leader = leaders.findLast(({ atNs }) => atNs <= untilNs);
+    return leader !== undefined && answer.node !== undefined && answer.node !== leader.node;
+  };
+  return misses.every(isFromOther)
+    ? { ...STALE_READ, detail: 'from a node that does not lead' }
+    : STALE_READ;
+}
+
+function isMissedAgain(miss: Miss, misses: readonly Miss[]): boolean {
+  const sharesWrite = (other: Miss) => other.missed.some((write) => miss.missed.includes(write));
+  return misses.some((other) => other !== miss && sharesWrite(other));
+}
+
+/** Whether the old value's request was still open, or delivered again, after it had taken effect. */
+function isWrittenAgain(miss: Miss, repeats: readonly RepeatedRequest[]): boolean {
+  const { source, missed, sighting } = miss;
+  if (source === undefined || listLaterSightings(miss).length > 0) return false;
+  const overwrittenNs = Math.max(...missed.map(({ call }) => call.time ?? 0));
+  const { type, time = 0 } = source.answer ?? { type: 'info' };
+  if (type === 'info' || time > overwrittenNs) return true;
+  return repeats.some(
+    ({ atNs, text }) =>
+      atNs <= (sighting.answer.time ?? 0) &&
+      listWrittenTexts(text).includes(JSON.stringify(source.value)),
+  );
+}
+
+/** The values that a request may write, as JSON, from the text of its message. */
+export function listWrittenTexts(message: string): readonly string[] {
+  return [...message.matchAll(PROPERTY)].flatMap(([, name = '', value = '']) =>
+    NOT_WRITTEN.test(name) ? [] : value.trim(),
+  );
+}

@@ -1,0 +1,73 @@
+import type { Statement } from '../../../checker/counterexample/statement.ts';
+import { printRole } from '../../../checker/models/phrase.ts';
+import type { NodeEnd } from '../../base/failed-restart.ts';
+import {
+  FAILED_RESTART,
+  type Finding,
+  isInvariant,
+  OUTAGE,
+  type Outage,
+  UNCAUGHT,
+} from './finding.ts';
+import { wordFinding } from './wording.ts';
+
+/**
+ * The first reason for a verdict, as data. Pages choose their badge, headline and picture from this,
+ * and never from a sentence.
+ * @internal
+ */
+export type Failure = {
+  /** What a badge calls it, such as `stale read` or `outage`. Missing unless it is a violation. */
+  readonly name?: string;
+  readonly statement: Statement;
+} & (
+  | /** The first counterexample of the check has the operations. */ { readonly kind: 'answer' }
+  | { readonly kind: 'outage'; readonly of: Outage['of'] }
+  | ({ readonly kind: 'exit'; readonly isAtStart: boolean } & Exit)
+  /** The clues of the verdict have its events, if it has any. */
+  | { readonly kind: 'other' }
+);
+
+/** A node has ended by itself, or does not start. */
+interface Exit extends Pick<NodeEnd, 'output'> {
+  readonly node: number;
+  /** When the run noticed it. Missing in runs of older versions. */
+  readonly atNs?: number | undefined;
+}
+
+/** @param isViolation whether the finding is about the store */
+export function toFailure(finding: Finding, isViolation: boolean): Failure {
+  const words = wordFinding(finding);
+  const [claim, proof] = [printRole(words, 'claim'), printRole(words, 'proof')];
+  const statement = { claim, ...(proof !== '' && { proof }) };
+  switch (finding.kind) {
+    case 'counterexample':
+      return { kind: 'answer', name: finding.name, statement: finding.statement ?? statement };
+    case 'trace finding': {
+      const { invariant, isAtStart } = finding;
+      const name = isInvariant(invariant) ? `broken rule: ${invariant}` : invariant;
+      const told = finding.statement ?? statement;
+      return { kind: 'other', name: isAtStart ? FAILED_RESTART : name, statement: told };
+    }
+    case 'divergence':
+      return { kind: 'other', name: 'diverged state', statement };
+    case OUTAGE:
+      return { kind: 'outage', name: 'outage', of: finding.of, statement };
+    case UNCAUGHT:
+    case FAILED_RESTART: {
+      const { kind: name, node, atNs, end, after } = finding;
+      const proofs = [after && `that was ${after}.`, end.advice].filter(Boolean).join(' ');
+      return {
+        kind: 'exit',
+        name,
+        statement: { claim: end.what, ...(proofs !== '' && { proof: proofs }) },
+        isAtStart: name === FAILED_RESTART,
+        node,
+        atNs,
+        output: end.output,
+      };
+    }
+    default:
+      return { kind: 'other', ...(isViolation && { name: finding.kind }), statement };
+  }
+}
