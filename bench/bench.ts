@@ -7,6 +7,7 @@ import { UsageError } from '../src/base/errors.ts';
 import { benchChecker } from './checker/bench-checker.ts';
 import { benchFalseAlarms } from './mutants/bench-false-alarms.ts';
 import { benchMutants } from './mutants/bench-mutants.ts';
+import { benchCauses } from './mutants/causes/bench-causes.ts';
 import { refuse } from './mutants/options.ts';
 import { benchPrograms } from './mutants/programs/bench-programs.ts';
 import { benchNodes } from './nodes/bench-nodes.ts';
@@ -72,6 +73,10 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     usage: ['[--only ID | rare] [--budget SECONDS] [--minutes N] [--json]', '--node [--only ID,…]'],
     run: (folder, options) =>
       options.node ? benchPrograms(ROOT, folder, options.only) : benchMutants(ROOT, options),
+  },
+  causes: {
+    usage: ['[--only store | program]'],
+    run: (folder, { only }) => benchCauses(ROOT, folder, only),
   },
   'false-alarms': {
     usage: ['[--minutes N]'],

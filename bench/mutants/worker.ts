@@ -1,6 +1,10 @@
+import { planRun } from '../../src/run/plan/plan.ts';
 import type { VerdictFile } from '../../src/run/records/results.ts';
+import { simulate } from '../../src/run/simulate/simulate.ts';
 import type { ServerRules } from '../../src/store/server/rules.ts';
+import { loadProgram } from '../../src/systems/maelstrom/index.ts';
 import { LEGAL, MUTANTS } from './catalogue/index.ts';
+import type { Mutant } from './mutant.ts';
 import { planNightly } from './nightly-plan.ts';
 import { runWith, type SearchResult, search } from './search.ts';
 
@@ -24,6 +28,22 @@ export interface SeedTask extends TimedTask {
   readonly seed: number;
 }
 
+/** The task to see which causes are named for the failures of one mutant. */
+export interface CauseTask {
+  readonly id: string;
+  /** The program that has the mistake. Undefined for the bundled store. */
+  readonly file?: string | undefined;
+  /** It ends after so many failures, or so many CPU seconds. */
+  readonly failures: number;
+  readonly seconds: number;
+}
+
+/** What the verdict of a failed run names. */
+export interface NamedCause {
+  readonly seed: number;
+  readonly cause: string | null;
+}
+
 export type SeedResult = Pick<VerdictFile, 'verdict' | 'sentence'>;
 
 const WARM_UP_SECONDS = 6;
@@ -35,10 +55,7 @@ const warmUp = search(() => ({}), planNightly, WARM_UP_SECONDS);
 export default async function searchFor(task: SearchTask): Promise<SearchResult | null> {
   if (isLate(task)) return null;
   await warmUp;
-  const mutant = Object.values(MUTANTS)
-    .flat()
-    .find(({ id }) => id === task.id);
-  const plan = (seed: number) => planNightly(seed, mutant);
+  const plan = (seed: number) => planNightly(seed, findMutant(task.id));
   return await search(rulesOf(task.id), plan, task.budgetSeconds, task.firstSeed);
 }
 
@@ -49,6 +66,31 @@ export async function runSeed(task: SeedTask): Promise<SeedResult | null> {
   const rules = task.ids.map((id) => rulesOf(id)()).reduce(bothOf, {});
   const { verdict, sentence } = await runWith(planNightly(task.seed), rules);
   return { verdict, sentence };
+}
+
+/** Runs seeds of one mutant, and returns the cause of each failure. */
+export async function collectCauses(task: CauseTask): Promise<readonly NamedCause[]> {
+  await warmUp;
+  const system = task.file === undefined ? null : await loadProgram(task.file);
+  const run = (seed: number) =>
+    system === null
+      ? runWith(planNightly(seed, findMutant(task.id)), rulesOf(task.id)())
+      : simulate(planRun({ seed, system }));
+  const start = process.cpuUsage();
+  const causes: NamedCause[] = [];
+  for (let seed = 1; causes.length < task.failures; seed++) {
+    const { verdict, advice } = await run(seed);
+    if (verdict === 'violation') causes.push({ seed, cause: advice?.cause ?? null });
+    const used = process.cpuUsage(start);
+    if ((used.user + used.system) / 1e6 > task.seconds) break;
+  }
+  return causes;
+}
+
+function findMutant(id: string): Mutant | undefined {
+  return Object.values(MUTANTS)
+    .flat()
+    .find((one) => one.id === id);
 }
 
 function bothOf(one: ServerRules, other: ServerRules): ServerRules {
