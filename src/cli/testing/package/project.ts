@@ -50,7 +50,11 @@ export function makeProject(folder: string, installed: string): Project {
   ];
   const snippets = documents.flatMap((name) => snippetsOf(installed, name));
   const examples = filesOf(installed, '.d.ts').flatMap((name) => snippetsOf(installed, name));
-  const typescript = [...snippets, ...examples].filter(({ language }) => language === 'ts');
+  // One that imports the reader's own store has a test of its own.
+  const isWhole = ({ code }: Snippet) => !code.includes("from './store.ts'");
+  const typescript = [...snippets, ...examples].filter(
+    (one) => one.language === 'ts' && isWhole(one),
+  );
   mkdirSync(join(folder, 'snippets'));
   const write = (name: string, text: string) => {
     writeFileSync(join(folder, 'snippets', name), text);

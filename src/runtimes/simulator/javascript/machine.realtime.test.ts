@@ -208,7 +208,6 @@ describe('the end of a program', () => {
   });
 
   test.each([
-    ['net.createServer', "import net from 'net'; net.createServer()"],
     ['worker_threads.Worker', "import { Worker } from 'worker_threads'; new Worker('a')"],
     ['the native addon a.node', "import './build/a.node'"],
     ['fetch', "process.on('unhandledRejection', () => {}); fetch('a')"],
@@ -220,6 +219,11 @@ describe('the end of a program', () => {
     expect((await runScript(source)).ends).toEqual([
       `used ${what}, which cannot be simulated: do without it, or run it as processes with --node 'node main.mjs'`,
     ]);
+  });
+
+  test('a socket is refused with the adapter, because no fault would touch it as a process', async () => {
+    const { ends } = await runScript("import net from 'net'; net.createServer()");
+    expect(ends.join()).toMatch(/^used net\.createServer, .*#a-store-with-its-own-transport/);
   });
 
   test('a program may catch a refusal, and its log shows the first one of each kind', async () => {
