@@ -15,6 +15,7 @@ import { LogEvents } from '../own-store/log-events.ts';
 import { chooseSettings } from '../own-store/settings.ts';
 import { type Capabilities, describeStore } from '../own-store/system.ts';
 import { describeProject } from '../version/describe-project.ts';
+import { hashValue } from '../version/hash.ts';
 import type { SystemDefinition } from './definition.ts';
 import { readDefinition } from './read-definition.ts';
 
@@ -113,8 +114,6 @@ export const CONTAINER_CAPABILITIES: Capabilities = {
   evidence: new Set(['clocks']),
 };
 
-const DIGITS = 12;
-
 /**
  * The images of the nodes with their digests, and a hash of the project's files.
  *
@@ -138,6 +137,12 @@ async function describeImage(image: string, platform: string | undefined): Promi
   const fix = 'check the image in the compose file, or build it first';
   const waiting = { signal: new AbortController().signal, onDelay: () => {} };
   await ensurePulled(image, waiting, { platform, fix });
-  const id = await docker(['image', 'inspect', '--format', '{{.Id}}', image]);
-  return `${image} (${id.trim().replace('sha256:', '').slice(0, DIGITS)})`;
+  // Its id depends on how the engine stores images, and may change with each build.
+  const { RootFS, Config } = JSON.parse(
+    await docker(['image', 'inspect', '--format', '{{json .}}', image]),
+  );
+  const settings = ['Entrypoint', 'Cmd', 'Env', 'User', 'WorkingDir'].map(
+    (key) => Config?.[key] || null,
+  );
+  return `${image} (${hashValue([RootFS?.Layers, settings])})`;
 }

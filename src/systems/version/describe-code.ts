@@ -58,6 +58,22 @@ export function describeDefinition(file: string): string {
   return `config ${hashValue(keys)}`;
 }
 
+/** The keys of a `splitbrain.yaml` that say how a store is tested, and change nothing in it. */
+const CHECKER_KEYS =
+  'claims knownBugs raft electionTimeout consistency workload operations timeouts outside faults quorum snapshotAfter latency'.split(
+    ' ',
+  );
+
+/** The version of a store, without those keys. */
+export function omitCheckerSettings(version: string, file: string): string {
+  const keys = Object.entries(Object(new YamlFile(file).text));
+  const own = keys.filter(([key]) => !CHECKER_KEYS.includes(key));
+  return hashTexts([
+    version.replace(describeDefinition(file), ''),
+    hashValue(Object.fromEntries(own)),
+  ]);
+}
+
 /** A hash of the contents of files, and of their paths from `root`. */
 export function hashFiles(root: string, files: readonly string[]): string {
   const describe = (path: string) =>

@@ -10,6 +10,9 @@ import { isFile, isIgnoredByGit, listSourceFiles } from './source-files.ts';
 /** The keys under which a compose file names other files: variables, configs and other services. */
 const FILE_KEYS = ['env_file', 'file', 'include', 'path'];
 
+const MACHINE_FOLDER =
+  /^\/(etc|dev|proc|sys|run|var\/run|(usr\/)?lib\/modules|usr\/share)(\/|$)|^\/$/;
+
 /** The compose files of a store, as absolute paths. */
 interface ProjectFiles {
   readonly composeFile: string;
@@ -36,7 +39,9 @@ export function describeProject(
   // What a service writes and Git ignores is the data of the user's own copy.
   const mounted = services
     .flatMap(listBindMounts)
-    .filter(({ path, isReadOnly }) => isNear(path, folder) && (isReadOnly || !isIgnoredByGit(path)))
+    .filter(
+      ({ path, isReadOnly }) => !isOfMachine(path, folder) && (isReadOnly || !isIgnoredByGit(path)),
+    )
     .map(({ path }) => path);
   // The nodes usually share one build.
   const builds = new Map(
@@ -45,7 +50,9 @@ export function describeProject(
   const list = (path: string) => listPath(path).filter((file) => !files.includes(file));
   return `compose ${hashTexts([
     hashValue(values),
-    hashFiles(folder, [...named, ...mounted.flatMap(list)]),
+    hashFiles(folder, named),
+    // The compose files say where they are.
+    ...new Set(mounted.map((path) => hashFiles(path, list(path))).sort()),
     ...[...builds.values()].map((build) => hashBuild(build, folder, list)).sort(),
   ])}`;
 }
@@ -63,8 +70,8 @@ function listNamedFiles(value: unknown, isPath: boolean): readonly string[] {
 }
 
 /** Files such as `/etc/localtime` belong to the machine, and not to the store. */
-function isNear(path: string, folder: string): boolean {
-  return path.split(sep)[1] === folder.split(sep)[1];
+function isOfMachine(path: string, folder: string): boolean {
+  return MACHINE_FOLDER.test(path) && !path.startsWith(folder + sep);
 }
 
 function hashBuild(
@@ -78,7 +85,17 @@ function hashBuild(
   const files = [root, ...listCopied(recipe, root)]
     .flatMap(list)
     .filter((file) => !ignored.some((path) => file === path || file.startsWith(path + sep)));
-  return hashTexts([hashValue({ args, target }), hashFile(recipe), hashFiles(root, files)]);
+  // An argument that the Dockerfile does not declare has no effect.
+  const declared = readLines(recipe)
+    .filter((line) => /^\s*ARG\s/i.test(line))
+    .join(' ')
+    .split(/[\s=]+/);
+  const used = Object.entries(Object(args)).filter(([name]) => declared.includes(name));
+  return hashTexts([
+    hashValue({ args: Object.fromEntries(used), target }),
+    hashFile(recipe),
+    hashFiles(root, files),
+  ]);
 }
 
 /** What a Dockerfile copies by name counts even if Git ignores it, such as a compiled program. */

@@ -37,6 +37,10 @@ export function hashFile(path: string): string {
   let content: Buffer;
   try {
     content = readFileSync(path);
+    // Git may check out text with the line ends of the machine.
+    if (content.includes('\r\n') && !content.includes(0)) {
+      content = Buffer.from(content.toString('latin1').replaceAll('\r\n', '\n'), 'latin1');
+    }
   } catch {
     return 'unreadable';
   }

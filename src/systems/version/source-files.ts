@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, lstatSync, readdirSync, statSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, extname, join } from 'node:path';
 import { DEFINITION_NAMES } from '../find-definition.ts';
 
 const MAX_GIT_OUTPUT_BYTES = 500_000_000;
@@ -47,8 +47,17 @@ export function isFile(path: string): boolean {
 
 /** Paths relative to the folder, with slashes. In a folder that Git ignores, all files count. */
 function listNames(folder: string): readonly string[] {
-  const listed = git(folder, 'ls-files', '-z', '--cached', '--others', '--exclude-standard');
-  const names = new Set(listed?.split('\0').filter((name) => name !== '' && name !== './'));
+  const list = (...flags: string[]) =>
+    (git(folder, 'ls-files', '-z', ...flags)?.split('\0') ?? []).filter(
+      (name) => name !== '' && name !== './',
+    );
+  const tracked = list('--cached');
+  // A new source file looks like the others, and a download or a report does not.
+  const kinds = new Set(tracked.map((name) => extname(name)));
+  const added = list('--others', '--exclude-standard').filter(
+    (name) => tracked.length === 0 || kinds.has(extname(name)),
+  );
+  const names = new Set([...tracked, ...added]);
   if (names.size === 0) return walk(folder);
   // Git lists a submodule as one name.
   return [...names].flatMap((name) => expand(folder, name.replace(/\/$/, ''), listNames));

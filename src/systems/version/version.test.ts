@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { temporaryFolder } from '../../cli/testing/command.ts';
-import { describeDefinition, describeProgram } from './describe-code.ts';
+import { describeDefinition, describeProgram, omitCheckerSettings } from './describe-code.ts';
 import { describeProject } from './describe-project.ts';
 
 const { path, remove } = temporaryFolder();
@@ -34,7 +34,7 @@ const FILES: Files = {
   '.dockerignore': '/tests/\r\n',
   'splitbrain.yaml': 'name: a\nnodes: 3\n',
   'compose.yaml': 'services: { a: { build: ., env_file: [.node.env] } }',
-  Dockerfile: 'COPY . /src\nCOPY --chmod=755 bin/server /server\n',
+  Dockerfile: 'ARG A\nCOPY . /src\nCOPY --chmod=755 bin/server /server\n',
   'main.js': "import './log.js';",
   'log.js': '',
   'bin/server': '',
@@ -79,6 +79,7 @@ describe('a commit keeps the version if it changes only', () => {
     ['documentation', { 'README.md': 'a', 'docs/a.txt': 'a', 'lib/NOTES.md': 'a', LICENSE: 'a' }],
     ['hidden and ignored files', { '.github/a.yml': 'a', 'cache/a': 'a', '.env': 'KEY=1' }],
     ['splitbrain', formatNpmFiles('2', '1')],
+    ['line ends', { Dockerfile: `${FILES.Dockerfile}`.replaceAll('\n', '\r\n') }],
     ['claims', { 'splitbrain.yaml': 'name: a\nnodes: 3\nclaims: []' }],
     ['nights', { 'out/night-1/night.json': '{}', 'out/index.html': 'a' }],
     ['runs', { 'kept/a/run.json': '{}', 'kept/a/history.jsonl': '', 'results/a': '', 'a.log': '' }],
@@ -104,10 +105,12 @@ test.each<[string, Files, readonly string[]]>([
   expect(await listChanged(changes)).toEqual(kinds);
 });
 
-test('a change counts before it is committed', () => {
+test('a new source file counts before it is committed, and a download does not', () => {
   const folder = commit();
   const before = describeBuild(folder);
-  writeFileSync(join(folder, 'new.go'), '');
+  for (const name of ['night.zip', 'claims.html']) writeFileSync(join(folder, name), '');
+  expect(describeBuild(folder)).toBe(before);
+  writeFileSync(join(folder, 'new.js'), '');
   expect(describeBuild(folder)).not.toBe(before);
 });
 
@@ -116,13 +119,22 @@ test('mounted files count, and so do the arguments of a build', () => {
     const folder = commit(changes);
     return describeProject({ composeFile: join(folder, 'compose.yaml') }, [
       { volumes: [`${join(folder, 'settings.toml')}:/settings.toml:ro`] },
-      { build: { context: join(folder, 'bin'), args } },
+      { build: { context: join(folder, 'bin'), dockerfile: '../Dockerfile', args } },
     ]);
   };
   const before = identify({});
   expect(identify({ 'log.js': '1' })).toBe(before);
   expect(identify({ 'settings.toml': 'a' })).not.toBe(before);
   expect(identify({}, { A: '1' })).not.toBe(before);
+  expect(identify({}, { USER: 'me' })).toBe(before);
+});
+
+test('a program that is mounted from elsewhere counts, and a file of the machine does not', () => {
+  const composeFile = join(commit(), 'compose.yaml');
+  const identify = (...paths: string[]) =>
+    describeProject({ composeFile }, [{ volumes: paths.map((one) => `${one}:/a:ro`) }]);
+  expect(identify('/etc/hosts')).toBe(identify());
+  expect(identify('/bin/sh')).not.toBe(identify());
 });
 
 test('a command that leaves its folder can read the whole repository', async () => {
@@ -151,4 +163,13 @@ test.each([
 ])('%j in splitbrain.yaml changes the version: %s', (text, isChanged) => {
   const identify = (changes: Files) => describeDefinition(join(commit(changes), 'splitbrain.yaml'));
   expect(identify({ 'splitbrain.yaml': text }) !== identify({})).toBe(isChanged);
+});
+
+test('the settings of the checker are no change of the store', () => {
+  const identify = (keys: string) => {
+    const file = join(commit({ 'splitbrain.yaml': `name: a\n${keys}` }), 'splitbrain.yaml');
+    return omitCheckerSettings(`main.js (1), ${describeDefinition(file)}`, file);
+  };
+  expect(identify('nodes: 3\nraft: off\nfaults: [crash]')).toBe(identify('nodes: 3'));
+  expect(identify('nodes: 5')).not.toBe(identify('nodes: 3'));
 });
