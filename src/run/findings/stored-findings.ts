@@ -18,7 +18,7 @@ import {
   UNCAUGHT,
   WRONG_ANSWER_KINDS,
 } from './finding.ts';
-import { nameBadge, type Symptom } from './symptom.ts';
+import { type FoundSymptom, nameBadge, type Symptom } from './symptom.ts';
 import { omitVerdict } from './wording.ts';
 
 type StoredVerdict = Pick<VerdictFile, 'reasons' | 'findings' | 'check' | 'invariants'>;
@@ -31,6 +31,16 @@ export function readFindings(verdict: StoredVerdict): readonly FindingLabel[] {
 /** The symptom of a violation. Runs of older versions have only the key of their first finding. */
 export function readSymptom(verdict: VerdictFile): Symptom {
   return verdict.symptom ?? { kind: readFindings(verdict)[0]?.key ?? '' };
+}
+
+/** The plain symptom of a run of which an older version has stored only one with details. */
+export function simplifySymptom({ kind, detail }: Symptom, what: string): FoundSymptom {
+  const frame = /^in [^, ]+/.exec(detail ?? '')?.[0];
+  if (kind === 'outage') return { kind, what };
+  if (frame !== undefined || detail?.startsWith("with '"))
+    return { kind, detail: frame ?? `${detail}`, what };
+  if (what === UNCAUGHT || what === FAILED_RESTART) return { kind, what };
+  return { kind, what, group: what.startsWith('broken invariant') ? 'rule' : 'answer' };
 }
 
 /** A verdict with its `failure`, and with a `statement` in each counterexample. */

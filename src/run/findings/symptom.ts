@@ -1,6 +1,5 @@
 /**
- * How a bug shows, without what differs from seed to seed. Nights take two violations for different
- * bugs unless both fields are equal, and derive the name of a bug from them.
+ * How a bug shows, without what differs from seed to seed.
  * @internal
  */
 export interface Symptom {
@@ -8,6 +7,20 @@ export interface Symptom {
   readonly kind: string;
   /** What distinguishes bugs of this kind, as a phrase that follows it: `in onVote, handle`. */
   readonly detail?: string;
+}
+
+/**
+ * The symptom by which nights know one finding: the kind of anomaly, the rule, or the type of an
+ * exception with its innermost function. They derive names from it, so its words never change.
+ * @internal
+ */
+export interface FoundSymptom extends Symptom {
+  /** One mistake shows as many wrong answers, or as many broken rules. */
+  readonly group?: 'answer' | 'rule';
+  /** The key of the finding. */
+  readonly what: string;
+  /** Its sentence, unless it is the first finding of its run. */
+  readonly reason?: string;
 }
 
 export function isSameSymptom(a: Symptom, b: Symptom): boolean {

@@ -14,7 +14,7 @@ import type { ByKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import type { Failure } from '../findings/failure.ts';
 import type { FindingLabel } from '../findings/finding.ts';
-import type { Symptom } from '../findings/symptom.ts';
+import type { FoundSymptom, Symptom } from '../findings/symptom.ts';
 import type { RunConfig } from '../plan/config.ts';
 
 /** Must be raised when older versions would misread a run folder. */
@@ -166,6 +166,8 @@ export interface VerdictFile {
   readonly failure?: Failure;
   /** How a violation shows. Missing for other verdicts, and in runs of older versions. */
   readonly symptom?: Symptom;
+  /** The same for each of its findings, without details. @internal */
+  readonly symptoms?: readonly FoundSymptom[];
   /** Whether the run finished, or why and when it ended early. */
   readonly ending: Ending;
   /** Whether the error is a mistake in the user's files, so that other seeds would end alike. */

@@ -16,8 +16,8 @@ import { measurePropagation } from './propagation.ts';
 import { listSuspectRepeats } from './repeated-requests.ts';
 import { findLeaderSituations } from './situations.ts';
 import { rateShortfall, withoutServiceMs } from './statistics.ts';
-import { nameAnomaly } from './symptom/anomaly-symptom.ts';
-import { findSymptom } from './symptom/find-symptom.ts';
+import { nameAnomalies } from './symptom/anomaly-symptom.ts';
+import { findSymptom, listSymptoms } from './symptom/find-symptom.ts';
 
 /**
  * Turns the records of a run into its verdict. Every verdict is made here: for a run that ended,
@@ -27,12 +27,14 @@ export function conclude(records: RunRecords, options: HistoryCheckOptions = {})
   const gathered = gatherFacts(records, options);
   const judgement = judge(gathered.facts);
   const { failure } = judgement;
-  const anomaly = failure?.kind === 'answer' ? nameAnomaly(records, gathered) : null;
+  const hasWrongAnswer = judgement.findings?.some(({ kind }) => kind === 'counterexample');
+  const anomalies = hasWrongAnswer ? nameAnomalies(records, gathered) : null;
+  const anomaly = (failure?.kind === 'answer' && anomalies?.whole) || null;
   const symptom = findSymptom(records, gathered, judgement, anomaly);
   const [first] = gathered.facts.check?.counterexamples ?? [];
   const name = anomaly && (first?.anomaly?.name ?? first?.kind ?? nameBadge(anomaly));
   const named = {
-    ...(symptom && { symptom }),
+    ...(symptom && { symptom, symptoms: listSymptoms(gathered.facts, anomalies) }),
     ...(failure && name && { failure: { ...failure, name } }),
   };
   return assembleVerdict(records, gathered, { ...judgement, ...named }, anomaly);

@@ -3,6 +3,7 @@ import type { HistoryEvent } from '../../../checker/index.ts';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { bundledSystem } from '../../systems/index.ts';
+import { formatSymptom } from '../findings/symptom.ts';
 import { planRun } from '../plan/plan.ts';
 import type { RunObservation, RunRecords } from '../records/records.ts';
 import { runFileOf } from '../run.ts';
@@ -56,6 +57,27 @@ test.each([STALE, MISMATCH, '0 1 2 write 1 \n 1 8 9 read null', '0 1 2 read 7'])
     expect(explainHistory(text, fault('crash', 2, 4)).look).toBeUndefined();
   },
 );
+
+test('each finding of a run has a symptom, also on a second key', () => {
+  const onKey = (key: string, text: string) => historyOf(text).map((one) => ({ ...one, key }));
+  const history = [
+    ...onKey('x', `${STALE} \n 1 10 11 read 2`),
+    ...onKey('y', '0 12 13 read 7'),
+  ].map((one, index) => ({ ...one, index }));
+  const end = {
+    what: 'n1 ended',
+    thrown: 'RangeError: no',
+    hasExited: true,
+    output: ['    at store (a.js:1:2)', '    at put (a.js:3:4)'],
+  };
+  const observations = [{ type: 'uncaught exception', node: 1, message: 'n1 ended', end }] as const;
+  const { symptoms = [] } = concludeWith({ history, observations });
+  expect(symptoms.map(formatSymptom).sort()).toEqual([
+    'RangeError in store',
+    'stale read',
+    'value never written',
+  ]);
+});
 
 test('an outage names the exchange that repeats, and a run that serves does not', () => {
   const line = (time: number, from: string, to: string, body: object) =>

@@ -128,11 +128,15 @@ const DOUBT_CHECKS: readonly RunCheck[] = [
 
 const NO_RECOVERY_PROBLEMS = { serviceProblems: [], stuckMajorities: [], failedRestarts: [] };
 
+/** A store need not recover while a fault is still in force. */
+function excuseRecovery(facts: RunFacts): RunFacts {
+  return findUnfinishedFaults(facts).length === 0 ? facts : { ...facts, ...NO_RECOVERY_PROBLEMS };
+}
+
 /** Finds the verdict: violation > error > inconclusive > valid. */
 export function judge(all: RunFacts): Judgement {
   const unfinished = findUnfinishedFaults(all);
-  // A store need not recover while a fault is still in force.
-  const facts = unfinished.length === 0 ? all : { ...all, ...NO_RECOVERY_PROBLEMS };
+  const facts = excuseRecovery(all);
   const effects = countEffects(facts);
   const because = (verdict: Verdict, found: readonly Finding[]): Judgement => {
     const reasons = found.map(describeFinding);
@@ -149,7 +153,7 @@ export function judge(all: RunFacts): Judgement {
     };
   };
   const run = (checks: readonly RunCheck[]) => checks.flatMap((check) => check(facts));
-  const violations = run(VIOLATION_CHECKS);
+  const violations = listViolations(all);
   if (violations.length > 0) return because('violation', [...violations, ...compareChecks(facts)]);
   const errors = run(ERROR_CHECKS);
   if (errors.length > 0) return because('error', errors);
@@ -170,6 +174,12 @@ export function judge(all: RunFacts): Judgement {
     reasons: [],
     effects,
   };
+}
+
+/** All that is wrong with the store in a run, the most serious first. */
+export function listViolations(all: RunFacts): readonly Finding[] {
+  const facts = excuseRecovery(all);
+  return VIOLATION_CHECKS.flatMap((check) => check(facts));
 }
 
 /**

@@ -10,14 +10,24 @@ import type { GatheredFacts } from '../gather-facts.ts';
 const MAX_KEYS = 50;
 const SECOND_CHECK_MS = 5000;
 
-/** The symptom of a history that breaks its promise. All keys with a violation count, not only the first. */
-export function nameAnomaly(records: RunRecords, gathered: GatheredFacts): Symptom {
+/** What the wrong answers of a history are called. */
+export interface Anomalies {
+  /** All keys with a violation together. */
+  readonly whole: Symptom;
+  /** The kind of each counterexample, in their order. Null where it has no name of its own. */
+  readonly kinds: readonly (string | null)[];
+}
+
+/** Names what breaks the promise of a history. */
+export function nameAnomalies(records: RunRecords, gathered: GatheredFacts): Anomalies {
   const { facts, workload } = gathered;
   const { counterexamples: all = [], model = '' } = facts.check ?? {};
   const counterexamples = all.toSorted((a, b) => a.atNs - b.atNs);
-  const name = counterexamples[0]?.anomaly?.name ?? counterexamples[0]?.kind;
   // The code in `write skew (G2-item)` depends on which edges the cycle happens to have.
-  if (name !== undefined) return { kind: name.replace(/ \(.*/, '') };
+  const nameOwn = (one?: (typeof all)[number]) =>
+    (one?.anomaly?.name ?? one?.kind)?.replace(/ \(.*/, '') ?? null;
+  const name = nameOwn(counterexamples[0]);
+  if (name !== null) return { whole: { kind: name }, kinds: all.map(nameOwn) };
   const keys = counterexamples.slice(0, MAX_KEYS).map(({ key }) => key ?? undefined);
   const events = records.history.filter(
     ({ process, key }) => process !== 'nemesis' && keys.includes(key),
@@ -25,14 +35,20 @@ export function nameAnomaly(records: RunRecords, gathered: GatheredFacts): Sympt
   const finalNs = facts.phases.find(({ name }) => name === 'final')?.startNs ?? Infinity;
   const nameByChecker = () =>
     isValidWithoutReads({ ...records, history: events }, workload, finalNs) ? STALE_READ : UNNAMED;
-  if (records.run.operations !== undefined || !VALUE_MODELS.includes(model)) return nameByChecker();
+  if (records.run.operations !== undefined || !VALUE_MODELS.includes(model))
+    return { whole: nameByChecker(), kinds: [] };
   const problems = keys.map((key) =>
     findKeyProblems(pairEvents(events.filter((event) => event.key === key)), workload.reads),
   );
   const repeats = ofType(records.observations, 'repeated').flatMap(({ requests }) => requests);
   const leaders = ofType(records.observations, 'leader').filter(({ node }) => node !== null);
   const symptom = nameProblems(problems, { finalNs, repeats, leaders });
-  return symptom === UNNAMED ? nameByChecker() : symptom;
+  const kinds = all.map(({ key }) => {
+    const own = problems[keys.indexOf(key ?? undefined)];
+    const named = own === undefined ? UNNAMED : nameProblems([own], { finalNs, repeats, leaders });
+    return named === UNNAMED ? null : named.kind;
+  });
+  return { whole: symptom === UNNAMED ? nameByChecker() : symptom, kinds };
 }
 
 /** For any model: whether only the reads before the final ones make the history wrong. */

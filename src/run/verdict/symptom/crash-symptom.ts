@@ -28,11 +28,13 @@ interface Reason {
  * came soon after a restart.
  *
  * @param kind for an end without an exception
+ * @param isPlain whether to name only the innermost function, if there is one
  */
 export function nameCrash(
   kind: string,
   { thrown, output, hasExited }: NodeEnd,
   nodeNames: NodeNames,
+  isPlain = false,
 ): Symptom {
   const lines = [thrown ?? '', ...output].flatMap((text) => text.split('\n'));
   const reason = findReason(lines);
@@ -40,6 +42,7 @@ export function nameCrash(
   const stack = reason !== null || thrown !== undefined ? lines : [];
   const functions = listOwnFunctions(stack, reason?.at ?? 0).slice(0, FRAMES);
   const type = reason?.type ?? kind;
+  if (isPlain && functions.length > 0) return { kind: type, detail: `in ${functions[0]}` };
   if (functions.length > 0) {
     const { detail } = withMessage(
       type,

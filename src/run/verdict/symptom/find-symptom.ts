@@ -1,10 +1,19 @@
 import type { RuleBreak } from '../../../contract/trace-check.ts';
 import { CONSEQUENCES } from '../../../invariants/rule-break.ts';
-import { FAILED_RESTART, isInvariant, OUTAGE, UNCAUGHT } from '../../findings/finding.ts';
-import type { Symptom } from '../../findings/symptom.ts';
+import {
+  FAILED_RESTART,
+  type Finding,
+  isInvariant,
+  makeFindingKey,
+  OUTAGE,
+  UNCAUGHT,
+} from '../../findings/finding.ts';
+import { type FoundSymptom, isSameSymptom, type Symptom } from '../../findings/symptom.ts';
+import { describeFinding } from '../../findings/wording.ts';
 import type { RunRecords } from '../../records/records.ts';
 import type { GatheredFacts } from '../gather-facts.ts';
-import type { Judgement, RunFacts } from '../judge.ts';
+import { type Judgement, listViolations, type RunFacts } from '../judge.ts';
+import type { Anomalies } from './anomaly-symptom.ts';
 import { nameCrash, nameStop } from './crash-symptom.ts';
 import { nameOutage } from './outage-symptom.ts';
 
@@ -15,6 +24,11 @@ const SHORT_NAMES: Readonly<Record<string, string>> = {
   'disk not ahead of memory': 'disk follows memory',
   'one change at a time': 'one membership change',
   'new incarnation after a restart': 'new incarnations',
+};
+
+const ANSWER_NAMES: Readonly<Record<string, string>> = {
+  'outdated state': 'stale read',
+  divergence: 'diverged state',
 };
 
 const WAYS: Readonly<Record<NonNullable<RuleBreak['way']>, string>> = {
@@ -33,7 +47,7 @@ const WAYS: Readonly<Record<NonNullable<RuleBreak['way']>, string>> = {
 
 /**
  * Finds how the bug of a run shows; null without a violation. A broken rule comes first, as the likely
- * cause of all else. Nights store symptoms, so a change of their words makes known bugs new.
+ * cause of all else. Nights of older versions have named bugs by it, so its words never change.
  *
  * @param anomaly what the wrong answers are called, if they are the first finding
  */
@@ -72,13 +86,60 @@ export function findSymptom(
         healedNs: facts.phases.find(({ name }) => name === 'healed')?.startNs ?? Infinity,
         activity: traces.stall,
       });
-    case 'outdated state':
-      return { kind: 'stale read' };
-    case 'divergence':
-      return { kind: 'diverged state' };
     default:
-      return { kind: first.kind };
+      return { kind: ANSWER_NAMES[first.kind] ?? first.kind };
   }
+}
+
+/** The plain symptom of each finding of a violation, each once. The rule that broke first leads. */
+export function listSymptoms(
+  facts: RunFacts,
+  anomalies: Anomalies | null,
+): readonly FoundSymptom[] {
+  const findings = listViolations(facts);
+  const rules = findings.flatMap((one) =>
+    one.kind === 'trace finding' && isInvariant(one.invariant) ? one.invariant : [],
+  );
+  const hasCause = rules.some((rule) => !CONSEQUENCES.includes(rule));
+  const counterexamples = findings.filter(({ kind }) => kind === 'counterexample');
+  const name = (finding: Finding): readonly Omit<FoundSymptom, 'what'>[] => {
+    switch (finding.kind) {
+      case 'counterexample': {
+        const at = counterexamples.indexOf(finding);
+        const kinds = [at === 0 ? anomalies?.whole.kind : null, anomalies?.kinds[at]];
+        return kinds.flatMap((kind) => (kind ? { kind, group: 'answer' } : []));
+      }
+      case 'trace finding': {
+        const { invariant: rule, detail } = finding;
+        const traced = facts.invariants?.findings.find(({ message }) => message === detail);
+        if (!isInvariant(rule))
+          return [nameStop(rule, traced?.events.at(-1)?.message ?? '', facts.nodeNames)];
+        return hasCause && CONSEQUENCES.includes(rule)
+          ? []
+          : [{ kind: SHORT_NAMES[rule] ?? rule, group: 'rule' }];
+      }
+      case UNCAUGHT:
+      case FAILED_RESTART:
+        return [nameCrash(finding.kind, finding.end, facts.nodeNames, true)];
+      case OUTAGE:
+        return [{ kind: 'outage' }];
+      default:
+        return [{ kind: ANSWER_NAMES[finding.kind] ?? finding.kind, group: 'answer' }];
+    }
+  };
+  const all = findings.flatMap((finding, at) =>
+    name(finding).map((one) => ({
+      ...one,
+      what: makeFindingKey(finding),
+      ...(at > 0 && { reason: describeFinding(finding) }),
+    })),
+  );
+  const first = facts.invariants?.ruleBreak?.rule ?? '';
+  const rank = ({ kind, group }: FoundSymptom) =>
+    group !== 'rule' ? 2 : Number(kind !== (SHORT_NAMES[first] ?? first));
+  return all
+    .filter((one, at) => all.findIndex((other) => isSameSymptom(one, other)) === at)
+    .sort((a, b) => rank(a) - rank(b));
 }
 
 function findCrash({ uncaught = [], failedRestarts, nodeNames }: RunFacts): Symptom | null {
