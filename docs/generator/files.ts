@@ -57,13 +57,13 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
 const NIGHT_FOLDER = {
   'index.html': 'The report of the night.',
   'night.json':
-    'One line with all that the night learned. It does not grow with the number of runs: {NightRecord}',
+    'One line with all that the night learned, and in the latest night also the ledger of the earlier ones. It does not grow with the number of runs: {NightRecord}',
   'failures.jsonl': 'One {FailureLine} for each run that failed, and for each repetition of one.',
   'repeats.jsonl':
-    'What `repeat` has measured after this night, as lines of {RepeatLine}. The folder of a single run gets this file too.',
+    'What `repeat` has measured while this night was unfinished, as lines of {RepeatLine}. The folder of a single run gets this file too.',
   'scenario-….json': 'A [scenario](scenario-files.md) with which a bug has shown.',
   'junit.xml':
-    'The bugs and the claims as tests, for a CI system. Known bugs, unproven fixes and what was not checked are skipped tests.',
+    'The bugs and the claims as tests, for a CI system. Known bugs, unverified fixes and what was not checked are skipped tests.',
   '<run>/':
     'The folder of a run, with its report. A night keeps some for each bug, one for each error, for each reason of inconclusive runs, and for one valid run of each claim.',
 };
@@ -150,7 +150,7 @@ export function renderFiles(
     '`results/<run>/` is all that `check`, `report` and `shrink` need from a run. The records are written as they happen, so a killed run loses nothing.',
     table('file', RUN_FOLDER),
     '## The folder of a night',
-    'Each [night](../run-nightly.md) has a folder `results/night-<time>/`. The next night needs only `night.json` and `failures.jsonl` to know what is new.',
+    'Each [night](../run-nightly.md) has a folder `results/night-<time>/`. The next night needs only `night.json` and `failures.jsonl` of the latest one.',
     table('file', NIGHT_FOLDER),
     '## Output of `--json`',
     'JSON goes to standard output, and messages go to standard error. The exit code is the same as without `--json`.',

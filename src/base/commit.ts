@@ -29,3 +29,74 @@ export function findPathInRepository(folder: string): string {
   const { stdout } = spawnSync('git', ['-C', folder, 'rev-parse', '--show-prefix']);
   return stdout?.toString().trim() ?? '';
 }
+
+/** How some commits are related. */
+export interface Ancestry {
+  /** Whether the repository has this commit. */
+  has(commit: string): boolean;
+  /** A commit is its own ancestor. False unless `later` is the head or one of its ancestors. */
+  isAncestor(earlier: string, later: string): boolean;
+}
+
+/** Null if the history of the head is not there, as in a shallow clone. */
+export type FindAncestry = (head: string, commits: readonly string[]) => Ancestry | null;
+
+/** Asks the repository around a folder. It remembers its last answer. */
+export function makeAncestryFinder(folder: string): FindAncestry {
+  const git = (input: string, ...args: string[]) => {
+    const options = { input, encoding: 'utf8', maxBuffer: MAX_OUTPUT_BYTES } as const;
+    const { status, stdout } = spawnSync('git', ['-C', folder, ...args], options);
+    return status === 0 ? stdout.trim().split('\n') : [];
+  };
+  const read: FindAncestry = (head, commits) => {
+    if (git('', 'rev-parse', '--is-shallow-repository')[0] !== 'false') return null;
+    // They come from stored nights, so they are not trusted to be hashes.
+    const hashes = commits.filter((commit) => /^[\da-f]{4,64}$/.test(commit));
+    const found = git(hashes.join('\n'), 'cat-file', '--batch-check').map((line) =>
+      line.split(' '),
+    );
+    const ids = new Map(
+      hashes.flatMap((hash, at) =>
+        found[at]?.[1] === 'commit' ? [[hash, `${found[at][0]}`]] : [],
+      ),
+    );
+    const id = ids.get(head);
+    const lines =
+      id === undefined ? [] : git('', 'rev-list', '--parents', '--topo-order', '--reverse', id);
+    return lines.length === 0
+      ? null
+      : makeAncestry(
+          lines.map((line) => line.split(' ')),
+          ids,
+        );
+  };
+  let last: { readonly key: string; readonly ancestry: Ancestry | null } | undefined;
+  return (head, commits) => {
+    const key = [head, ...commits].join();
+    if (last?.key !== key) last = { key, ancestry: read(head, commits) };
+    return last.ancestry;
+  };
+}
+
+/**
+ * @param history each commit followed by its parents, which come before it
+ * @param ids of the commits that will be asked about, by the names that are used for them
+ */
+export function makeAncestry(
+  history: readonly (readonly string[])[],
+  ids: ReadonlyMap<string, string>,
+): Ancestry {
+  const bits = new Map([...ids.values()].map((id, at) => [id, 1n << BigInt(at)]));
+  const ancestors = new Map<string, bigint>();
+  for (const [id = '', ...parents] of history) {
+    ancestors.set(
+      id,
+      parents.reduce((all, one) => all | (ancestors.get(one) ?? 0n), bits.get(id) ?? 0n),
+    );
+  }
+  const find = (map: typeof bits, commit: string) => map.get(ids.get(commit) ?? '') ?? 0n;
+  return {
+    has: (commit) => ids.has(commit),
+    isAncestor: (earlier, later) => (find(bits, earlier) & find(ancestors, later)) !== 0n,
+  };
+}

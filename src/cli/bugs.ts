@@ -1,11 +1,11 @@
 import type { CommandModule } from 'yargs';
 import { plural } from '../../checker/plural.ts';
 import { forReader } from '../base/command-line.ts';
-import { readNights } from '../nightly/night-folder.ts';
+import { readBooks } from '../nightly/ledger/books.ts';
 import { describeStore } from '../nightly/page.ts';
 import { printBug } from './nightly/bug-lines.ts';
 import { readStore, STORE_FLAGS } from './nightly/store.ts';
-import { print, printJson, printLine } from './terminal/print.ts';
+import { print, printJson, printLine, tell } from './terminal/print.ts';
 import {
   describeOptions,
   type Flags,
@@ -26,9 +26,12 @@ export const bugsCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
     }).options(describeOptions(OPTIONS)) as never,
   handler: async ({ results, json, ...flags }) => {
     const store = await readStore(flags);
-    const nights = readNights(results, store);
-    const { bugs } = describeStore({ ...store, nights, from: '' });
-    const version = nights.at(-1)?.night.version ?? null;
+    const books = readBooks(results, store);
+    const { nights } = books.ledger;
+    const latest = nights.at(-1)?.repeats.at(-1) ?? nights.at(-1);
+    const { bugs } = describeStore(books, store, '', latest);
+    const version = latest?.version ?? null;
+    for (const gap of books.gaps) tell(gap);
     if (json) return printJson({ system: store.name, version, bugs });
     if (version === null) {
       const nightly = forReader.command('nightly', ...store.target);
@@ -36,7 +39,10 @@ export const bugsCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
         `No night in '${results}' has tested ${store.name}. To start one, run: ${nightly}`,
       );
     }
-    print(`${plural(bugs.length, 'bug')} in ${plural(nights.length, 'night')} of ${store.name}`);
+    const commit = latest?.commit ? `, as of commit ${latest.commit}` : '';
+    print(
+      `${plural(bugs.length, 'bug')} in ${plural(nights.length, 'night')} of ${store.name}${commit}`,
+    );
     for (const bug of bugs) {
       printBug(bug);
       const files = [

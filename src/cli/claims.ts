@@ -1,6 +1,6 @@
 import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
-import { readNights } from '../nightly/night-folder.ts';
+import { readBooks } from '../nightly/ledger/books.ts';
 import { describeStore } from '../nightly/page.ts';
 import { renderClaims } from '../report/night/render-night.ts';
 import { claimLines } from './nightly/claims-table.ts';
@@ -40,9 +40,9 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
   handler: async ({ results, json, format, ...flags }) => {
     const store = await readStore(flags);
     const { system, file, target } = store;
-    const nights = readNights(results, store);
-    const rows = describeStore({ ...store, nights, from: '' }).claims;
-    const version = nights.at(-1)?.night.version ?? null;
+    const books = readBooks(results, store);
+    const rows = describeStore(books, store, '').claims;
+    const version = books.last?.night.version ?? null;
     const shown = { system: system.name, version, claims: rows };
     if (json || format === 'json') return printJson(shown);
     if (format === 'html') return printPage(renderClaims(shown));

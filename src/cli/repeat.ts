@@ -120,7 +120,7 @@ async function bisect(args: RepeatArguments): Promise<number> {
     const found = await findSubject(args.bug, args, args.results);
     const { name, evidence } = found.subject;
     const subject = { ...found.subject, evidence: onlyThisVersion(evidence) };
-    if (subject.symptom === null && evidence.badVersions.includes(evidence.version)) {
+    if (subject.isVague && evidence.badVersions.includes(evidence.version)) {
       throw new NoSuchFailure(
         `an older splitbrain found ${name}, so no commit can count as good. Run a night that finds it again first.`,
       );
@@ -139,7 +139,7 @@ async function bisect(args: RepeatArguments): Promise<number> {
 
 async function repeat(
   args: RepeatArguments,
-  { subject, store, source, system }: FoundSubject,
+  { subject, store, source, system, findFolder }: FoundSubject,
 ): Promise<{ readonly outcome: RepeatOutcome; readonly isStopped: boolean }> {
   const { results, json } = args;
   const budgetMs = parseDurationMs(args.budget ?? BUDGET, '--budget');
@@ -171,7 +171,7 @@ async function repeat(
   if (json) printJsonOf(subject.name, outcome, results);
   else view.end(outcome);
   // A search that ends at its first failure would overstate the rate.
-  if (!args.bisect && !args.debug) addRepeats(subject.folder, outcome.lines);
+  if (!args.bisect && !args.debug) addRepeats(findFolder(), outcome.lines);
   if (args.open && outcome.example?.run)
     await openPage(join(results, outcome.example.run, RUN_FILES.report));
   return { outcome, isStopped: interrupt.stop.stopped };

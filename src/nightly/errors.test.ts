@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { collectErrors } from './errors.ts';
+import { addErrors } from './errors.ts';
+import type { StoredNight } from './night-folder.ts';
 import { lineOf, nightOf } from './testing/nights.ts';
 
+const collectErrors = (nights: readonly StoredNight[]) => nights.reduce(addErrors, []);
 const error = (seed: number, what = 'no disk') => lineOf(seed, { verdict: 'error', what });
 const passed = (seed: number) => lineOf(seed, { verdict: 'valid', what: '' });
 
@@ -14,7 +16,7 @@ describe('the errors after some nights', () => {
   it('keep their age, also if the same seed has a reworded message', () => {
     const nights = [[error(1)], [error(7)], [error(7, 'the disk is gone')]];
     const found = collectErrors(nights.map((lines, i) => nightOf(i + 1, {}, lines)));
-    expect(found).toMatchObject([{ since: { night: { number: 1 } }, status: 'certain' }]);
+    expect(found).toMatchObject([{ since: nightOf(1).night.startedAt, status: 'certain' }]);
   });
 
   it('are flaky if a seed passes when it is repeated', () => {

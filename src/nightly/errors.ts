@@ -1,28 +1,16 @@
 /** Runs that ended with an error. They say nothing about the store, so they are no bugs. */
+import { basename } from 'node:path';
 import type { StoredNight } from './night-folder.ts';
-import { type FailureLine, seedKey } from './records.ts';
+import { type FailureLine, type RunError, seedKey } from './records.ts';
 
-/** The runs of one claim that ended with the same error. */
-export interface RunError {
-  /** `flaky`: a seed passed when it was repeated. `not tried`: it is from the night before. */
-  readonly status: 'certain' | 'flaky' | 'not tried';
-  /** The night in which it appeared. */
-  readonly since: StoredNight;
-  /** The night that has its runs. */
-  readonly stored: StoredNight;
-  /** One for each seed. */
-  readonly lines: readonly [FailureLine, ...FailureLine[]];
-  /** `failed` of the `runs` with these seeds ended with an error. */
-  readonly failed: number;
-  readonly runs: number;
-}
+/** Of the seeds that ended with the same error, so many are kept, and run again. */
+const MAX_SEEDS = 5;
 
-/** The errors of the last of these nights, and those of earlier ones that it has not tried yet. */
-export function collectErrors(nights: readonly StoredNight[]): readonly RunError[] {
-  return nights.reduce(addErrors, [] as readonly RunError[]);
-}
-
-/** @param known the errors after the night before */
+/**
+ * The errors of a night, and those of earlier ones that it has not tried yet.
+ *
+ * @param known the errors after the night before
+ */
 export function addErrors(known: readonly RunError[], stored: StoredNight): readonly RunError[] {
   const linesOf = groupBy(stored.failures, seedKey);
   const firsts = [...linesOf.values()].flatMap(
@@ -38,7 +26,19 @@ export function addErrors(known: readonly RunError[], stored: StoredNight): read
       error.lines.some((line) => keys.has(errorKey(line)) || keys.has(seedKey(line))),
     );
     const status = failed < all.length ? 'flaky' : 'certain';
-    return { status, since: before?.since ?? stored, stored, lines, failed, runs: all.length };
+    const [first, ...others] = lines;
+    const kept = others.filter(
+      (line, at) => at < MAX_SEEDS - 1 || line === lines.find(({ run }) => run),
+    );
+    return {
+      status,
+      since: before?.since ?? stored.night.startedAt,
+      night: basename(stored.folder),
+      lines: [first, ...kept],
+      seeds: lines.length,
+      failed,
+      runs: all.length,
+    };
   });
   const untried = known.filter(
     ({ lines }) =>

@@ -1,20 +1,24 @@
 import { thisProcess } from '../base/process-identity.ts';
+import { getTraits } from '../contract/runtime.ts';
 import { addTrials, makeClaimReproducer } from './bugs/reproducers.ts';
 import { type Claim, conditionsOf } from './claims/claim.ts';
 import { tallyIn } from './claims/status.ts';
+import { Bookkeeper } from './ledger/bookkeeper.ts';
 import { appendFailure, type StoredNight, saveFailures, saveNight } from './night-folder.ts';
 import {
+  type Bug,
   type FailureLine,
   findScenarioId,
   type Job,
+  type Ledger,
   type NightRecord,
   type RunResult,
   type Study,
   seedKey,
 } from './records.ts';
-import { makeReportKey } from './runs/run-in-folder.ts';
+import { listReportKeys } from './runs/run-in-folder.ts';
 import { seedAt } from './shards/shard.ts';
-import { emptyTally, refutesClaim, withRun } from './tally.ts';
+import { emptyTally, hasCheckedRules, refutesClaim, withRun } from './tally.ts';
 
 /** The trials of each night have so many seeds to themselves, even if all nights have one `--seed`. */
 const TRIAL_SEEDS = 1_000_000;
@@ -27,27 +31,53 @@ export interface EndedRun {
   readonly command: string;
   /** Its real time. */
   readonly costMs: number;
-  /** Whether the same run was made before, with this version of the store or as a failure. */
-  readonly isRepeated: boolean;
 }
 
 /** The records of the current night, in memory and on the disk. What was noted survives a kill. */
 export class Journal {
   readonly folder: string;
   #night: NightRecord;
+  /** Without the bulk of a long night: fresh violations that have no report. */
   readonly #failures: FailureLine[];
+  readonly #repeats: StoredNight['repeats'];
+  readonly #usedSeeds: Ledger['seeds'];
+  readonly #keeper: Bookkeeper;
 
-  /** Takes over a night, which may be one that was killed. */
-  constructor({ folder, night, failures }: StoredNight) {
+  /**
+   * Takes over a night, which may be one that was killed.
+   *
+   * @param before the ledger of the earlier nights
+   */
+  constructor({ folder, night, failures, repeats }: StoredNight, before: Ledger) {
     this.folder = folder;
     this.#night = night;
-    this.#failures = [...failures];
+    this.#failures = failures.filter(isNotable);
+    this.#repeats = repeats;
+    this.#usedSeeds = before.seeds;
+    this.#keeper = new Bookkeeper(before, { folder, night, failures, repeats });
     saveFailures(folder, failures);
     this.update({ harness: thisProcess() });
   }
 
+  /** Its `failures` leave out what only the ledger needs. */
   get stored(): StoredNight {
-    return { folder: this.folder, night: this.#night, failures: this.#failures, repeats: [] };
+    return {
+      folder: this.folder,
+      night: this.#night,
+      failures: this.#failures,
+      repeats: this.#repeats,
+    };
+  }
+
+  /** With all runs so far. */
+  get ledger(): Ledger {
+    return this.#keeper.read(this.stored);
+  }
+
+  /** The bugs that the run of this job has shown. */
+  listBugsOf(job: Job): readonly Bug[] {
+    this.#keeper.read(this.stored);
+    return this.#keeper.listShownBy(job);
   }
 
   /** @throws HarnessError if it cannot be written */
@@ -61,7 +91,12 @@ export class Journal {
     const { number, firstSeed, running, shard } = this.#night;
     const series = next.why === 'trial' ? 'trialSeeds' : 'seeds';
     const start = next.why === 'trial' ? firstSeed + number * TRIAL_SEEDS : firstSeed;
-    const used = this.#night[series];
+    let used = this.#night[series];
+    // A seed of an earlier night would give the same run again, or on changed code a similar one.
+    const isUsed = (seed: number) =>
+      this.#usedSeeds.some(([from, to]) => from <= seed && seed < to);
+    const isFresh = next.seed === undefined && series === 'seeds' && getTraits(next).isRepeatable;
+    while (isFresh && isUsed(seedAt(start, used, shard))) used++;
     const job = { ...next, seed: next.seed ?? seedAt(start, used, shard) };
     const others = running.filter((one) => seedKey(one) !== seedKey(job));
     this.update({ running: [...others, job], [series]: next.seed === undefined ? used + 1 : used });
@@ -94,7 +129,7 @@ export class Journal {
     const failures = this.#failures.filter((line) => line.claim === claim.name);
     const { inconclusive = [] } = tallyIn(this.#night.tallies, claim) ?? {};
     const reported = [...failures, ...inconclusive].filter(({ run }) => run !== null);
-    return [...new Set(reported.map(makeReportKey))];
+    return [...new Set(reported.flatMap(listReportKeys))];
   }
 
   /**
@@ -102,17 +137,18 @@ export class Journal {
    * Only the usual runs of a claim are its evidence.
    */
   end(ended: EndedRun, spent: Pick<NightRecord, 'spentMs' | 'busyMs'>): void {
-    const { job, claim, result, command, costMs, isRepeated } = ended;
+    const { job, claim, result, command, costMs } = ended;
     const { cluster, seed, durationMs, why } = job;
-    const { verdict, what, sentence, summary, facts, run } = result;
+    const unexpected = claim.expect === 'violation' ? keepRecoveryProblems(result) : result;
+    const { verdict, what, sentence, summary, facts, run } = unexpected ?? result;
     const conditions = job.reproducer?.conditions ?? conditionsOf(claim);
     const origin = { claim: job.claim, conditions, cluster, durationMs };
     const scenario = findScenarioId(job);
-    const isReplay = why === 'failed before' || why === 'study';
-    const isExpected = claim.expect === 'violation' && refutesClaim(result);
+    const isRepeated = why === 'failed before' || why === 'study';
+    const isExpected = unexpected === null;
     // The store may have outgrown the scenario of a bug, which is no error of the night.
     const isError = verdict === 'error' && scenario === undefined;
-    if (isError || (verdict === 'violation' && !isExpected) || isReplay) {
+    if (isError || (verdict === 'violation' && !isExpected) || isRepeated) {
       const line: FailureLine = {
         ...origin,
         seed,
@@ -129,7 +165,8 @@ export class Journal {
       };
       // First the line, then the tally: after a kill in between, the run is repeated.
       appendFailure(this.folder, line);
-      this.#failures.push(line);
+      if (isNotable(line)) this.#failures.push(line);
+      this.#keeper.enter(line, this.#night);
     }
     const { tallies, running, trials } = this.#night;
     const tally = tallyIn(tallies, claim) ?? emptyTally(claim);
@@ -138,9 +175,10 @@ export class Journal {
       reproducer: scenario ?? makeClaimReproducer(origin).id,
       runs: 1,
       passed: Number(verdict === 'valid'),
+      withoutRules: Number(verdict === 'valid' && !hasCheckedRules(result)),
       costMs: Math.round(costMs),
     };
-    const isEvidence = scenario === undefined && !isReplay;
+    const isEvidence = scenario === undefined && !isRepeated;
     this.update({
       ...spent,
       running: running.filter((one) => why === 'study' || seedKey(one) !== seedKey(job)),
@@ -148,4 +186,23 @@ export class Journal {
       ...(!isRepeated && claim.hasPlantedBug !== true && { trials: addTrials([...trials, trial]) }),
     });
   }
+}
+
+function isNotable({ verdict, isRepeated, run }: FailureLine): boolean {
+  return verdict !== 'violation' || isRepeated === true || run !== null;
+}
+
+/** What is news in the run of a claim that expects a violation. Null if that is all it has. */
+function keepRecoveryProblems(result: RunResult): RunResult | null {
+  if (!refutesClaim(result)) return result;
+  const { facts } = result;
+  const symptoms = facts?.symptoms?.filter(({ what }) => !refutesClaim({ ...result, what })) ?? [];
+  const [first] = symptoms;
+  if (facts === undefined || first === undefined) return null;
+  const { kind, detail, what } = first;
+  return {
+    ...result,
+    what,
+    facts: { ...facts, symptom: { kind, ...(detail && { detail }) }, symptoms },
+  };
 }

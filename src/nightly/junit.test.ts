@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { formatNightJunit } from './junit.ts';
-import { pageOf } from './page.ts';
 import type { FailureLine, Tally } from './records.ts';
 import {
   BROKEN,
@@ -8,6 +7,7 @@ import {
   makePromises,
   nightOf,
   PROMISE,
+  pageOf,
   tallyOf,
   VALID,
   VIOLATION,

@@ -2,8 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import type { ClaimRow } from '../report/night/night-page-data.ts';
+import type { Symptom } from '../run/findings/symptom.ts';
 import { readNightFolder, type StoredNight, saveFailures } from './night-folder.ts';
-import { pageOf } from './page.ts';
 import type { FailureLine, NightRecord } from './records.ts';
 import {
   bugLine,
@@ -12,7 +13,9 @@ import {
   makeTrials,
   nightOf,
   PROMISE,
+  pageOf,
   tallyOf,
+  thrownIn,
   VALID,
   VIOLATION,
 } from './testing/nights.ts';
@@ -40,8 +43,7 @@ const old = () =>
     lineOf(2),
     lineOf(2),
   ]);
-const pageAfter = (...nights: readonly [...StoredNight[], StoredNight]) =>
-  pageOf(nights, makePromises(PROMISE));
+const pageAfter = (...nights: readonly StoredNight[]) => pageOf(nights, makePromises(PROMISE));
 const passing = (number: number, version: string, runs: number) =>
   nightOf(number, { version, trials: [makeTrials(runs)], tallies: [tallyOf(PROMISE, VALID)] }, [
     lineOf(2, { verdict: 'valid', isRepeated: true }),
@@ -78,5 +80,61 @@ describe('a failure of a night of format 2', () => {
   it('stays closed if a night of format 2 has closed it', () => {
     const closing = readOld(2, { version: 'v2', firstSeed: 50 }, [lineOf(2, { verdict: 'valid' })]);
     expect(pageAfter(old(), closing, passing(3, 'v3', 1)).bugs).toEqual([]);
+  });
+});
+
+describe('a bug of a night of format 3 without a ledger', () => {
+  const SEEN = { kind: 'lost write', detail: 'that clients had seen' };
+  const olderLine = (seed: number, symptom: Symptom, what = VIOLATION.what) =>
+    lineOf(seed, { what, facts: { symptom, findings: [what], faults: [] } });
+  const listing = (...bugs: string[]) => ({
+    claims: [{ name: PROMISE.name, bugs } as unknown as ClaimRow],
+  });
+  const summarize = (...nights: readonly StoredNight[]) =>
+    pageAfter(...nights).bugs.map(({ name, isNew, state }) => `${name}: ${isNew ? 'new' : state}`);
+  const first = nightOf(1, listing('lost-write-b74b'), [
+    olderLine(1, { kind: 'missed write' }),
+    olderLine(2, SEEN),
+  ]);
+
+  it('keeps its name and its rare forms, and takes the findings that were never recorded', () => {
+    const lines = [bugLine(3, 'missed write'), bugLine(4, 'lost write', 'stale read')];
+    expect(summarize(first, nightOf(2, { version: 'v2' }, lines))).toEqual([
+      'lost-write-b74b: open',
+    ]);
+    expect(summarize(first, nightOf(2, { version: 'v2' }, [bugLine(5, 'stale read')]))[0]).toBe(
+      'stale-read: new',
+    );
+  });
+
+  it('keeps the number that it got when it came back', () => {
+    const back = nightOf(2, { version: 'v2', ...listing('lost-write-b74b-2') }, [
+      olderLine(3, SEEN),
+    ]);
+    expect(pageAfter(first, back).bugs.map(({ name }) => name)).toEqual(['lost-write-b74b-2']);
+  });
+
+  it('stays apart from one that differs only in the caller', () => {
+    const thrown = (caller: string) => ({ kind: 'TypeError', detail: `in store, ${caller}` });
+    const older = nightOf(
+      1,
+      {},
+      ['write', 'cas'].map((one, at) => olderLine(at, thrown(one), 'uncaught exception')),
+    );
+    const line = bugLine(7, thrownIn('store'));
+    const again = { ...line, facts: line.facts && { ...line.facts, symptom: thrown('cas') } };
+    const { bugs } = pageAfter(older, nightOf(2, { version: 'v2' }, [again]));
+    expect(bugs.map(({ state }) => state)).toEqual(['open', 'not reproduced']);
+    expect(summarize(older, nightOf(2, {}, [line]))).toHaveLength(2);
+  });
+
+  it('matches its entry in knownBugs also after all nights are lost', () => {
+    const line = bugLine(1, 'lost write');
+    const night = nightOf(1, {}, [
+      { ...line, facts: line.facts && { ...line.facts, symptom: SEEN } },
+    ]);
+    const knownBugs = new Map([['lost-write-b74b-2', 'https://a.example']]);
+    const page = pageOf([night], { ...makePromises(PROMISE), knownBugs });
+    expect([page.verdict, page.knownBugs.unseen]).toEqual(['valid', []]);
   });
 });

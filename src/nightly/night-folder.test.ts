@@ -22,10 +22,9 @@ it('removes the oldest valid runs beyond the limit, and no failures', () => {
       mkdirSync(join(folder, run), { recursive: true });
       writeFileSync(join(folder, run, 'history.jsonl'), 'x'.repeat(100));
     }
-    const tallies = [tallyOf(PROMISE, { ...VALID, run: 'good' })];
-    return { ...nightOf(number, { tallies }), folder };
+    return { name: `night-${number}`, validRuns: ['good'], folder };
   });
-  pruneValidRuns(nights, 250);
+  pruneValidRuns(path, nights, 250);
   const left = (run: string) => nights.map(({ folder }) => existsSync(join(folder, run)));
   expect(left('good')).toEqual([false, true, true]);
   expect(left('bad')).toEqual([true, true, true]);

@@ -14,8 +14,8 @@ import { readJsonLines } from '../run/records/json-lines.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { nameOnOneLine } from './claims/claim.ts';
 import { migrateNight } from './migrate-night.ts';
-import type { FailureLine, NightRecord, RepeatLine } from './records.ts';
-import { isNightOf, locateStore, type StoreIdentity } from './store-identity.ts';
+import type { FailureLine, NightEntry, NightRecord, RepeatLine } from './records.ts';
+import { locateStore } from './store-identity.ts';
 import { countRecoveryProblems } from './tally.ts';
 
 export const NIGHT_FILE = 'night.json';
@@ -32,21 +32,17 @@ export interface StoredNight {
   readonly repeats: readonly RepeatLine[];
 }
 
-/**
- * All nights of a system in a results folder, oldest first. These files are all that a night
- * remembers. Shards count only after they were merged.
- */
-export function readNights(results: string, store: StoreIdentity): readonly StoredNight[] {
-  return readNightFolders(results).filter(
-    (stored) => stored.night.shard === undefined && isNightOf(store, stored),
-  );
+/** The folders of all nights and shards in a results folder, oldest first. */
+export function listNightFolders(results: string): readonly string[] {
+  const { compare } = new Intl.Collator('en', { numeric: true });
+  const names = foldersIn(results).filter((name) => name.startsWith('night-'));
+  return names.sort(compare).map((name) => join(results, name));
 }
 
 /** All nights and shards in a results folder, oldest first. */
 export function readNightFolders(results: string): readonly StoredNight[] {
-  return foldersIn(results)
-    .filter((name) => name.startsWith('night-'))
-    .flatMap((name) => readNightFolder(join(results, name)) ?? [])
+  return listNightFolders(results)
+    .flatMap((folder) => readNightFolder(folder) ?? [])
     .sort((a, b) => a.night.number - b.night.number);
 }
 
@@ -58,15 +54,29 @@ export function readNightFolder(folder: string): StoredNight | null {
   } catch {
     return null;
   }
-  if (night.format !== 2 && night.format !== 3) return null;
+  if (night?.format !== 2 && night?.format !== 3) return null;
+  const repeats = [...readRepeats(folder), ...(night.repeats ?? [])];
+  if (night.format === 3) {
+    // Most readers need only the record, and the failures of a long night take a while.
+    return {
+      folder,
+      night,
+      repeats,
+      get failures() {
+        return readFailures(folder);
+      },
+    };
+  }
+  const failures = readFailures(folder);
+  const tallies = night.tallies.map((tally) => countRecoveryProblems(tally, failures));
+  return { folder, ...migrateNight({ ...night, tallies }, failures), repeats };
+}
+
+function readFailures(folder: string): readonly FailureLine[] {
   const file = join(folder, FAILURES_FILE);
   // A night that was killed may have left half a line.
-  const failures = existsSync(file) ? (readJsonLines(file) as FailureLine[]) : [];
-  const named = failures.map((line) => ({ ...line, claim: nameOnOneLine(line.claim) }));
-  const tallies = night.tallies.map((tally) => countRecoveryProblems(tally, named));
-  const read = { night: { ...night, tallies }, failures: named };
-  const current = night.format === 2 ? migrateNight(read.night, named) : read;
-  return { folder, ...current, repeats: readRepeats(folder) };
+  const lines = existsSync(file) ? (readJsonLines(file) as FailureLine[]) : [];
+  return lines.map((line) => ({ ...line, claim: nameOnOneLine(line.claim) }));
 }
 
 /** @param folder that of a night or of a run */
@@ -75,8 +85,17 @@ export function readRepeats(folder: string): readonly RepeatLine[] {
   return existsSync(file) ? (readJsonLines(file) as RepeatLine[]) : [];
 }
 
-/** @throws HarnessError if they cannot be written */
+/**
+ * Saves what `repeat` has measured. In a night that has ended, it goes into the record, which CI keeps.
+ *
+ * @throws HarnessError if they cannot be written
+ */
 export function addRepeats(folder: string, lines: readonly RepeatLine[]): void {
+  const night = readNightFolder(folder)?.night;
+  if (night?.format === 3 && night.endedAt !== null) {
+    saveNight(folder, { ...night, repeats: [...(night.repeats ?? []), ...lines] });
+    return;
+  }
   const all = [...readRepeats(folder), ...lines];
   writeWhole(join(folder, REPEATS_FILE), all.map((line) => `${JSON.stringify(line)}\n`).join(''));
 }
@@ -175,15 +194,14 @@ const MAX_VALID_BYTES = 200_000_000;
  * learned.
  */
 export function pruneValidRuns(
-  nights: readonly StoredNight[],
+  results: string,
+  nights: readonly Pick<NightEntry, 'name' | 'validRuns'>[],
   bytesMax: number = MAX_VALID_BYTES,
 ): void {
   let bytes = 0;
-  for (const { folder, night } of nights.toReversed()) {
-    for (const { examples } of night.tallies) {
-      if (examples.valid === undefined) continue;
-      const run = join(folder, examples.valid);
-      bytes += measureFolder(run);
+  for (const { name, validRuns } of nights.toReversed()) {
+    for (const run of validRuns.map((one) => join(results, name, one))) {
+      if (bytes <= bytesMax) bytes += measureFolder(run);
       if (bytes > bytesMax) rmSync(run, { recursive: true, force: true });
     }
   }
@@ -218,6 +236,8 @@ export interface ListedNight {
    * part of the evidence.
    */
   readonly claims: readonly ClaimRow[];
+  /** The states of its bugs that are not fixed, by name. */
+  readonly bugs: NonNullable<NightRecord['bugs']>;
   /** Whether a process of this machine is working on it. */
   readonly isRunning: boolean;
 }
@@ -248,6 +268,7 @@ export function listNights(results: string): ListedNight[] {
         sentence,
         summary,
         claims: shard === undefined ? claims : [],
+        bugs: night.bugs ?? {},
         isRunning: isGoingOn,
       },
     ];

@@ -6,13 +6,13 @@ import { wordVerdict } from '../run/findings/wording.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { Stop } from '../run/stop.ts';
 import { Budget } from './budget.ts';
-import { type Bug, getLastSighting } from './bugs/bug.ts';
-import { addNight, collectBugs } from './bugs/collect.ts';
 import { readReproducers, restoreClaim } from './bugs/reproducers.ts';
+import { assessBug } from './bugs/standing.ts';
 import { type Claim, conditionsOf } from './claims/claim.ts';
 import { type Coverage, planCoverage } from './claims/coverage.ts';
-import { addErrors, collectErrors, type RunError } from './errors.ts';
 import { Journal } from './journal.ts';
+import { handOver, readBooks } from './ledger/books.ts';
+import { Lineage } from './ledger/lineage.ts';
 import {
   findUnfinished,
   makeNightFolder,
@@ -21,15 +21,15 @@ import {
   readNightFolders,
   type StoredNight,
 } from './night-folder.ts';
-import { type Promises, pageOf, type WrittenPage, writeIndex } from './page.ts';
+import { makePage, type Promises, recordResult, type WrittenPage, writeIndex } from './page.ts';
 import { nextJob } from './plan.ts';
 import {
   findScenarioId,
   type Job,
+  type Ledger,
   type NextJob,
   type NightRecord,
   type RunResult,
-  seedKey,
 } from './records.ts';
 import { isMachineError, Obstacles } from './runs/obstacles.ts';
 import { recoverRuns } from './runs/run-in-folder.ts';
@@ -43,6 +43,7 @@ export interface NightRequest
     Pick<
       NightRecord,
       | 'version'
+      | 'code'
       | 'commit'
       | 'startedIn'
       | 'command'
@@ -83,28 +84,32 @@ const PAGE_INTERVAL_MS = 10_000;
  */
 export async function runNight(request: NightRequest): Promise<NightOutcome> {
   const store = { name: request.systems[0].name, ...request.source };
-  const own = readNightFolders(request.results).filter((night) => isNightOf(store, night));
-  const nights = own.filter(({ night }) => night.shard === undefined);
-  const current = findUnfinished(own, request) ?? beginNight(request, store, nights);
+  const books = readBooks(request.results, store);
+  const { last, gaps } = books;
+  const isOwnShard = (one: StoredNight) => one.night.shard !== undefined && isNightOf(store, one);
+  const candidates = request.shard
+    ? readNightFolders(request.results).filter(isOwnShard)
+    : books.nights.slice(-1);
+  const unfinished = findUnfinished(candidates, request);
+  const before = unfinished !== null && unfinished === last ? books.before : books.ledger;
+  const begun = unfinished ?? beginNight(request, store, before.number + 1);
+  const current = { ...begun, night: handOver(books, begun.folder, { bugs: {}, ...begun.night }) };
   request.onBegin(current);
-  const earlier = nights.filter(({ folder }) => folder !== current.folder);
-  pruneValidRuns(earlier);
-  return await new Night(request, current, earlier).run();
+  pruneValidRuns(request.results, before.nights);
+  return await new Night(request, current, before, gaps).run();
 }
 
-function beginNight(
-  request: NightRequest,
-  store: StoreIdentity,
-  nights: readonly StoredNight[],
-): StoredNight {
-  const { results, version, commit, startedIn, command, budgetMs, firstSeed, shard } = request;
+function beginNight(request: NightRequest, store: StoreIdentity, number: number): StoredNight {
+  const { results, version, code, commit, startedIn, command, budgetMs, firstSeed, shard } =
+    request;
   const startedAt = new Date().toISOString();
   const folder = makeNightFolder(results, startedAt);
   const night: NightRecord = {
     format: 3,
-    number: (nights.at(-1)?.night.number ?? 0) + 1,
+    number,
     ...recordStore(store, folder),
     version,
+    code,
     startedAt,
     endedAt: null,
     ...wordVerdict('inconclusive', 'no run has ended yet'),
@@ -133,9 +138,9 @@ function beginNight(
  */
 class Night {
   readonly #request: NightRequest;
-  readonly #earlier: readonly StoredNight[];
   /** After the night before. */
-  readonly #known: { readonly bugs: readonly Bug[]; readonly errors: readonly RunError[] };
+  readonly #before: Ledger;
+  readonly #gaps: readonly string[];
   readonly #journal: Journal;
   readonly #budget: Budget;
   readonly #coverage: Coverage;
@@ -151,12 +156,17 @@ class Night {
   #failure: string | null = null;
   #concludedMs = 0;
 
-  constructor(request: NightRequest, current: StoredNight, earlier: readonly StoredNight[]) {
+  constructor(
+    request: NightRequest,
+    current: StoredNight,
+    before: Ledger,
+    gaps: readonly string[],
+  ) {
     this.#request = request;
     this.#end = new Stop(request.stop);
-    this.#earlier = earlier;
-    this.#known = { bugs: collectBugs(earlier), errors: collectErrors(earlier) };
-    this.#journal = new Journal(current);
+    this.#before = before;
+    this.#gaps = gaps;
+    this.#journal = new Journal(current, before);
     this.#interrupted = current.night.running;
     const lengths = request.claims.map(({ durationMs = request.durationMs }) => durationMs);
     this.#budget = new Budget(current.night, Math.max(request.durationMs, ...lengths));
@@ -211,13 +221,14 @@ class Night {
       this.#interrupted = this.#interrupted.filter((job) => job !== again);
       return again;
     }
-    const { stored } = this.#journal;
+    const { stored, ledger } = this.#journal;
+    const lineage = new Lineage(ledger, stored.night, this.#request.findAncestry);
     const { allMs = 0, bugMs = 0 } = this.#times.get(cluster) ?? {};
     const next = nextJob({
       claims: this.#coverage.claims.get(cluster) ?? [],
-      bugs: this.#listBugs(),
-      errors: addErrors(this.#known.errors, stored),
-      earlier: this.#earlier,
+      bugs: ledger.bugs.map((bug) => assessBug(bug, ledger, lineage)),
+      errors: ledger.errors,
+      evidence: ledger.evidence,
       current: stored,
       cluster,
       isMain: this.#isMain(cluster),
@@ -312,14 +323,8 @@ class Night {
 
   /** Whether this run showed a bug that has no scenario of its own yet. */
   #lacksScenario(job: Job): boolean {
-    const bug = this.#listBugs().find((one) =>
-      getLastSighting(one).lines.some((line) => seedKey(line) === seedKey(job)),
-    );
-    return bug !== undefined && !bug.reproducers.some(({ source }) => source === 'original');
-  }
-
-  #listBugs(): readonly Bug[] {
-    return addNight(this.#known.bugs, [...this.#earlier, this.#journal.stored]);
+    const bugs = this.#journal.listBugsOf(job);
+    return bugs.some((bug) => !bug.reproducers.some(({ source }) => source === 'original'));
   }
 
   /**
@@ -338,25 +343,8 @@ class Night {
 
   #note(job: Job, claim: Claim, result: RunResult, costMs: number): void {
     const command = this.#runner.formatCommand(job, claim);
-    const isRepeated = job.why === 'failed before' || job.why === 'study' || this.#hasRun(job);
-    this.#journal.end({ job, claim, result, command, costMs, isRepeated }, this.#budget.spent);
+    this.#journal.end({ job, claim, result, command, costMs }, this.#budget.spent);
     this.#request.onRun(job, claim, result);
-  }
-
-  /**
-   * Whether an earlier night has probably made the same run, because their `--seed` is close. While
-   * a fix is being proven, its version does not matter: most changes leave a run as it was.
-   */
-  #hasRun(job: Job): boolean {
-    const isOld = ({ night }: StoredNight) => night.version !== this.#request.version;
-    const isProving = this.#known.bugs.some(
-      (bug) => bug.fixedIn === null && isOld(getLastSighting(bug).stored),
-    );
-    const hasSeed = (stored: StoredNight) => {
-      const { firstSeed, seeds } = stored.night;
-      return (isProving || !isOld(stored)) && job.seed >= firstSeed && job.seed < firstSeed + seeds;
-    };
-    return job.why !== 'trial' && getTraits(job).isRepeatable && this.#earlier.some(hasSeed);
   }
 
   #fail(error: unknown): void {
@@ -377,18 +365,17 @@ class Night {
 
   /** Brings the page and the verdict up to date. If the disk is full, the old ones stay. */
   #conclude(): NightOutcome {
-    const { folder } = this.#journal;
-    const listNights = () => [...this.#earlier, this.#journal.stored] as const;
+    const { folder, stored: last, ledger } = this.#journal;
+    const books = { last, ledger, before: this.#before, gaps: this.#gaps };
     this.#concludedMs = performance.now();
     try {
-      const written = writeIndex(listNights(), this.#request, this.#failure, this.#listBugs());
-      const { verdict, sentence, summary, claims } = written.page;
-      this.#journal.update({ verdict, sentence, summary, claims });
+      const written = writeIndex(books, this.#request, this.#failure);
+      this.#journal.update(recordResult(written.page));
       return { folder, ...written };
     } catch (error) {
       this.#fail(error);
     }
-    const page = pageOf(listNights(), this.#request, this.#failure);
+    const page = makePage(books, this.#request, this.#failure);
     return { folder, index: join(folder, NIGHT_PAGE), page };
   }
 }

@@ -3,20 +3,24 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { renderNight } from '../report/night/render-night.ts';
-import { collectBugs } from './bugs/collect.ts';
 import { Journal } from './journal.ts';
 import { formatNightJunit } from './junit.ts';
+import { EMPTY_LEDGER } from './ledger/bookkeeper.ts';
 import { readNightFolder, saveFailures, saveNight } from './night-folder.ts';
-import { pageOf, writeIndex } from './page.ts';
+import { writeIndex } from './page.ts';
 import type { RunResult, Tally } from './records.ts';
 import { sumOf } from './tally.ts';
 import {
   BROKEN,
+  booksOf,
+  bugLine,
   lineOf,
   makePromises,
   nightOf,
   PROMISE,
+  pageOf,
   tallyOf,
+  thrownIn,
   VALID,
   VIOLATION,
 } from './testing/nights.ts';
@@ -54,7 +58,7 @@ describe('outages and failed restarts', () => {
   });
 
   it('are not the violation that a claim expects', () => {
-    const journal = new Journal({ ...nightOf(1), folder });
+    const journal = new Journal({ ...nightOf(1), folder }, EMPTY_LEDGER);
     const job = journal.begin({
       claim: BROKEN.name,
       cluster: 'sim',
@@ -62,21 +66,35 @@ describe('outages and failed restarts', () => {
       why: 'evidence',
     });
     journal.end(
-      { job, claim: BROKEN, result: OUTAGE, command: '', costMs: 1, isRepeated: false },
+      { job, claim: BROKEN, result: { ...OUTAGE, run: 'kept' }, command: '', costMs: 1 },
       { spentMs: 0, busyMs: 0 },
     );
     const { claims, failures } = pageOf([journal.stored], makePromises(BROKEN));
     expect([claims[0]?.state, failures[0]?.what]).toEqual(['not shown', 'no service']);
   });
 
+  it('are a bug also beside the violation that a claim expects', () => {
+    const journal = new Journal({ ...nightOf(1), folder }, EMPTY_LEDGER);
+    const job = journal.begin({
+      claim: BROKEN.name,
+      cluster: 'sim',
+      durationMs: 1,
+      why: 'evidence',
+    });
+    const result = { ...VIOLATION, facts: bugLine(1, 'stale read', thrownIn('vote')).facts };
+    journal.end({ job, claim: BROKEN, result, command: '', costMs: 1 }, { spentMs: 0, busyMs: 0 });
+    expect(journal.ledger.bugs).toMatchObject([{ symptoms: [{ kind: 'TypeError' }] }]);
+  });
+
   it('hide no wrong answer that the same seed gives later', () => {
-    const bugs = collectBugs([nightOf(1, {}, [lineOf(1, { what: OUTAGE.what }), lineOf(1)])]);
+    const bugs = booksOf([nightOf(1, {}, [lineOf(1, { what: OUTAGE.what }), lineOf(1)])]).ledger
+      .bugs;
     expect(bugs.map(({ name }) => name)).toEqual(['no-service', 'not-linearizable']);
   });
 
   it('refute no claim in nights of older versions either', () => {
     const { recoveryProblems, ...old } = tallyOf(PROMISE, VALID, OUTAGE);
-    saveNight(folder, nightOf(1, { tallies: [old] }).night);
+    saveNight(folder, nightOf(1, { format: 2, tallies: [old] }).night);
     saveFailures(folder, [lineOf(1, { what: OUTAGE.what })]);
     const stored = readNightFolder(folder) ?? nightOf(1);
     expect(pageOf([stored], makePromises(PROMISE)).claims[0]?.state).toBe('upheld');
@@ -115,8 +133,16 @@ it('a page links only to files that exist, also if CI has kept only the records 
     lineOf(3, { verdict: 'error', what: 'three', run: 'gone' }),
   ]);
   const tonight = { ...nightOf(2, {}, [lineOf(1, { what: 'one', run: 'kept' })]), folder };
-  const { index } = writeIndex([earlier, tonight], makePromises(PROMISE));
+  const { index } = writeIndex(booksOf([earlier, tonight]), makePromises(PROMISE));
   const links = [...readFileSync(index, 'utf8').matchAll(/<a href="([^"#]+)/g)].map(([, to]) => to);
   expect(links).toContain('kept/report.html');
   expect(links.filter((link = '') => !existsSync(join(folder, link)))).toEqual([]);
+});
+
+it('a night leaves out the seeds of earlier ones, so that no run counts twice', () => {
+  const { ledger } = booksOf([nightOf(1, { firstSeed: 2, seeds: 3 })]);
+  const journal = new Journal({ ...nightOf(2), folder }, ledger);
+  const begin = () =>
+    journal.begin({ claim: PROMISE.name, cluster: 'sim', durationMs: 1, why: 'evidence' }).seed;
+  expect([begin(), begin(), begin()]).toEqual([1, 5, 6]);
 });

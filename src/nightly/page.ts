@@ -12,16 +12,16 @@ import type {
 import { renderNight } from '../report/night/render-night.ts';
 import { wordVerdict } from '../run/findings/wording.ts';
 import { RUN_FILES, writeWhole } from '../run/records/folder.ts';
-import type { Bug } from './bugs/bug.ts';
-import { collectBugs } from './bugs/collect.ts';
+import { findNamedBug } from './bugs/identity.ts';
 import { saveScenario } from './bugs/reproducers.ts';
-import { makeBugRow, type Promises, type RowContext, sortBugRows } from './bugs/rows.ts';
+import { makeBugRow, type Promises, sortBugRows } from './bugs/rows.ts';
 import type { Claim } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
-import { collectErrors, type RunError } from './errors.ts';
 import { formatNightJunit } from './junit.ts';
+import { type Books, locate } from './ledger/books.ts';
+import { Lineage } from './ledger/lineage.ts';
 import { linkFrom, NIGHT_PAGE, type StoredNight } from './night-folder.ts';
-import type { Tally } from './records.ts';
+import type { NightEntry, NightRecord, RunError, Tally, Version } from './records.ts';
 import { countRefutations, refutesClaim, runsIn } from './tally.ts';
 import { verdictOf } from './verdict.ts';
 
@@ -33,60 +33,80 @@ export interface WrittenPage {
   readonly page: NightPage;
 }
 
+/** The books of a store that has a night. */
+type NightBooks = Books & { readonly last: StoredNight };
+
 /**
- * Writes the page of the last of these nights into its folder, also as `junit.xml`. The scenarios
+ * Writes the page of the last night into its folder, also as `junit.xml`. The scenarios
  * of its bugs go beside it, so that CI's artifact has them.
  */
 export function writeIndex(
-  nights: readonly [...StoredNight[], StoredNight],
+  books: NightBooks,
   promises: Promises,
   failure: string | null = null,
-  bugs: readonly Bug[] = collectBugs(nights),
 ): WrittenPage {
-  const { folder } = nights[nights.length - 1] as StoredNight;
-  const current = bugs.filter(({ fixedIn }) => fixedIn === null || fixedIn.folder === folder);
-  for (const one of current.flatMap(({ reproducers }) => reproducers)) {
+  const { folder } = books.last;
+  for (const one of books.ledger.bugs.flatMap(({ reproducers }) => reproducers)) {
     if (one.file !== undefined) saveScenario(folder, one);
   }
-  const page = pageOf(nights, promises, failure, bugs);
+  const page = makePage(books, promises, failure);
   const index = join(folder, NIGHT_PAGE);
   writeWhole(index, renderNight(page));
   writeWhole(join(folder, RUN_FILES.junit), formatNightJunit(page));
   return { index, page };
 }
 
+/** What the record of a night keeps of its page. */
+export function recordResult(
+  page: NightPage,
+): Pick<NightRecord, 'verdict' | 'sentence' | 'summary' | 'claims' | 'bugs'> {
+  const { verdict, sentence, summary, claims } = page;
+  const pending = page.bugs.filter(({ state }) => state !== 'fixed');
+  const bugs = Object.fromEntries(pending.map(({ name, state }) => [name, state]));
+  return { verdict, sentence, summary, claims, bugs };
+}
+
 /**
- * The page of the last of these nights.
+ * The page of the last night.
  *
  * @param failure why this night had to end early; null if it did not
  */
-export function pageOf(
-  nights: readonly [...StoredNight[], StoredNight],
+export function makePage(
+  books: NightBooks,
   promises: Promises,
   failure: string | null = null,
-  collected: readonly Bug[] = collectBugs(nights),
 ): NightPage {
-  const last = nights[nights.length - 1] as StoredNight;
+  const { last, ledger } = books;
   const { night, folder } = last;
-  const { claims, bugs: all } = describeStore({ ...promises, nights, from: folder }, collected);
+  const { claims, bugs: all } = describeStore(books, promises, folder);
   const bugs = all.filter(
-    ({ fixedIn }) => fixedIn === null || fixedIn.startedAt === night.startedAt,
+    ({ state, fixedIn }) =>
+      state !== 'other branch' && (fixedIn === null || fixedIn.startedAt === night.startedAt),
   );
-  const errors = collectErrors(nights).map((error) => errorRow(error, last));
+  const errors = ledger.errors.map((error) => errorRow(error, last));
   const failures = [...bugs.flatMap(failureRows), ...errors].sort(
     (a, b) => urgencyOf(a) - urgencyOf(b),
   );
   const planted = promises.claims.find(({ hasPlantedBug }) => hasPlantedBug);
-  const status = planted && statusOf(planted, nights);
+  const status = planted && statusOf(planted, ledger.evidence, last);
   const plantedBug = status
     ? { isFound: status.state === 'refuted', runs: runsIn(status.total) }
     : null;
   const isOver = night.endedAt !== null;
-  const verdict = verdictOf({ claims, plantedBug, bugs, errors, isOver, failure });
+  const verdict = verdictOf({
+    claims,
+    plantedBug,
+    bugs,
+    errors,
+    isOver,
+    failure,
+    ...countRuns(last, promises),
+  });
   const { system, version, commit, startedAt, endedAt, budgetMs, spentMs, busyMs } = night;
-  const points = nights.map((one) => pointOf(one, promises.claims, folder));
+  const points = ledger.nights.map((one) => pointOf(one, promises.claims, last));
   const listed = [...promises.knownBugs.keys()];
-  const findState = (name: string) => all.find((bug) => bug.name === name)?.state;
+  const findState = (name: string) =>
+    all.find((bug) => bug.name === findNamedBug(ledger.bugs, name)?.name)?.state;
   return {
     ...verdict,
     system,
@@ -106,6 +126,7 @@ export function pageOf(
       fixed: listed.filter((name) => findState(name) === 'fixed'),
       unseen: listed.filter((name) => findState(name) === undefined),
     },
+    gaps: books.gaps,
     failures,
     leftOut: night.leftOut,
     inconclusive: night.tallies.flatMap(inconclusiveRows),
@@ -116,45 +137,75 @@ export function pageOf(
   };
 }
 
-/** The user's claims, and all bugs that the nights of a store have found, also the fixed ones. */
-export function describeStore(
-  context: RowContext,
-  collected: readonly Bug[] = collectBugs(context.nights),
-): Pick<NightPage, 'claims' | 'bugs'> {
-  const bugs = sortBugRows(collected.map((bug) => makeBugRow(bug, collected, context)));
-  const own = context.claims.filter(({ hasPlantedBug }) => !hasPlantedBug);
-  return { claims: own.map((claim) => claimRow(claim, bugs, context)), bugs };
+/** How many runs of claims a night has made, and how many of those with a promise had a violation. */
+function countRuns({ night }: StoredNight, { claims }: Promises) {
+  const promised = claims.flatMap((claim) =>
+    claim.expect === 'violation' ? [] : (tallyIn(night.tallies, claim) ?? []),
+  );
+  return {
+    hasRun: night.tallies.length + night.trials.length + night.seeds > 0,
+    promisedRuns: promised.reduce((sum, tally) => sum + runsIn(tally), 0),
+    spoiledRuns: promised.reduce((sum, { runs }) => sum + runs.violation, 0),
+  };
 }
 
-/** A claim with its evidence. No evidence outweighs a bug whose fix is not proven. */
-function claimRow(claim: Claim, all: readonly BugRow[], { nights, from }: RowContext): ClaimRow {
-  const { state, missing, total, example } = statusOf(claim, nights);
+/**
+ * The user's claims, and all bugs that the nights of a store have found, also the fixed ones.
+ *
+ * @param from the folder from which links start
+ * @param current the version for which bugs are judged. Default: that of the last night
+ */
+export function describeStore(
+  books: Books,
+  promises: Promises,
+  from: string,
+  current?: Version,
+): Pick<NightPage, 'claims' | 'bugs'> {
+  const { last, ledger } = books;
+  const listBugs = (stored: StoredNight) => {
+    const lineage = new Lineage(ledger, current ?? stored.night, promises.findAncestry);
+    return ledger.bugs.map((bug) =>
+      makeBugRow(bug, { ...promises, ledger, last: stored, lineage, from }),
+    );
+  };
+  const bugs = last === null ? [] : sortBugRows(listBugs(last));
+  const own = promises.claims.filter(({ hasPlantedBug }) => !hasPlantedBug);
+  return { claims: own.map((claim) => claimRow(claim, bugs, books, from)), bugs };
+}
+
+/** A claim with its evidence. No evidence outweighs a bug whose fix is not verified. */
+function claimRow(
+  claim: Claim,
+  all: readonly BugRow[],
+  { last, ledger, before }: Books,
+  from: string,
+): ClaimRow {
+  const { state, missing, total, example } = statusOf(claim, ledger.evidence, last);
   const bugs = all.filter(
     ({ state: one, claims, examples: [{ what }] }) =>
       one !== 'fixed' &&
+      one !== 'other branch' &&
       claims.includes(claim.name) &&
       refutesClaim({ verdict: 'violation', what }),
   );
   const refuting = bugs.filter((bug) => bug.state === 'open' || bug.link !== null);
   const isRefuted = state === 'refuted' || refuting.length > 0;
-  const [unproven] = bugs;
-  const before = nights.slice(0, -1);
-  const shownBefore = before.at(-1)?.night.claims?.find(({ name }) => name === claim.name)?.state;
-  const href = example && linkFrom(from, example.folder, `${example.run}/${RUN_FILES.report}`);
+  const [unverified] = bugs;
+  const href = last && example && linkFrom(from, locate(last, example), RUN_FILES.report);
   return {
     name: claim.name,
     ...(claim.consistency && { consistency: claim.consistency }),
     ...(claim.guarantee && { guarantee: claim.guarantee }),
     isViolationExpected: claim.expect === 'violation',
-    state: isRefuted ? 'refuted' : unproven ? 'not shown' : state,
-    before: before.length === 0 ? null : (shownBefore ?? statusOf(claim, before).state),
+    state: isRefuted ? 'refuted' : unverified ? 'not shown' : state,
+    before: before.nights.length === 0 ? null : (before.claims?.[claim.name] ?? 'not shown'),
     bugs: bugs.map(({ name }) => name),
     isRefutedByKnownBugs: refuting.length > 0 && bugs.every(({ link }) => link !== null),
     violations: countRefutations(total),
     missing: isRefuted
       ? null
-      : unproven
-        ? `${unproven.name} is ${describeProgress(unproven)}`
+      : unverified
+        ? `${unverified.name} is ${describeProgress(unverified)}`
         : missing,
     runs: runsIn(total),
     inconclusiveRuns: total.runs.inconclusive,
@@ -195,23 +246,23 @@ function failureRows(bug: BugRow): readonly FailureRow[] {
 }
 
 function errorRow(error: RunError, last: StoredNight): FailureRow {
-  const { status, since, stored, lines, failed, runs } = error;
+  const { status, since, night, lines, seeds, failed, runs } = error;
   const { claim, what, sentence, summary, command, run } = lines.find((one) => one.run) ?? lines[0];
-  const href = run && linkFrom(last.folder, stored.folder, `${run}/${RUN_FILES.report}`);
+  const href = run && linkFrom(last.folder, locate(last, night), `${run}/${RUN_FILES.report}`);
   return {
     claim,
     what,
     verdict: 'error',
     status,
-    isNew: since.folder === last.folder,
-    since: since.night.startedAt,
+    isNew: since === last.night.startedAt,
+    since,
     sentence,
     summary,
     command,
     failed,
     runs,
     href: href ?? `${NIGHT_PAGE}#errors`,
-    seeds: lines.length,
+    seeds,
   };
 }
 
@@ -236,29 +287,20 @@ function urgencyOf({ isNew, verdict, status }: FailureRow): number {
   return (status === 'fixed' ? 4 : 0) + (isNew ? 0 : 2) + (verdict === 'violation' ? 0 : 1);
 }
 
-function pointOf(
-  { folder, night }: StoredNight,
-  claims: readonly Claim[],
-  from: string,
-): TrendPoint {
-  const { startedAt, verdict, version, commit, tallies } = night;
-  const sum = (pick: (tally: (typeof tallies)[number]) => number) =>
-    tallies.reduce((total, tally) => total + pick(tally), 0);
+function pointOf(night: NightEntry, claims: readonly Claim[], last: StoredNight): TrendPoint {
+  const { name, startedAt, verdict, version, commit, runs, operations } = night;
   const found = claims
     .filter(({ expect }) => expect === 'violation')
-    .map((claim) => tallyIn(tallies, claim)?.foundAfter ?? null);
+    .map((claim) => night.foundAfter[claim.name] ?? null);
   return {
     startedAt,
     verdict,
     version,
     commit,
-    href: linkFrom(from, folder, NIGHT_PAGE),
-    runs: sum(runsIn),
-    operations: sum(({ operations }) => operations),
-    withoutServicePercent: percent(
-      sum(({ withoutServiceMs }) => withoutServiceMs),
-      sum(({ timeMs }) => timeMs),
-    ),
+    href: linkFrom(last.folder, locate(last, name), NIGHT_PAGE),
+    runs,
+    operations,
+    withoutServicePercent: percent(night.withoutServiceMs, night.timeMs),
     foundAfter:
       found.length === 0 || found.includes(null)
         ? null

@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { collectBugs } from './bugs/collect.ts';
-import { collectErrors } from './errors.ts';
 import type { StoredNight } from './night-folder.ts';
 import { nextJob, type Situation } from './plan.ts';
 import {
@@ -9,6 +7,7 @@ import {
   makeTrials,
   nightOf,
   PROMISE,
+  situationOf,
   tallyOf,
   VALID,
   VIOLATION,
@@ -19,18 +18,7 @@ const next = (
   current: StoredNight,
   earlier: readonly StoredNight[] = [],
   changes: Partial<Situation> = {},
-) =>
-  nextJob({
-    claims,
-    bugs: collectBugs([...earlier, current]),
-    errors: collectErrors([...earlier, current]),
-    hasTimeForBugs: false,
-    earlier,
-    current,
-    cluster: 'sim',
-    isMain: true,
-    ...changes,
-  });
+) => nextJob({ ...situationOf([...earlier, current], claims), ...changes });
 
 const AGAIN = { isRepeated: true } as const;
 const found = tallyOf(BROKEN, VIOLATION);
@@ -98,7 +86,7 @@ describe('a night', () => {
     expect(next(nightOf(1, { tallies: [missed] }))?.why).toBe('evidence');
   });
 
-  it('then tests the claim that lacks most evidence, and at last new seeds', () => {
+  it('then gives each claim its turn', () => {
     const other = { ...PROMISE, name: 'other' };
     const both = { claims: [PROMISE, other] };
     const one = nightOf(1, { tallies: [tallyOf(PROMISE, VALID)] });
@@ -108,5 +96,23 @@ describe('a night', () => {
       claim: 'other',
       why: 'new seed',
     });
+  });
+
+  it('leaves a third of the runs to a claim beside one that never gets its evidence', () => {
+    const starved = {
+      ...PROMISE,
+      name: 'starved',
+      evidence: { ...PROMISE.evidence, operations: 1e9 },
+    };
+    const made: Record<string, (typeof VALID)[]> = { promise: [], starved: [] };
+    for (let run = 0; run < 30; run++) {
+      const tallies = [PROMISE, starved].map((claim) =>
+        tallyOf(claim, ...(made[claim.name] ?? [])),
+      );
+      made[next(nightOf(1, { tallies }), [], { claims: [starved, PROMISE] })?.claim ?? '']?.push(
+        VALID,
+      );
+    }
+    expect(made.promise).toHaveLength(10);
   });
 });

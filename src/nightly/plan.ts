@@ -3,23 +3,18 @@ import { makeClaimReproducer, restoreClaim } from './bugs/reproducers.ts';
 import { type BugSituation, nextBugWork, nextReplay } from './bugs/work.ts';
 import type { Claim } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
-import type { RunError } from './errors.ts';
 import type { StoredNight } from './night-folder.ts';
-import { type Job, type NextJob, seedKey } from './records.ts';
+import { type Job, type Ledger, type NextJob, seedKey } from './records.ts';
 import { ownsSeed } from './shards/shard.ts';
-import { runsIn } from './tally.ts';
+import { emptyTally, runsIn } from './tally.ts';
 
-/** Of the seeds that ended with the same error, so many are run again. */
-const SEEDS_PER_ERROR = 5;
-/** How often each of them is run again, unless its seed repeats a run exactly. */
+/** How often a seed that ended with an error is run again, unless its seed repeats a run exactly. */
 const REPETITIONS = 3;
 /** After so many runs without the expected violation, the night is an error. */
 const MAX_EXPECTED_RUNS = { virtualTime: 30, realTime: 10 } as const;
 
 /** Everything that decides what runs next. */
-export interface Situation extends BugSituation {
-  /** With those of tonight so far. */
-  readonly errors: readonly RunError[];
+export interface Situation extends BugSituation, Pick<Ledger, 'evidence' | 'errors'> {
   /** Whether most runs of the night take place in this lane's runtime. */
   readonly isMain: boolean;
   /** Whether bugs have had less than their share of the time so far. */
@@ -28,7 +23,7 @@ export interface Situation extends BugSituation {
 
 /**
  * Decides which run comes next: first the seeds that have failed, then what is expected to fail.
- * After that, bugs share the time with claims that lack evidence, or else with new seeds.
+ * After that, bugs share the time with the claims.
  *
  * @returns null if all claims expect a violation, and each was found
  */
@@ -39,7 +34,6 @@ export function nextJob(situation: Situation): NextJob | null {
     nextRepetition(situation) ??
     (isMain ? nextExpected(situation) : null) ??
     (hasTimeForBugs ? nextBugWork(situation) : null) ??
-    (isMain ? nextEvidence(situation) : null) ??
     nextNewSeed(situation)
   );
 }
@@ -51,26 +45,22 @@ function nextExpected({ claims, current, cluster }: Situation): NextJob | null {
   return missing === undefined ? null : newSeed(missing, cluster, 'expected violation');
 }
 
-/** A run of the claim that lacks most evidence; null if none lacks any. */
-function nextEvidence({ claims, earlier, current, cluster }: Situation): NextJob | null {
-  const promises = claims.filter(({ expect }) => expect === 'linearizable');
-  const weak = promises
-    .map((claim) => statusOf(claim, [...earlier, current]))
-    .filter(({ progress }) => progress < 1);
-  // As long as a kind of fault has not happened yet, the number of runs decides.
-  const weakest = leastBy(weak, ({ progress, total }) => progress + runsIn(total) / 1e6);
-  return weakest === null ? null : newSeed(weakest.claim, cluster, 'evidence');
-}
-
-/** A run of the claim that had the fewest runs tonight. */
-function nextNewSeed({ claims, current, cluster }: Situation): NextJob | null {
-  const promises = claims.filter(({ expect }) => expect === 'linearizable');
-  const fewest = leastBy(promises, (claim) => {
-    const tally = tallyIn(current.night.tallies, claim);
-    if (tally === undefined) return 0;
-    return getTraits({ cluster }).hasVirtualTime ? runsIn(tally) : tally.containerRuns;
-  });
-  return fewest === null ? null : newSeed(fewest, cluster, 'new seed');
+/** The claims take turns. One that lacks evidence gets twice as many runs. */
+function nextNewSeed({ claims, evidence, current, cluster, isMain }: Situation): NextJob | null {
+  const { tallies, running } = current.night;
+  const turns = claims
+    .filter(({ expect }) => expect === 'linearizable')
+    .map((claim) => {
+      const tally = tallyIn(tallies, claim) ?? emptyTally(claim);
+      const made = getTraits({ cluster }).hasVirtualTime ? runsIn(tally) : tally.containerRuns;
+      const begun = running.filter((job) => job.claim === claim.name && job.cluster === cluster);
+      const isWeak = isMain && statusOf(claim, evidence, current).progress < 1;
+      return { claim, isWeak, turn: (made + begun.length) / (isWeak ? 2 : 1) };
+    });
+  const [next] = turns.sort((a, b) => a.turn - b.turn || Number(b.isWeak) - Number(a.isWeak));
+  return next === undefined
+    ? null
+    : newSeed(next.claim, cluster, next.isWeak ? 'evidence' : 'new seed');
 }
 
 /** Whether a violation is expected that was not found tonight, and is still looked for. */
@@ -89,7 +79,7 @@ function newSeed({ name }: Claim, cluster: Job['cluster'], why: Job['why']): Nex
 /** The next run of a seed that ended with an error; null if all were tried often enough. */
 function nextRepetition({ claims, errors, current, cluster }: Situation): NextJob | null {
   const running = new Set(current.night.running.map(seedKey));
-  for (const line of errors.flatMap(({ lines }) => lines.slice(0, SEEDS_PER_ERROR))) {
+  for (const line of errors.flatMap(({ lines }) => lines)) {
     const key = seedKey(line);
     const reproducer = makeClaimReproducer(line);
     const listed = claims.find(({ name }) => name === line.claim);
@@ -105,11 +95,4 @@ function nextRepetition({ claims, errors, current, cluster }: Situation): NextJo
     return { claim, seed, durationMs, cluster, why: 'failed before' };
   }
   return null;
-}
-
-function leastBy<T>(values: readonly T[], measure: (value: T) => number): T | null {
-  return values.reduce<T | null>(
-    (least, value) => (least === null || measure(value) < measure(least) ? value : least),
-    null,
-  );
 }

@@ -4,9 +4,9 @@ import type { CasesByRule } from '../contract/rule-cases.ts';
 import type { SituationCounts } from '../contract/situations.ts';
 import type { RuntimeName } from '../contract/system.ts';
 import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
-import type { ClaimRow } from '../report/night/night-page-data.ts';
+import type { BugRow, ClaimRow, ClaimState } from '../report/night/night-page-data.ts';
 import type { RecoveryProblem } from '../run/findings/finding.ts';
-import type { Symptom } from '../run/findings/symptom.ts';
+import type { FoundSymptom, Symptom } from '../run/findings/symptom.ts';
 import type { Verdict } from '../run/records/results.ts';
 import type { Shard } from './shards/shard.ts';
 
@@ -31,6 +31,8 @@ export interface NightRecord {
   readonly node?: string | undefined;
   /** The version of the store under test: a hash of its code, or the digest of its images. */
   readonly version: string;
+  /** The same without the settings of the checker. Missing in nights of older versions. */
+  readonly code?: string | undefined;
   /** The commit of the repository that has the claims; null if there is none. */
   readonly commit: string | null;
   /** The path from the root of that repository to the folder in which the night was started. */
@@ -57,6 +59,8 @@ export interface NightRecord {
   readonly shard?: Shard;
   /** If it was merged: when each of its shards started. */
   readonly parts?: readonly string[];
+  /** If it was merged: the seeds of its shards. */
+  readonly seedRanges?: readonly SeedRange[];
   /** What it could not use, such as containers or a kind of fault, each with the reason. */
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
   readonly firstSeed: number;
@@ -72,6 +76,125 @@ export interface NightRecord {
   readonly studies: readonly Study[];
   /** The claims as the page shows them, for pages of several stores. Missing at the beginning. */
   readonly claims?: readonly ClaimRow[];
+  /** The states of the bugs that are not fixed, by name. Missing in nights of older versions. */
+  readonly bugs?: Readonly<Record<string, BugRow['state']>>;
+  /** What `repeat` has measured since the night ended. */
+  readonly repeats?: readonly RepeatLine[];
+  /** What the earlier nights of the store have counted. Only its latest night has this. */
+  readonly ledger?: Ledger | undefined;
+}
+
+/** What was tested. */
+export type Version = Pick<NightRecord, 'version' | 'code' | 'commit'>;
+
+/** The first seed, and the one after the last. */
+export type SeedRange = readonly [from: number, to: number];
+
+/**
+ * What the nights of a store have counted. It has no states: those follow from it, and from Git.
+ * @internal
+ */
+export interface Ledger {
+  /** Of the last night in it. */
+  readonly number: number;
+  /** Oldest first. */
+  readonly nights: readonly NightEntry[];
+  /** The runs with fresh seeds, by version. */
+  readonly trials: Readonly<Record<string, readonly Trials[]>>;
+  /** Oldest first. */
+  readonly bugs: readonly Bug[];
+  readonly evidence: readonly Evidence[];
+  readonly errors: readonly RunError[];
+  /** Those that runs of claims have used. */
+  readonly seeds: readonly SeedRange[];
+  /** What the last night has said about each claim. */
+  readonly claims?: Readonly<Record<string, ClaimState>> | undefined;
+}
+
+/** A night in the ledger. */
+export interface NightEntry
+  extends Version,
+    Pick<NightRecord, 'format' | 'startedAt' | 'verdict' | 'parts'>,
+    Pick<Tally, 'operations' | 'timeMs' | 'withoutServiceMs'> {
+  /** Of its folder. */
+  readonly name: string;
+  readonly runs: number;
+  /** By claim: how many runs it took until the first violation. */
+  readonly foundAfter: Readonly<Record<string, number>>;
+  /** The folders of the valid runs that it has kept. */
+  readonly validRuns: readonly string[];
+  /** How many runs showed each bug, by its id. */
+  readonly failed: Readonly<Record<number, number>>;
+  /** The ids of the bugs that it reported as not fixed; null if it did not finish. */
+  readonly pending: readonly number[] | null;
+  /** What `repeat` has tested after it. */
+  readonly repeats: readonly Version[];
+}
+
+/** The failures of a store that count as one mistake, over all its claims and nights. */
+export interface Bug {
+  readonly id: number;
+  /** Such as `stale-read`. It follows from the first symptom, and never changes. */
+  readonly name: string;
+  /** What it is called where another of its symptoms came first, and by older versions. */
+  readonly aliases: readonly string[];
+  /** Empty as long as only nights of format 2 have seen it. */
+  readonly symptoms: readonly Symptom[];
+  readonly group?: NonNullable<FoundSymptom['group']>;
+  /** With their details, if an older version has found it. */
+  readonly olderSymptoms?: readonly Symptom[];
+  /** For such a bug: the first version on which all findings of its runs were recorded. */
+  readonly upgradedOn?: string;
+  /** The claim and the key of its first finding. */
+  readonly claim: string;
+  readonly what: string;
+  readonly firstOn: Omit<Version, 'commit'>;
+  /** The versions on which it has shown, oldest first. */
+  readonly showedOn: readonly string[];
+  /** The start of the night that found it first, and of the last one that did; ISO 8601. */
+  readonly since: string;
+  readonly lastSeen: string;
+  readonly reproducers: readonly Reproducer[];
+  /** Its failures with fresh seeds, and the runs of `repeat`. The runs of nights are in `trials`. */
+  readonly samples: readonly Sample[];
+  /** A few runs of the last night that found it, with the name of its folder. Never empty. */
+  readonly examples: readonly (Omit<FailureLine, 'facts'> & { readonly night: string })[];
+  /** The last version on which one of its runs was studied. */
+  readonly studiedOn?: string;
+  /** Its `run` begins with the folder of the night. */
+  readonly simplest?: NonNullable<Study['simplest']>;
+}
+
+/** The runs of one reproducer on one version of the store. */
+export interface Sample extends Omit<Trials, 'withoutRules'> {
+  readonly version: string;
+  /** How many showed the bug. */
+  readonly failed: number;
+}
+
+/** What the runs of one claim on one version add up to. */
+export interface Evidence {
+  readonly version: string;
+  /** Its examples begin with the folder of their night. */
+  readonly tally: Tally;
+  /** The key of a rule that seemed broken in its last night. */
+  readonly doubt?: string | undefined;
+}
+
+/** The runs of one claim that ended with the same error. */
+export interface RunError {
+  /** `flaky`: a seed passed when it was repeated. `not tried`: it is from the night before. */
+  readonly status: 'certain' | 'flaky' | 'not tried';
+  /** The start of the night in which it appeared; ISO 8601. */
+  readonly since: string;
+  /** The name of the folder of the night that has its runs. */
+  readonly night: string;
+  /** One for each of the first few seeds, and one with a report. */
+  readonly lines: readonly [FailureLine, ...FailureLine[]];
+  readonly seeds: number;
+  /** `failed` of the `runs` with these seeds ended with an error. */
+  readonly failed: number;
+  readonly runs: number;
 }
 
 /** One run of a night, before it starts. */
@@ -131,6 +254,8 @@ export interface Trials {
   readonly runs: number;
   /** How many were valid. */
   readonly passed: number;
+  /** How many of those checked no rule of Raft. Missing in nights of older versions. */
+  readonly withoutRules?: number;
   /** The real time of all of them. */
   readonly costMs: number;
 }
@@ -150,16 +275,12 @@ export interface Study extends Pick<FailureLine, 'claim' | 'cluster' | 'seed' | 
 }
 
 /**
- * A line of `repeats.jsonl`, to which `splitbrain repeat` adds what it has measured.
+ * What `splitbrain repeat` has measured with one reproducer.
  * @internal
  */
-export interface RepeatLine extends Trials {
+export interface RepeatLine extends Sample, Partial<Omit<Version, 'version'>> {
   readonly bug: string;
-  /** Of the store. */
-  readonly version: string;
-  /** How many runs showed the bug. */
-  readonly failed: number;
-  /** Whether any run did, also one with an old seed. */
+  /** Whether any run showed the bug, also one with an old seed. */
   readonly isReproduced: boolean;
 }
 
@@ -230,7 +351,10 @@ export interface RunResult {
 
 /** What identifies the bug behind a violation. @internal */
 export interface FailureFacts {
+  /** Of the first finding, with its details. */
   readonly symptom: Symptom;
+  /** Of all findings. Missing in nights of older versions. */
+  readonly symptoms?: readonly FoundSymptom[] | undefined;
   /** The keys of all its findings. */
   readonly findings: readonly string[];
   /** The kinds of fault that had begun before it. */

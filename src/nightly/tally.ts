@@ -38,6 +38,11 @@ export function refutesClaim({ verdict, what }: Pick<RunResult, 'verdict' | 'wha
   return verdict === 'violation' && findRecoveryProblem(what) === null;
 }
 
+/** Otherwise, a run says nothing about a bug that breaks one. */
+export function hasCheckedRules({ rules = {} }: RunResult): boolean {
+  return Object.values(rules).some(({ decided }) => decided > 0);
+}
+
 export function countRefutations({ runs, recoveryProblems = {} }: Tally): number {
   return Object.values(recoveryProblems).reduce((rest, count) => rest - count, runs.violation);
 }

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { PLANTED_BUG } from './claims/claim.ts';
-import { pageOf } from './page.ts';
 import {
   BROKEN,
   bugLine,
@@ -9,7 +8,9 @@ import {
   makeTrials,
   nightOf,
   PROMISE,
+  pageOf,
   tallyOf,
+  thrownIn,
   VALID,
   VIOLATION,
 } from './testing/nights.ts';
@@ -48,7 +49,7 @@ describe('a night', () => {
     expect(sentence).toMatch(/^error: the expected violation of 'broken' was not found/);
   });
 
-  it('is a violation while the store is unchanged, and inconclusive until a fix is proven', () => {
+  it('is a violation while the store is unchanged, and inconclusive until a fix is verified', () => {
     const lines = Array.from({ length: 10 }, (_, seed) => bugLine(seed, 'stale read'));
     const first = [1, { tallies, trials: [makeTrials(10, 0)] }, lines] as const;
     const pageAfter = (version: string, runs: number) =>
@@ -56,7 +57,7 @@ describe('a night', () => {
     expect(page([...first]).sentence).toBe('violation: 1 new bug: stale-read');
     expect(pageAfter('v1', 500).sentence).toBe('violation: no new bug; still open: stale-read');
     expect(pageAfter('v2', 43).sentence).toMatch(
-      /^inconclusive: stale-read is not reproduced in 43 of 44 runs$/,
+      /^inconclusive: stale-read is not verified as fixed: 43 runs have passed, and 44 must$/,
     );
     expect(pageAfter('v2', 43).claims[0]?.state).toBe('not shown');
     expect(pageAfter('v2', 44).sentence).toMatch(/^valid: 2 of 2 claims .*; fixed: stale-read$/);
@@ -69,9 +70,13 @@ describe('a night', () => {
     };
     const known = pageOf([nightOf(1, {}, [bugLine(1, 'stale read')])], promises);
     expect([known.verdict, known.claims[0]?.state]).toEqual(['valid', 'refuted']);
-    const both = [bugLine(1, 'stale read'), bugLine(2, 'lost write')];
-    expect(pageOf([nightOf(1, {}, both)], promises).sentence).toBe(
-      'violation: 1 new bug: lost-write',
+    const spoiled = [tallyOf(PROMISE, VALID, VIOLATION)];
+    expect(
+      pageOf([nightOf(1, { tallies: spoiled }, [bugLine(1, 'stale read')])], promises).sentence,
+    ).toMatch(/known bugs have spoiled 1 of 2 runs$/);
+    const both = [bugLine(1, 'stale read', thrownIn('vote'))];
+    expect(pageOf([nightOf(1, {}, both)], promises).sentence).toMatch(
+      /^violation: 1 new bug: typeerror-\w{4}$/,
     );
   });
 
@@ -85,6 +90,10 @@ describe('a night', () => {
     expect(pageAfter(VALID).sentence).toMatch(
       /^error: the bug that splitbrain plants .* was not found in 1 run/,
     );
+  });
+
+  it('says so if its budget was too short for any run', () => {
+    expect(page([1]).sentence).toMatch(/^error: the budget is too short/);
   });
 
   it('is no error if a run failed once and then passed', () => {

@@ -13,13 +13,18 @@ const MAX_NAMES = 3;
 export interface NightFacts extends Pick<NightPage, 'claims' | 'plantedBug' | 'bugs'> {
   readonly errors: readonly FailureRow[];
   readonly isOver: boolean;
+  /** Whether it has begun any run. */
+  readonly hasRun: boolean;
+  /** Tonight's runs of the claims that should hold, and those of them with a violation. */
+  readonly promisedRuns: number;
+  readonly spoiledRuns: number;
   /** Why the night itself failed, such as a full disk; null if it did not. */
   readonly failure: string | null;
 }
 
 /**
  * The verdict of a night. It is valid only if every claim has its evidence, each violation that is
- * expected was found tonight, and every bug is listed as known or proven to be fixed.
+ * expected was found tonight, and every bug is listed as known or verified as fixed.
  */
 export function verdictOf(facts: NightFacts): Pick<NightPage, 'verdict' | 'sentence' | 'summary'> {
   const { claims, isOver, failure } = facts;
@@ -30,11 +35,16 @@ export function verdictOf(facts: NightFacts): Pick<NightPage, 'verdict' | 'sente
   const unlisted = facts.bugs.filter(({ link }) => link === null);
   const open = unlisted.filter(({ state }) => state === 'open');
   if (open.length > 0) {
-    const isRefuted = open.some(({ examples }) => findRecoveryProblem(examples[0].what) === null);
+    const isRefuted =
+      open.some(({ examples }) => findRecoveryProblem(examples[0].what) === null) ||
+      claims.some(({ state, isViolationExpected }) => state === 'refuted' && !isViolationExpected);
     return because('violation', describeOpen(open) + (isRefuted ? '' : '; no answer was wrong'));
   }
   if (failure !== null) return wordVerdict('error', failure);
   const missed = isOver ? describeMissed(facts) : null;
+  if (missed !== null && !facts.hasRun) {
+    return because('error', 'the budget is too short for a single run. Raise --budget');
+  }
   if (missed !== null) {
     return because('error', `${missed}, so this night may have missed other violations`);
   }
@@ -43,16 +53,23 @@ export function verdictOf(facts: NightFacts): Pick<NightPage, 'verdict' | 'sente
   if (errors.length > 0) return because('error', describeErrors(errors));
   const tally = tallyText(claims);
   if (!isOver) return because('inconclusive', `the night is not finished; ${tally}`);
-  const unproven = unlisted.find(({ state }) => state === 'not reproduced');
-  if (unproven !== undefined) {
-    return because('inconclusive', `${unproven.name} is ${describeProgress(unproven)}`);
+  const unverified = unlisted.find(({ state }) => state === 'not reproduced');
+  if (unverified !== undefined) {
+    return because('inconclusive', `${unverified.name} is ${describeProgress(unverified)}`);
   }
   const weak = claims.find((claim) => !isAsExpected(claim));
   if (weak !== undefined) {
     return because('inconclusive', `${tally}; '${weak.name}' lacks evidence (${weak.missing})`);
   }
   const fixed = facts.bugs.filter(({ state }) => state === 'fixed');
-  return because('valid', fixed.length === 0 ? tally : `${tally}; fixed: ${listNames(fixed)}`);
+  const { spoiledRuns, promisedRuns } = facts;
+  const parts = [
+    tally,
+    spoiledRuns > 0 &&
+      `known bugs have spoiled ${spoiledRuns.toLocaleString('en')} of ${plural(promisedRuns, 'run')}`,
+    fixed.length > 0 && `fixed: ${listNames(fixed)}`,
+  ];
+  return because('valid', parts.filter(Boolean).join('; '));
 }
 
 function describeOpen(bugs: readonly BugRow[]): string {

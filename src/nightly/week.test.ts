@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import type { StoredNight } from './night-folder.ts';
-import { pageOf } from './page.ts';
 import {
   bugLine,
   makePromises,
   makeTrials,
   nightOf,
   PROMISE,
+  pageOf,
   tallyOf,
   VALID,
   VIOLATION,

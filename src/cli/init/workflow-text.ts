@@ -109,7 +109,8 @@ function makeShardedJobs(parts: WorkflowParts): Part {
 function prepare(parts: WorkflowParts): readonly Part[] {
   const { folder, build, context } = parts;
   return [
-    { uses: 'actions/checkout@v6' },
+    // The state of a bug follows the history of the code.
+    { uses: 'actions/checkout@v6', with: { 'fetch-depth': 0 } },
     ...makeInstallSteps(parts),
     ...(build ? makeBuildSteps(build) : []),
     ...(context === undefined ? [] : [WRITE_KUBECONFIG]),

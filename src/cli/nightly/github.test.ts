@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { pageOf } from '../../nightly/page.ts';
 import {
   lineOf,
   makePromises,
   nightOf,
   PROMISE,
+  pageOf,
   tallyOf,
   VIOLATION,
 } from '../../nightly/testing/nights.ts';

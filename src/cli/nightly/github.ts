@@ -1,11 +1,6 @@
 import { appendFileSync } from 'node:fs';
 import { visible } from '../../../checker/history/visible.ts';
-import {
-  adviseOnKnownBugs,
-  briefBug,
-  listErrors,
-  listUnchecked,
-} from '../../report/night/briefing.ts';
+import { briefBug, listErrors, listNotices, listUnchecked } from '../../report/night/briefing.ts';
 import type { BugRow, FailureRow, NightPage } from '../../report/night/night-page-data.ts';
 import { tellAnnotation } from '../terminal/print.ts';
 import { claimsTable, plainText } from './markdown.ts';
@@ -64,7 +59,7 @@ export function summarizeScenario(page: NightPage): string {
   const parts = [
     `### ${plainText(sentence)}`,
     ...bugs.map(summarizeBug),
-    ...adviseOnKnownBugs(page).map(plainText),
+    ...listNotices(page).map(plainText),
     errors.length === 0 ? '' : ['#### Errors of the test', '', ...errors].join('\n'),
     unchecked.length === 0 ? '' : ['#### Not checked', '', ...unchecked].join('\n'),
     claimsTable(system, claims),

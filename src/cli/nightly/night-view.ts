@@ -3,9 +3,9 @@ import { forReader } from '../../base/command-line.ts';
 import type { Claim } from '../../nightly/claims/claim.ts';
 import type { NightOutcome } from '../../nightly/night.ts';
 import type { Job, NightRecord, RunResult } from '../../nightly/records.ts';
-import { makeReportKey } from '../../nightly/runs/run-in-folder.ts';
+import { listReportKeys } from '../../nightly/runs/run-in-folder.ts';
 import { refutesClaim, runsIn } from '../../nightly/tally.ts';
-import { adviseOnKnownBugs, listErrors, listUnchecked } from '../../report/night/briefing.ts';
+import { listErrors, listNotices, listUnchecked } from '../../report/night/briefing.ts';
 import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
 import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
 import { omitVerdict } from '../../run/findings/wording.ts';
@@ -72,7 +72,7 @@ export class NightView {
     this.#runs++;
     if (verdict === 'valid') this.#operations += operations;
     const isExpected = claim.expect === 'violation' && refutesClaim(result);
-    const failure = isExpected ? claim.name : makeReportKey(result);
+    const [failure = ''] = isExpected ? [claim.name] : listReportKeys(result);
     const isFailed = verdict === 'violation' || verdict === 'error';
     if (isFailed && !(isExpected && claim.hasPlantedBug) && !this.#found.has(failure)) {
       this.#found.add(failure);
@@ -94,7 +94,7 @@ export class NightView {
     for (const bug of page.bugs.slice(0, MAX_FAILURES)) printBug(bug);
     const hidden = page.bugs.length - MAX_FAILURES;
     if (hidden > 0) print(`  and ${plural(hidden, 'more bug')} on the page`);
-    for (const advice of adviseOnKnownBugs(page)) print(`  ${advice}`);
+    for (const advice of listNotices(page)) print(`  ${advice}`);
     for (const line of errorLines(listErrors(page))) print(line);
     const unchecked = listUnchecked(page);
     if (unchecked.length > 0) print('  not checked:');

@@ -2,12 +2,12 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { pageOf } from '../../nightly/page.ts';
 import {
   lineOf,
   makePromises,
   nightOf,
   PROMISE,
+  pageOf,
   tallyOf,
   VALID,
 } from '../../nightly/testing/nights.ts';

@@ -1,5 +1,5 @@
 import { forFile, forReader } from '../../base/command-line.ts';
-import { commitOf, findPathInRepository } from '../../base/commit.ts';
+import { findPathInRepository } from '../../base/commit.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { fitClaims } from '../../nightly/claims/read-claims.ts';
@@ -16,7 +16,7 @@ import { printJson } from '../terminal/print.ts';
 import { RESULTS_OPTION } from '../usage/help.ts';
 import { NightView } from './night-view.ts';
 import { NIGHT_DURATION, type NightlyArguments, readJobs } from './options.ts';
-import { type ClaimedStore, isBundled, readStore, repeatCommand } from './store.ts';
+import { type ClaimedStore, isBundled, readStore, readVersion, repeatCommand } from './store.ts';
 
 /** Runs a night or a shard, and prints how it goes. `isStopped` says whether a signal ended it. */
 export async function runAndShow(
@@ -34,18 +34,17 @@ export async function runAndShow(
   const claims = fitClaims(store.claims, store.system, { durationMs, isChosen });
   view.prepare(`Preparing ${store.name} ...`);
   const { systems, leftOut } = await chooseSystems(store, args.docker, (line) => view.say(line));
-  const version = await store.system.version(store.system.chooseSettings({}));
+  const version = await readVersion(store);
   const clusters =
     store.system.cluster === 'docker' ? (args.jobs ?? (await countDefaultClusters())) : 1;
-  const commit = commitOf(store.folder);
   const interrupt = new Interrupt(() => view.clear());
   const outcome = await runNight({
     results: args.results,
     claims,
     systems,
     leftOut,
-    version,
-    commit,
+    ...version,
+    findAncestry: store.findAncestry,
     startedIn: findPathInRepository('.'),
     source: { definition: store.definition, node: store.node },
     knownBugs: store.knownBugs,

@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { execa, execaSync } from 'execa';
 import { afterAll, expect, it } from 'vitest';
 import { shellWord } from '../../base/command-line.ts';
+import { keepBooks } from '../../nightly/ledger/books.ts';
 import { readNightFolders } from '../../nightly/night-folder.ts';
 import { describeStore } from '../../nightly/page.ts';
 import { makePromises } from '../../nightly/testing/nights.ts';
@@ -101,7 +102,7 @@ async function playNight(isOver: (bugs: readonly BugRow[]) => boolean, runs = 3)
     return (
       isTested &&
       isPlantedFound &&
-      isOver(describeStore({ ...makePromises(), nights, from: '' }).bugs)
+      isOver(describeStore(keepBooks(nights), makePromises(), '').bugs)
     );
   }).catch((error) => {
     night.kill('SIGKILL');

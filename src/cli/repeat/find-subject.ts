@@ -7,14 +7,11 @@ import { UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import type { System } from '../../contract/system.ts';
-import type { Bug, Sighting } from '../../nightly/bugs/bug.ts';
-import { collectBugs } from '../../nightly/bugs/collect.ts';
-import {
-  readNightFolder,
-  readNightFolders,
-  readNights,
-  type StoredNight,
-} from '../../nightly/night-folder.ts';
+import { findBug, findNamedBug, listSymptoms } from '../../nightly/bugs/identity.ts';
+import { type Books, keepBooks, readBooks } from '../../nightly/ledger/books.ts';
+import { Lineage } from '../../nightly/ledger/lineage.ts';
+import { readNightFolder, readNightFolders, type StoredNight } from '../../nightly/night-folder.ts';
+import type { Bug } from '../../nightly/records.ts';
 import { describeBug, describeRun, type Subject } from '../../nightly/repeat/subject.ts';
 import { locateStore, type StoreSource } from '../../nightly/store-identity.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../../run/records/folder.ts';
@@ -24,7 +21,13 @@ import type { RunFile } from '../../run/records/results.ts';
 import { findLocalDefinition } from '../../systems/find-definition.ts';
 import { bundledSystem, findBundledStore } from '../../systems/index.ts';
 import { loadSource } from '../nightly/load-source.ts';
-import { type ClaimedStore, isBundled, readStore, type StoreFlags } from '../nightly/store.ts';
+import {
+  type ClaimedStore,
+  isBundled,
+  readStore,
+  readVersion,
+  type StoreFlags,
+} from '../nightly/store.ts';
 import { announce, readStoredTarget } from '../run/stored-target.ts';
 
 /** The argument names no failure, whichever commit is checked out. */
@@ -37,6 +40,8 @@ export interface FoundSubject {
   readonly source: StoreSource;
   /** The store in the runtime in which it failed. */
   readonly system: System;
+  /** The folder of the night or run that gets the new measurements. A night may have begun meanwhile. */
+  readonly findFolder: () => string;
 }
 
 /**
@@ -52,19 +57,16 @@ export async function findSubject(
   const folder = name.replace(/[/\\]report\.html$/, '');
   if (existsSync(join(folder, RUN_FILES.run))) return await findInRun(folder, flags);
   const bugName = name.trim().toLowerCase();
-  const stores = groupByStore(readNightFolders(results)).map((nights) => ({
-    nights,
-    names: collectBugs(nights).map((bug) => bug.name),
-  }));
-  const owner = stores.findLast(({ names }) => names.includes(bugName))?.nights.at(-1);
-  if (owner === undefined) {
-    const names = stores.flatMap((store) => store.names);
+  const stores = groupByStore(readNightFolders(results)).map(keepBooks);
+  const owner = stores.findLast(({ ledger }) => findNamedBug(ledger.bugs, bugName))?.last;
+  if (!owner) {
+    const names = stores.flatMap(({ ledger }) => ledger.bugs.map((bug) => bug.name));
     return await findInRun(findNamedRun(name, results, names), flags);
   }
   const findIn = (store: ClaimedStore) => {
-    const nights = readNights(results, store);
-    const bug = collectBugs(nights).find((one) => one.name === bugName);
-    return bug && findInBug(bug, nights, store);
+    const books = readBooks(results, store);
+    const bug = findNamedBug(books.ledger.bugs, bugName);
+    return bug && findInBug(bug, books, store);
   };
   const store = await readStore(flags);
   const stored = hasChosen(flags) ? null : chooseStoreOf(owner);
@@ -77,14 +79,23 @@ export async function findSubject(
 
 async function findInBug(
   bug: Bug,
-  nights: readonly StoredNight[],
+  { ledger, last }: Books,
   store: ClaimedStore,
 ): Promise<FoundSubject> {
   const isInDocker =
     isBundled(store) && bug.reproducers.every(({ cluster }) => cluster === 'docker');
   const system = isInDocker ? bundledSystem('docker') : store.system;
-  const subject = describeBug(bug, collectBugs(nights), nights, await readVersion(store.system));
-  return { subject, store, system, source: { definition: store.definition, node: store.node } };
+  const lineage = new Lineage(ledger, await readVersion(store), store.findAncestry);
+  const subject = describeBug(bug, ledger, lineage);
+  const folder = last?.folder ?? '';
+  const findFolder = () => readBooks(dirname(folder), store).last?.folder ?? folder;
+  return {
+    subject,
+    store,
+    system,
+    findFolder,
+    source: { definition: store.definition, node: store.node },
+  };
 }
 
 async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubject> {
@@ -102,14 +113,15 @@ async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubjec
   }
   const isChosen = hasChosen(flags) || isStoreHere(run);
   const store = isChosen ? await readStore(flags) : await readNamedStore(readStoredTarget(run));
-  const nights = readNightFolder(dirname(folder))
-    ? readNights(dirname(dirname(folder)), store)
-    : [];
-  const hasRun = ({ stored, lines }: Sighting) =>
-    basename(stored.folder) === basename(resolve(folder, '..')) &&
-    lines.some((line) => line.run === basename(folder));
-  const bug = collectBugs(nights).find(({ sightings }) => sightings.some(hasRun));
-  if (bug !== undefined) return await findInBug(bug, nights, store);
+  const night = readNightFolder(dirname(folder));
+  const line = night?.failures.find(
+    (one) => one.verdict === 'violation' && one.run === basename(folder),
+  );
+  if (line !== undefined) {
+    const books = readBooks(resolve(folder, '../..'), store);
+    const [bug] = listSymptoms(line).map((found) => findBug(books.ledger.bugs, line, found));
+    if (bug !== undefined) return await findInBug(bug, books, store);
+  }
   const source = {
     definition: store.definition,
     node: store.node,
@@ -117,10 +129,11 @@ async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubjec
   };
   const system = (isBundled(store) && findBundledStore(run.config)) || (await loadSource(source));
   return {
-    subject: describeRun(folder, run, verdict, await readVersion(system)),
+    subject: describeRun(folder, run, verdict, await readVersion({ ...store, system })),
     store,
     source,
     system,
+    findFolder: () => folder,
   };
 }
 
@@ -181,8 +194,4 @@ function isStoreHere({ config }: RunFile): boolean {
 
 function hasChosen({ system, node }: StoreFlags): boolean {
   return system !== undefined || node !== undefined;
-}
-
-async function readVersion(system: System): Promise<string> {
-  return await system.version(system.chooseSettings({}));
 }

@@ -53,7 +53,9 @@ export class RepeatView {
   end(outcome: RepeatOutcome): void {
     for (const other of outcome.others) {
       const [reason] = other.sentence.split('\n');
-      print(`  ${plural(other.runs, 'run')} ended in another way: ${reason}`);
+      const what =
+        other.verdict === 'valid' ? 'checked no rule of Raft' : `ended in another way: ${reason}`;
+      print(`  ${plural(other.runs, 'run')} ${what}`);
       this.#printReport(other.run);
     }
     print(wordOutcome(this.#name, outcome));
@@ -78,6 +80,11 @@ export function wordOutcome(name: string, outcome: RepeatOutcome): string {
   }
   if (result === 'fixed') {
     return `fixed: ${name} showed in ${rate}, and now ${proof.passed.toLocaleString('en')} fresh runs have passed`;
+  }
+  if (proof.passed >= proof.needed) {
+    return outcome.others.length > 0
+      ? `cannot tell yet: ${name} did not show, but another failure may hide it, so fix that first`
+      : `cannot tell yet: ${name} is ${describeProgress({ proof })}. A fix needs a commit, or a change of the tree`;
   }
   const advice = isBlocked
     ? 'Another failure may hide it, so fix that first'

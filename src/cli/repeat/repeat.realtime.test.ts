@@ -62,7 +62,9 @@ it('repeat says that a failed run is fixed only after it has measured its rate, 
   expect(await repeat()).toMatch(/^1 reproduced: .* in 10 of 10 runs of its scenario$/);
   // Another bug fails every run, so none passes.
   writeNode('data.nothing.at(0)');
-  expect(await repeat()).toMatch(/^2 cannot tell yet: .* in 0 of 44 runs\. .* fix that first$/);
+  expect(await repeat()).toMatch(
+    /^2 cannot tell yet: .* 0 runs have passed, and 44 must\. .* fix that first$/,
+  );
   writeNode('not JavaScript');
   expect(await repeat('--bisect')).toMatch(/^125 /);
   writeNode(CORRECT);

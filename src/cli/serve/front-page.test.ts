@@ -3,9 +3,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { saveNight } from '../../nightly/night-folder.ts';
-import { pageOf } from '../../nightly/page.ts';
 import type { NightRecord } from '../../nightly/records.ts';
-import { makePromises, nightOf, PROMISE, tallyOf, VALID } from '../../nightly/testing/nights.ts';
+import {
+  makePromises,
+  nightOf,
+  PROMISE,
+  pageOf,
+  tallyOf,
+  VALID,
+} from '../../nightly/testing/nights.ts';
 import { frontPage } from './front-page.ts';
 
 it('shows the claims of each store as they are after its latest night', () => {
@@ -21,9 +27,10 @@ it('shows the claims of each store as they are after its latest night', () => {
   };
   const tallies = [tallyOf(PROMISE, { ...VALID, run: 'run-1' })];
   save('night-a', 1, { system: 'etcd' });
-  save('night-b', 2, { system: 'etcd', tallies });
+  save('night-b', 2, { system: 'etcd', tallies, bugs: { 'stale-read': 'open' } });
   save('night-c', 3, { system: 'redis' });
   const page = frontPage(results);
+  expect(page).toContain('<a href="night-b/index.html#bug-stale-read">stale-read</a>: open');
   expect([...page.matchAll(/Claims of (\w+)/g)].map(([, store]) => store)).toEqual([
     'etcd',
     'redis',

@@ -36,7 +36,10 @@ export function frontPage(results: string): string {
         h('h1', null, 'Nights and runs'),
         nights.length + runs.length === 0 && nothingYet(results),
         ...latestOfEachStore(nights).map((night) =>
-          section(`claims-${night.name}`, `Claims of ${night.subject}`, claimsOf(night)),
+          section(`claims-${night.name}`, `Claims of ${night.subject}`, [
+            bugsOf(night),
+            claimsOf(night),
+          ]),
         ),
         rowsSection(
           'night',
@@ -52,6 +55,16 @@ export function frontPage(results: string): string {
 function latestOfEachStore(nights: readonly ListedNight[]): readonly ListedNight[] {
   const tested = nights.filter(({ claims }) => claims.length > 0);
   return [...new Map(tested.toReversed().map((night) => [night.store, night])).values()];
+}
+
+function bugsOf({ name, bugs }: ListedNight): Html {
+  const items = Object.entries(bugs).map(([bug, state]) =>
+    h('li', null, [
+      h('a', { href: `${encodeURIComponent(name)}/${NIGHT_PAGE}#bug-${bug}` }, bug),
+      `: ${state}`,
+    ]),
+  );
+  return items.length > 0 && [h('h3', null, 'Bugs that are not fixed'), h('ul', null, items)];
 }
 
 function claimsOf({ name, claims }: ListedNight): Html {

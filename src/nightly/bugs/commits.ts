@@ -1,40 +1,48 @@
 import type { BugRow } from '../../report/night/night-page-data.ts';
-import type { StoredNight } from '../night-folder.ts';
-import type { NightRecord } from '../records.ts';
-import type { Bug } from './bug.ts';
-import { type BugEvidence, count } from './measure.ts';
+import type { Lineage, Visit } from '../ledger/lineage.ts';
+import { count } from './measure.ts';
 import { addRates, countRunsToRuleOut } from './rate.ts';
+import type { Standing } from './standing.ts';
 
 /** A commit counts as free of a bug when the bug would have shown with this probability. */
 const CERTAINTY = 0.95;
 
 /**
- * The commits between which a bug came. A night that missed a rare bug proves little, so the range
- * goes back until the nights since have passed enough runs, or to the oldest one.
+ * The commits between which a bug came, or came back. A night that missed a rare bug proves little, so
+ * the range goes back until the versions since have passed enough runs, or to the oldest one.
  */
 export function findCommits(
-  bug: Bug,
-  nights: readonly StoredNight[],
-  evidence: BugEvidence,
+  { bug, bad, evidence }: Standing,
+  lineage: Lineage,
 ): Pick<BugRow, 'firstBad' | 'lastGood'> {
-  const { version } = bug.sightings[0].stored.night;
-  let first = nights.findIndex(({ folder }) => folder === bug.sightings[0].stored.folder);
-  while (nights[first - 1]?.night.version === version) first--;
-  const firstBad = nights[first]?.night.commit ?? null;
+  const isGone = ({ at, night }: Visit) =>
+    night?.pending?.includes(bug.id) === false &&
+    at < (bad.at(-1)?.at ?? 0) &&
+    !evidence.badVersions.includes(night.version);
+  const goneAt = lineage.line.findLast(isGone)?.at ?? -1;
+  // A night before the first sighting has not listed the bug either.
+  const [first] = bad.filter((one) => one.at > goneAt && lineage.nameCommit(one) !== null);
+  if (first === undefined) return { firstBad: null, lastGood: null };
   const usual = bug.reproducers.filter(({ source }) => source === 'claim');
-  const rate = addRates(usual.map((one) => count(evidence, one, [version])));
-  const needed = countRunsToRuleOut(rate, CERTAINTY);
-  const isUsual = (id: string) => usual.length === 0 || usual.some((one) => one.id === id);
+  const countOn = (versions: readonly string[]) =>
+    usual.map((one) => count(evidence, one, versions));
+  const needed = countRunsToRuleOut(addRates(countOn([first.version])), CERTAINTY);
+  const counted = new Set<string>();
   let lastGood: BugRow['lastGood'] = null;
-  let good: NightRecord | undefined;
   let runs = 0;
-  for (const { night } of nights.slice(0, first).reverse()) {
-    if (runs >= needed || evidence.badVersions.includes(night.version)) break;
-    for (const { reproducer, passed } of night.trials) runs += isUsual(reproducer) ? passed : 0;
-    // Of the commits with the same version, the latest is as good as the others.
-    if (good?.version !== night.version) good = night;
-    if (good.commit === null) break;
-    lastGood = { commit: good.commit, runs, isCertain: runs >= needed };
+  for (const visit of lineage.line.filter((one) => lineage.precedes(one, first)).reverse()) {
+    const commit = lineage.nameCommit(visit);
+    if (commit === null || counted.has(visit.version)) continue;
+    if (runs >= needed || evidence.badVersions.includes(visit.version)) break;
+    counted.add(visit.version);
+    for (const { passed } of countOn([visit.version])) runs += passed;
+    lastGood = { commit, runs, isCertain: runs >= needed };
   }
-  return { firstBad, lastGood };
+  return { firstBad: lineage.nameCommit(first), lastGood };
+}
+
+/** The first night that has called a bug fixed since it last showed. Undefined if none has yet. */
+export function findFix({ bug, bad }: Standing, { line }: Lineage): Visit | undefined {
+  const lastAt = bad.at(-1)?.at ?? Infinity;
+  return line.find(({ at, night }) => at > lastAt && night?.pending?.includes(bug.id) === false);
 }

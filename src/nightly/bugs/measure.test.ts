@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../base/random.ts';
-import type { Reproducer } from '../records.ts';
+import type { Reproducer, Sample } from '../records.ts';
 import { lineOf } from '../testing/nights.ts';
-import { type BugEvidence, chooseTrial, judgeBug, type Sample } from './measure.ts';
+import { type BugEvidence, chooseTrial, judgeBug } from './measure.ts';
 import { makeClaimReproducer } from './reproducers.ts';
 
 const usual = makeClaimReproducer(lineOf(1));
@@ -33,19 +33,19 @@ describe('a fix', () => {
     expect(judgeBug(evidenceOf('bad', [sample(usual, 'bad', 1, 1e6)])).state).toBe('open');
   });
 
-  it('is proven by the scenario that fails most often for its cost, not by the smallest', () => {
+  it('is verified by the scenario that fails most often for its cost, not by the smallest', () => {
     const samples = [sample(original, 'bad', 10, 20, 1000), sample(simplest, 'bad', 1, 60, 200)];
     expect(chooseTrial(evidenceOf('new', samples))).toBe(original);
   });
 
-  it('is not proven by runs that fail in another way', () => {
+  it('is not verified by runs that fail in another way', () => {
     const masked = { ...sample(usual, 'new', 0, 500), passed: 0 };
     const evidence = evidenceOf('new', [sample(usual, 'bad', 10, 10), masked]);
     expect(judgeBug(evidence)).toMatchObject({ state: 'not reproduced', proof: { unclear: 500 } });
     expect(chooseTrial(evidence)).toBeNull();
   });
 
-  it('is not proven by a scenario that a change of timing has spoiled', () => {
+  it('is not verified by a scenario that a change of timing has spoiled', () => {
     const samples = [
       sample(simplest, 'bad', 10, 10),
       sample(simplest, 'slower', 0, 5),

@@ -3,10 +3,10 @@
  * `repeat` share these rules.
  */
 import { getTraits } from '../../contract/runtime.ts';
-import type { RepeatLine, Reproducer } from '../records.ts';
+import type { Reproducer, Sample } from '../records.ts';
 import { countRunsToRuleOut, countRunsToShow, findLowestRate, type Rate } from './rate.ts';
 
-/** A fix is proven when the old bug would have shown with this probability. */
+/** A fix is verified when the old bug would have shown with this probability. */
 const CERTAINTY = 0.99;
 /** The usual runs agree with a scenario when they would have shown it with this probability. */
 const AGREEMENT = 0.95;
@@ -25,9 +25,6 @@ const EFFORT = {
 /** A reproducer is useless on a version if so many runs neither passed nor showed the bug. */
 const MAX_UNCLEAR = 10;
 
-/** The runs of one reproducer on one version of the store. */
-export type Sample = Omit<RepeatLine, 'bug' | 'isReproduced'>;
-
 /** All that was counted for one bug. */
 export interface BugEvidence {
   readonly reproducers: readonly Reproducer[];
@@ -38,9 +35,11 @@ export interface BugEvidence {
   readonly laterVersions: readonly string[];
   /** The version under test. */
   readonly version: string;
+  /** Whether that is another build of a commit that has the bug, which fixes nothing. */
+  readonly isAtBadCommit?: boolean;
 }
 
-/** How far one reproducer is from proving a fix. */
+/** How far one reproducer is from verifying a fix. */
 export interface Proof {
   readonly reproducer: Reproducer;
   /** On the versions that have the bug. */
@@ -64,7 +63,7 @@ export function judgeBug(evidence: BugEvidence): {
 } {
   const proof = listProofs(evidence)[0] ?? null;
   if (evidence.badVersions.includes(evidence.version)) return { state: 'open', proof };
-  const isFixed = proof !== null && proof.passed >= proof.needed;
+  const isFixed = proof !== null && proof.passed >= proof.needed && !evidence.isAtBadCommit;
   return { state: isFixed ? 'fixed' : 'not reproduced', proof };
 }
 

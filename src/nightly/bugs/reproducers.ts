@@ -38,7 +38,7 @@ export function readReproducers(run: string, origin: Origin): readonly Reproduce
   });
 }
 
-export function findReproducerId(line: FailureLine): string {
+export function findReproducerId(line: Omit<FailureLine, 'facts'>): string {
   return line.scenario ?? makeClaimReproducer(line).id;
 }
 
@@ -75,12 +75,13 @@ export function restoreClaim(claims: readonly Claim[], reproducer: Reproducer): 
 /** Adds up the trials of each reproducer. */
 export function addTrials(all: readonly Trials[]): readonly Trials[] {
   const sums = new Map<string, Trials>();
-  for (const { reproducer, runs, passed, costMs } of all) {
-    const sum = sums.get(reproducer) ?? { runs: 0, passed: 0, costMs: 0 };
+  for (const { reproducer, runs, passed, costMs, withoutRules = 0 } of all) {
+    const sum = sums.get(reproducer) ?? { runs: 0, passed: 0, costMs: 0, withoutRules: 0 };
     sums.set(reproducer, {
       reproducer,
       runs: sum.runs + runs,
       passed: sum.passed + passed,
+      withoutRules: (sum.withoutRules ?? 0) + withoutRules,
       costMs: sum.costMs + costMs,
     });
   }

@@ -1,43 +1,40 @@
 /** Decides which runs the bugs of a store need tonight. */
+import { basename } from 'node:path';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { StoredNight } from '../night-folder.ts';
-import { type FailureLine, type Job, type NextJob, seedKey } from '../records.ts';
+import { type Bug, type Job, type NextJob, type Reproducer, seedKey } from '../records.ts';
 import { ownsSeed } from '../shards/shard.ts';
-import { type Bug, findAffectedClaims, gatherEvidence, getLastSighting } from './bug.ts';
 import { chooseTrial, count } from './measure.ts';
 import { findReproducerId, restoreClaim } from './reproducers.ts';
+import { findAffectedClaims, type Standing } from './standing.ts';
 
 /** So many seeds of a bug are repeated, until one fails. */
 const MAX_REPLAYS = 3;
-/** So many failures of a bug are shrunk for each version of the store. */
-const MAX_STUDIES = 2;
 
 /** The bugs of a store while a night goes on, and the lane that asks for a run. */
 export interface BugSituation {
   readonly claims: readonly Claim[];
   /** With what tonight has found so far. */
-  readonly bugs: readonly Bug[];
-  readonly earlier: readonly StoredNight[];
+  readonly bugs: readonly Standing[];
   readonly current: StoredNight;
   /** Where the run takes place. */
   readonly cluster: Job['cluster'];
 }
 
-/** The runs that repeat the latest seeds of a bug. Those of the simplest runs are the quickest. */
+/** The run from which the scenario of a reproducer was taken. */
+export function replayScenario(reproducer: Reproducer): Job {
+  const { claim, cluster, durationMs, file } = reproducer;
+  const { seed } = (file as { readonly run: { readonly seed: number } }).run;
+  return { claim, cluster, durationMs, seed, reproducer, why: 'failed before' };
+}
+
+/** The runs that repeat the latest seeds of a bug. That of the simplest run is the quickest. */
 export function listReplays(bug: Bug): readonly Job[] {
-  const simplest = bug.sightings.flatMap(({ studies }) =>
-    studies.flatMap(({ simplest: run, reproducers }): readonly Job[] => {
-      const reproducer = bug.reproducers.find(({ id }) => id === reproducers[1]?.id);
-      if (run === undefined || reproducer === undefined) return [];
-      const { claim, cluster, durationMs } = reproducer;
-      return [{ claim, cluster, durationMs, seed: run.seed, reproducer, why: 'failed before' }];
-    }),
-  );
-  const { lines } = getLastSighting(bug);
-  const latest = lines
-    .slice(0, 2 * MAX_REPLAYS)
-    .flatMap((line) => repeatLine(bug, line, 'failed before'));
+  const simplest = bug.reproducers
+    .filter(({ source }) => source === 'simplest')
+    .map(replayScenario);
+  const latest = bug.examples.flatMap((example) => repeatExample(bug, example, 'failed before'));
   const unique = new Map(
     [...latest.slice(0, 1), ...simplest, ...latest].map((job) => [seedKey(job), job]),
   );
@@ -47,54 +44,44 @@ export function listReplays(bug: Bug): readonly Job[] {
 /** A seed of a bug that has no report tonight. It often shows at once that the bug is still there. */
 export function nextReplay(situation: BugSituation): NextJob | null {
   const { current } = situation;
-  const hasReport = (bug: Bug) => {
-    const { stored, lines } = getLastSighting(bug);
-    return stored.folder === current.folder && lines.some(({ run }) => run !== null);
-  };
   const repeated = new Set(current.failures.filter((line) => line.isRepeated).map(seedKey));
   const jobs = listOpen(situation)
-    .filter((bug) => !hasReport(bug))
-    .flatMap(listReplays);
+    .filter(({ bug }) => !listTonight(bug, current).some(({ run }) => run !== null))
+    .flatMap(({ bug }) => listReplays(bug));
   return jobs.find((job) => canRun(job, situation) && !repeated.has(seedKey(job))) ?? null;
 }
 
-/** A study of a bug that has none for this version, or a trial, or else a further study. */
+/** A study of a bug that has none for this version, or else a trial. */
 export function nextBugWork(situation: BugSituation): NextJob | null {
-  return nextStudy(situation, 1) ?? nextTrial(situation) ?? nextStudy(situation, MAX_STUDIES);
+  return nextStudy(situation) ?? nextTrial(situation);
 }
 
-function nextStudy(situation: BugSituation, wanted: number): NextJob | null {
+function nextStudy(situation: BugSituation): NextJob | null {
   const { current, cluster } = situation;
   if (!getTraits({ cluster }).isRepeatable) return null;
-  const running = new Set(current.night.running.filter(({ why }) => why === 'study').map(seedKey));
-  const studied = new Set(current.night.studies.map(seedKey));
-  const jobs = listOpen(situation).flatMap((bug) => {
-    const { stored, lines } = getLastSighting(bug);
-    const here = bug.sightings.filter((one) => one.stored.night.version === current.night.version);
-    const isBusy = lines.some((line) => running.has(seedKey(line)));
-    if (stored.folder !== current.folder || isBusy) return [];
-    if (here.flatMap(({ studies }) => studies).length >= wanted) return [];
-    // Once a bug has a scenario, only a fresh run of a claim can be another bug that looks alike.
-    const hasScenario = bug.reproducers.some(({ source }) => source === 'original');
-    const line = lines.find(
-      (one) => !studied.has(seedKey(one)) && !(hasScenario && (one.scenario ?? one.isRepeated)),
-    );
-    return line === undefined ? [] : repeatLine(bug, line, 'study');
+  const { running, studies, version } = current.night;
+  const busy = new Set(running.filter(({ why }) => why === 'study').map(seedKey));
+  const studied = new Set(studies.map(seedKey));
+  const jobs = listOpen(situation).flatMap(({ bug }) => {
+    const examples = listTonight(bug, current);
+    if (bug.studiedOn === version || examples.some((one) => busy.has(seedKey(one)))) return [];
+    const example = examples.find((one) => !studied.has(seedKey(one)));
+    return example === undefined ? [] : repeatExample(bug, example, 'study');
   });
   return jobs.find((job) => canRun(job, situation)) ?? null;
 }
 
 /** A trial of the bug that has had least time with this version. */
 function nextTrial(situation: BugSituation): NextJob | null {
-  const { claims, earlier, current, cluster } = situation;
-  const { version } = current.night;
-  const choices = listOpen(situation).flatMap((bug) => {
-    const all = gatherEvidence(bug, [...earlier, current], version, earlier);
-    const reproducers = all.reproducers.filter(
+  const { claims, cluster } = situation;
+  const choices = listOpen(situation).flatMap(({ evidence }) => {
+    const reproducers = evidence.reproducers.filter(
       (one) => one.cluster === cluster && restoreClaim(claims, one) !== undefined,
     );
-    const reproducer = chooseTrial({ ...all, reproducers });
-    return reproducer === null ? [] : { reproducer, spent: count(all, reproducer, [version]) };
+    const reproducer = chooseTrial({ ...evidence, reproducers });
+    return reproducer === null
+      ? []
+      : { reproducer, spent: count(evidence, reproducer, [evidence.version]) };
   });
   const [least] = choices.sort((a, b) => a.spent.costMs - b.spent.costMs);
   if (least === undefined) return null;
@@ -102,13 +89,25 @@ function nextTrial(situation: BugSituation): NextJob | null {
   return { claim, cluster, durationMs, reproducer: least.reproducer, why: 'trial' };
 }
 
-function listOpen({ bugs, claims }: BugSituation): readonly Bug[] {
-  return bugs.filter((bug) => bug.fixedIn === null && findAffectedClaims(bug, claims).length > 0);
+function listOpen({ bugs, claims }: BugSituation): readonly Standing[] {
+  return bugs.filter(
+    ({ bug, state }) =>
+      (state === 'open' || state === 'not reproduced') &&
+      findAffectedClaims(bug, claims).length > 0,
+  );
 }
 
-function repeatLine(bug: Bug, line: FailureLine, why: Job['why']): readonly Job[] {
-  const reproducer = bug.reproducers.find(({ id }) => id === findReproducerId(line));
-  const { claim, cluster, seed, durationMs } = line;
+function listTonight({ examples }: Bug, { folder }: StoredNight): Bug['examples'] {
+  return examples.filter(({ night }) => night === basename(folder));
+}
+
+function repeatExample(
+  bug: Bug,
+  example: Bug['examples'][number],
+  why: Job['why'],
+): readonly Job[] {
+  const reproducer = bug.reproducers.find(({ id }) => id === findReproducerId(example));
+  const { claim, cluster, seed, durationMs } = example;
   return reproducer === undefined ? [] : [{ claim, cluster, seed, durationMs, reproducer, why }];
 }
 

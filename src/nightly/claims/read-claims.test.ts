@@ -223,3 +223,12 @@ it('reads the rules that a claim demands, and refuses an unknown one', () => {
   expect(read(demand('log matching'))[0]?.evidence.rules).toEqual({ 'log matching': 4 });
   expect(errorOf(demand('log-matching'))).toMatch(/yaml:6.*Did you mean 'log matching'/);
 });
+
+it('the default evidence has no fault that the seed never draws', () => {
+  const system = {
+    ...bundledSystem('sim'),
+    nodeCount: 1,
+    abilitiesOnRequest: new Set(['crash'] as const),
+  };
+  expect(readClaims(null, system)[0]?.evidence.faults).toEqual({ pause: 5 });
+});

@@ -75,9 +75,13 @@ function listClaims(file: string | null, system: System): readonly Claim[] {
   const promised = system.consistency;
   if (yaml === null || (claims === undefined && promised === undefined)) {
     const guarantee = describeGuarantee(system.workloads[0] ?? 'register', system);
-    if (guarantee === undefined) return [DEFAULT_CLAIM, PLANTED_BUG];
+    const claim = {
+      ...DEFAULT_CLAIM,
+      evidence: evidenceOf({ name: '' }, listPossibleFaults(system), system),
+    };
+    if (guarantee === undefined) return [claim, PLANTED_BUG];
     const name = guarantee.charAt(0).toUpperCase() + guarantee.slice(1);
-    return [{ ...DEFAULT_CLAIM, name, guarantee }, PLANTED_BUG];
+    return [{ ...claim, name, guarantee }, PLANTED_BUG];
   }
   const subject = isForSingleOperations(promised) ? 'Reads and writes' : 'Transactions';
   const entries =
@@ -186,9 +190,6 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
   const { consistency = usual } = entry;
   at(['consistency'], () => consistency && plan({ consistency }));
   const guarantee = describeGuarantee(workload ?? system.workloads[0] ?? 'register', system);
-  const possible = (system.faultList ? drawableFaults : possibleFaults)(system).filter(
-    (kind) => kind !== 'partition' || system.nodeCount !== 1,
-  );
   const faults = at(
     ['faults'],
     () => entry.faults && parseKinds(entry.faults.join() || 'none', system.ownFaults),
@@ -202,7 +203,9 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
     ...(guarantee && { guarantee }),
     ...(faults === undefined ? {} : { faults }),
     ...(scenario === undefined ? {} : { scenario: pathOf(scenario, yaml.path) }),
-    evidence: at(['evidence'], () => evidenceOf(entry, faults ?? possible, system)),
+    evidence: at(['evidence'], () =>
+      evidenceOf(entry, faults ?? listPossibleFaults(system), system),
+    ),
   };
   const decisive = ['scenario', 'faults', 'set'].find((key) => key in entry) ?? 'name';
   at([decisive], () => planRun({ seed: 1, system, ...optionsOf(claim) }));
@@ -213,13 +216,18 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
   return { ...claim, scenarioHash };
 }
 
+function listPossibleFaults(system: System): readonly FaultKind[] {
+  const kinds = (system.faultList ? drawableFaults : possibleFaults)(system);
+  return kinds.filter((kind) => kind !== 'partition' || system.nodeCount !== 1);
+}
+
 function pathOf(scenario: string, file: string): string {
   return isScenarioFile(scenario) ? resolve(dirname(file), scenario) : scenario;
 }
 
 /** @param possible the kinds of fault that the claim's runs can have */
 function evidenceOf(
-  { evidence = {}, scenario }: ClaimEntry,
+  { evidence = {}, scenario, faults: chosen }: ClaimEntry,
   possible: readonly FaultKind[],
   system: System,
 ): RequiredEvidence {
@@ -233,8 +241,9 @@ function evidenceOf(
     const fix = `Its runs can have: ${possible.join(', ')}`;
     throw new UsageError(`the runs of this claim never have the fault '${impossible}'. ${fix}`);
   }
+  const drawn = chosen === undefined ? drawableFaults(system) : possible;
   const byDefault = Object.entries(DEFAULT_EVIDENCE.faults).filter(
-    ([kind]) => scenario === undefined && possible.includes(kind),
+    ([kind]) => scenario === undefined && possible.includes(kind) && drawn.includes(kind),
   );
   return {
     operations: operations ?? DEFAULT_EVIDENCE.operations,

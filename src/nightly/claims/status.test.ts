@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import type { StoredNight } from '../night-folder.ts';
 import { BROKEN, nightOf, PROMISE, tallyOf, VALID, VIOLATION } from '../testing/nights.ts';
-import { statusOf } from './status.ts';
+import type { Claim } from './claim.ts';
+import * as status from './status.ts';
+
+const statusOf = (claim: Claim, nights: readonly StoredNight[]) =>
+  status.statusOf(claim, nights.reduce(status.addEvidence, []), nights.at(-1) ?? null);
 
 const night = (number: number, ...results: Parameters<typeof tallyOf>[1][]) =>
   nightOf(number, { tallies: [tallyOf(PROMISE, ...results), tallyOf(BROKEN, ...results)] });
@@ -83,7 +88,7 @@ describe('a claim', () => {
     const found = { ...VIOLATION, run: 'run-2' };
     const { state, example } = statusOf(PROMISE, [night(1, VALID, found, VALID)]);
     expect(state).toBe('refuted');
-    expect(example).toEqual({ folder: 'results/night-1', run: 'run-2' });
+    expect(example).toBe('night-1/run-2');
   });
 
   it('that expects a violation is never upheld', () => {

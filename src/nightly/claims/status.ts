@@ -1,8 +1,9 @@
+import { basename } from 'node:path';
 import { RULE_NAMES } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
 import { isRuleInDoubt } from '../../run/findings/finding.ts';
 import type { StoredNight } from '../night-folder.ts';
-import type { Tally } from '../records.ts';
+import type { Evidence, Tally } from '../records.ts';
 import { countRefutations, emptyTally, sumOf } from '../tally.ts';
 import { type Claim, conditionsOf } from './claim.ts';
 
@@ -19,44 +20,75 @@ export interface ClaimStatus {
   readonly progress: number;
   /** The evidence that lacks most, such as `12 of 50 crash faults`; null if nothing is missing. */
   readonly missing: string | null;
-  /** The latest run that was kept, of those that decided the state. */
-  readonly example: { readonly folder: string; readonly run: string } | null;
+  /** The latest run that was kept, of those that decided the state. It begins with its night's folder. */
+  readonly example: string | null;
+}
+
+/** The evidence of so many versions is kept, because branches and reverts return to them. */
+const MAX_VERSIONS = 20;
+
+/** Adds what a night has done for its claims. */
+export function addEvidence(
+  known: readonly Evidence[],
+  { folder, night }: StoredNight,
+): readonly Evidence[] {
+  const { version } = night;
+  const isOf = (tally: Tally) => (one: Evidence) =>
+    one.version === version &&
+    one.tally.claim === tally.claim &&
+    one.tally.conditions === tally.conditions;
+  const added = night.tallies.map((tally): Evidence => {
+    const before = known.find(isOf(tally))?.tally;
+    const kept = Object.entries(tally.examples).map(([kind, run]) => [
+      kind,
+      `${basename(folder)}/${run}`,
+    ]);
+    const examples = { ...before?.examples, ...Object.fromEntries(kept) };
+    const sum = before === undefined ? tally : sumOf([before, tally]);
+    const doubt = tally.inconclusive?.find(({ what }) => isRuleInDoubt(what))?.what;
+    return { version, tally: { ...sum, inconclusive: [], examples }, doubt };
+  });
+  const all = [
+    ...known.filter((one) => !night.tallies.some((tally) => isOf(tally)(one))),
+    ...added,
+  ];
+  const versions = [...new Set(all.map((one) => one.version).reverse())].slice(0, MAX_VERSIONS);
+  return all.filter((one) => versions.includes(one.version));
 }
 
 /**
- * The state of a claim after some nights. Evidence counts only for the version of the store that
- * the last night tested. An expected violation has to be found in the last night itself.
+ * The state of a claim. Evidence counts only for the version of the store that the last night tested.
+ * An expected violation has to be found in that night itself.
+ *
+ * @param known with that of the last night
  */
-export function statusOf(claim: Claim, nights: readonly StoredNight[]): ClaimStatus {
-  const version = nights.at(-1)?.night.version;
+export function statusOf(
+  claim: Claim,
+  known: readonly Evidence[],
+  last: StoredNight | null,
+): ClaimStatus {
   const isExpected = claim.expect === 'violation';
   // Stored nights may lack the hash of a scenario. They count until a night has recorded one.
-  const hasHash = nights.some(({ night }) =>
-    night.tallies.some(
-      (one) => one.claim === claim.name && one.conditions.includes('"scenarioHash"'),
-    ),
+  const hasHash = known.some(
+    ({ tally }) => tally.claim === claim.name && tally.conditions.includes('"scenarioHash"'),
   );
   const stored = hasHash ? claim : { ...claim, scenarioHash: undefined };
-  const counted = (isExpected ? nights.slice(-1) : nights).flatMap(({ folder, night }) => {
-    const tally = night.version === version ? tallyIn(night.tallies, stored) : undefined;
-    return tally === undefined ? [] : [{ folder, tally }];
-  });
-  const total = sumOf([emptyTally(claim), ...counted.map(({ tally }) => tally)]);
-  const parts = partsOf(claim, total, counted.at(-1)?.tally);
-  const least = parts.reduce((a, b) => (b.progress < a.progress ? b : a));
+  const counted = (isExpected && last ? addEvidence([], last) : known).find(
+    ({ version, tally }) => version === last?.night.version && tallyIn([tally], stored),
+  );
+  const total = sumOf([emptyTally(claim), ...(counted ? [counted.tally] : [])]);
+  const least = partsOf(claim, total, counted?.doubt).reduce((a, b) =>
+    b.progress < a.progress ? b : a,
+  );
   const isRefuted = countRefutations(total) > 0;
   const isUpheld = !isExpected && least.progress >= 1;
-  const example = counted.findLast(
-    ({ tally }) => tally.examples[isRefuted ? 'violation' : 'valid'],
-  );
-  const run = example?.tally.examples[isRefuted ? 'violation' : 'valid'];
   return {
     claim,
     state: isRefuted ? 'refuted' : isUpheld ? 'upheld' : 'not shown',
     total,
     progress: isRefuted ? 1 : Math.min(1, least.progress),
     missing: isRefuted || isUpheld ? null : least.text,
-    example: example === undefined || run === undefined ? null : { folder: example.folder, run },
+    example: total.examples[isRefuted ? 'violation' : 'valid'] ?? null,
   };
 }
 
@@ -69,12 +101,11 @@ export function tallyIn(tallies: readonly Tally[], claim: Claim): Tally | undefi
 function partsOf(
   { expect, evidence }: Claim,
   { operations, timeMs, faults, situations, rules, runs }: Tally,
-  latest: Tally | undefined,
+  doubt: string | undefined,
 ): readonly [Part, ...Part[]] {
   if (expect === 'violation') return [{ progress: 0, text: 'no violation was found yet' }];
   // No number of other runs outweighs a doubt. The user may have settled that of an earlier night.
-  const doubt = latest?.inconclusive?.find(({ what }) => isRuleInDoubt(what));
-  if (doubt) return [{ progress: 0, text: doubt.what }];
+  if (doubt !== undefined) return [{ progress: 0, text: doubt }];
   const [unitMs, unit] =
     Math.min(timeMs, evidence.timeMs) < 120_000 ? [1000, 'seconds'] : [60_000, 'minutes'];
   const inUnits = (ms: number) => Math.floor(ms / unitMs);

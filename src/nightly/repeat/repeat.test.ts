@@ -2,18 +2,18 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { bundledSystem } from '../../systems/index.ts';
 import { makeClaimReproducer } from '../bugs/reproducers.ts';
 import { Runner } from '../runs/runner.ts';
-import { lineOf, PROMISE, VALID } from '../testing/nights.ts';
+import { lineOf, PROMISE, VALID, VIOLATION } from '../testing/nights.ts';
 import { repeatFailure } from './repeat.ts';
 
 const reproducer = makeClaimReproducer(lineOf(1));
 const ALWAYS_FAILED = { runs: 10, failed: 10, passed: 0, costMs: 10 };
 const BUG = {
   name: 'bug',
-  symptom: null,
-  what: 'stale read',
-  others: [],
+  version: { version: 'new', commit: null },
+  isVague: false,
+  needsRules: false,
+  identify: () => 'unknown' as const,
   replays: [],
-  folder: 'unused',
   evidence: {
     reproducers: [reproducer],
     samples: [{ reproducer: reproducer.id, version: 'old', ...ALWAYS_FAILED }],
@@ -24,13 +24,23 @@ const BUG = {
 };
 
 test.each([
-  ['prove a fix', false, 'fixed'],
-  ['prove nothing while an open bug looks alike', true, 'cannot tell yet'],
-])('enough passed runs of a changed store %s', async (_, hasTwin, result) => {
-  const run = vi.spyOn(Runner.prototype, 'run').mockResolvedValue(VALID);
+  ['verify a fix', VALID, {}, 'fixed'],
+  ['verify it beside a known bug', VIOLATION, { identify: () => 'other bug' as const }, 'fixed'],
+  ['verify nothing beside a new failure', VIOLATION, {}, 'cannot tell yet'],
+  [
+    'verify nothing about a rule that they did not check',
+    VALID,
+    { needsRules: true },
+    'cannot tell yet',
+  ],
+])('passed runs of a changed store %s', async (_, first, changes, result) => {
+  const run = vi
+    .spyOn(Runner.prototype, 'run')
+    .mockResolvedValue(VALID)
+    .mockResolvedValueOnce(first);
   onTestFinished(() => run.mockRestore());
   const outcome = await repeatFailure({
-    subject: { ...BUG, hasTwin },
+    subject: { ...BUG, ...changes },
     claims: [PROMISE],
     systems: [bundledSystem('sim')],
     source: { definition: null },
@@ -42,10 +52,6 @@ test.each([
     commandOf: () => '',
     onProgress: () => {},
   });
-  const { runs } = outcome;
-  expect(outcome).toMatchObject({
-    result,
-    isBlocked: hasTwin,
-    proof: { needed: runs, passed: runs },
-  });
+  expect(outcome.result).toBe(result);
+  if (result !== 'fixed') expect(outcome.isBlocked).toBe(true);
 });

@@ -1,22 +1,16 @@
 import { randomInt } from 'node:crypto';
 import { Stop } from '../../run/stop.ts';
 import { Budget } from '../budget.ts';
-import {
-  type BugEvidence,
-  chooseTrial,
-  count,
-  judgeBug,
-  type Proof,
-  type Sample,
-} from '../bugs/measure.ts';
+import { type BugEvidence, chooseTrial, count, judgeBug, type Proof } from '../bugs/measure.ts';
 import { restoreClaim } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
-import type { Job, RepeatLine, Reproducer, RunResult } from '../records.ts';
-import { makeReportKey } from '../runs/run-in-folder.ts';
+import type { Job, RepeatLine, Reproducer, RunResult, Sample } from '../records.ts';
+import { listReportKeys } from '../runs/run-in-folder.ts';
 import { Runner, type RunnerRequest } from '../runs/runner.ts';
-import { isDisguisedIn, isShownBy, type Subject } from './subject.ts';
+import { hasCheckedRules } from '../tally.ts';
+import type { Subject } from './subject.ts';
 
-/** Without a rate, no number of runs proves a fix. So many look whether the failure is still there. */
+/** Without a rate, no number of runs verifies a fix. So many look whether the failure is still there. */
 const RUNS_WITHOUT_RATE = 20;
 
 /** A failure to repeat, and the means to do it. */
@@ -36,7 +30,7 @@ export interface RepeatOutcome {
   readonly result: 'reproduced' | 'fixed' | 'cannot tell yet';
   /** Whether this version of the store is known to have the bug. */
   readonly isUnchanged: boolean;
-  /** Whether more runs would prove nothing, because another failure stops them all, or looks alike. */
+  /** Whether more runs would prove nothing, because another failure stops them all, or is a new one. */
   readonly isBlocked: boolean;
   /** With earlier measurements. Null if no rate is known. */
   readonly proof: Proof | null;
@@ -46,7 +40,7 @@ export interface RepeatOutcome {
   readonly example: (RunResult & { readonly seed: number }) | null;
   /** The first run of each kind that neither passed nor showed it, with their number. */
   readonly others: readonly (RunResult & { readonly runs: number })[];
-  /** What was measured, for `repeats.jsonl`. */
+  /** What was measured, for the ledger. */
   readonly lines: readonly RepeatLine[];
 }
 
@@ -71,6 +65,7 @@ class Repetition {
   #example: RepeatOutcome['example'] = null;
   #measuredUntilMs = Number.POSITIVE_INFINITY;
   #runs = 0;
+  #hasUnknownFailure = false;
 
   constructor(request: RepeatRequest) {
     const { subject, claims, systems, results, budgetMs, stop } = request;
@@ -102,7 +97,7 @@ class Repetition {
       const shown = this.#example === null ? [] : [this.#example];
       const wanted = {
         verdicts: [],
-        known: [...shown, ...this.#others.values()].map(makeReportKey),
+        known: [...shown, ...this.#others.values()].flatMap(listReportKeys),
       };
       const startMs = performance.now();
       const result = await this.#budget.measure(cluster, 0, () =>
@@ -134,8 +129,10 @@ class Repetition {
 
   #note({ seed, why, reproducer }: Job, result: RunResult, costMs: number): void {
     const { subject, measureMs, onProgress } = this.#request;
-    const isShown = isShownBy(subject, result);
-    const isPassed = result.verdict === 'valid';
+    const identity = result.verdict === 'violation' ? subject.identify(result) : null;
+    const isShown = identity === 'subject';
+    const isPassed = result.verdict === 'valid' && (!subject.needsRules || hasCheckedRules(result));
+    this.#hasUnknownFailure ||= identity === 'unknown';
     this.#runs++;
     if (why === 'trial' && reproducer !== undefined) {
       const counts = { runs: 1, passed: Number(isPassed), failed: Number(isShown) };
@@ -152,8 +149,9 @@ class Repetition {
       this.#measuredUntilMs = performance.now() + measureMs;
       if (measureMs === 0) this.#end.set();
     } else if (!isShown && !isPassed) {
-      const first = this.#others.get(makeReportKey(result)) ?? { ...result, runs: 0 };
-      this.#others.set(makeReportKey(result), { ...first, runs: first.runs + 1 });
+      const [key = ''] = listReportKeys(result);
+      const first = this.#others.get(key) ?? { ...result, runs: 0 };
+      this.#others.set(key, { ...first, runs: first.runs + 1 });
     }
     onProgress(this.#conclude());
   }
@@ -174,22 +172,22 @@ class Repetition {
     const { subject } = this.#request;
     const { name, evidence: before } = subject;
     const others = [...this.#others.values()];
-    const isInDoubt = subject.hasTwin || others.some((other) => isDisguisedIn(subject, other));
     const evidence = this.#gatherEvidence();
     const { state, proof } = judgeBug(evidence);
     const isReproduced = this.#example !== null;
     // A stop may have come before the old seeds had run.
-    const isFixed = state === 'fixed' && !isInDoubt && !this.#end.stopped;
+    const isFixed = state === 'fixed' && !this.#hasUnknownFailure && !this.#end.stopped;
     const own = { ...before, samples: this.#samples };
     const lines = this.#reproducers.map((one) => ({
       bug: name,
+      ...subject.version,
       ...count(own, one, [before.version]),
       isReproduced,
     }));
     return {
       result: isReproduced ? 'reproduced' : isFixed ? 'fixed' : 'cannot tell yet',
       isUnchanged: before.badVersions.includes(before.version),
-      isBlocked: state === 'fixed' ? isInDoubt : chooseTrial(evidence) === null,
+      isBlocked: state === 'fixed' ? this.#hasUnknownFailure : chooseTrial(evidence) === null,
       proof,
       runs: this.#runs,
       example: this.#example,

@@ -34,8 +34,7 @@ export interface WantedRuns {
   /** All with these verdicts. */
   readonly verdicts: readonly Verdict[];
   /**
-   * And each that is not valid, unless its `makeReportKey` is listed here, because the night has a
-   * report of it.
+   * And each that is not valid, unless all its `listReportKeys` are listed here.
    */
   readonly known: readonly string[];
 }
@@ -44,16 +43,19 @@ export function isWanted({ verdicts, known }: WantedRuns, file: VerdictFile): bo
   const key = readFirstKey(file);
   // A driver may end every run of a night in the same way, and one report of that is enough.
   if (verdicts.includes(file.verdict) && !isStrayError(key)) return true;
-  const facts = file.verdict === 'violation' ? { symptom: readSymptom(file) } : undefined;
-  return file.verdict !== 'valid' && !known.includes(makeReportKey({ what: key, facts }));
+  const facts = file.verdict === 'violation' ? { symptoms: file.symptoms } : undefined;
+  return (
+    file.verdict !== 'valid' &&
+    listReportKeys({ what: key, facts }).some((one) => !known.includes(one))
+  );
 }
 
-/** Runs with the same key need only one report. */
-export function makeReportKey(run: {
+/** A run needs a report unless there is one for each of its keys. */
+export function listReportKeys(run: {
   readonly what: string;
-  readonly facts?: Pick<FailureFacts, 'symptom'> | undefined;
-}): string {
-  return formatSymptom(run.facts?.symptom ?? { kind: run.what });
+  readonly facts?: Pick<FailureFacts, 'symptoms'> | undefined;
+}): readonly string[] {
+  return run.facts?.symptoms?.map(formatSymptom) ?? [run.what];
 }
 
 /** Runs one seed. Its records stay in the folder of the night if they are wanted. */
@@ -97,6 +99,7 @@ export function summarizeRun(
     ...(verdict === 'violation' && {
       facts: {
         symptom: readSymptom(file),
+        symptoms: file.symptoms,
         findings: [...new Set(readFindings(file).map(({ key }) => key))],
         faults: listFaultsBefore(file, scenario),
       },

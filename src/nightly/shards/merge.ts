@@ -2,27 +2,27 @@ import { cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { inflect } from '../../../checker/plural.ts';
 import { UsageError } from '../../base/errors.ts';
-import { isRunning, thisProcess } from '../../base/process-identity.ts';
+import { thisProcess } from '../../base/process-identity.ts';
 import { writeReport } from '../../report/write.ts';
 import { omitVerdict } from '../../run/findings/wording.ts';
 import { foldersIn, RUN_FILES, unwritable } from '../../run/records/folder.ts';
 import { listSingleRuns } from '../../run/records/list.ts';
 import { addTrials } from '../bugs/reproducers.ts';
+import { enterNight } from '../ledger/bookkeeper.ts';
+import { handOver, isGoingOn, readBooks } from '../ledger/books.ts';
 import type { NightOutcome } from '../night.ts';
 import {
   makeNightFolder,
   readNightFolder,
   readNightFolders,
-  readNights,
   type StoredNight,
   saveFailures,
-  saveNight,
 } from '../night-folder.ts';
-import { type Promises, writeIndex } from '../page.ts';
+import { type Promises, recordResult, writeIndex } from '../page.ts';
 import type { NightRecord, Tally } from '../records.ts';
 import { isNightOf, recordStore, type StoreIdentity } from '../store-identity.ts';
-
 import { sumOf } from '../tally.ts';
+import { listSeedRanges } from './shard.ts';
 
 /** The shards to merge into one night, and the claims that they tested. */
 export interface MergeRequest {
@@ -35,7 +35,7 @@ export interface MergeRequest {
 
 /**
  * Makes one night of its shards, in the results folder. The shards stay as they are. If some of
- * them were merged before, the new night replaces the old one.
+ * them were merged into the last night, the new night replaces that.
  *
  * @throws UsageError if the shards do not belong together
  */
@@ -48,12 +48,21 @@ export function mergeShards(request: MergeRequest): NightOutcome {
       `there are no shards in ${folders.join(', ')}. Name the folders to which nightly --shard wrote its results.`,
     );
   checkMatch(store, first, shards);
-  const nights = readNights(results, store);
+  const books = readBooks(results, store);
+  expectOver(books.nights.filter(({ night }) => night.parts === undefined));
   const parts = shards.map(({ night }) => night.startedAt);
-  const before = nights.find(({ night }) => night.parts?.some((part) => parts.includes(part)));
+  const isMerged = books.last?.night.parts?.some((part) => parts.includes(part)) === true;
+  const before = isMerged ? books.last : null;
+  const earlier = isMerged ? books.before : books.ledger;
+  const merged = earlier.nights.find((one) => one.parts?.some((part) => parts.includes(part)));
+  if (merged !== undefined) {
+    throw new UsageError(
+      `these shards were merged into ${join(results, merged.name)}, and later nights have counted them. To merge them again, choose another folder with --results.`,
+    );
+  }
   const startedAt = parts.toSorted()[0] ?? first.night.startedAt;
   const folder = before?.folder ?? makeNightFolder(results, startedAt);
-  const number = before?.night.number ?? (nights.at(-1)?.night.number ?? 0) + 1;
+  const number = earlier.number + 1;
   const night: NightRecord = {
     ...sumOfShards(shards, first.night),
     ...recordStore(store, folder),
@@ -61,6 +70,8 @@ export function mergeShards(request: MergeRequest): NightOutcome {
     startedAt,
     parts,
     command,
+    bugs: {},
+    repeats: before?.night.repeats ?? [],
   };
   const failures = shards.flatMap((shard) => shard.failures);
   try {
@@ -71,14 +82,10 @@ export function mergeShards(request: MergeRequest): NightOutcome {
     throw unwritable(folder, error);
   }
   saveFailures(folder, failures);
-  const earlier = nights.filter((one) => one !== before && one.night.number < number);
-  const written = writeIndex(
-    [...earlier, { folder, night, failures, repeats: [] }],
-    store,
-    problemOf(shards),
-  );
-  const { verdict, sentence, summary, claims: rows } = written.page;
-  saveNight(folder, { ...night, verdict, sentence, summary, claims: rows });
+  const last = { folder, night, failures, repeats: before?.repeats ?? [] };
+  const ledger = enterNight(earlier, last);
+  const written = writeIndex({ ...books, last, before: earlier, ledger }, store, problemOf(shards));
+  handOver(books, folder, { ...night, ...recordResult(written.page) });
   return { folder, ...written };
 }
 
@@ -120,12 +127,8 @@ function checkMatch(
       `the shards tested ${tested}. Name the store with --system, as you did for the shards.`,
     );
   }
+  expectOver(shards);
   for (const { folder, night } of shards) {
-    if (night.endedAt === null && isRunning(night.harness) === true) {
-      throw new UsageError(
-        `process ${night.harness.pid} is still working on ${folder}. Wait for it.`,
-      );
-    }
     const differs =
       night.shard?.count !== first.night.shard?.count
         ? 'are parts of different wholes'
@@ -139,6 +142,15 @@ function checkMatch(
       `${first.folder} and ${folder} ${differs}. Merge only shards of one night.`,
     );
   }
+}
+
+/** @throws UsageError if a process is still working on one of them */
+function expectOver(nights: readonly StoredNight[]): void {
+  const busy = nights.find(isGoingOn);
+  if (busy === undefined) return;
+  throw new UsageError(
+    `process ${busy.night.harness.pid} is still working on ${busy.folder}. Wait for it.`,
+  );
 }
 
 /** Says which shards have not done their part, and how to repeat one; null if all have. */
@@ -191,6 +203,7 @@ function sumOfShards(shards: readonly StoredNight[], first: NightRecord): NightR
     busyMs: sum(({ busyMs }) => busyMs),
     seeds: sum(({ seeds }) => seeds),
     trialSeeds: sum(({ trialSeeds }) => trialSeeds),
+    seedRanges: nights.flatMap(listSeedRanges),
     running: [],
     leftOut: Object.assign({}, ...nights.map(({ leftOut }) => leftOut)),
     trials: addTrials(nights.flatMap(({ trials }) => trials)),

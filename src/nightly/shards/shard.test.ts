@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
-import { collectBugs } from '../bugs/collect.ts';
 import { nextJob } from '../plan.ts';
-import { lineOf, nightOf, PROMISE } from '../testing/nights.ts';
+import { lineOf, nightOf, PROMISE, situationOf } from '../testing/nights.ts';
 import { ownsSeed, parseShard, seedAt } from './shard.ts';
 
 it('machines that share a night never run the same seed, wherever they begin', () => {
@@ -22,15 +21,7 @@ it('only one machine repeats a failure of the night before', () => {
   const before = [nightOf(1, {}, [lineOf(7)])];
   const repeats = (index: number) => {
     const current = nightOf(2, { shard: { index, count: 2 } });
-    const situation = {
-      claims: [PROMISE],
-      bugs: collectBugs(before),
-      errors: [],
-      hasTimeForBugs: false,
-      earlier: before,
-      current,
-    };
-    return nextJob({ ...situation, cluster: 'sim', isMain: true })?.seed;
+    return nextJob(situationOf([...before, current], [PROMISE]))?.seed;
   };
   expect([repeats(1), repeats(2)]).toEqual([undefined, 7]);
 });

@@ -44,3 +44,15 @@ export function seedAt(firstSeed: number, number: number, shard: Shard = ALONE):
   const rounds = Math.floor(SEEDS / count);
   return (round % rounds) * count + index - 1;
 }
+
+/** The seeds that the runs of claims in a night may have used. */
+export function listSeedRanges(night: {
+  readonly firstSeed: number;
+  readonly seeds: number;
+  readonly shard?: Shard;
+  readonly seedRanges?: readonly (readonly [number, number])[];
+}): readonly (readonly [from: number, to: number])[] {
+  const { firstSeed, seeds, shard, seedRanges } = night;
+  const from = seedAt(firstSeed, 0, shard);
+  return seedRanges ?? (seeds === 0 ? [] : [[from, from + (seeds - 1) * (shard?.count ?? 1) + 1]]);
+}

@@ -1,9 +1,14 @@
-import type { FaultKind } from '../../nemesis/fault-record.ts';
+import type { NightPage } from '../../report/night/night-page-data.ts';
+import type { FoundSymptom } from '../../run/findings/symptom.ts';
 import { makeClaimReproducer } from '../bugs/reproducers.ts';
+import { assessBug } from '../bugs/standing.ts';
 import type { Claim } from '../claims/claim.ts';
 import { conditionsOf, DEFAULT_CLAIM } from '../claims/claim.ts';
+import { keepBooks } from '../ledger/books.ts';
+import { Lineage } from '../ledger/lineage.ts';
 import type { StoredNight } from '../night-folder.ts';
-import type { Promises } from '../page.ts';
+import { makePage, type Promises } from '../page.ts';
+import type { Situation } from '../plan.ts';
 import type { FailureLine, NightRecord, RunResult, Tally, Trials } from '../records.ts';
 import { emptyTally, withRun } from '../tally.ts';
 
@@ -47,15 +52,40 @@ export function makeTrials(runs: number, passed: number = runs): Trials {
   return { reproducer: makeClaimReproducer(lineOf(0)).id, runs, passed, costMs: 1000 * runs };
 }
 
-/** A violation with a symptom, after these faults. */
-export function bugLine(
-  seed: number,
-  kind: string,
-  faults: readonly FaultKind[] = ['partition'],
-  changes: Partial<FailureLine> = {},
-): FailureLine {
-  const findings = [changes.what ?? VIOLATION.what];
-  return lineOf(seed, { facts: { symptom: { kind }, findings, faults }, ...changes });
+/** A violation with a finding for each symptom. A text is a kind of wrong answer. */
+export function bugLine(seed: number, ...found: readonly [Found, ...Found[]]): FailureLine {
+  const complete = (one: Found): FoundSymptom =>
+    typeof one === 'string' ? { kind: one, group: 'answer', what: VIOLATION.what } : one;
+  const symptoms = found.map(complete);
+  const { kind, detail, what } = complete(found[0]);
+  const symptom = { kind, ...(detail && { detail }) };
+  return lineOf(seed, { what, facts: { symptom, symptoms, findings: [what], faults: [] } });
+}
+
+type Found = string | FoundSymptom;
+
+export function thrownIn(name: string): FoundSymptom {
+  return { kind: 'TypeError', detail: `in ${name}`, what: 'uncaught exception' };
+}
+
+/** The books after these nights. */
+export function booksOf(nights: readonly StoredNight[]): Parameters<typeof makePage>[0] {
+  const { last, ...books } = keepBooks(nights);
+  if (last === null) throw new Error('there is no night');
+  return { ...books, last, gaps: [] };
+}
+
+/** The page of the last of these nights. */
+export function pageOf(nights: readonly StoredNight[], promises: Promises): NightPage {
+  return makePage(booksOf(nights), promises);
+}
+
+/** What the last of these nights knows when it chooses a run. */
+export function situationOf(nights: readonly StoredNight[], claims: readonly Claim[]): Situation {
+  const { ledger, last: current } = booksOf(nights);
+  const lineage = new Lineage(ledger, current.night);
+  const bugs = ledger.bugs.map((bug) => assessBug(bug, ledger, lineage));
+  return { ...ledger, claims, bugs, current, cluster: 'sim', isMain: true, hasTimeForBugs: false };
 }
 
 /** A line of a seed that failed. */
@@ -83,7 +113,7 @@ export function nightOf(
   changes: Partial<NightRecord> = {},
   failures: readonly FailureLine[] = [],
 ): StoredNight {
-  const day = String(number).padStart(2, '0');
+  const day = new Date(Date.UTC(2026, 0, number)).toISOString().slice(0, 10);
   const night: NightRecord = {
     format: 3,
     number,
@@ -92,8 +122,8 @@ export function nightOf(
     commit: null,
     verdict: 'valid',
     sentence: '',
-    startedAt: `2026-01-${day}T01:00:00Z`,
-    endedAt: `2026-01-${day}T02:00:00Z`,
+    startedAt: `${day}T01:00:00Z`,
+    endedAt: `${day}T02:00:00Z`,
     budgetMs: 3_600_000,
     spentMs: 3_600_000,
     busyMs: 3_500_000,

@@ -1,6 +1,6 @@
 /**
  * What a night says first. The log, GitHub's summary, JUnit and the page all show these words, in
- * this order: new bugs, open ones, proven fixes, and what was not checked.
+ * this order: new bugs, open ones, verified fixes, and what was not checked.
  */
 
 import { inflect } from '../../../checker/plural.ts';
@@ -39,15 +39,14 @@ export function isNewBug({ isNew, link, state }: BugRow): boolean {
 }
 
 export function briefBug(bug: BugRow): BugBrief {
-  const { state, link, perhaps, simplest, examples, command, bisect } = bug;
+  const { state, link, simplest, examples, command, bisect } = bug;
   const isOver = state === 'fixed';
   const facts: readonly (BugFact | false)[] = [
     state !== 'open' && ['state', describeState(bug)],
     ['since', describeSince(bug)],
     ['rate', describeRates(bug)],
     simplest !== null && !isOver && ['needs', describeNeeds(simplest)],
-    bug.variants.length > 0 && !isOver && ['rarely', bug.variants.join('; ')],
-    perhaps.length > 0 && !isOver && ['perhaps', `the same as ${perhaps.join(' or ')}`],
+    bug.variants.length > 0 && !isOver && ['also', bug.variants.join('; ')],
     link !== null && ['known', link],
   ];
   const commands: readonly (BugFact | false)[] = [
@@ -63,41 +62,42 @@ export function briefBug(bug: BugRow): BugBrief {
   };
 }
 
-/** `not reproduced in 40 of 180 runs`. */
+/** `not verified as fixed: 40 runs have passed, and 180 must`. */
 export function describeProgress({
   proof,
 }: {
   readonly proof: { readonly passed: number; readonly needed: number } | null;
 }): string {
   if (proof === null) return 'not reproduced, but its rate was never measured';
-  return `not reproduced in ${count(proof.passed)} of ${countNoun(proof.needed, 'run')}`;
+  if (proof.passed >= proof.needed) return 'not reproduced, but it has shown at this very commit';
+  return `not verified as fixed: ${countNoun(proof.passed, 'run has', 'runs have')} passed, and ${count(proof.needed)} must`;
 }
 
 function describeState(bug: BugRow): string {
   const { state, proof, fixedIn } = bug;
   if (state === 'untested') return 'not tested, because no claim has its settings any more';
+  if (state === 'other branch') return 'it has shown only on commits that do not lead to this one';
+  const order = bug.isByOrder ? '. Git lacks the history, so the order of nights decides' : '';
   if (state === 'fixed' && proof !== null) {
-    const where = fixedIn?.commit ? ` by commit ${fixedIn.commit}` : '';
-    return `fixed${where}: ${count(proof.passed)} fresh runs have passed, as its rate demands`;
-  }
-  if (proof !== null && proof.passed >= proof.needed) {
-    return `${describeProgress(bug)}, but another bug looks alike`;
+    const { commit, after } = fixedIn ?? {};
+    const where = commit && after ? ` in ${after}..${commit}` : '';
+    return `fixed${where}: ${count(proof.passed)} fresh runs have passed, as its rate demands${order}`;
   }
   const unclear = proof?.unclear ?? 0;
   const others =
     unclear === 0
       ? ''
       : `; ${countNoun(unclear, 'other run')} failed in another way or proved nothing`;
-  return `the store has changed, and the bug is ${describeProgress(bug)}${others}`;
+  return `the store has changed, and the bug is ${describeProgress(bug)}${others}${order}`;
 }
 
 function describeSince({ since, firstBad, lastGood }: BugRow): string {
   const night = `the night of ${since.slice(0, 10)}`;
   if (firstBad === null) return night;
-  const first = `commit ${firstBad} at the latest (${night})`;
-  if (lastGood === null) return `${first}; no night has tested an older version`;
-  const doubt = lastGood.isCertain ? '' : ', but these are too few to rule it out';
-  return `${first}; not seen in ${countNoun(lastGood.runs, 'run')} before, back to ${lastGood.commit}${doubt}`;
+  if (lastGood === null || lastGood.runs === 0)
+    return `commit ${firstBad} or earlier; first seen in ${night}`;
+  const doubt = lastGood.isCertain ? '' : ', which are too few to rule it out';
+  return `${lastGood.commit}..${firstBad}; first seen in ${night}, and in none of ${countNoun(lastGood.runs, 'run')} before${doubt}`;
 }
 
 /** `3 of 57 usual runs`. */
@@ -109,7 +109,14 @@ export function describeRate({
   return `${count(failed)} of ${count(runs)} ${SOURCES[source]}`;
 }
 
-function describeRates({ rate, proof }: BugRow): string {
+function describeRates({ rate, rateHere: here, proof }: BugRow): string {
+  if (here !== null) {
+    const before = `${count(rate.failed - here.failed)} of ${count(rate.runs - here.runs)}`;
+    const now = describeRate({ ...here, source: 'claim' });
+    return here.hasJumped
+      ? `jumped to ${now}, from ${before} on other versions. A second mistake may have this symptom`
+      : `${now}, and ${before} on other versions`;
+  }
   const rates = [
     { ...rate, source: 'claim' } as const,
     ...(proof?.source === 'claim' ? [] : [proof]),
@@ -123,9 +130,15 @@ function describeNeeds({ faults, isMinimal }: NonNullable<BugRow['simplest']>): 
   return isMinimal ? faults.join(', ') : `at most ${faults.join(', ')}`;
 }
 
-/** What the user should change in `knownBugs`. */
-export function adviseOnKnownBugs({ knownBugs }: Pick<NightPage, 'knownBugs'>): readonly string[] {
+/** What a night does not know of earlier ones, and what the user should change in `knownBugs`. */
+export function listNotices({ knownBugs, gaps, nights }: NightPage): readonly string[] {
   return [
+    ...gaps,
+    ...(nights.length === 1 && gaps.length === 0
+      ? [
+          'The results folder has no earlier night of this store, so all bugs are new, and evidence starts from zero.',
+        ]
+      : []),
     ...knownBugs.fixed.map(
       (name) => `${name} is fixed. Remove it from knownBugs in splitbrain.yaml.`,
     ),

@@ -14,6 +14,7 @@ const BADGES = {
   known: 'inconclusive',
   'not reproduced': 'inconclusive',
   untested: 'inconclusive',
+  'other branch': 'inconclusive',
   fixed: 'valid',
 } as const satisfies Record<BugBrief['status'], string>;
 

@@ -63,25 +63,27 @@ export interface BugRow {
   readonly name: string;
   /** Its symptom, such as `stale read`. */
   readonly title: string;
-  /** Other symptoms that it has shown now and then. */
+  /** Its other symptoms. */
   readonly variants: readonly string[];
   /**
    * `not reproduced`: the store has changed, but too few runs have passed since. `untested`: no
-   * claim has its settings any more.
+   * claim has its settings any more. `other branch`: it has shown only on commits that do not lead here.
    */
-  readonly state: 'open' | 'not reproduced' | 'fixed' | 'untested';
-  /** Whether the last night found it first. */
+  readonly state: 'open' | 'not reproduced' | 'fixed' | 'untested' | 'other branch';
+  /** Whether the state rests on the order of nights, because Git lacks their commits. */
+  readonly isByOrder: boolean;
+  /** Whether it shows, and the last finished night that leads here has not listed it. */
   readonly isNew: boolean;
   /** Its link in `knownBugs`; null if it is not listed there. */
   readonly link: string | null;
-  /** The names of other bugs that may have the same cause. */
+  /** Always empty. */
   readonly perhaps: readonly string[];
   /** The claims under which it was found. */
   readonly claims: readonly string[];
   /** The start of the night that found it first, and of the last one that did; ISO 8601. */
   readonly since: string;
   readonly lastSeen: string;
-  /** The first commit that is known to have it; null outside of Git. */
+  /** The first commit that is known to have it, or to have it again; null if no clean tree has shown it. */
   readonly firstBad: string | null;
   /**
    * The last commit without it, with the runs that passed from there on. `isCertain` is false if
@@ -92,11 +94,17 @@ export interface BugRow {
     readonly runs: number;
     readonly isCertain: boolean;
   } | null;
-  /** The night that proved its fix, and its commit; null if none has. */
-  readonly fixedIn: { readonly startedAt: string; readonly commit: string | null } | null;
+  /** The night that verified its fix, its commit, and the last commit with the bug; null if none has. */
+  readonly fixedIn: {
+    readonly startedAt: string;
+    readonly commit: string | null;
+    readonly after: string | null;
+  } | null;
   /** In the usual runs of its claims. */
   readonly rate: BugRate;
-  /** The runs that prove a fix soonest; null if none has failed with a fresh seed. */
+  /** The part of that on this version; null unless other versions have a part too. */
+  readonly rateHere: (BugRate & { readonly hasJumped: boolean }) | null;
+  /** The runs that verify a fix soonest; null if none has failed with a fresh seed. */
   readonly proof:
     | (BugRate & {
         readonly source: 'claim' | 'original' | 'simplest' | 'borrowed';
@@ -120,7 +128,7 @@ export interface BugRow {
   readonly examples: readonly [BugExample, ...BugExample[]];
   /** Runs it against the code as it is then. */
   readonly command: string;
-  /** Finds the commit that brought it; null without two different commits, or beside an older bug that looks alike. */
+  /** Finds the commit that brought it; null without two different commits. */
   readonly bisect: string | null;
   /** For each of the page's nights, the runs that showed it; null before it was found. */
   readonly nights: readonly { readonly failed: number; readonly state: BugRow['state'] | null }[];
@@ -211,10 +219,12 @@ export interface NightPage {
   readonly claims: readonly ClaimRow[];
   /** The bug that the night planted in its own clients; null if a claim expects a violation. */
   readonly plantedBug: { readonly isFound: boolean; readonly runs: number } | null;
-  /** New ones first, then open ones, then those that this night has proven to be fixed. */
+  /** New ones first, then open ones, then those that this night has verified as fixed. */
   readonly bugs: readonly BugRow[];
   /** The entries of `knownBugs` that can be removed, or that no night here has found. */
   readonly knownBugs: { readonly fixed: readonly string[]; readonly unseen: readonly string[] };
+  /** What is missing from the ledger, in sentences. */
+  readonly gaps: readonly string[];
   /** The bugs for each claim, and the errors. New ones first, fixed ones last. */
   readonly failures: readonly FailureRow[];
   /** What it could not use, such as containers or a kind of fault, each with the reason. */

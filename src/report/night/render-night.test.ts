@@ -26,6 +26,8 @@ const BUG: BugRow = {
   isNew: true,
   link: null,
   perhaps: [],
+  isByOrder: false,
+  rateHere: null,
   claims: ['Reads by lease'],
   since: FAILURE.since,
   lastSeen: FAILURE.since,
@@ -92,6 +94,7 @@ function page(changes: Partial<NightPage> = {}): string {
     plantedBug: null,
     bugs: [],
     knownBugs: { fixed: [], unseen: [] },
+    gaps: [],
     failures: [],
     inconclusive: [],
     nights: [night],
@@ -140,13 +143,13 @@ describe('the page of a night', () => {
     });
     const inOrder = [
       'New bugs',
-      'commit abc1234',
+      'fed4321..abc1234',
       '2 of 60 usual runs; 10 of 30 runs of its simplest scenario',
       'sim-seed7/report.html',
       BUG.command,
       'git bisect start',
       'Open bugs',
-      'Proven fixes',
+      'Verified fixes',
       'Not checked',
       'id="claims"',
     ];

@@ -5,7 +5,7 @@ import { type Html, h } from '../html.ts';
 import { renderPage } from '../page.ts';
 import { headline, logExcerpt } from '../sections/headline.ts';
 import { badge, command, facts, section } from '../sections/parts.ts';
-import { adviseOnKnownBugs, isNewBug, listErrors, listUnchecked } from './briefing.ts';
+import { isNewBug, listErrors, listNotices, listUnchecked } from './briefing.ts';
 import { bugCards } from './bugs.ts';
 import { claimsTable } from './claims.ts';
 import { countInconclusive, describeInconclusive, inconclusiveList } from './inconclusive.ts';
@@ -116,14 +116,14 @@ export function renderNight(page: NightPage): string {
   });
 }
 
-/** New bugs, open ones, proven fixes, errors, and what was not checked. */
+/** New bugs, open ones, verified fixes, errors, and what was not checked. */
 function briefing(page: NightPage): readonly Html[] {
   const { bugs, nights } = page;
   const fixed = bugs.filter(({ state }) => state === 'fixed');
   const groups = [
     ['new', 'New bugs', bugs.filter(isNewBug)],
     ['open', 'Open bugs', bugs.filter((bug) => !isNewBug(bug) && !fixed.includes(bug))],
-    ['fixed', 'Proven fixes', fixed],
+    ['fixed', 'Verified fixes', fixed],
   ] as const;
   const errors = listErrors(page);
   const unchecked = listUnchecked(page).map((phrase) => h('li', null, capitalize(phrase)));
@@ -131,7 +131,7 @@ function briefing(page: NightPage): readonly Html[] {
     ...groups.map(
       ([id, title, some]) => some.length > 0 && section(id, title, bugCards(some, nights)),
     ),
-    ...adviseOnKnownBugs(page).map((advice) => h('p', { class: 'notice' }, advice)),
+    ...listNotices(page).map((advice) => h('p', { class: 'notice' }, advice)),
     errors.length > 0 && section('errors', 'Errors of the test', errors.map(errorCard)),
     unchecked.length > 0 && section('unchecked', 'Not checked', h('ul', null, unchecked)),
   ];

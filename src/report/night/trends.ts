@@ -5,9 +5,12 @@ import type { TrendPoint } from './night-page-data.ts';
 
 const BAR_WIDTH = 8;
 const HEIGHT = 60;
+/** More bars would be too thin to point at. */
+const MAX_BARS = 45;
 
-/** Charts with a bar for each night, and a table of all nights. */
-export function trends(nights: readonly TrendPoint[]): Html {
+/** Charts with a bar for each recent night, and a table of all nights. */
+export function trends(all: readonly TrendPoint[]): Html {
+  const nights = all.slice(-MAX_BARS);
   const pick = (value: (night: TrendPoint) => number | null) => nights.map(value);
   return [
     h('div', { class: 'trends' }, [
@@ -30,7 +33,7 @@ export function trends(nights: readonly TrendPoint[]): Html {
         count,
       ),
     ]),
-    details(`All nights (${nights.length})`, nightsTable(nights)),
+    details(`All nights (${all.length})`, nightsTable(all)),
   ];
 }
 

@@ -1,0 +1,273 @@
+import { describe, expect, it } from 'vitest';
+import { type FindAncestry, makeAncestry } from '../../base/commit.ts';
+import { briefBug } from '../../report/night/briefing.ts';
+import type { StoredNight } from '../night-folder.ts';
+import { describeStore } from '../page.ts';
+import type { NightRecord } from '../records.ts';
+import {
+  booksOf,
+  bugLine,
+  makePromises,
+  makeTrials,
+  nightOf,
+  PROMISE,
+  thrownIn,
+} from '../testing/nights.ts';
+
+const listBugs = (
+  nights: readonly StoredNight[],
+  findAncestry?: FindAncestry,
+  claims = [PROMISE],
+) => describeStore(booksOf(nights), { ...makePromises(...claims), findAncestry }, '').bugs;
+const summarize = (...nights: readonly StoredNight[]) =>
+  listBugs(nights).map(({ name, isNew, state }) => `${name}: ${isNew ? 'new' : state}`);
+
+const stale = (...seeds: readonly number[]) => seeds.map((seed) => bugLine(seed, 'stale read'));
+/** A night in which all ten runs showed a stale read. Then 44 runs verify a fix. */
+const frequent = (number: number, changes: Partial<NightRecord> = {}) =>
+  nightOf(number, { trials: [makeTrials(10, 0)], ...changes }, stale(0, 1, 2, 3, 4, 5, 6, 7, 8, 9));
+const clean = (number: number, version: string, runs: number, commit: string | null = null) =>
+  nightOf(number, { version, commit, trials: [makeTrials(runs)] });
+const rule = (kind: string) =>
+  ({ kind, group: 'rule', what: `broken invariant '${kind}'` }) as const;
+
+/** A repository, such as `a ba cb`: each commit is a letter, and its parents follow it. */
+function git(text: string): FindAncestry {
+  const history = text.split(' ').map((word) => [...word]);
+  return () => makeAncestry(history, new Map(history.map(([id = '']) => [id, id])));
+}
+
+describe('the identity of a bug', () => {
+  it('is its symptom, under any claim', () => {
+    const other = { ...bugLine(2, 'stale read'), claim: 'other' };
+    const second = nightOf(2, { version: 'v2' }, [other, bugLine(3, 'lost write')]);
+    expect(summarize(nightOf(1, {}, stale(1)), second)).toEqual([
+      'lost-write: new',
+      'stale-read: open',
+    ]);
+  });
+
+  it('includes the innermost function of an exception, which gives its name a hash', () => {
+    const lines = [bugLine(1, thrownIn('vote')), bugLine(2, thrownIn('commit'))];
+    const [first, second] = listBugs([nightOf(1, {}, lines)]);
+    expect([first?.name, first?.title]).toEqual([
+      expect.stringMatching(/^typeerror-\w{4}$/),
+      'TypeError in vote',
+    ]);
+    expect(listBugs([nightOf(1, {}, lines.slice(1))])[0]?.name).toBe(second?.name);
+  });
+
+  it('includes the wrong answers that first show on its first version, also in a later night', () => {
+    const later = (version: string) => [
+      frequent(1),
+      nightOf(2, { version }, [bugLine(50, 'missed write')]),
+    ];
+    expect(listBugs(later('v1'))).toMatchObject([
+      { name: 'stale-read', variants: ['missed write'] },
+    ]);
+    expect(summarize(...later('v2'))[0]).toBe('missed-write: new');
+  });
+
+  it('joins broken rules and the wrong answers that follow them, but no others', () => {
+    const lines = [
+      bugLine(1, rule('log matching'), 'stale read'),
+      bugLine(2, rule('election safety')),
+      bugLine(3, 'lost write'),
+    ];
+    expect(listBugs([nightOf(1, {}, lines)])).toMatchObject([
+      { name: 'log-matching', variants: ['stale read', 'election safety'] },
+      { name: 'lost-write', variants: [] },
+    ]);
+  });
+
+  it('is found for each finding of a run', () => {
+    const hidden = nightOf(2, { version: 'v2' }, [
+      bugLine(50, 'stale read', 'lost write', thrownIn('vote')),
+    ]);
+    expect(summarize(frequent(1), hidden)).toEqual([
+      'lost-write: new',
+      expect.stringMatching(/^typeerror-\w{4}: new$/),
+      'stale-read: open',
+    ]);
+  });
+
+  it('gives a second exception of a run no name of the first', () => {
+    const names = booksOf([nightOf(1, {}, [bugLine(1, thrownIn('vote'), thrownIn('commit'))])])
+      .ledger.bugs;
+    expect(names.map(({ aliases }) => aliases)).toEqual(names.map(({ name }) => [name]));
+    expect(names).toHaveLength(2);
+  });
+
+  it('ties a run to its claim, also if its scenario is lost', () => {
+    expect(summarize(nightOf(1, {}, [{ ...bugLine(1, 'stale read'), scenario: 'gone' }]))).toEqual([
+      'stale-read: new',
+    ]);
+  });
+
+  it('stays if a second mistake has its symptom, and the rate shows that', () => {
+    const rare = nightOf(1, { trials: [makeTrials(100, 98)] }, stale(50, 51));
+    const [bug] = listBugs([rare, frequent(2, { version: 'v2' })]);
+    expect(bug && briefBug(bug).facts).toContainEqual([
+      'rate',
+      expect.stringMatching(/^jumped to 10 of 10 usual runs, from 2 of 100 on other versions/),
+    ]);
+    const usual = nightOf(2, { version: 'v2', trials: [makeTrials(100, 96)] }, stale(1, 2, 3, 4));
+    expect(listBugs([rare, usual])[0]?.rateHere?.hasJumped).toBe(false);
+  });
+});
+
+it('the id under which nights store the runs of a claim never changes', () => {
+  expect(makeTrials(1).reproducer).toMatchInlineSnapshot(`"bd695d1f"`);
+});
+
+describe('a bug is new', () => {
+  it('until a night has finished with it', () => {
+    const next = frequent(2, { version: 'v2' });
+    expect(summarize(frequent(1, { endedAt: null }), next)).toEqual(['stale-read: new']);
+    expect(summarize(frequent(1), next)).toEqual(['stale-read: open']);
+  });
+
+  it('after a revert, and fixed when the fix lands again', () => {
+    const nights = [frequent(1), clean(2, 'v2', 44), frequent(3)];
+    expect(summarize(...nights)).toEqual(['stale-read: new']);
+    expect(summarize(...nights, clean(4, 'v2', 0))).toEqual(['stale-read: fixed']);
+    expect(summarize(...nights, clean(4, 'v3', 0))).toEqual(['stale-read: not reproduced']);
+  });
+});
+
+describe('the runs that verify a fix', () => {
+  it('add up over nights and versions', () => {
+    const nights = [frequent(1), clean(2, 'v2', 20), clean(3, 'v3', 20), clean(4, 'v3', 4)];
+    expect(listBugs(nights.slice(0, 3))[0]).toMatchObject({
+      state: 'not reproduced',
+      proof: { passed: 40 },
+    });
+    expect(summarize(...nights)).toEqual(['stale-read: fixed']);
+  });
+
+  it('start again when the bug shows, and those in between lower its rate', () => {
+    const again = nightOf(3, { version: 'v2', trials: [makeTrials(5, 4)] }, stale(77));
+    const [bug] = listBugs([frequent(1), clean(2, 'v2', 40), again, clean(4, 'v4', 10)]);
+    expect(bug).toMatchObject({ rate: { failed: 11, runs: 55 }, proof: { passed: 10 } });
+  });
+
+  it('include those of repeat, unless that has seen the bug', () => {
+    const repeated = (isReproduced: boolean) => ({
+      ...frequent(1),
+      repeats: [{ ...makeTrials(40), bug: 'stale-read', version: 'v2', failed: 0, isReproduced }],
+    });
+    expect(summarize(repeated(false), clean(2, 'v2', 4))).toEqual(['stale-read: fixed']);
+    expect(summarize(repeated(true), clean(2, 'v2', 4))).toEqual(['stale-read: open']);
+    expect(summarize(repeated(true), clean(2, 'v3', 4))).toEqual(['stale-read: not reproduced']);
+  });
+
+  it('of a broken rule must have checked rules', () => {
+    const found = nightOf(1, { trials: [makeTrials(1, 0)] }, [bugLine(1, rule('log matching'))]);
+    const stateWith = (withoutRules: number) =>
+      listBugs([
+        found,
+        nightOf(2, { version: 'v2', trials: [{ ...makeTrials(500), withoutRules }] }),
+      ])[0]?.state;
+    expect([stateWith(0), stateWith(500)]).toEqual(['fixed', 'not reproduced']);
+  });
+
+  it('need other code than that of the bug, and another commit or a change of the tree', () => {
+    const stateOn = (changes: Partial<NightRecord>) => {
+      const later = nightOf(2, { version: 'v2', trials: [makeTrials(99)], ...changes });
+      return listBugs([frequent(1, { code: 'c1', commit: 'a' }), later])[0]?.state;
+    };
+    expect(stateOn({ code: 'c1', commit: 'b' })).toBe('open');
+    expect(stateOn({ code: 'c2', commit: 'a' })).toBe('not reproduced');
+    expect(stateOn({ code: 'c2', commit: 'a+123456' })).toBe('fixed');
+  });
+
+  it('are not demanded once no claim has the settings of the bug', () => {
+    const stateWith = (changes: object) =>
+      listBugs([frequent(1)], undefined, [{ ...PROMISE, ...changes }])[0]?.state;
+    expect(stateWith({ name: 'renamed', faults: ['crash'] })).toBe('open');
+    expect(stateWith({ settings: { reads: 'log' } })).toBe('untested');
+  });
+});
+
+describe('with branches', () => {
+  const repository = git('a ba cb db ecd fa');
+  const nights = [frequent(1, { commit: 'b' }), clean(2, 'fix', 44, 'c')];
+  const rowOn = (commit: string, findAncestry?: FindAncestry) =>
+    listBugs([...nights, clean(3, 'v3', 0, commit)], findAncestry)[0];
+
+  it('a fix counts only where it was merged, and a bug only where it came from', () => {
+    expect(['d', 'e', 'f'].map((commit) => rowOn(commit, repository)?.state)).toEqual([
+      'not reproduced',
+      'fixed',
+      'other branch',
+    ]);
+    expect(rowOn('e', repository)).toMatchObject({
+      isByOrder: false,
+      fixedIn: { after: 'b', commit: 'c' },
+    });
+  });
+
+  it('runs from before a change that was not committed verify no fix of it', () => {
+    const dirty = [
+      clean(1, 'good', 99, 'b'),
+      frequent(2, { commit: 'a+123456' }),
+      clean(3, 'v3', 0, 'c'),
+    ];
+    expect(listBugs(dirty, repository)[0]?.state).toBe('not reproduced');
+  });
+
+  it('the order of nights decides if Git cannot, and the words say so', () => {
+    const row = rowOn('d');
+    expect(row && briefBug(row).facts[0]?.[1]).toMatch(
+      /^fixed in b\.\.c: .* the order of nights decides$/,
+    );
+  });
+});
+
+describe('the commits of a bug', () => {
+  const found = nightOf(5, { version: 'v3', commit: 'e', trials: [makeTrials(20, 19)] }, stale(1));
+
+  it('go back until enough runs have passed for its rate', () => {
+    const earlier = [
+      clean(1, 'v0', 100, 'a'),
+      clean(2, 'v1', 100, 'b'),
+      clean(3, 'v2', 5, 'c'),
+      clean(4, 'v3', 0, 'd'),
+    ];
+    expect(listBugs([...earlier, found])[0]).toMatchObject({
+      firstBad: 'd',
+      lastGood: { commit: 'b', runs: 105, isCertain: true },
+      bisect:
+        'npx splitbrain repeat stale-read; git bisect start d b && git bisect run npx splitbrain repeat stale-read --bisect',
+    });
+  });
+
+  it('say so if all earlier nights are too few', () => {
+    expect(listBugs([clean(1, 'v0', 9, 'a'), found])[0]?.lastGood).toEqual({
+      commit: 'a',
+      runs: 9,
+      isCertain: false,
+    });
+  });
+
+  it('are none whose tree had changes, that is gone, or that is on another branch', () => {
+    const dirty = { ...found, night: { ...found.night, commit: 'e+123456' } };
+    expect(listBugs([clean(1, 'v0', 99, 'a'), dirty])[0]).toMatchObject({
+      firstBad: null,
+      bisect: null,
+    });
+    for (const commit of ['a+123456', 'x', 'b']) {
+      const [bug] = listBugs([clean(1, 'v0', 99, commit), found], git('a ba ea'));
+      expect(bug).toMatchObject({ firstBad: 'e', lastGood: null });
+    }
+  });
+
+  it('are those of its return', () => {
+    const nights = [
+      frequent(1, { commit: 'a' }),
+      clean(2, 'v2', 99, 'b'),
+      frequent(3, { commit: 'c' }),
+    ];
+    expect(listBugs(nights)[0]).toMatchObject({ firstBad: 'c', lastGood: { commit: 'b' } });
+  });
+});

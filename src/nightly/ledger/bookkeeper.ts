@@ -1,0 +1,313 @@
+import { basename } from 'node:path';
+import { type FoundSymptom, formatSymptom, isSameSymptom } from '../../run/findings/symptom.ts';
+import {
+  findBug,
+  findDetailed,
+  findGroupOf,
+  findNamedBug,
+  findOlderName,
+  isCalled,
+  isSameStore,
+  listSymptoms,
+  nameSymptom,
+} from '../bugs/identity.ts';
+import { addTrials, findReproducerId, makeClaimReproducer } from '../bugs/reproducers.ts';
+import { assessBug } from '../bugs/standing.ts';
+import { addEvidence } from '../claims/status.ts';
+import { addErrors } from '../errors.ts';
+import type { StoredNight } from '../night-folder.ts';
+import {
+  type Bug,
+  type FailureLine,
+  type Ledger,
+  type NightEntry,
+  type NightRecord,
+  type RepeatLine,
+  type Sample,
+  type Study,
+  seedKey,
+} from '../records.ts';
+import { listSeedRanges } from '../shards/shard.ts';
+import { runsIn } from '../tally.ts';
+import { Lineage } from './lineage.ts';
+
+export const EMPTY_LEDGER: Ledger = {
+  number: 0,
+  nights: [],
+  trials: {},
+  bugs: [],
+  evidence: [],
+  errors: [],
+  seeds: [],
+};
+
+const MAX_EXAMPLES = 5;
+/** An exception may have a new message in each run. */
+const MAX_ALIASES = 50;
+
+type OpenBug = { -readonly [Field in keyof Bug]: Bug[Field] };
+
+/** The ledger after a night, also with what `repeat` has added to it. */
+export function enterNight(before: Ledger, stored: StoredNight): Ledger {
+  return new Bookkeeper(before, stored).read(stored);
+}
+
+/** Adds one night to the ledger, run by run. A further run costs the same, however long the night is. */
+export class Bookkeeper {
+  readonly #before: Ledger;
+  readonly #name: string;
+  #bugs: OpenBug[];
+  /** The bugs that each failed run has shown, that of its first finding first. */
+  readonly #shown = new Map<string, readonly OpenBug[]>();
+  /** How many different runs have shown each bug tonight, by its id. */
+  readonly #failed: Record<number, number> = {};
+  #studies = 0;
+
+  constructor(before: Ledger, { folder, night, failures, repeats }: StoredNight) {
+    this.#before = before;
+    this.#name = basename(folder);
+    this.#bugs = before.bugs.map((bug) => ({ ...bug }));
+    const last = before.nights.at(-1);
+    // Versions of format 2 cannot be compared with later ones, so the store counts as unchanged.
+    if (last?.format === 2 && night.format !== 2) {
+      for (const bug of this.#bugs) bug.showedOn = addOnce(bug.showedOn, night.version);
+    }
+    // In a night of an older version, the runs of bugs with a name come first. Others may join those.
+    const isNamed = (line: FailureLine) =>
+      line.facts?.symptoms !== undefined || findOlderName(line, night) !== undefined;
+    for (const line of failures.filter(isNamed)) this.enter(line, night);
+    for (const line of failures.filter((one) => !isNamed(one))) this.enter(line, night);
+    if (night.format === 2)
+      this.#bugs = this.#bugs.filter((bug) => !wasClosed(bug, night, failures));
+    for (const line of repeats) this.#enterRepeat(line);
+  }
+
+  /** Gives each finding of a failed run to a known bug, or to a new one. */
+  enter(line: FailureLine, night: NightRecord): void {
+    if (line.verdict !== 'violation') return;
+    const shown = new Map<OpenBug, FoundSymptom>();
+    for (const found of listSymptoms(line)) {
+      const bug =
+        findBug(this.#bugs, line, found) ??
+        findGroupOf(found, line, { bugs: this.#bugs, beside: [...shown.keys()], night }) ??
+        this.#addBug(line, found, night);
+      learnSymptom(bug, line, found, night);
+      if (!shown.has(bug)) shown.set(bug, found);
+    }
+    const earlier = this.#shown.get(seedKey(line)) ?? [];
+    for (const [bug, found] of shown) {
+      if (!earlier.includes(bug)) this.#failed[bug.id] = (this.#failed[bug.id] ?? 0) + 1;
+      this.#count(bug, line, night);
+      this.#addExample(bug, line, found);
+    }
+    this.#shown.set(seedKey(line), [...new Set([...shown.keys(), ...earlier])]);
+  }
+
+  /** The bugs that a run of tonight has shown. */
+  listShownBy(run: Parameters<typeof seedKey>[0]): readonly Bug[] {
+    return this.#shown.get(seedKey(run)) ?? [];
+  }
+
+  /** The ledger with all of tonight so far. Later runs change its bugs. */
+  read(stored: StoredNight): Ledger {
+    const { night } = stored;
+    const before = this.#before;
+    for (const study of night.studies.slice(this.#studies)) this.#enterStudy(study, night);
+    this.#studies = night.studies.length;
+    const trials = addTrials([...(before.trials[night.version] ?? []), ...night.trials]);
+    const entry = this.#makeEntry(stored);
+    const ledger: Ledger = {
+      number: night.number,
+      nights: [...before.nights, entry],
+      trials: { ...before.trials, [night.version]: trials },
+      bugs: this.#bugs,
+      evidence: addEvidence(before.evidence, stored),
+      errors: addErrors(before.errors, stored),
+      seeds: [...before.seeds, ...listSeedRanges(night)],
+      claims: night.claims && Object.fromEntries(night.claims.map((one) => [one.name, one.state])),
+    };
+    if (night.bugs !== undefined || night.endedAt === null) return ledger;
+    // An older version has not recorded what its night said.
+    const lineage = new Lineage(ledger, night);
+    const pending = this.#bugs.filter((bug) => assessBug(bug, ledger, lineage).state !== 'fixed');
+    return {
+      ...ledger,
+      nights: [...before.nights, { ...entry, pending: pending.map(({ id }) => id) }],
+    };
+  }
+
+  #addBug(line: FailureLine, found: FoundSymptom, night: NightRecord): OpenBug {
+    const { version, code, startedAt } = night;
+    const isOlder = line.facts?.symptoms === undefined;
+    const bug: OpenBug = {
+      id: (this.#bugs.at(-1)?.id ?? 0) + 1,
+      name: nameSymptom((isOlder && line.facts?.symptom) || found),
+      aliases: [],
+      symptoms: [],
+      ...(found.group && { group: found.group }),
+      ...(isOlder && { olderSymptoms: [] }),
+      claim: line.claim,
+      what: found.what,
+      firstOn: { version, code },
+      showedOn: [],
+      since: startedAt,
+      lastSeen: startedAt,
+      reproducers: [],
+      samples: [],
+      examples: [],
+    };
+    this.#bugs.push(bug);
+    return bug;
+  }
+
+  #count(bug: OpenBug, line: FailureLine, night: NightRecord): void {
+    const { version } = night;
+    const id = findReproducerId(line);
+    if (!bug.reproducers.some((one) => one.id === id)) {
+      const others = [...this.#bugs, ...night.studies].flatMap(({ reproducers }) => reproducers);
+      const scenario = others.find((one) => one.id === line.scenario);
+      const used = scenario
+        ? ({ ...scenario, source: 'borrowed' } as const)
+        : makeClaimReproducer(line);
+      // The scenario may be lost with an earlier ledger. The claim still ties the bug to the verdict.
+      if (!bug.reproducers.some((one) => one.id === used.id))
+        bug.reproducers = [...bug.reproducers, used];
+    }
+    // A new bug has a rate even if a repeated seed has found it.
+    if (!line.isRepeated || bug.showedOn.length === 0) {
+      addSample(bug, { reproducer: id, version, failed: 1, runs: 0, passed: 0, costMs: 0 });
+    }
+    bug.showedOn = addOnce(bug.showedOn, version);
+    bug.lastSeen = night.startedAt;
+  }
+
+  /** Keeps a few runs of the last night that has any, those with a report first. */
+  #addExample(bug: OpenBug, line: FailureLine, { what, reason }: FoundSymptom): void {
+    const { facts: _, ...run } = line;
+    const words = reason === undefined ? {} : { sentence: `violation: ${reason}`, summary: reason };
+    const example = { ...run, ...words, what, night: this.#name };
+    const tonight = bug.examples.filter(({ night }) => night === this.#name);
+    const at = tonight.findIndex((one) => seedKey(one) === seedKey(line));
+    // The later report of a seed is the one that was shrunk.
+    if (at >= 0 && line.run === null) return;
+    bug.examples = (at < 0 ? [...tonight, example] : tonight.with(at, example))
+      .sort((a, b) => Number(a.run === null) - Number(b.run === null))
+      .slice(0, MAX_EXAMPLES);
+  }
+
+  /** A bug keeps the scenarios of its first study, so that their runs add up. */
+  #enterStudy(study: Study, { version }: NightRecord): void {
+    for (const [at, bug] of (this.#shown.get(seedKey(study)) ?? []).entries()) {
+      bug.studiedOn = version;
+      // The simplest run is one for the first finding.
+      const { simplest, reproducers } = at === 0 ? study : { ...study, simplest: undefined };
+      if (simplest) bug.simplest = { ...simplest, run: `${this.#name}/${simplest.run}` };
+      if (bug.reproducers.some(({ source }) => source === 'original')) continue;
+      const own = reproducers.slice(0, at === 0 ? undefined : 1);
+      const isOwn = ({ id }: { readonly id: string }) => own.some((one) => one.id === id);
+      bug.reproducers = [...bug.reproducers.filter((one) => !isOwn(one)), ...own];
+    }
+  }
+
+  #enterRepeat(line: RepeatLine): void {
+    const { bug: name, isReproduced, reproducer, version, runs, passed, failed, costMs } = line;
+    const bug = findNamedBug(this.#bugs, name);
+    if (bug === undefined) return;
+    addSample(bug, { reproducer, version, runs, passed, failed, costMs });
+    if (isReproduced) bug.showedOn = addOnce(bug.showedOn, version);
+  }
+
+  #makeEntry({ night, repeats }: StoredNight): NightEntry {
+    const { format, startedAt, verdict, version, code, commit, tallies, bugs, parts } = night;
+    const sum = (pick: (tally: (typeof tallies)[number]) => number) =>
+      tallies.reduce((total, tally) => total + pick(tally), 0);
+    const repeated = repeats.map(({ version, code, commit = null }) => ({ version, code, commit }));
+    const isPending = ({ name }: Bug) => bugs?.[name] !== undefined;
+    return {
+      name: this.#name,
+      format,
+      ...(parts && { parts }),
+      startedAt,
+      verdict,
+      version,
+      code,
+      commit,
+      runs: sum(runsIn),
+      operations: sum(({ operations }) => operations),
+      timeMs: sum(({ timeMs }) => timeMs),
+      withoutServiceMs: sum(({ withoutServiceMs }) => withoutServiceMs),
+      foundAfter: Object.fromEntries(
+        tallies.flatMap(({ claim, foundAfter }) => (foundAfter ? [[claim, foundAfter]] : [])),
+      ),
+      validRuns: tallies.flatMap(({ examples }) => examples.valid ?? []),
+      failed: { ...this.#failed },
+      pending: night.endedAt === null ? null : this.#bugs.filter(isPending).map(({ id }) => id),
+      repeats: repeated.filter(
+        (one, at) => JSON.stringify(one) !== JSON.stringify(repeated[at + 1]),
+      ),
+    };
+  }
+}
+
+/** Notes a symptom of a bug, and each name by which `knownBugs` may list it. */
+function learnSymptom(
+  bug: OpenBug,
+  line: FailureLine,
+  found: FoundSymptom,
+  night: NightRecord,
+): void {
+  const { facts } = line;
+  if (facts === undefined) return;
+  const { kind, detail } = found;
+  if (!bug.symptoms.some((one) => isSameSymptom(one, found))) {
+    bug.symptoms = [...bug.symptoms, { kind, ...(detail !== undefined && { detail }) }];
+  }
+  if (facts.symptoms === undefined) {
+    const all = [...(bug.olderSymptoms ?? []), facts.symptom];
+    bug.olderSymptoms = [...new Map(all.map((one) => [formatSymptom(one), one])).values()];
+    const name = findOlderName(line, night);
+    if (name === undefined || name === bug.name) return;
+    // Such a night has given a symptom that came back a name with a number.
+    const isRenamed = !bug.aliases.includes(name) && isCalled(bug, name);
+    bug.aliases = addOnce(bug.aliases, isRenamed ? bug.name : name);
+    if (isRenamed) bug.name = name;
+    return;
+  }
+  if (bug.olderSymptoms !== undefined && !isSameStore(bug.firstOn, night))
+    bug.upgradedOn ??= night.version;
+  for (const symptom of [found, findDetailed(line, found) ?? found]) {
+    if (bug.aliases.length < MAX_ALIASES) bug.aliases = addOnce(bug.aliases, nameSymptom(symptom));
+  }
+}
+
+function addSample(bug: OpenBug, more: Sample): void {
+  const at = bug.samples.findLastIndex(
+    ({ version, reproducer }) => version === more.version && reproducer === more.reproducer,
+  );
+  const old = bug.samples[at];
+  bug.samples =
+    old === undefined
+      ? [...bug.samples, more]
+      : bug.samples.with(at, {
+          ...old,
+          runs: old.runs + more.runs,
+          passed: old.passed + more.passed,
+          failed: old.failed + more.failed,
+          costMs: old.costMs + more.costMs,
+        });
+}
+
+function addOnce(list: readonly string[], one: string): readonly string[] {
+  return list.includes(one) ? list : [...list, one];
+}
+
+/** A night of format 2 closed a failure when one of its seeds passed with another version. */
+function wasClosed(bug: Bug, { version }: NightRecord, lines: readonly FailureLine[]): boolean {
+  const seeds = new Set(bug.examples.map(seedKey));
+  const hasPassed = (line: FailureLine) =>
+    line.verdict === 'valid' || line.verdict === 'inconclusive';
+  return (
+    bug.showedOn.at(-1) !== version &&
+    lines.some((line) => hasPassed(line) && seeds.has(seedKey(line)))
+  );
+}

@@ -1,0 +1,100 @@
+/** Finds the ledger of a store in a results folder, and hands it on to the next night. */
+import { basename, dirname, join } from 'node:path';
+import { forReader } from '../../base/command-line.ts';
+import { isRunning } from '../../base/process-identity.ts';
+import { listNightFolders, readNightFolder, type StoredNight, saveNight } from '../night-folder.ts';
+import type { Ledger, NightRecord } from '../records.ts';
+import { isNightOf, type StoreIdentity } from '../store-identity.ts';
+import { EMPTY_LEDGER, enterNight } from './bookkeeper.ts';
+
+/** All that the nights of a store know. */
+export interface Books {
+  /** Null if there is no night yet. */
+  readonly last: StoredNight | null;
+  /** The ledger before that night, and after it. */
+  readonly before: Ledger;
+  readonly ledger: Ledger;
+  /** What is missing from it, in sentences. */
+  readonly gaps: readonly string[];
+}
+
+/** The books, and the folders that were read for them. */
+export interface StoredBooks extends Books {
+  /** The night that has the ledger, and all later ones, oldest first. */
+  readonly nights: readonly StoredNight[];
+}
+
+/**
+ * Reads nights from the latest one back, until one has the ledger. Nights of older versions have
+ * none, so all of them are entered. Shards count only after they were merged.
+ */
+export function readBooks(results: string, store: StoreIdentity): StoredBooks {
+  const own: StoredNight[] = [];
+  const unreadable: string[] = [];
+  for (const folder of listNightFolders(results).toReversed()) {
+    const stored = readNightFolder(folder);
+    if (stored === null) {
+      unreadable.push(
+        `${forReader.path(folder)} has no night.json that this version can read, so its runs do not count.`,
+      );
+    } else if (stored.night.shard === undefined && isNightOf(store, stored)) {
+      own.unshift(stored);
+      if (hasLedger(stored.night)) break;
+    }
+  }
+  const books = keepBooks(own);
+  return { ...books, gaps: [...unreadable, ...books.gaps] };
+}
+
+/** The books after these nights of one store. */
+export function keepBooks(all: readonly StoredNight[]): StoredBooks {
+  const sorted = all.toSorted((a, b) => a.night.number - b.night.number);
+  const nights = sorted.slice(
+    Math.max(
+      0,
+      sorted.findLastIndex(({ night }) => hasLedger(night)),
+    ),
+  );
+  const first = nights[0]?.night;
+  let ledger = first && hasLedger(first) ? first.ledger : EMPTY_LEDGER;
+  const missing = (first?.number ?? 1) - 1 - ledger.number;
+  let before = ledger;
+  for (const stored of nights) [before, ledger] = [ledger, enterNight(ledger, stored)];
+  const gaps =
+    missing > 0
+      ? [`The nights before number ${first?.number} are gone, and so is what they knew.`]
+      : [];
+  return { last: nights.at(-1) ?? null, before, ledger, nights, gaps };
+}
+
+/** Whether a process of this machine is working on a night. */
+export function isGoingOn({ night }: StoredNight): boolean {
+  return night.endedAt === null && isRunning(night.harness) === true;
+}
+
+function hasLedger(night: NightRecord): night is NightRecord & { readonly ledger: Ledger } {
+  return night.ledger?.number === night.number - 1;
+}
+
+/**
+ * Saves a new night with the ledger so far, and removes it from the night that had it. While that one
+ * still runs, it keeps the ledger.
+ *
+ * @throws HarnessError if the new night cannot be written
+ */
+export function handOver(books: StoredBooks, folder: string, night: NightRecord): NightRecord {
+  const others = books.nights.filter((one) => one.folder !== folder);
+  const takesOver = night.shard === undefined && !others.some(isGoingOn);
+  const before = books.last?.folder === folder ? books.before : books.ledger;
+  const record = takesOver ? { ...night, ledger: before } : night;
+  saveNight(folder, record);
+  for (const one of takesOver ? others : []) {
+    if (one.night.ledger !== undefined) saveNight(one.folder, { ...one.night, ledger: undefined });
+  }
+  return record;
+}
+
+/** The path of a file that the ledger names, such as `night-20260102T030405/index.html`. */
+export function locate({ folder }: StoredNight, name: string): string {
+  return name === basename(folder) ? folder : join(dirname(folder), name);
+}
