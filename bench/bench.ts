@@ -10,6 +10,7 @@ import { benchMutants } from './mutants/bench-mutants.ts';
 import { benchCauses } from './mutants/causes/bench-causes.ts';
 import { refuse } from './mutants/options.ts';
 import { benchPrograms } from './mutants/programs/bench-programs.ts';
+import { benchNights } from './nights/bench-nights.ts';
 import { benchNodes } from './nodes/bench-nodes.ts';
 import { benchPace } from './pace/bench-pace.ts';
 import { benchRaft } from './raft/bench-raft.ts';
@@ -62,6 +63,7 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   },
   nodes: { usage: ['[--quick]'], run: (folder, { quick }) => benchNodes(ROOT, folder, quick) },
   pace: { usage: ['[--quick]'], run: (folder, { quick }) => benchPace(ROOT, folder, quick) },
+  nights: { usage: ['[--quick]'], run: (folder, { quick }) => benchNights(ROOT, folder, quick) },
   sim: { usage: ['[--quick]'], run: (_, { quick }) => benchSim(ROOT, quick) },
   report: { usage: ['[--quick]'], run: (folder, { quick }) => benchReport(ROOT, folder, quick) },
   pictures: { usage: [''], run: (folder) => makePictures(ROOT, folder) },
