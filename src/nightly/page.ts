@@ -198,7 +198,7 @@ function claimRow(
     ...(claim.guarantee && { guarantee: claim.guarantee }),
     isViolationExpected: claim.expect === 'violation',
     state: isRefuted ? 'refuted' : unverified ? 'not shown' : state,
-    before: before.nights.length === 0 ? null : (before.claims?.[claim.name] ?? 'not shown'),
+    before: before.claims === undefined ? null : (before.claims[claim.name] ?? 'not shown'),
     bugs: bugs.map(({ name }) => name),
     isRefutedByKnownBugs: refuting.length > 0 && bugs.every(({ link }) => link !== null),
     violations: countRefutations(total),

@@ -77,7 +77,7 @@ test('two successful cas from a value that was written once', () => {
 
 test('a cas that failed although the register held the compared value', () => {
   expect(getExplanation('0 1 2 write 1 \n 1 10 20 cas 1 2 mismatch')).toBe(
-    "process 1's cas(1→2) on x was answered with a mismatch (called at 0.010 s, answered at 0.020 s), but x held 1: write(1) by process 0 had finished at 0.002 s, and nothing replaced 1 before the answer.",
+    "process 1's cas(1→2) on x was answered with a mismatch (called at 0.010 s, answered at 0.020 s), but x should have held 1: write(1) by process 0 had finished at 0.002 s, and nothing replaced 1 before the answer.",
   );
   expect(getExplanation('1 10 20 cas null 2 mismatch')).toContain(
     'but nothing had been written: x still held null.',

@@ -203,7 +203,7 @@ function explainMismatch(violation: Violation): Phrase | null {
     ? phrase`${nameProcess(proof)}'s read of ${what}`
     : describeCall(proof);
   const why = phrase`${held} had finished at ${say.at(proof.returnAt)}, and nothing replaced ${what} before the answer`;
-  return phrase`${describeAnswer(cas, say)}, but ${say.where} held ${what}${asProof(': ', why)}`;
+  return phrase`${describeAnswer(cas, say)}, but ${say.where} should have held ${what}${asProof(': ', why)}`;
 }
 
 /** Returns the writes and cas operations that may have taken effect. */

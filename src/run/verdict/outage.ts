@@ -139,12 +139,12 @@ function hasWritten({ history }: RunRecords, reads: readonly string[], sinceNs: 
   );
 }
 
-function describeLoop({ kind, type, count, firstNs, request, reply }: Loop): string {
+function describeLoop({ kind, type, isVote, count, firstNs, request, reply }: Loop): string {
   const { from, to, atNs } = request;
   const times = `${count.toLocaleString('en')} times`;
   const what = {
     snapshot: `${from} sent ${to} the same snapshot ${times}`,
-    'refused request': `${from} sent ${to} the same ${type}, and ${to} refused it ${times}`,
+    'refused request': `${from} sent ${to} ${isVote ? '' : 'the same '}${type}, and ${to} refused it ${times}`,
     'same refusal': `${from} kept sending ${type}, and ${to} refused it ${times} with the same reply`,
     entries: `${from} sent ${to} entries from the same index ${times}`,
   }[kind];

@@ -351,6 +351,11 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     await Promise.all([...programs, ...programs, ...programs].map(write));
   }
 
+  /** Whether a program has sent another one a message so far. */
+  get hasLinkTraffic(): boolean {
+    return this.#router.counts.hasLinkTraffic;
+  }
+
   /** Whether it matters if messages between the programs are lost. */
   async usesLinks(): Promise<boolean> {
     return await usesLinks(this.#programs.all, this.#config.workload, this.#router);

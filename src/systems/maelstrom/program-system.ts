@@ -45,7 +45,7 @@ const IN_MEMORY =
   'The nodes write nothing to their disks, so no fault stops them. To kill them anyway, add --faults crash,partition';
 
 const NO_MESSAGES =
-  'the nodes exchange no messages through splitbrain. If they have sockets of their own, see docs/simulate-javascript.md#a-store-with-its-own-transport';
+  'in a trial, the nodes exchanged no messages through splitbrain. If they have sockets of their own, see docs/simulate-javascript.md#a-store-with-its-own-transport';
 
 /** What the nodes of a program can do. */
 interface Capabilities {
@@ -53,8 +53,9 @@ interface Capabilities {
   readonly tellsLeader: boolean;
   /** Whether they hand leadership to a node that is asked to lead. */
   readonly transfersLeadership: boolean;
-  /** Whether they send each other messages. */
+  /** Whether they may send each other messages, and whether they were seen to. */
   readonly usesLinks: boolean;
+  readonly hasLinkTraffic?: boolean;
   /** Whether they write to their disks. */
   readonly hasDisk: boolean;
   /** Null or missing if Raft's rules must not be checked. */
@@ -150,8 +151,8 @@ export async function programSystem(
 }
 
 /** A program that looks like a Raft has a line of its own about its rules. */
-function listUntested({ usesLinks, raft }: Capabilities): Readonly<Record<string, string>> {
-  if (!usesLinks) return { 'network faults': NO_MESSAGES, "Raft's rules": NO_MESSAGES };
+function listUntested({ hasLinkTraffic, raft }: Capabilities): Readonly<Record<string, string>> {
+  if (!hasLinkTraffic) return { 'network faults': NO_MESSAGES, "Raft's rules": NO_MESSAGES };
   const isOther = raft !== null && raft !== undefined && describeRaft(raft) === null;
   return isOther ? { "Raft's rules": 'its messages do not look like those of a Raft' } : {};
 }
@@ -239,8 +240,17 @@ async function probeCapabilities(
     // This comes last, because some programs end when they get a message that they do not know.
     const tellsLeader = await cluster.canTellLeader();
     const transfersLeadership = tellsLeader && (await cluster.canTransferLeadership());
-    const { messageTypes } = cluster;
-    return { usesLinks, hasDisk, files, tellsLeader, transfersLeadership, raft, messageTypes };
+    const { messageTypes, hasLinkTraffic } = cluster;
+    return {
+      usesLinks,
+      hasLinkTraffic,
+      hasDisk,
+      files,
+      tellsLeader,
+      transfersLeadership,
+      raft,
+      messageTypes,
+    };
   } finally {
     await cluster.stop();
   }
