@@ -22,7 +22,9 @@ const pageTrial: Trial = ({ history, checked }) => {
     const [wrong = -1, ...others] = list(({ isWrong }) => isWrong);
     expect([operations.index[wrong], ...others]).toEqual([counterexample.violatingOperation]);
     const shown = list(() => true).map((at) => String(operations.process[at]));
-    const named = [...headline.matchAll(/process (\d+)/gi)].map(([, process]) => process);
+    const named = [...headline.matchAll(/process (\d+)|processes (\d+) and (\d+)/gi)].flatMap(
+      (match) => match.slice(1).filter(Boolean),
+    );
     expect(shown).toEqual(expect.arrayContaining(named));
     expect(named).toContain(String(operations.process[wrong]));
   }

@@ -19,6 +19,8 @@ afterAll(remove);
 
 const DURATION_MS = 20_000;
 const TICK_NS = 10e6;
+/** A callback that has begun runs to its end, and each call in it takes a little simulated time. */
+const STEP_NS = 1e5;
 const MOMENTS = 1500;
 
 /** The example then prints what it really is: every 10 ms, and whenever its messages leave. */
@@ -133,7 +135,7 @@ describe.each(repetitions([1, 2, 3, 4]))('at random moments of seed %i', (seed) 
         const stillSinceNs = down?.fromNs ?? pause?.inForceNs?.[0];
         if (stillSinceNs !== undefined) {
           expect(now?.atNs ?? 0, `${where} is drawn as not running`).toBeLessThanOrEqual(
-            stillSinceNs + 1,
+            stillSinceNs + STEP_NS,
           );
           seen[down ? 'down' : 'paused']++;
         } else if (!scene.findDown(node, atNs + 20 * TICK_NS)) {
