@@ -18,7 +18,7 @@ import {
 } from './records.ts';
 import { listReportKeys } from './runs/run-in-folder.ts';
 import { seedAt } from './shards/shard.ts';
-import { emptyTally, hasCheckedRules, refutesClaim, withRun } from './tally.ts';
+import { emptyTally, hasCheckedRule, refutesClaim, withRun } from './tally.ts';
 
 /** The trials of each night have so many seeds to themselves, even if all nights have one `--seed`. */
 const TRIAL_SEEDS = 1_000_000;
@@ -171,11 +171,14 @@ export class Journal {
     const { tallies, running, trials } = this.#night;
     const tally = tallyIn(tallies, claim) ?? emptyTally(claim);
     const others = tallies.filter((one) => one !== tally);
+    const unchecked = this.#keeper
+      .listBrokenRules()
+      .filter((rule) => verdict === 'valid' && !hasCheckedRule(result, rule));
     const trial = {
       reproducer: scenario ?? makeClaimReproducer(origin).id,
       runs: 1,
       passed: Number(verdict === 'valid'),
-      withoutRules: Number(verdict === 'valid' && !hasCheckedRules(result)),
+      withoutRule: Object.fromEntries(unchecked.map((rule) => [rule, 1])),
       costMs: Math.round(costMs),
     };
     const isEvidence = scenario === undefined && !isRepeated;

@@ -9,7 +9,7 @@ import { EMPTY_LEDGER } from './ledger/bookkeeper.ts';
 import { readNightFolder, saveFailures, saveNight } from './night-folder.ts';
 import { writeIndex } from './page.ts';
 import type { RunResult, Tally } from './records.ts';
-import { sumOf } from './tally.ts';
+import { hasCheckedRule, sumOf } from './tally.ts';
 import {
   BROKEN,
   booksOf,
@@ -145,4 +145,15 @@ it('a night leaves out the seeds of earlier ones, so that no run counts twice', 
   const begin = () =>
     journal.begin({ claim: PROMISE.name, cluster: 'sim', durationMs: 1, why: 'evidence' }).seed;
   expect([begin(), begin(), begin()]).toEqual([1, 5, 6]);
+});
+
+it('counts a pass against a broken rule only if the run had a case of it', () => {
+  const rules = {
+    'one change at a time': { decided: 1, blind: 0 },
+    'log matching': { decided: 0, blind: 9 },
+  };
+  const kinds = ['one membership change', 'log matching', 'election safety', 'failed assertion'];
+  const listChecked = (result: RunResult) => kinds.filter((kind) => hasCheckedRule(result, kind));
+  expect(listChecked({ ...VALID, rules })).toEqual(['one membership change', 'failed assertion']);
+  expect(listChecked(VALID)).toEqual([]);
 });

@@ -166,7 +166,7 @@ export interface Bug {
 }
 
 /** The runs of one reproducer on one version of the store. */
-export interface Sample extends Omit<Trials, 'withoutRules'> {
+export interface Sample extends Omit<Trials, 'withoutRule'> {
   readonly version: string;
   /** How many showed the bug. */
   readonly failed: number;
@@ -254,8 +254,8 @@ export interface Trials {
   readonly runs: number;
   /** How many were valid. */
   readonly passed: number;
-  /** How many of those checked no rule of Raft. Missing in nights of older versions. */
-  readonly withoutRules?: number;
+  /** For each rule of Raft that a known bug breaks: how many of those did not check it. */
+  readonly withoutRule?: Readonly<Record<string, number>>;
   /** The real time of all of them. */
   readonly costMs: number;
 }

@@ -1,7 +1,8 @@
 import { addPointCounts } from '../contract/crash-points.ts';
-import { addCases } from '../contract/rule-cases.ts';
+import { addCases, listCheckedRules, RULE_NAMES } from '../contract/rule-cases.ts';
 import { getTraits } from '../contract/runtime.ts';
 import { findRecoveryProblem } from '../run/findings/finding.ts';
+import { nameRule } from '../run/verdict/symptom/find-symptom.ts';
 import type { Claim } from './claims/claim.ts';
 import { conditionsOf } from './claims/claim.ts';
 import type { FailureLine, InconclusiveRuns, RunResult, Tally } from './records.ts';
@@ -38,9 +39,16 @@ export function refutesClaim({ verdict, what }: Pick<RunResult, 'verdict' | 'wha
   return verdict === 'violation' && findRecoveryProblem(what) === null;
 }
 
-/** Otherwise, a run says nothing about a bug that breaks one. */
-export function hasCheckedRules({ rules = {} }: RunResult): boolean {
-  return Object.values(rules).some(({ decided }) => decided > 0);
+/**
+ * Otherwise, a run says nothing about a bug that breaks this rule. Some rules have no cases of their
+ * own, and are checked whenever others are.
+ *
+ * @param kind the rule, as a symptom
+ */
+export function hasCheckedRule({ rules = {} }: RunResult, kind: string): boolean {
+  const checked = listCheckedRules(rules);
+  const rule = RULE_NAMES.find((one) => nameRule(one) === kind);
+  return rule === undefined ? checked.length > 0 : checked.includes(rule);
 }
 
 export function countRefutations({ runs, recoveryProblems = {} }: Tally): number {

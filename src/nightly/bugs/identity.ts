@@ -113,3 +113,8 @@ function findOlderHost<B extends Bug>(line: FailureLine, bugs: readonly B[], nig
   if (!isRefuting || night.endedAt === null || findOlderName(line, night)) return undefined;
   return bugs.find((bug) => listed.includes(bug.name) && bug.lastSeen === night.startedAt);
 }
+
+/** The rule of Raft whose break has first shown a bug, if it was one. */
+export function findRuleOf({ group, symptoms }: Bug): string | undefined {
+  return group === 'rule' ? symptoms[0]?.kind : undefined;
+}

@@ -75,13 +75,16 @@ export function restoreClaim(claims: readonly Claim[], reproducer: Reproducer): 
 /** Adds up the trials of each reproducer. */
 export function addTrials(all: readonly Trials[]): readonly Trials[] {
   const sums = new Map<string, Trials>();
-  for (const { reproducer, runs, passed, costMs, withoutRules = 0 } of all) {
-    const sum = sums.get(reproducer) ?? { runs: 0, passed: 0, costMs: 0, withoutRules: 0 };
+  for (const { reproducer, runs, passed, costMs, withoutRule = {} } of all) {
+    const sum = sums.get(reproducer) ?? { reproducer, runs: 0, passed: 0, costMs: 0 };
+    const without = { ...sum.withoutRule };
+    for (const [rule, count] of Object.entries(withoutRule))
+      without[rule] = (without[rule] ?? 0) + count;
     sums.set(reproducer, {
       reproducer,
       runs: sum.runs + runs,
       passed: sum.passed + passed,
-      withoutRules: (sum.withoutRules ?? 0) + withoutRules,
+      ...(Object.keys(without).length > 0 && { withoutRule: without }),
       costMs: sum.costMs + costMs,
     });
   }

@@ -161,14 +161,20 @@ describe('the runs that verify a fix', () => {
     expect(summarize(repeated(true), clean(2, 'v3', 4))).toEqual(['stale-read: not reproduced']);
   });
 
-  it('of a broken rule must have checked rules', () => {
+  it('of a broken rule must have checked that rule', () => {
     const found = nightOf(1, { trials: [makeTrials(1, 0)] }, [bugLine(1, rule('log matching'))]);
-    const stateWith = (withoutRules: number) =>
+    const stateWith = (unchecked: string) =>
       listBugs([
         found,
-        nightOf(2, { version: 'v2', trials: [{ ...makeTrials(500), withoutRules }] }),
+        nightOf(2, {
+          version: 'v2',
+          trials: [{ ...makeTrials(500), withoutRule: { [unchecked]: 500 } }],
+        }),
       ])[0]?.state;
-    expect([stateWith(0), stateWith(500)]).toEqual(['fixed', 'not reproduced']);
+    expect([stateWith('election safety'), stateWith('log matching')]).toEqual([
+      'fixed',
+      'not reproduced',
+    ]);
   });
 
   it('need other code than that of the bug, and another commit or a change of the tree', () => {

@@ -3,6 +3,7 @@ import type { Claim } from '../claims/claim.ts';
 import { getCleanCommit, type Lineage, type Visit } from '../ledger/lineage.ts';
 import type { Bug, Ledger, Sample } from '../records.ts';
 import { refutesClaim } from '../tally.ts';
+import { findRuleOf } from './identity.ts';
 import { type BugEvidence, type BugState, judgeBug, type Proof } from './measure.ts';
 
 /** A bug on the current version of a lineage. */
@@ -65,16 +66,17 @@ function listBadVersions(bug: Bug, { visits, current }: Lineage): ReadonlySet<st
 /** The runs that could have shown a bug, and those that did. */
 function listSamples(bug: Bug, { trials }: Ledger): readonly Sample[] {
   const ids = new Set(bug.reproducers.map(({ id }) => id));
+  const rule = findRuleOf(bug);
   const samples = new Map(bug.samples.map((one) => [`${one.reproducer} ${one.version}`, one]));
   for (const [version, ofVersion] of Object.entries(trials)) {
-    for (const { reproducer, runs, passed, costMs, withoutRules = 0 } of ofVersion) {
+    for (const { reproducer, runs, passed, costMs, withoutRule } of ofVersion) {
       if (!ids.has(reproducer)) continue;
       const own = samples.get(`${reproducer} ${version}`);
       samples.set(`${reproducer} ${version}`, {
         reproducer,
         version,
         runs: runs + (own?.runs ?? 0),
-        passed: passed - (bug.group === 'rule' ? withoutRules : 0) + (own?.passed ?? 0),
+        passed: passed - (rule === undefined ? 0 : (withoutRule?.[rule] ?? 0)) + (own?.passed ?? 0),
         failed: own?.failed ?? 0,
         costMs: costMs + (own?.costMs ?? 0),
       });

@@ -21,6 +21,8 @@ export interface Claim {
   readonly guarantee?: string;
   /** Kinds of fault in each run. Default: drawn from the seed. */
   readonly faults?: readonly FaultKind[];
+  /** The kinds that its seeds draw from, if the store lists them. */
+  readonly drawnFrom?: readonly FaultKind[];
   /** A scenario, by its name or as an absolute path. */
   readonly scenario?: string;
   /** The hash of the scenario's contents. */
@@ -89,6 +91,7 @@ export function nameOnOneLine(name: string): string {
 export function conditionsOf({
   settings,
   faults,
+  drawnFrom,
   scenario,
   scenarioHash,
   consistency,
@@ -98,6 +101,7 @@ export function conditionsOf({
   return JSON.stringify({
     settings,
     faults,
+    drawnFrom,
     scenario: scenario?.split(/[/\\]/).at(-1),
     scenarioHash,
     consistency,

@@ -6,8 +6,8 @@ import { packageFolder } from '../../base/package-folder.ts';
 import { temporaryFolder } from '../../cli/testing/command.ts';
 import type { Settings } from '../../contract/system.ts';
 import { bundledSystem } from '../../systems/index.ts';
-import { conditionsOf, DEFAULT_CLAIM, PLANTED_BUG } from './claim.ts';
-import { fitClaims, optionsOf, readClaims } from './read-claims.ts';
+import { type Claim, conditionsOf, DEFAULT_CLAIM, PLANTED_BUG } from './claim.ts';
+import { fitClaims, optionsOf, readClaims, withOwnKinds } from './read-claims.ts';
 
 const { path: folder, remove } = temporaryFolder();
 afterAll(remove);
@@ -42,6 +42,24 @@ function errorOf(text: string): string {
 }
 
 describe('claims', () => {
+  it('start again if the store lists other faults, and old ones keep their kinds', () => {
+    const listing = (...kinds: string[]) => ({
+      ...bundledSystem('sim'),
+      faultList: kinds.length > 0 ? { kinds, error: () => new Error() } : undefined,
+    });
+    const claimWith = (...kinds: string[]) => readClaims(null, listing(...kinds))[0] as Claim;
+    const lists = [[], ['pause'], ['crash', 'partition'], ['partition', 'crash']];
+    expect(new Set(lists.map((kinds) => conditionsOf(claimWith(...kinds)))).size).toBe(3);
+
+    const listDrawn = (claim: Claim) =>
+      [1, 2, 3, 4, 5, 6].flatMap(
+        (seed) => withOwnKinds(claim, listing('pause'), { seed, durationMs: 30_000 }).faults ?? [],
+      );
+    expect(listDrawn(claimWith('pause'))).toEqual([]);
+    expect(new Set(listDrawn(claimWith('crash', 'partition')))).toEqual(new Set(lists[2]));
+    expect(listDrawn(claimWith())).toContain('partition');
+  });
+
   it('start again if their scenario file is edited', () => {
     const readConditions = (time: string) => {
       writeFileSync(join(folder, 'own.yaml'), `name: own\nsteps: [{ crash: all, for: ${time} }]`);

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import {
   ADJECTIVES,
@@ -64,9 +65,12 @@ export function readClaims(file: string | null, system: System): readonly Claim[
   const operations = system.ownOperations?.digest;
   const isOwn = ({ workload = system.workloads[0], consistency }: Claim) =>
     isOwnWorkload(workload) && consistency === undefined;
-  return listClaims(file, system).map((claim) =>
-    operations !== undefined && isOwn(claim) ? { ...claim, operations } : claim,
-  );
+  const drawnFrom = system.faultList?.kinds.toSorted();
+  return listClaims(file, system).map((claim) => ({
+    ...claim,
+    ...(operations !== undefined && isOwn(claim) && { operations }),
+    ...(drawnFrom && !claim.faults && !claim.scenario && { drawnFrom }),
+  }));
 }
 
 function listClaims(file: string | null, system: System): readonly Claim[] {
@@ -139,6 +143,26 @@ export function fitClaims(
       return { ...claim, durationMs: planRun(options).config.durationMs };
     }
   });
+}
+
+/**
+ * The claim for one run. If it was restored from a time when the store listed other kinds of fault,
+ * the seed draws from those: fewer kinds must not pass for a fix.
+ */
+export function withOwnKinds(
+  claim: Claim,
+  system: System,
+  { seed, durationMs }: { readonly seed: number; readonly durationMs: number },
+): Claim {
+  const { faults, scenario, drawnFrom } = claim;
+  const isCurrent = isDeepStrictEqual(drawnFrom, system.faultList?.kinds.toSorted());
+  if (faults !== undefined || scenario !== undefined || isCurrent) return claim;
+  const faultList = drawnFrom && {
+    kinds: possibleFaults(system).filter((kind) => drawnFrom.includes(kind)),
+    error: (_: number, message: string) => new UsageError(message),
+  };
+  const { config } = planRun({ seed, durationMs, system: { ...system, faultList } });
+  return { ...claim, faults: config.faults };
 }
 
 /** What a claim decides about each of its runs. */

@@ -6,6 +6,7 @@ import {
   findGroupOf,
   findNamedBug,
   findOlderName,
+  findRuleOf,
   isCalled,
   isSameStore,
   listSymptoms,
@@ -106,6 +107,11 @@ export class Bookkeeper {
   /** The bugs that a run of tonight has shown. */
   listShownBy(run: Parameters<typeof seedKey>[0]): readonly Bug[] {
     return this.#shown.get(seedKey(run)) ?? [];
+  }
+
+  /** The rules of Raft that known bugs break. */
+  listBrokenRules(): readonly string[] {
+    return this.#bugs.flatMap((bug) => findRuleOf(bug) ?? []);
   }
 
   /** The ledger with all of tonight so far. Later runs change its bugs. */

@@ -11,7 +11,7 @@ const BUG = {
   name: 'bug',
   version: { version: 'new', commit: null },
   isVague: false,
-  needsRules: false,
+  rule: undefined,
   identify: () => 'unknown' as const,
   replays: [],
   evidence: {
@@ -30,7 +30,7 @@ test.each([
   [
     'verify nothing about a rule that they did not check',
     VALID,
-    { needsRules: true },
+    { rule: 'log matching' },
     'cannot tell yet',
   ],
 ])('passed runs of a changed store %s', async (_, first, changes, result) => {

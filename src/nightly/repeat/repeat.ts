@@ -7,7 +7,7 @@ import type { Claim } from '../claims/claim.ts';
 import type { Job, RepeatLine, Reproducer, RunResult, Sample } from '../records.ts';
 import { listReportKeys } from '../runs/run-in-folder.ts';
 import { Runner, type RunnerRequest } from '../runs/runner.ts';
-import { hasCheckedRules } from '../tally.ts';
+import { hasCheckedRule } from '../tally.ts';
 import type { Subject } from './subject.ts';
 
 /** Without a rate, no number of runs verifies a fix. So many look whether the failure is still there. */
@@ -131,7 +131,9 @@ class Repetition {
     const { subject, measureMs, onProgress } = this.#request;
     const identity = result.verdict === 'violation' ? subject.identify(result) : null;
     const isShown = identity === 'subject';
-    const isPassed = result.verdict === 'valid' && (!subject.needsRules || hasCheckedRules(result));
+    const isPassed =
+      result.verdict === 'valid' &&
+      (subject.rule === undefined || hasCheckedRule(result, subject.rule));
     this.#hasUnknownFailure ||= identity === 'unknown';
     this.#runs++;
     if (why === 'trial' && reproducer !== undefined) {

@@ -2,7 +2,7 @@
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import { isSameSymptom } from '../../run/findings/symptom.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
-import { findBug, listSymptoms } from '../bugs/identity.ts';
+import { findBug, findRuleOf, listSymptoms } from '../bugs/identity.ts';
 import type { BugEvidence } from '../bugs/measure.ts';
 import { readReproducers } from '../bugs/reproducers.ts';
 import { assessBug } from '../bugs/standing.ts';
@@ -19,8 +19,8 @@ export interface Subject {
   readonly version: Version;
   /** Whether an older version has recorded no symptom of it. */
   readonly isVague: boolean;
-  /** Whether only runs that check the rules of Raft can show it. */
-  readonly needsRules: boolean;
+  /** If it breaks a rule of Raft, only runs that check this rule can show it. */
+  readonly rule: string | undefined;
   /** What a violation is. An unknown one may be the same mistake in another form. */
   readonly identify: (result: RunResult) => 'subject' | 'other bug' | 'unknown';
   /** The runs that have failed, the simplest first. */
@@ -36,7 +36,7 @@ export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): Subject
     name: bug.name,
     version: { version, code, commit },
     isVague: bug.symptoms.length === 0,
-    needsRules: bug.group === 'rule',
+    rule: findRuleOf(bug),
     identify: (result) => {
       const shown = listSymptoms(result).map((found) => findBug(ledger.bugs, result, found));
       return shown.includes(bug) ? 'subject' : shown.includes(undefined) ? 'unknown' : 'other bug';
@@ -76,7 +76,7 @@ export function describeRun(
     name: runId,
     version: now,
     isVague: symptom === undefined,
-    needsRules: own?.group === 'rule',
+    rule: own?.group === 'rule' ? own.kind : undefined,
     identify: (result) => (isShownBy(result) ? 'subject' : 'unknown'),
     replays: reproducers.toReversed().map(replayScenario),
     evidence: onlyThisVersion({

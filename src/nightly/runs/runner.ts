@@ -10,7 +10,7 @@ import { countDefaultJobs } from '../../run/simulate/jobs.ts';
 import { startWorkers, type Workers } from '../../run/simulate/simulator-pool.ts';
 import { saveScenario } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
-import { optionsOf } from '../claims/read-claims.ts';
+import { optionsOf, withOwnKinds } from '../claims/read-claims.ts';
 import type { Job, RunResult, Study } from '../records.ts';
 import type { StoreSource } from '../store-identity.ts';
 import { ClusterThreads } from './cluster-threads.ts';
@@ -110,8 +110,9 @@ export class Runner {
 
   /** The command that repeats a run. */
   formatCommand(job: Job, claim: Claim): string {
+    if (job.reproducer?.file === undefined)
+      return this.#request.commandOf(withOwnKinds(claim, this.#findStore(job), job), job);
     const { scenario } = this.#chooseOptions(job, claim);
-    if (job.reproducer?.file === undefined) return this.#request.commandOf(claim, job);
     const words = ['--seed', String(job.seed), '--scenario', forFile.path(String(scenario))];
     return forFile.command('run', ...this.#formatTarget(job), ...words);
   }
@@ -122,9 +123,16 @@ export class Runner {
     await this.#clusterThreads?.close();
   }
 
-  #chooseOptions({ seed, durationMs, reproducer }: Job, claim: Claim): RunOptions {
-    if (reproducer?.file === undefined) return { seed, durationMs, ...optionsOf(claim) };
-    return { seed, scenario: saveScenario(this.#folder, reproducer) };
+  #chooseOptions(job: Job, claim: Claim): RunOptions {
+    const { seed, durationMs, reproducer } = job;
+    if (reproducer?.file !== undefined)
+      return { seed, scenario: saveScenario(this.#folder, reproducer) };
+    return { seed, durationMs, ...optionsOf(withOwnKinds(claim, this.#findStore(job), job)) };
+  }
+
+  #findStore({ cluster }: Job): System {
+    const { systems } = this.#request;
+    return systems.find((one) => one.cluster === cluster) ?? systems[0];
   }
 
   /** The arguments that choose the store. */
@@ -136,8 +144,7 @@ export class Runner {
   }
 
   #start(job: Job, claim: Claim, wanted: WantedRuns): Promise<RunResult> {
-    const { systems, source, stop, onCluster } = this.#request;
-    const { cluster } = job;
+    const { source, stop, onCluster } = this.#request;
     const { hasPlantedBug = false } = claim;
     const options = this.#chooseOptions(job, claim);
     const command = this.formatCommand(job, claim);
@@ -146,7 +153,7 @@ export class Runner {
     if (getTraits(job).runsInWorker && this.#pool !== null) {
       return this.#simulate(this.#pool, { ...shared, options, hasPlantedBug, source });
     }
-    const store = systems.find((one) => one.cluster === cluster) ?? systems[0];
+    const store = this.#findStore(job);
     if (this.#clusterThreads !== null) {
       return this.#clusterThreads.run({ ...shared, options, hasPlantedBug, source }, store);
     }

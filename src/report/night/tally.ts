@@ -41,7 +41,7 @@ export function describeRefutation(claim: ClaimRow): string {
   if (bugs.length === 0) return `violation in ${share}`;
   if (runs === 0) return names;
   return violations === 0
-    ? `${names}, although its ${plural(runs, 'run')} with this version missed it`
+    ? `${names}, although its ${plural(runs, 'run')} with new seeds missed it`
     : `${names}, in ${share}`;
 }
 

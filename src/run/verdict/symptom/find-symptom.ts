@@ -66,7 +66,7 @@ export function findSymptom(
     const { rule, way } = facts.invariants?.ruleBreak ?? { rule: broken.invariant };
     // Many mistakes have the same consequence, so an exception says more.
     const crash = CONSEQUENCES.includes(rule) ? findCrash(facts) : null;
-    return crash ?? { kind: SHORT_NAMES[rule] ?? rule, ...(way && { detail: WAYS[way] }) };
+    return crash ?? { kind: nameRule(rule), ...(way && { detail: WAYS[way] }) };
   }
   switch (first.kind) {
     case 'counterexample':
@@ -116,7 +116,7 @@ export function listSymptoms(
           return [nameStop(rule, traced?.events.at(-1)?.message ?? '', facts.nodeNames)];
         return hasCause && CONSEQUENCES.includes(rule)
           ? []
-          : [{ kind: SHORT_NAMES[rule] ?? rule, group: 'rule' }];
+          : [{ kind: nameRule(rule), group: 'rule' }];
       }
       case UNCAUGHT:
       case FAILED_RESTART:
@@ -136,10 +136,15 @@ export function listSymptoms(
   );
   const first = facts.invariants?.ruleBreak?.rule ?? '';
   const rank = ({ kind, group }: FoundSymptom) =>
-    group !== 'rule' ? 2 : Number(kind !== (SHORT_NAMES[first] ?? first));
+    group !== 'rule' ? 2 : Number(kind !== nameRule(first));
   return all
     .filter((one, at) => all.findIndex((other) => isSameSymptom(one, other)) === at)
     .sort((a, b) => rank(a) - rank(b));
+}
+
+/** The kind of symptom that a broken rule has. */
+export function nameRule(rule: string): string {
+  return SHORT_NAMES[rule] ?? rule;
 }
 
 function findCrash({ uncaught = [], failedRestarts, nodeNames }: RunFacts): Symptom | null {
