@@ -21,7 +21,7 @@ describe.skipIf(isSkipped)('a run in containers that ends early', () => {
   it('has its traces saved by clean, or kept in Docker if the results folder is gone', {
     tags: 'nightly',
   }, async () => {
-    const child = await startRun(504);
+    const child = await startRun(504, '--faults', 'partition');
     await eventually('the nodes have traces', () => historyLines(504) > 500, 120_000);
     child.kill('SIGKILL');
     await child.ended;
