@@ -42,9 +42,11 @@ export function listEvidence(
   const events = new EventList(scene);
   const arrivals = listArrivals(scene, window);
   const kinds = [
+    // Events of processes say more than the faults behind them, but containers record none.
+    scene.data.records.processes.length === 0 ? listFaults(scene, window, true) : [],
     // Without a last right state, only the last message is suspect.
     chooseArrivals(scene, arrivals).slice(0, fromNs === -Infinity ? 1 : undefined),
-    listFaults(scene, window),
+    listFaults(scene, window, false),
     scene.data.records.messages.length === 0 ? listOutput(scene, window) : [],
   ];
   const cited = citations.flatMap(({ event, step }): Item[] => {
@@ -153,16 +155,19 @@ function listProcessEvents({ data }: Scene, window: Window): readonly Item[] {
   );
 }
 
-/** Those that were still in force come first. Events of processes say more than the faults behind them. */
-function listFaults({ data }: Scene, { node, fromNs, toNs }: Window): readonly Item[] {
-  const hasProcesses = data.records.processes.length > 0;
+/** The faults that stopped the node, or the others. Those that were still in force come first. */
+function listFaults(
+  { data }: Scene,
+  { node, fromNs, toNs }: Window,
+  areStops: boolean,
+): readonly Item[] {
   const inside = data.bands
     .map((band, at) => ({ ...band, at }))
     .filter(
       ({ startNs, endNs, hadEffect }) => startNs <= toNs && endNs >= fromNs && hadEffect !== false,
     )
     .filter(({ nodes }) => node === null || nodes.length === 0 || nodes.includes(node))
-    .filter(({ leavesNodes }) => !hasProcesses || leavesNodes !== 'down')
+    .filter(({ leavesNodes }) => (leavesNodes === 'down') === areStops)
     .sort((a, b) => Math.min(a.endNs, toNs) - Math.min(b.endNs, toNs));
   return takeLasts(
     inside,

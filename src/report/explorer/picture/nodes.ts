@@ -87,7 +87,7 @@ function chooseNodes({ scene, state, hints }: Drawing): readonly number[] {
   return chosen;
 }
 
-/** Among many faults: those that matter during a step, and the last restart of the node behind a wrong one. */
+/** Among many faults: those that matter during a step, and the first and last restart of the node behind a wrong one. */
 function chooseFaults(drawing: Drawing): readonly Band[] {
   const { scene, state } = drawing;
   const { bands, focus } = scene.data;
@@ -106,6 +106,7 @@ function chooseFaults(drawing: Drawing): readonly Band[] {
     const own = begun.filter(({ nodes }) => nodes.some((one) => one === node));
     return [
       ...begun.filter((band) => band.endNs >= fromNs && isTelling(band)),
+      own.find(isLasting),
       own.findLast(isLasting),
       own.at(-1),
     ];
