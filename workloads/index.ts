@@ -19,6 +19,7 @@ import { kafka } from './maelstrom/kafka.ts';
 import { gCounter, pnCounter } from './maelstrom/sums.ts';
 import { txnRwRegister } from './maelstrom/txn-rw-register.ts';
 import { uniqueIds } from './maelstrom/unique-ids.ts';
+import { noLostWrites } from './no-lost-writes/no-lost-writes.ts';
 import { register } from './register/register.ts';
 import { set } from './set/set.ts';
 import { transactions, txnListAppend } from './transactions/transactions.ts';
@@ -60,7 +61,7 @@ const exercises = [
 /** All workloads. */
 export const workloads: readonly Workload[] = [
   ...[register, kv, listAppend, set, counter, lock, transactions],
-  ...[setFull, unorderedQueue, totalQueue, bank],
+  ...[setFull, unorderedQueue, totalQueue, bank, noLostWrites],
   ...exercises,
 ];
 

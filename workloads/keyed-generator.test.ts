@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../src/base/random.ts';
 import { kv, register } from './index.ts';
-import { INFO_WRITES_PER_KEY, OPERATIONS_PER_KEY, RETIRED_KEYS_READ } from './keyed-generator.ts';
+import { INFO_WRITES_PER_KEY, OPERATIONS_PER_KEY } from './keyed-generator.ts';
 import type { Generator, Invocation } from './workload.ts';
 
 function make(seed: number, keys: number): Generator {
@@ -127,24 +127,16 @@ describe('a generator of operations on keys', () => {
     }
   });
 
-  test('at the end, reads all keys in use and the last retired ones', () => {
+  test('at the end, reads each key that a write may have changed, once', () => {
     const generator = make(9, 3);
-    draw(generator, 200 * 60);
+    const unknown = Array.from({ length: 50 }, () => generator.next(0, 'writes'));
+    for (const write of unknown) complete(generator, write, 'info');
+    const writes = [...unknown, ...draw(generator, 200 * 60)].filter(({ f }) => f !== 'read');
     const final = generator.finalOperations();
-    expect(final).toHaveLength(3 + RETIRED_KEYS_READ);
+    const keys = new Set(final.map((each) => each.key));
+    expect(writes.filter(({ key }) => !keys.has(key))).toEqual([]);
     expect(final.every((each) => each.f === 'read')).toBe(true);
-    expect(new Set(final.map((each) => each.key)).size).toBe(final.length);
-  });
-
-  test('with shards, also reads the keys that had data when a fault retired them', () => {
-    const generator = register.generator(new Random(9), { keys: 1, hasColdKeys: true });
-    const write = (type: 'ok' | 'info') => complete(generator, generator.next(0, 'writes'), type);
-    write('ok');
-    for (let i = 0; i < 2 * INFO_WRITES_PER_KEY; i++) write('info');
-    draw(generator, 200 * 60);
-    const keys = generator.finalOperations().map(({ key }) => key);
-    expect(keys).toContain('k1');
-    expect(keys).not.toContain('k2');
+    expect(keys.size).toBe(final.length);
   });
 
   test('ignores an outcome if its key has been retired', () => {
@@ -201,24 +193,4 @@ test('the stretch of reads ends after its usual time if the store is slow', () =
   };
   expect(countReadsInARow(1e7)).toBeGreaterThanOrEqual(149);
   expect(countReadsInARow(1e8)).toBeLessThan(30);
-});
-
-test('a key that a fault has retired is read again once the store serves, until that succeeds', () => {
-  const generator = register.generator(new Random(9), { keys: 1, rereadsHitKeys: true });
-  const write = (type: 'ok' | 'info') => {
-    const operation = generator.next(0, 'writes');
-    generator.completed(operation, { type, value: operation.value });
-  };
-  const read = (type: 'ok' | 'fail') => {
-    const operation = generator.next(0, 'reads');
-    generator.completed(operation, { type, value: null });
-    return operation.key;
-  };
-  write('ok');
-  for (let i = 0; i < 12; i++) write('info');
-  expect(read('ok')).toBe('k3');
-  write('ok');
-  expect([read('fail'), read('ok')]).toEqual(['k1', 'k3']);
-  write('ok');
-  expect([read('ok'), read('ok')]).toEqual(['k1', 'k3']);
 });

@@ -19,13 +19,6 @@ export const OPERATIONS_PER_KEY = 200;
  * A write with an unknown outcome may take effect at any later time. Each one doubles the search.
  */
 export const INFO_WRITES_PER_KEY = 5;
-/** How many of the last retired keys also get a final read. */
-export const RETIRED_KEYS_READ = 32;
-/**
- * The same for keys that a fault has hit after an acknowledged write. With shards, the other keys
- * go on, and would push these out of the last retired ones.
- */
-const HIT_KEYS_READ = 128;
 
 const READ_PERCENT = 40;
 /**
@@ -66,7 +59,6 @@ export interface KeyInUse {
 /** A key in use, with the counts that decide when it is replaced. */
 interface LiveKey extends KeyInUse {
   operations: number;
-  okWrites: number;
   infoWrites: number;
   /** Writes and cas that are in progress. Each may still end in `info`. */
   openWrites: number;
@@ -82,14 +74,8 @@ export class KeyedGenerator implements Generator {
   readonly #options: GeneratorOptions;
   readonly #mix: Mix;
   readonly #live: LiveKey[] = [];
-  readonly #retired: string[] = [];
-  readonly #hit: string[] = [];
-  readonly #kept: string[] = [];
-  /** The keys of `rereadsHitKeys` that are yet to be read, and those that are being read. */
-  readonly #unread: string[] = [];
-  readonly #rereading = new Set<Invocation['key']>();
-  /** Whether the last write has succeeded. */
-  #isServing = false;
+  /** All keys that a client has tried to change. Even a write that failed may show. */
+  readonly #changed = new Set<string>();
   /** The `f`s that the store does not support. */
   readonly #unsupported = new Set<string>();
   readonly #rest: number;
@@ -113,50 +99,34 @@ export class KeyedGenerator implements Generator {
   }
 
   next(process: number, only?: 'reads' | 'writes'): Invocation {
-    const unread = this.#isServing && only !== 'writes' ? this.#unread.shift() : undefined;
-    if (unread !== undefined) {
-      this.#rereading.add(unread);
-      return this.readOf(unread);
-    }
     const slot = drawSlot(this.#random, this.#options);
     if (only === 'writes' && !mayChange(this.#live[slot] as LiveKey)) this.#replace(slot);
     const key = this.#live[slot] as LiveKey;
     const operation = this.#operationOn(key, process, only);
     key.operations += 1;
-    if (operation.f !== this.#mix.read) key.openWrites += 1;
+    if (operation.f !== this.#mix.read) {
+      key.openWrites += 1;
+      this.#changed.add(key.name);
+    }
     if (key.operations >= OPERATIONS_PER_KEY - 1) this.#replace(slot);
     return operation;
   }
 
   completed(operation: Invocation, outcome: Completion): void {
     if (outcome.error === NOT_SUPPORTED) this.#unsupported.add(operation.f);
-    if (operation.f !== this.#mix.read) this.#isServing = outcome.type === 'ok';
-    else if (this.#rereading.delete(operation.key) && outcome.type !== 'ok') {
-      this.#unread.push(String(operation.key));
-      this.#isServing = false;
-    }
     const slot = this.#live.findIndex((key) => key.name === operation.key);
     const key = this.#live[slot];
     if (key === undefined) return;
     if (outcome.type === 'ok') key.lastValue = knownValue(operation, outcome, key.lastValue);
     if (operation.f === this.#mix.read) return;
     key.openWrites -= 1;
-    if (outcome.type === 'ok') key.okWrites += 1;
     if (outcome.type === 'info') key.infoWrites += 1;
     if (key.infoWrites >= INFO_WRITES_PER_KEY) this.#replace(slot);
   }
 
-  /**
-   * Reads all keys in use and the last retired ones. Otherwise, nobody would notice if the store
-   * lost a write that was acknowledged just before its key was retired.
-   */
   finalOperations(): readonly Invocation[] {
-    const retired = new Set([
-      ...this.#hit.slice(-HIT_KEYS_READ),
-      ...this.#retired.slice(-RETIRED_KEYS_READ),
-    ]);
-    const names = [...this.#live.map((key) => key.name), ...retired, ...this.#kept];
-    return names.map((key) => this.readOf(key));
+    const names = new Set([...this.#live.map((key) => key.name), ...this.#changed]);
+    return [...names].map((key) => this.readOf(key));
   }
 
   keep(number: number): Invocation | null {
@@ -164,7 +134,7 @@ export class KeyedGenerator implements Generator {
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       const change = this.#mix.change(key, number, this.#random, 0);
       if (change.f === 'cas' || !JSON.stringify(change.value).includes(String(number))) continue;
-      this.#kept.push(key.name);
+      this.#changed.add(key.name);
       return change;
     }
     return null;
@@ -197,11 +167,6 @@ export class KeyedGenerator implements Generator {
   }
 
   #replace(slot: number): void {
-    const { name, okWrites, infoWrites } = this.#live[slot] as LiveKey;
-    this.#retired.push(name);
-    const isHit = okWrites > 0 && infoWrites > 0;
-    if (isHit && this.#options.hasColdKeys) this.#hit.push(name);
-    if (isHit && this.#options.rereadsHitKeys) this.#unread.push(name);
     this.#live[slot] = this.#freshKey();
   }
 
@@ -213,7 +178,6 @@ export class KeyedGenerator implements Generator {
       name,
       number,
       operations: 0,
-      okWrites: 0,
       infoWrites: 0,
       openWrites: 0,
       lastValue: null,

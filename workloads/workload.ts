@@ -66,7 +66,8 @@ export interface Generator {
    */
   keep?(number: number): Invocation | null;
   /**
-   * The reads that are repeated after the faults until they succeed: one for each object in use.
+   * The reads that are repeated after the faults until they succeed: one for each object that a
+   * write may have changed.
    */
   finalOperations(): readonly Invocation[];
   /** For a guarantee: more final operations, if the answers so far left something unread. */
@@ -128,11 +129,6 @@ export interface GeneratorOptions {
   readonly keys: number;
   /** Whether most of them are there to reach all shards, so that only a few are contended. */
   readonly hasColdKeys?: boolean | undefined;
-  /**
-   * Whether a key that a fault has retired is read again as soon as the store takes writes. In a long
-   * run, the final reads cover only the last few. @internal
-   */
-  readonly rereadsHitKeys?: boolean | undefined;
   /** Operations a second before and after the faults. */
   readonly rate?: number;
   /** For a store that may be too slow for that rate: the time in ns. */
@@ -148,8 +144,8 @@ export interface Workload {
   readonly model: string;
   /** What must hold instead of linearizability. */
   readonly guarantee?: Guarantee;
-  /** What a store must support besides reads and writes. */
-  readonly needs?: 'cas' | 'append' | 'transact' | 'perform' | 'enqueue';
+  /** What a store must support. Default: reads and writes, or for a guarantee its own operations. */
+  readonly needs?: 'write' | 'cas' | 'append' | 'transact' | 'perform' | 'enqueue';
   /**
    * The operations (`f`) that count as reads. Each phase needs a minimum of successful reads,
    * unless this list is empty.
@@ -157,6 +153,8 @@ export interface Workload {
   readonly reads: readonly string[];
   /** The operations (`f`) that count as writes. Each phase needs a minimum of successful writes. */
   readonly writes: readonly string[];
+  /** Whether correct nodes may answer a final read differently, so only the model judges. @internal */
+  readonly mayNodesDiffer?: boolean;
   /** Errors that a correct store never causes, with the reason. */
   readonly impossibleErrors?: Readonly<Record<string, string>>;
   generator(random: Random, options: GeneratorOptions): Generator;

@@ -3,6 +3,7 @@ import { bank, bankWithNegativeBalances } from './bank.ts';
 import { gCounter, pnCounter } from './counters.ts';
 import type { GuaranteeModel } from './guarantee-model.ts';
 import { kafka } from './kafka/kafka.ts';
+import { noLostWrites } from './no-lost-writes.ts';
 import { broadcast, gSet, setFull } from './set-full.ts';
 import { totalQueue, unorderedQueue } from './unordered-queue.ts';
 
@@ -20,4 +21,5 @@ export const guaranteeModels: readonly GuaranteeModel[] = [
   pnCounter,
   uniqueIds,
   echo,
+  noLostWrites,
 ];

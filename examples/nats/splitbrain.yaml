@@ -4,6 +4,8 @@ nodes: [n1, n2, n3]
 port: 4222
 client: client.js
 outside: []
+# A leader answers reads without asking the others, so they may be stale.
+workload: no-lost-writes
 electionTimeout: 4s
 timeouts: { setup: 90s }
 settings:

@@ -141,6 +141,10 @@ export interface Bug {
   /** Empty as long as only nights of format 2 have seen it. */
   readonly symptoms: readonly Symptom[];
   readonly group?: NonNullable<FoundSymptom['group']>;
+  /** Set once it has left data wrong at the end of a run: the names of those symptoms. */
+  readonly lastingNames?: readonly string[];
+  /** The names of all its symptoms that are wrong answers. */
+  readonly answerNames?: readonly string[];
   /** With their details, if an older version has found it. */
   readonly olderSymptoms?: readonly Symptom[];
   /** For such a bug: the first version on which all findings of its runs were recorded. */

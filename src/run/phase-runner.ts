@@ -12,6 +12,7 @@ import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { type StopSignal, sleepUntil } from '../nemesis/wait.ts';
 import { Client, type ClientContext } from './clients/client.ts';
 import { doFinalOperations } from './clients/final-operations.ts';
+import { makeReadBack } from './clients/read-back.ts';
 import type { Recorder } from './clients/recorder.ts';
 import { Scouts } from './clients/scouts.ts';
 import { Steering } from './clients/steering.ts';
@@ -114,7 +115,6 @@ export class PhaseRunner {
       rate,
       nowNs,
       hasColdKeys: config.system.hasDriver,
-      rereadsHitKeys: getTraits(config).usesContainers,
     });
     const getOrdersEndNs = () => this.#getEndsNs().faults;
     const steering = new Steering({ clock: cluster.clock, concurrency, rate, getOrdersEndNs });
@@ -128,7 +128,9 @@ export class PhaseRunner {
       roles: config.system.roles,
     };
     const hasSessions = isForSingleOperations(config.consistency);
-    this.#context = { ...shared, operationTimeoutMs, steering, hasSessions };
+    const sources = { clock: cluster.clock, random: random.fork('read back') };
+    const readBack = makeReadBack(config, workload, generator, sources);
+    this.#context = { ...shared, operationTimeoutMs, steering, hasSessions, readBack };
     this.#clients = Array.from(
       { length: concurrency },
       (_, i) => new Client(this.#context, i, random.fork(`worker ${i}`)),
@@ -166,7 +168,12 @@ export class PhaseRunner {
       broken = error;
       anyStop.set();
     });
-    const watching = watch.run(ended, () => this.#report(watch)).catch(failed);
+    const watching = watch
+      .run(ended, (seen) => {
+        this.#context.readBack?.noteNodes(seen);
+        this.#report(watch);
+      })
+      .catch(failed);
     const working = this.#phases(anyStop)
       .catch(failed)
       .finally(() => ended.set());
@@ -336,6 +343,7 @@ export class PhaseRunner {
       stop,
       note: ({ f, value }) => {
         this.#recorder.note(f, value);
+        this.#context.readBack?.noteFault(value);
         if (value.phase === 'start') this.#inForce.set(value.id, value.what);
         else this.#inForce.delete(value.id);
       },
@@ -354,7 +362,8 @@ export class PhaseRunner {
       system: this.#config.system,
       clients: this.#clients,
       stop,
-      onRead: (unreadKeys) => this.#recorder.observe({ type: 'final reads', unreadKeys }),
+      durationMs: this.#config.durationMs,
+      onRead: (counts) => this.#recorder.observe({ type: 'final reads', ...counts }),
     });
     this.#recorder.observe({ type: 'convergence', ...convergence });
     this.#recorder.observe({ type: 'roles', roles: rolesOf(await this.#cluster.observe()) });

@@ -41,11 +41,12 @@ export class Watch {
   }
 
   /** Observes the nodes until `stop` is set. Calls `onLook` each time. */
-  async run(stop: StopSignal, onLook: () => void): Promise<void> {
+  async run(stop: StopSignal, onLook: (seen: readonly Observation[]) => void): Promise<void> {
     const { clock } = this.#cluster;
     while (!stop.stopped) {
-      this.#note(await this.#cluster.observe());
-      onLook();
+      const seen = await this.#cluster.observe();
+      this.#note(seen);
+      onLook(seen);
       await sleepUntil(clock, clock.nowNs() + WATCH_INTERVAL_MS * NS_PER_MS, stop);
     }
   }

@@ -5,8 +5,7 @@ import type { Generator, GeneratorOptions } from '../workload.ts';
 const READ_PERCENT = 40;
 
 /**
- * Replaces keys as usual, but gives every key a final operation. For a guarantee, only that one
- * shows what was lost.
+ * Replaces keys as usual, and gives every key that was used a final operation.
  *
  * @param last the `f` of the final operations
  */

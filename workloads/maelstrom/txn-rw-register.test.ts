@@ -12,5 +12,6 @@ test('each value is written once, none is 0, and keys are replaced', () => {
   expect(writes.map(([, , value]) => value)).toEqual(writes.map((_, at) => at + 1));
   expect(new Set(writes.map(([, key]) => key)).size).toBeGreaterThan(10);
   expect(draw('reads').every(([f]) => f === 'r')).toBe(true);
-  expect(generator.finalOperations()).toHaveLength(2);
+  const final = generator.finalOperations().map(({ value }) => value);
+  for (const [, key] of writes) expect(final).toContainEqual([['r', key, null]]);
 });

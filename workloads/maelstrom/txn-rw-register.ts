@@ -1,7 +1,7 @@
 import type { Json } from '../../checker/history/event.ts';
 import { type TransactionStep, TXN } from '../../checker/history/steps.ts';
 import type { Random } from '../../src/base/random.ts';
-import { createTransaction } from '../transactions/transactions.ts';
+import { createTransaction, readAllKeys } from '../transactions/transactions.ts';
 import type { Generator, Workload } from '../workload.ts';
 
 const MAX_STEPS = 4;
@@ -15,6 +15,8 @@ export const txnRwRegister: Workload = {
   model: 'rw-register',
   reads: [],
   writes: [TXN],
+  // The exercise does not ask that nodes ever agree.
+  mayNodesDiffer: true,
   generator: (random, { keys }) => makeGenerator(random, keys),
 };
 
@@ -36,7 +38,7 @@ function makeGenerator(random: Random, keys: number): Generator {
         ...Array.from({ length: random.between(1, MAX_STEPS) }, () => drawStep(only)),
       ),
     completed: () => {},
-    finalOperations: () => live.map(({ name }) => createTransaction(['r', name, null])),
+    finalOperations: () => readAllKeys(keysMade),
   };
 }
 

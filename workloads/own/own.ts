@@ -27,7 +27,15 @@ import { MODULE_COPY, OWN_WORKLOAD, type OwnOperations, type OwnTraits } from '.
 export type WorkloadTraits = Omit<Workload, 'generator' | 'client'>;
 
 /** The guarantees that the final reads decide. Nodes get time to exchange their data before. */
-const EVENTUAL = ['set-full', 'g-set', 'broadcast', 'g-counter', 'pn-counter', 'kafka'];
+const EVENTUAL = [
+  'set-full',
+  'g-set',
+  'broadcast',
+  'g-counter',
+  'pn-counter',
+  'kafka',
+  'no-lost-writes',
+];
 
 /**
  * Describes a workload without loading a user's module.
@@ -48,6 +56,8 @@ export function describeWorkload(name: string, own?: OwnTraits): WorkloadTraits 
     needs: 'perform',
     reads: read === null ? [] : [read],
     writes: [],
+    // Equal data may have different answers, such as the elements of a set in another order.
+    mayNodesDiffer: true,
   };
 }
 

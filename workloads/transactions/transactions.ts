@@ -11,8 +11,8 @@ const MAX_STEPS = 4;
  */
 const APPENDS_PER_KEY = [2, 4, 4, 4, 4, 16];
 /**
- * A key is read once more after so many others were changed, or at the end. That shows appends that
- * a fault lost.
+ * A key is read once more after so many others were changed. That shows appends that a fault lost,
+ * also in a run that ends early.
  */
 const MAX_UNCHECKED = 50;
 
@@ -36,6 +36,11 @@ export function hasTransactions(workload: string | undefined): boolean {
 
 export function createTransaction(...steps: readonly TransactionStep[]): Invocation {
   return { f: TXN, value: steps };
+}
+
+/** One transaction for each of the keys k1, k2, and so on. */
+export function readAllKeys(count: number): readonly Invocation[] {
+  return Array.from({ length: count }, (_, i) => createTransaction(['r', `k${i + 1}`, null]));
 }
 
 /** A list that transactions append to, until it is replaced. */
@@ -86,11 +91,7 @@ class TransactionGenerator implements Generator {
   }
 
   finalOperations(): readonly Invocation[] {
-    const names = [
-      ...this.#live.map(({ name }) => name),
-      ...[...this.#unchecked].slice(-2 * MAX_UNCHECKED),
-    ];
-    return [...new Set(names)].map((key) => createTransaction(['r', key, null]));
+    return readAllKeys(this.#keysMade);
   }
 
   #step(only?: 'reads' | 'writes'): TransactionStep {

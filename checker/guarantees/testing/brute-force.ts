@@ -30,6 +30,23 @@ export function judgeSet(plays: readonly Play[]): CheckVerdict {
   return isTested ? 'valid' : 'inconclusive';
 }
 
+/** Tries each write, and the empty register, as the source of each answer. */
+export function judgeRegister(plays: readonly Play[]): CheckVerdict {
+  const reads = select(plays, 'read', 'ok');
+  const acknowledged = select(plays, 'write', 'ok');
+  const sources = [{ input: null, start: -1, end: -1 }, ...select(plays, 'write', 'ok', 'info')];
+  for (const read of reads) {
+    const isReplaced = (source: Pick<Play, 'end'>) =>
+      acknowledged.some(({ start, end }) => source.end < start && end < read.start);
+    const possible = sources.filter(
+      ({ input, start }) => input === read.output && start < read.end,
+    );
+    if (possible.every((source) => read === reads.at(-1) && isReplaced(source))) return 'violation';
+  }
+  const isTested = reads.some((read) => acknowledged.every(({ end }) => end < read.start));
+  return isTested && acknowledged.length > 0 ? 'valid' : 'inconclusive';
+}
+
 /** Tries every way to give each dequeued value an enqueue of its own. */
 export function judgeQueue(plays: readonly Play[], redelivers: boolean): CheckVerdict {
   const drains = select(plays, 'drain', 'ok');

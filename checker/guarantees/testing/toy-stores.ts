@@ -23,6 +23,22 @@ export function toySet(chance: Chance): ToyStore {
   };
 }
 
+export function toyRegister(chance: Chance): ToyStore {
+  const values: Json[] = [null];
+  return {
+    draw: (isLast) =>
+      chance.percent(isLast ? 90 : 35) ? ['read', null] : ['write', chance.int(5)],
+    apply: (f, input) => {
+      if (f === 'read')
+        return chance.percent(25)
+          ? chance.pick(values)
+          : (spoil(chance, values, () => chance.int(5)).at(-1) ?? null);
+      values.push(input);
+      return input;
+    },
+  };
+}
+
 export function toyQueue(chance: Chance): ToyStore {
   const items: Json[] = [];
   return {

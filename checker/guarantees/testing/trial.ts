@@ -3,10 +3,10 @@ import type { CheckVerdict } from '../../result.ts';
 import { Chance } from '../../testing/histories/chance.ts';
 import { checkGuarantee } from '../check-guarantee.ts';
 import type { GuaranteeModel } from '../guarantee-model.ts';
-import { judgeBank, judgeQueue, judgeSet } from './brute-force.ts';
+import { judgeBank, judgeQueue, judgeRegister, judgeSet } from './brute-force.ts';
 import { judgeKafka } from './brute-force-kafka.ts';
 import { type Play, play, type ToyStore } from './plays.ts';
-import { TOY_TOTAL, toyBank, toyKafka, toyQueue, toySet } from './toy-stores.ts';
+import { TOY_TOTAL, toyBank, toyKafka, toyQueue, toyRegister, toySet } from './toy-stores.ts';
 
 type Judge = (plays: readonly Play[], total: number | undefined) => CheckVerdict;
 
@@ -14,6 +14,7 @@ export const SUBJECTS: Readonly<Record<string, readonly [(chance: Chance) => Toy
   'set-full': [toySet, judgeSet],
   'unordered-queue': [toyQueue, (plays) => judgeQueue(plays, false)],
   'total-queue': [toyQueue, (plays) => judgeQueue(plays, true)],
+  'no-lost-writes': [toyRegister, judgeRegister],
   kafka: [toyKafka, judgeKafka],
   bank: [toyBank, (plays, total) => judgeBank(plays, total, false)],
   'bank-negative-balances': [toyBank, (plays, total) => judgeBank(plays, total, true)],

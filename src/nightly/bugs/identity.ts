@@ -26,11 +26,12 @@ export function findDetailed(failure: Failure, found: FoundSymptom): Symptom | u
 
 /** The bug that has shown this symptom before. */
 export function findBug<B extends Bug>(
-  bugs: readonly B[],
+  all: readonly B[],
   failure: Failure,
   found: FoundSymptom,
 ): B | undefined {
   const { claim, facts } = failure;
+  const bugs = all.filter((bug) => mayCover(bug, found));
   const detailed = findDetailed(failure, found);
   const hasLabel = (bug: Bug) => bug.what === found.what && (claim ?? bug.claim) === bug.claim;
   if (facts === undefined) return bugs.find(hasLabel);
@@ -41,6 +42,16 @@ export function findBug<B extends Bug>(
     bugs.find((bug) => bug.olderSymptoms?.some(isOlder)) ??
     bugs.find((bug) => bug.symptoms.some(isShown)) ??
     bugs.find((bug) => bug.symptoms.length === 0 && hasLabel(bug))
+  );
+}
+
+/** Data that stay wrong never join a bug of passing wrong answers, unless it is named after them. */
+function mayCover(
+  { group, symptoms, lastingNames }: Bug,
+  { kind, isLasting }: FoundSymptom,
+): boolean {
+  return (
+    !isLasting || group !== 'answer' || lastingNames !== undefined || symptoms[0]?.kind === kind
   );
 }
 
@@ -57,18 +68,19 @@ interface Surroundings<B> {
  * bug. So are broken rules, with the wrong answers that follow them.
  */
 export function findGroupOf<B extends Bug>(
-  { group }: FoundSymptom,
+  found: FoundSymptom,
   line: FailureLine,
   { bugs, beside, night }: Surroundings<B>,
 ): B | undefined {
   if (line.facts?.symptoms === undefined) return findOlderHost(line, bugs, night);
+  const { group } = found;
   if (group === undefined) return undefined;
   const isBornHere = (bug: Bug) => isSameStore(bug.firstOn, night);
   // An older version has not recorded the further findings of its bugs.
   const takesFollowers = (bug: Bug) => isBornHere(bug) || bug.upgradedOn === night.version;
   return (
-    beside.find((bug) => bug.group !== undefined && takesFollowers(bug)) ??
-    bugs.find((bug) => bug.group === group && isBornHere(bug))
+    beside.find((bug) => bug.group !== undefined && takesFollowers(bug) && mayCover(bug, found)) ??
+    bugs.find((bug) => bug.group === group && isBornHere(bug) && mayCover(bug, found))
   );
 }
 
@@ -88,6 +100,14 @@ export function nameSymptom({ kind, detail }: Symptom): string {
 export function isCalled(bug: Bug, name: string): boolean {
   const names = [bug.name, ...bug.aliases];
   return names.includes(name) || names.includes(name.replace(NUMBER, ''));
+}
+
+/** Whether this name in `knownBugs` excuses a bug. That of a passing answer excuses no lasting damage. */
+export function isExcusedBy(bug: Bug, name: string): boolean {
+  const { lastingNames, answerNames = [] } = bug;
+  const plain = name.replace(NUMBER, '');
+  const isTooMild = answerNames.includes(plain) && lastingNames?.includes(plain) === false;
+  return name === bug.name || (isCalled(bug, name) && !isTooMild);
 }
 
 export function findNamedBug<B extends Bug>(bugs: readonly B[], name: string): B | undefined {

@@ -11,7 +11,7 @@ import type { Lineage } from '../ledger/lineage.ts';
 import { linkFrom, type StoredNight } from '../night-folder.ts';
 import type { Bug, Ledger } from '../records.ts';
 import { findCommits, findFix } from './commits.ts';
-import { isCalled } from './identity.ts';
+import { isExcusedBy } from './identity.ts';
 import type { KnownBugs } from './known-bugs.ts';
 import { count } from './measure.ts';
 import { addRates, findHighestRate, findLowestRate } from './rate.ts';
@@ -71,7 +71,7 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
     state:
       claims.length === 0 && (state === 'open' || state === 'not reproduced') ? 'untested' : state,
     isNew: state === 'open' && !wasReported(bug, context),
-    link: [...knownBugs].find(([name]) => isCalled(bug, name))?.[1] ?? null,
+    link: [...knownBugs].find(([name]) => isExcusedBy(bug, name))?.[1] ?? null,
     perhaps: [],
     claims,
     since: bug.since,

@@ -37,6 +37,28 @@ function git(text: string): FindAncestry {
   return () => makeAncestry(history, new Map(history.map(([id = '']) => [id, id])));
 }
 
+describe.each(['lost write', 'diverged state'])('a %s that lasts', (kind) => {
+  const lasting = { kind, group: 'answer', what: 'not linearizable', isLasting: true } as const;
+  const name = kind.replace(' ', '-');
+  const listUnexcused = (known: string, ...lines: StoredNight['failures']) => {
+    const promises = { ...makePromises(PROMISE), knownBugs: new Map([[known, 'https://a.test']]) };
+    const { bugs } = describeStore(booksOf([nightOf(1, {}, lines)]), promises, '');
+    return bugs.filter(({ link }) => link === null).map((bug) => bug.name);
+  };
+
+  it('is not excused by known stale reads, whichever shows first', () => {
+    const both = bugLine(2, lasting, 'stale read');
+    expect(listUnexcused('stale-read', bugLine(1, 'stale read', kind))).toEqual([]);
+    expect(listUnexcused('stale-read', bugLine(1, 'stale read', kind), both)).toEqual([name]);
+    expect(listUnexcused('stale-read', both, ...stale(3))).toEqual([name]);
+  });
+
+  it('is excused by its own name, with the passing answers that it causes', () => {
+    expect(listUnexcused(name, bugLine(1, lasting, 'stale read'))).toEqual([]);
+    expect(listUnexcused(name, bugLine(1, kind), bugLine(2, lasting))).toEqual([]);
+  });
+});
+
 describe('the identity of a bug', () => {
   it('is its symptom, under any claim', () => {
     const other = { ...bugLine(2, 'stale read'), claim: 'other' };

@@ -282,7 +282,10 @@ function learnSymptom(
   if (bug.olderSymptoms !== undefined && !isSameStore(bug.firstOn, night))
     bug.upgradedOn ??= night.version;
   for (const symptom of [found, findDetailed(line, found) ?? found]) {
-    if (bug.aliases.length < MAX_ALIASES) bug.aliases = addOnce(bug.aliases, nameSymptom(symptom));
+    const name = nameSymptom(symptom);
+    if (bug.aliases.length < MAX_ALIASES) bug.aliases = addOnce(bug.aliases, name);
+    if (found.group === 'answer') bug.answerNames = addOnce(bug.answerNames ?? [], name);
+    if (found.isLasting) bug.lastingNames = addOnce(bug.lastingNames ?? [], name);
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Json } from '../../../checker/history/event.ts';
 import { isList } from '../../../checker/history/json.ts';
 import { type TransactionStep, TXN } from '../../../checker/history/steps.ts';
+import { noLostWrites } from '../../../workloads/no-lost-writes/no-lost-writes.ts';
 import { Random } from '../../base/random.ts';
 import type { Session, System } from '../../contract/system.ts';
 import { PLANTED_OPTION } from '../../run/records/planted-bug.ts';
@@ -32,10 +33,28 @@ export function withPlantedBug(system: System): System {
       const reads = ['read', 'get', 'dequeue', read ?? undefined, ...answers];
       const firstRead = new Map<string, Json>();
       const random = new Random(config.seed).fork('planted bug');
+      const allowsStale = [config.workload, guarantee].includes(noLostWrites.name);
       return Object.assign(cluster, {
-        session: (...args: Parameters<typeof open>) =>
-          readingOld(open(...args), reads, firstRead, random),
+        session: (...args: Parameters<typeof open>) => {
+          const session = open(...args);
+          const spoiled = allowsStale
+            ? forgetting(session, random)
+            : readingOld(session, reads, firstRead, random);
+          return { ...spoiled, disconnect: () => session.disconnect?.() };
+        },
       });
+    },
+  };
+}
+
+/** Where reads may be stale, only an old value that stays is wrong. So some keys always seem empty. */
+function forgetting(session: Session, random: Random): Session {
+  return {
+    invoke: async (operation) => {
+      const completion = await session.invoke(operation);
+      const isForgotten =
+        operation.f === 'read' && random.fork(`${operation.key}`).chance(OLD_READS_PERCENT);
+      return isForgotten ? { ...completion, value: null } : completion;
     },
   };
 }

@@ -55,7 +55,10 @@ export function listReportKeys(run: {
   readonly what: string;
   readonly facts?: Pick<FailureFacts, 'symptoms'> | undefined;
 }): readonly string[] {
-  return run.facts?.symptoms?.map(formatSymptom) ?? [run.what];
+  const keys = run.facts?.symptoms?.flatMap((one) =>
+    one.isLasting ? [formatSymptom(one), `lasting ${one.kind}`] : formatSymptom(one),
+  );
+  return keys ?? [run.what];
 }
 
 /** Runs one seed. Its records stay in the folder of the night if they are wanted. */

@@ -192,7 +192,10 @@ function describeAnswers(verdict: VerdictFile, original = verdict): string | und
     const where = original === verdict ? 'Clients' : 'In the original run, clients';
     if (original.check?.verdict === 'violation') return `${where} also got answers that ${broken}.`;
     if (check?.verdict === 'violation') return `Clients also got answers that ${broken}.`;
-    const isRight = (one: VerdictFile) => one.check?.verdict === 'valid' && !isOrderProblem(one);
+    const isRight = (one: VerdictFile) =>
+      one.check?.verdict === 'valid' &&
+      !isOrderProblem(one) &&
+      readFindings(one).every(({ kind }) => kind !== 'disagreement');
     return isRight(verdict) && isRight(original) ? 'No client got a wrong answer.' : undefined;
   }
   const broken = invariants?.findings.find(({ invariant }) => isInvariant(invariant));
@@ -233,6 +236,7 @@ function describeTried({ config }: RunFile, verdict: VerdictFile, rest: string):
     leaderChanges === null
       ? undefined
       : `The leader was seen to change ${countNoun(leaderChanges.total, 'time')}.`,
+    `Final reads: ${verdict.convergence.detail}.`,
     reached.length === 0 ? undefined : `Situations reached: ${reached.join(', ')}.`,
   ];
   return ['What was tried', [paragraph(rest, ...sentences)]];

@@ -13,6 +13,7 @@ import { listNodesWithClients, type WithRoles } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, ClusterSession, NodeId } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
+import type { ReadBack } from './read-back.ts';
 import type { Recorder } from './recorder.ts';
 import type { Steering } from './steering.ts';
 
@@ -25,6 +26,7 @@ export interface ClientContext extends WithRoles {
   readonly concurrency: number;
   readonly operationTimeoutMs: number;
   readonly steering: Steering;
+  readonly readBack?: ReadBack | undefined;
   /** Whether the store promises order only within a session, which is one connection. */
   readonly hasSessions?: boolean | undefined;
 }
@@ -50,7 +52,11 @@ export class Client {
   #pinnedTo: NodeId | null;
   /** The only node that the scenario allows at the moment. */
   #steeredTo: NodeId | null = null;
+  /** The node of the process that `lendTo` has begun. */
+  #lentTo: NodeId | null = null;
   #process: number;
+  /** The highest number that one of its processes has had. */
+  #lastProcess: number;
   #isBusy = false;
   #session: Session;
   /** The session below what the workload adds. */
@@ -69,6 +75,7 @@ export class Client {
     this.#home = nodes[(index >> 1) % nodes.length] ?? 1;
     this.#pinnedTo = index % 2 === 1 ? this.#home : null;
     this.#process = index;
+    this.#lastProcess = index;
     this.#timeoutMs = context.operationTimeoutMs;
     this.#session = this.#openSession();
   }
@@ -91,6 +98,27 @@ export class Client {
     this.#pinnedTo = node;
     this.#timeoutMs = timeoutMs;
     this.#beginProcess();
+  }
+
+  /**
+   * Does some work as a new process that uses only this node. The usual process then goes on with its
+   * own connection, on which its locks and its session may depend.
+   *
+   * @param node null: the usual process does the work
+   */
+  async lendTo<T>(node: NodeId | null, work: () => Promise<T>): Promise<T> {
+    if (node === null) return await work();
+    const usual = [this.#process, this.#session, this.#store] as const;
+    const connections = this.#connected.length;
+    this.#lentTo = node;
+    this.#beginProcess();
+    try {
+      return await work();
+    } finally {
+      for (const store of this.#connected.splice(connections)) store.disconnect?.();
+      this.#lentTo = null;
+      [this.#process, this.#session, this.#store] = usual;
+    }
   }
 
   /** Closes the connections of all its processes. Call `pinTo` before the next operation. */
@@ -120,15 +148,18 @@ export class Client {
 
   /** Does one operation after another until a time on the cluster's clock, which may move. */
   async work(getEndNs: () => number, stop: StopSignal): Promise<void> {
-    const { generator, steering } = this.#context;
+    const { cluster, generator, steering, readBack } = this.#context;
+    const mayRead = (node: NodeId | null) =>
+      !stop.stopped && cluster.clock.nowNs() < getEndNs() && steering.mayRead(this.#index, node);
     while (await steering.waitForNext(this.#random, getEndNs(), stop)) {
       if (this.#index >= steering.workers || this.#isBusy || !this.#obey()) continue;
-      await this.#do(generator.next(this.#process, steering.workOf(this.#index)));
+      await (readBack?.employ(this, mayRead) ??
+        this.#do(generator.next(this.#process, steering.workOf(this.#index))));
     }
   }
 
   get isBusy(): boolean {
-    return this.#isBusy;
+    return this.#isBusy || this.#lentTo !== null;
   }
 
   /**
@@ -165,6 +196,7 @@ export class Client {
 
   /** Switches to the node that the scenario demands. False if the client must pause. */
   #obey(): boolean {
+    if (this.#lentTo !== null) return true;
     const node = this.#context.steering.nodeFor(this.#index, this.#pinnedTo);
     if (node === null) return false;
     const isSteered = node !== undefined && this.#pinnedTo === null;
@@ -201,7 +233,7 @@ export class Client {
   }
 
   async #do(operation: Invocation): Promise<Completion> {
-    const { recorder, generator, workload } = this.#context;
+    const { recorder, generator, workload, readBack } = this.#context;
     recorder.invoke(this.#process, operation);
     this.#isBusy = true;
     const outcome = await this.#session.invoke(operation);
@@ -209,16 +241,16 @@ export class Client {
     if (outcome.error === NOT_SUPPORTED) refuseUnsupported(workload, operation);
     recorder.complete(this.#process, operation, outcome);
     generator.completed(operation, outcome);
+    readBack?.noteAnswer(operation, outcome);
     if (outcome.lateAnswer !== undefined) this.#awaitLateAnswer(operation, outcome.lateAnswer);
     if (outcome.type === 'info') this.#beginProcess();
-    else if (this.#context.hasSessions && this.#mayReconnect(operation, outcome))
-      this.#process += this.#context.concurrency;
+    else if (this.#context.hasSessions && this.#mayReconnect(operation, outcome)) this.#renumber();
     return outcome;
   }
 
   /** Sets a process aside for the answer, because one that has timed out must not go on. */
   #awaitLateAnswer(operation: Invocation, late: Promise<Completion | null>): void {
-    this.#process += this.#context.concurrency;
+    this.#renumber();
     const process = this.#process;
     void late.then((answer) => {
       if (answer?.type !== 'ok' || answer.value === null) return;
@@ -235,14 +267,19 @@ export class Client {
     return isRefused ? !this.isPinned || f === TXN : error !== 'mismatch';
   }
 
+  #renumber(): void {
+    this.#lastProcess += this.#context.concurrency;
+    this.#process = this.#lastProcess;
+  }
+
   #beginProcess(): void {
-    this.#process += this.#context.concurrency;
+    this.#renumber();
     this.#session = this.#openSession();
   }
 
   #openSession(): Session {
     const { cluster, workload } = this.#context;
-    const only = this.#steeredTo ?? this.#pinnedTo;
+    const only = this.#lentTo ?? this.#steeredTo ?? this.#pinnedTo;
     const store = cluster.session(this.#index, {
       ...(only === null ? {} : { pinnedTo: only }),
       home: this.#home,

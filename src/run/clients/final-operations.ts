@@ -6,16 +6,18 @@ import type { Cluster, NodeId } from '../../contract/system.ts';
 import type { ElectionRun } from '../../nemesis/election.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import type { SystemRecord } from '../plan/config.ts';
-import { awaitConvergence, type Convergence } from '../verdict/convergence.ts';
+import { awaitConvergence, type Convergence, type FinalReads } from '../verdict/convergence.ts';
 import type { VictimRecord } from '../verdict/damage.ts';
 import type { Client } from './client.ts';
+import { compareNodes } from './compare-nodes.ts';
 import { type DrainOptions, drainQueues } from './drain-queues.ts';
-import { findLastingError, readThroughEachNode } from './read-each-node.ts';
+import { type EachNodeOptions, findLastingError, readThroughEachNode } from './read-each-node.ts';
+import { readKeys } from './read-keys.ts';
 import { readOwnCopy } from './read-victim.ts';
 
-/** How long the final reads may take, and then the comparison of the nodes. */
+/** How long a healed store has for an answer, and its nodes to agree. */
 const FINAL_MS = 30_000;
-/** They take at least so many timeouts of an operation. */
+/** It is at least so many timeouts of an operation. */
 const FINAL_TIMEOUTS = 15;
 
 /** What the final operations of a run need, after all faults have healed. */
@@ -28,8 +30,9 @@ export interface FinalOptions {
   /** They must be idle. */
   readonly clients: readonly Client[];
   readonly stop: StopSignal;
-  /** Called with the number of keys that no client could read. */
-  readonly onRead: (unreadKeys: number) => void;
+  /** The planned length of the run. */
+  readonly durationMs: number;
+  readonly onRead: (counts: FinalReads) => void;
   /** The node whose files were damaged. It may be silent or behind, but not wrong. */
   readonly victim?: NodeId | undefined;
   readonly onVictim?: (victim: VictimRecord) => void;
@@ -80,7 +83,7 @@ async function checkOwnCopy(options: FinalOptions, victim: NodeId): Promise<bool
   // A guarantee judges the last reads, and would miss the writes that come after them.
   const election = guarantee === undefined ? options.election : null;
   const reads = generator.finalOperations();
-  return await readOwnCopy(victim, { ...options, election, reads, readMs: ANSWER_MS });
+  return await readOwnCopy(victim, { ...options, election, reads, patienceMs: ANSWER_MS });
 }
 
 /** Reads every key through the damaged node, also as the leader, and compares its state. */
@@ -97,7 +100,12 @@ async function readVictim(options: FinalOptions, victim: NodeId): Promise<Conver
   if (system.hasOnlyDriver && !system.evidence.includes('state')) {
     return { reached: true, diverged: false, detail: 'it answers' };
   }
-  const read = await readThroughEachNode({ ...options, nodes, reads, untilNs: getEndNs() });
+  const { views, ...read } = await readThroughEachNode({
+    ...options,
+    nodes,
+    reads,
+    patienceMs: ANSWER_MS,
+  });
   if (!system.evidence.includes('state')) return read;
   const replicas = listReplicas(system, cluster.nodes);
   return await awaitConvergence(cluster, getEndNs(), stop, system.nodeNames, replicas);
@@ -107,7 +115,7 @@ async function readHealthyNodes(
   options: FinalOptions,
   nodes: readonly NodeId[],
 ): Promise<Convergence> {
-  const { workload, generator, clients, cluster, stop, onRead } = options;
+  const { workload, generator, cluster, stop } = options;
   const { guarantee, needs } = workload;
   if (guarantee !== undefined) {
     // Leave the nodes alone for a while, so that they can exchange their data.
@@ -120,44 +128,49 @@ async function readHealthyNodes(
   const { findBalance } = generator;
   if (findBalance !== undefined)
     return await emptyQueues({ ...options, nodes, finalMs, findBalance });
-  const untilNs = cluster.clock.nowNs() + finalMs * NS_PER_MS;
-  const reads = generator.finalOperations();
-  const queue = [...reads];
-  let unreadKeys = 0;
-  const drain = async (client: Client) => {
-    for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
-      if ((await client.doUntilOk(next, untilNs, stop))?.type !== 'ok') unreadKeys += 1;
-    }
-  };
-  // Only clients that can use any node read every key until that succeeds.
-  await Promise.all(clients.filter((client) => !client.isPinned).map(drain));
-  onRead(unreadKeys);
-  // Nodes have the same data according to the state that they report, or to what clients read.
-  if (options.system.evidence.includes('state')) {
-    const replicas = listReplicas(options.system, nodes);
-    return await awaitConvergence(cluster, untilNs, stop, options.system.nodeNames, replicas);
-  }
-  if (options.system.hasOnlyDriver || reads.length === 0) {
+  return await readAllData({
+    ...options,
+    nodes,
+    reads: generator.finalOperations(),
+    patienceMs: finalMs,
+  });
+}
+
+/** Reads every key through any node and then through each, and compares the nodes. */
+async function readAllData(
+  options: FinalOptions & Required<EachNodeOptions>,
+): Promise<Convergence> {
+  const { cluster, system, nodes, reads, patienceMs, stop, onRead } = options;
+  const clients = options.clients.filter((client) => !client.isPinned);
+  const { answers, isLate } = await readKeys(null, { ...options, clients });
+  const unreadKeys = isLate ? 0 : reads.length - answers.size;
+  onRead({ unreadKeys, ...(isLate && { late: { read: answers.size, keys: reads.length } }) });
+  // A store that has not answered has had its time.
+  const untilNs = cluster.clock.nowNs() + (unreadKeys > 0 ? 0 : patienceMs * NS_PER_MS);
+  const states = system.evidence.includes('state')
+    ? await awaitConvergence(cluster, untilNs, stop, system.nodeNames, listReplicas(system, nodes))
+    : null;
+  if (states?.reached === false) return states;
+  if (system.hasOnlyDriver || reads.length === 0) {
     const why =
       reads.length === 0
         ? 'the workload has no reads'
         : 'the driver chooses which one it reads from';
-    return {
-      reached: true,
-      diverged: false,
-      detail: `the nodes were not compared, because ${why}`,
-    };
+    return (
+      states ?? {
+        reached: true,
+        diverged: false,
+        detail: `the nodes were not compared, because ${why}`,
+      }
+    );
   }
-  const withTime = () => ({
-    ...options,
-    nodes,
-    reads,
-    untilNs: cluster.clock.nowNs() + finalMs * NS_PER_MS,
-  });
-  const convergence = await readThroughEachNode(withTime());
-  const hasTransferred = options.system.abilities.includes('transfer') && unreadKeys === 0;
-  const errors = !convergence.reached && hasTransferred ? await findLastingError(withTime()) : null;
-  return errors === null ? convergence : { ...convergence, stuck: { lastedMs: finalMs, errors } };
+  const compared = await compareNodes(options);
+  if (compared.diverged) return compared;
+  // Equal states stand in for the reads that a node did not answer.
+  if (states !== null) return { ...states, detail: `${states.detail}; ${compared.detail}` };
+  const hasTransferred = system.abilities.includes('transfer') && unreadKeys === 0;
+  const errors = !compared.reached && hasTransferred ? await findLastingError(options) : null;
+  return errors === null ? compared : { ...compared, stuck: { lastedMs: patienceMs, errors } };
 }
 
 /** Drains the queues of a store, and then compares the states of its nodes if they report any. */

@@ -42,7 +42,7 @@ it('reads through no single node if the driver chooses the nodes, and says so', 
 it('does not accept a node that fails reads without refusing them', async () => {
   const { verdict } = await run({ seed: 1, system: withNode2({}), faults: [] });
   expect(verdict.sentence).toMatch(
-    /^inconclusive: .*n2 did not answer reads of 3 of 3 keys \(no\)/,
+    /^inconclusive: .*n2 did not answer reads of 14 of 14 keys \(no\)/,
   );
 });
 

@@ -1,67 +1,69 @@
 import { plural } from '../../../checker/plural.ts';
-import type { Invocation } from '../../../workloads/index.ts';
 import { advise } from '../../base/diagnosis.ts';
 import { nodeName } from '../../base/network.ts';
 import { hasClients, listNodesWithClients, listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
-import type { Cluster, NodeId } from '../../contract/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import { makeLead } from '../../nemesis/faults/transfer.ts';
-import type { StopSignal } from '../../nemesis/wait.ts';
 import type { SystemRecord } from '../plan/config.ts';
 import type { Convergence } from '../verdict/convergence.ts';
 import type { Client } from './client.ts';
+import { type Reading, type ReadOptions, readKeys } from './read-keys.ts';
 
 /**
  * A node that refuses reads for so many seconds does so on purpose, not because it has just
  * started.
  */
 const REFUSAL_S = 5;
-/** How long to try one key, and after how many failures to give up on a node. */
-const READ_MS = 3000;
-const MAX_UNREAD = 3;
 const MAX_ERRORS = 3;
 
 /** What is needed to read all keys from each node. */
-export interface EachNodeOptions {
-  readonly cluster: Cluster;
+export interface EachNodeOptions extends ReadOptions {
   readonly system: SystemRecord;
   /** Default: all. */
   readonly nodes?: readonly NodeId[];
-  /** At least one. They must be idle. */
-  readonly clients: readonly Client[];
-  /** The reads of all keys in use. */
-  readonly reads: readonly Invocation[];
-  /** On the cluster's clock. */
-  readonly untilNs: number;
-  readonly stop: StopSignal;
+}
+
+/** What one node has answered. */
+export interface NodeView extends Pick<Reading, 'answers'> {
+  readonly node: NodeId;
+  /** Whether it was made the leader first. */
+  readonly isLeader: boolean;
+  /** Why some answers are missing; null if none is. */
+  readonly problem: string | null;
 }
 
 /**
- * Reads every key through every node, for systems that cannot compare the states of their nodes. If
- * leadership can be transferred, each node is also read while it leads, because some nodes give
- * wrong answers only then. All answers go into the history, so the checker finds the differences.
+ * Reads every key through every node. A follower may pass reads on, so each node is also read while
+ * it leads, if leadership can be transferred and the nodes do not report their states. All answers
+ * go into the history.
  */
-export async function readThroughEachNode(options: EachNodeOptions): Promise<Convergence> {
+export async function readThroughEachNode(
+  options: EachNodeOptions,
+): Promise<Convergence & { readonly views: readonly NodeView[] }> {
   const { cluster, system, clients, nodes = cluster.nodes } = options;
-  const problems: string[] = [];
+  const views: NodeView[] = [];
   const refusing: NodeId[] = [];
   const queue = [...listNodesWithClients(system, nodes)];
-  const drain = async (client: Client) => {
+  const teams = Math.min(queue.length, clients.length);
+  const drain = async (first: Client, index: number) => {
+    const team = clients.filter((_, i) => i % teams === index);
     for (let node = queue.shift(); node !== undefined; node = queue.shift()) {
-      await client.pause(options.stop);
-      if (await refusesReads(node, client, options)) refusing.push(node);
-      else problems.push(...(await readThrough(node, client, options)));
+      await first.pause(options.stop);
+      if (await first.lendTo(node, () => isRefused(first, options))) refusing.push(node);
+      else views.push(await readThrough(node, { ...options, clients: team }));
     }
   };
-  await Promise.all(clients.map(drain));
-  const [client] = clients;
-  const canTransfer = system.abilities.includes('transfer') && system.evidence.includes('leader');
-  if (client !== undefined && canTransfer) {
-    problems.push(...(await readThroughEachLeader(client, options)));
-  }
+  await Promise.all(clients.slice(0, teams).map(drain));
+  views.sort((a, b) => a.node - b.node);
+  const { abilities, evidence } = system;
+  const transfers =
+    abilities.includes('transfer') && evidence.includes('leader') && !evidence.includes('state');
+  if (transfers) views.push(...(await readThroughEachLeader(options)));
+  const problems = views.flatMap(({ problem }) => problem ?? []);
   const isReached = problems.length === 0;
-  const detail = isReached ? describeSuccess(refusing, canTransfer, options) : problems.join('; ');
-  return { reached: isReached, diverged: false, detail };
+  const detail = isReached ? describeSuccess(refusing, transfers, options) : problems.join('; ');
+  return { reached: isReached, diverged: false, detail, views };
 }
 
 /**
@@ -70,7 +72,8 @@ export async function readThroughEachNode(options: EachNodeOptions): Promise<Con
  * @returns the errors if no node answers in time; null if one does
  */
 export async function findLastingError(options: EachNodeOptions): Promise<string | null> {
-  const { cluster, system, clients, reads, untilNs, stop } = options;
+  const { cluster, system, clients, reads, patienceMs, stop } = options;
+  const untilNs = cluster.clock.nowNs() + patienceMs * NS_PER_MS;
   const [client] = clients;
   const [read] = reads;
   if (client === undefined || read === undefined) return null;
@@ -102,76 +105,56 @@ function describeSuccess(
 }
 
 /**
- * Whether a node refuses reads. Replicas of some stores do, so there is nothing to compare. A
+ * Whether a client's node refuses reads. Replicas of some stores do, so there is nothing to compare. A
  * message may get lost meanwhile, so most seconds decide.
  */
-async function refusesReads(
-  node: NodeId,
+async function isRefused(
   client: Client,
-  { cluster, reads, untilNs, stop }: EachNodeOptions,
+  { cluster, reads, stop }: EachNodeOptions,
 ): Promise<boolean> {
   const [read] = reads;
   if (read === undefined) return false;
-  client.pinTo(node);
   let refused = 0;
   for (let second = 0; second < REFUSAL_S; second++) {
     const patienceNs = cluster.clock.nowNs() + 1000 * NS_PER_MS;
-    const last = await client.doUntilOk(read, Math.min(patienceNs, untilNs), stop);
+    const last = await client.doUntilOk(read, patienceNs, stop);
     if (last?.type === 'ok') return false;
     if (last?.isRefused === true) refused += 1;
   }
   return refused > REFUSAL_S / 2;
 }
 
-async function readThroughEachLeader(client: Client, options: EachNodeOptions): Promise<string[]> {
-  const { cluster, system, untilNs, stop, nodes = cluster.nodes } = options;
-  const problems: string[] = [];
+async function readThroughEachLeader(options: EachNodeOptions): Promise<NodeView[]> {
+  const { cluster, system, patienceMs, stop, nodes = cluster.nodes } = options;
+  const views: NodeView[] = [];
   const [front = 1] = listNodesWithClients(system, cluster.nodes);
   for (const node of listReplicas(system, nodes)) {
+    const untilNs = cluster.clock.nowNs() + patienceMs * NS_PER_MS;
     const failure = await makeLead(cluster, node, untilNs, stop);
     if (failure !== null) {
-      // No time is left for the other nodes.
-      const name = nodeName(node, system.nodeNames);
-      return [...problems, `${name} could not be made the leader (${failure})`];
+      // The other nodes would most likely take as long.
+      const problem = `${nodeName(node, system.nodeNames)} could not be made the leader (${failure})`;
+      return [...views, { node, isLeader: true, answers: new Map(), problem }];
     }
-    problems.push(...(await readThrough(hasClients(system, node) ? node : front, client, options)));
+    const view = await readThrough(hasClients(system, node) ? node : front, options);
+    views.push({ ...view, node, isLeader: true });
   }
-  return problems;
+  return views;
 }
 
-/**
- * Reads every key through one node, and returns what went wrong. A key that cannot be read must not
- * take the time of the others. So the node gets some time for each, until it has failed a few.
- */
-export async function readThrough(
-  node: NodeId,
-  client: Client,
-  { cluster, reads, untilNs, stop, system }: EachNodeOptions,
-): Promise<string[]> {
-  const { clock } = cluster;
-  client.pinTo(node);
-  let tried = 0;
-  let unread = 0;
-  let error: string | undefined;
-  // The last keys are those that were given up because too many of their writes had an unknown outcome.
-  for (const read of reads.toReversed()) {
-    if (unread === MAX_UNREAD || clock.nowNs() >= untilNs) break;
-    tried += 1;
-    const patienceNs = clock.nowNs() + READ_MS * NS_PER_MS;
-    const answer = await client.doUntilOk(read, Math.min(patienceNs, untilNs), stop);
-    if (answer?.type === 'ok') continue;
-    unread += 1;
-    error = answer?.error;
-  }
+/** Reads every key through one node. */
+export async function readThrough(node: NodeId, options: EachNodeOptions): Promise<NodeView> {
+  const { cluster, reads, system } = options;
+  const { answers, isLate, error } = await readKeys(node, options);
+  const withProblem = (problem: string | null) => ({ node, isLeader: false, answers, problem });
+  if (answers.size === reads.length) return withProblem(null);
   const name = nodeName(node, system.nodeNames);
-  const late = reads.length - tried;
-  if (unread > 0) {
-    const keys = `${unread} of ${plural(tried, 'key')}`;
-    const known = (await cluster.inspect?.())?.[node - 1];
-    // Only a client of the user's has timeouts to raise, and errors to mark.
-    const advice = system.canSetTimeouts ? advise({ ...known, name, error }, 'read') : '';
-    const problem = `${name} did not answer reads of ${keys} (${error ?? 'the run was stopped'})`;
-    return [advice === '' ? problem : `${problem}.${advice.slice(0, -1)}`];
-  }
-  return late === 0 ? [] : [`there was no time to read ${plural(late, 'key')} through ${name}`];
+  const keys = plural(reads.length, 'key');
+  if (isLate)
+    return withProblem(`time ran out after ${answers.size} of ${keys} were read through ${name}`);
+  const known = (await cluster.inspect?.())?.[node - 1];
+  // Only a client of the user's has timeouts to raise, and errors to mark.
+  const advice = system.canSetTimeouts ? advise({ ...known, name, error }, 'read') : '';
+  const problem = `${name} did not answer reads of ${reads.length - answers.size} of ${keys} (${error})`;
+  return withProblem(advice === '' ? problem : `${problem}.${advice.slice(0, -1)}`);
 }

@@ -8,11 +8,9 @@ import { WATCH_INTERVAL_MS } from '../watch.ts';
 import { type EachNodeOptions, readThrough } from './read-each-node.ts';
 
 /** What is needed to read the own copy of a damaged node. */
-export interface OwnCopyOptions extends Omit<EachNodeOptions, 'untilNs'> {
+export interface OwnCopyOptions extends EachNodeOptions {
   /** Null if the workload allows no more writes. */
   readonly election: ElectionRun | null;
-  /** How long it may take to read all keys. */
-  readonly readMs: number;
 }
 
 /** One might be a write that changes nothing, and that a store answers without its log. */
@@ -27,7 +25,7 @@ const RETRY_MS = 100;
  * @returns whether it has answered all reads as the leader
  */
 export async function readOwnCopy(victim: NodeId, options: OwnCopyOptions): Promise<boolean> {
-  const { cluster, system, clients, election, readMs, stop } = options;
+  const { cluster, system, clients, election, stop } = options;
   const { clock } = cluster;
   const [client] = clients;
   if (client === undefined || !system.evidence.includes('leader')) return false;
@@ -39,12 +37,11 @@ export async function readOwnCopy(victim: NodeId, options: OwnCopyOptions): Prom
     const before = await findLeader();
     if (before?.node !== victim) return;
     const ledNs = clock.nowNs();
-    const untilNs = ledNs + readMs * NS_PER_MS;
-    const problems = await readThrough(findDoor(victim), client, { ...options, untilNs });
+    const { problem } = await readThrough(findDoor(victim), options);
     // The run may end right after these reads, and its records must show who led.
     await sleepUntil(clock, ledNs + WATCH_INTERVAL_MS * NS_PER_MS, stop);
     const after = await findLeader();
-    hasAnswered = problems.length === 0 && after?.node === victim && after.term === before.term;
+    hasAnswered = problem === null && after?.node === victim && after.term === before.term;
   };
   const write = async (leader: NodeId, untilNs: number) => {
     client.pinTo(findDoor(leader));

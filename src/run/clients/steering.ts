@@ -67,6 +67,12 @@ export class Steering {
     return index >= workers - Math.round((workers * readers) / 100) ? 'reads' : undefined;
   }
 
+  /** Whether a client may read through this node now. Null stands for its usual node. */
+  mayRead(index: number, node: NodeId | null): boolean {
+    const isReader = index < this.workers && this.workOf(index) !== 'writes';
+    return isReader && this.#orders.rate !== 0 && this.nodeFor(index, node) !== null;
+  }
+
   /**
    * The node that a client must use now. Undefined if it can choose, null if it must pause.
    *

@@ -1,6 +1,7 @@
 import type { Statement } from '../../../checker/counterexample/statement.ts';
 import { printRole } from '../../../checker/models/phrase.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';
+import type { Disagreement } from '../verdict/convergence.ts';
 import {
   FAILED_RESTART,
   type Finding,
@@ -25,7 +26,7 @@ export type Failure = {
   | { readonly kind: 'outage'; readonly of: Outage['of'] }
   | ({ readonly kind: 'exit'; readonly isAtStart: boolean } & Exit)
   /** The clues of the verdict have its events, if it has any. */
-  | { readonly kind: 'other' }
+  | { readonly kind: 'other'; readonly dispute?: Pick<Disagreement, 'key' | 'answers'> }
 );
 
 /** A node has ended by itself, or does not start. */
@@ -48,6 +49,10 @@ export function toFailure(finding: Finding, isViolation: boolean): Failure {
       const name = isInvariant(invariant) ? `broken rule: ${invariant}` : invariant;
       const told = finding.statement ?? statement;
       return { kind: 'other', name: isAtStart ? FAILED_RESTART : name, statement: told };
+    }
+    case 'disagreement': {
+      const { key, answers } = finding;
+      return { kind: 'other', name: 'diverged state', statement, dispute: { key, answers } };
     }
     case 'divergence':
       return { kind: 'other', name: 'diverged state', statement };

@@ -2,9 +2,11 @@ import type { Statement } from '../../../checker/counterexample/statement.ts';
 import type { Words } from '../../../checker/models/phrase.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';
+import type { NodeNames } from '../../base/network.ts';
 import { NS_PER_S } from '../../base/time.ts';
 import type { RuleDoubt } from '../../contract/trace-check.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
+import type { Disagreement } from '../verdict/convergence.ts';
 import type { Promised } from './promise.ts';
 
 /**
@@ -33,6 +35,7 @@ type ViolationFinding =
       readonly detail: string;
     }
   | { readonly kind: 'divergence'; readonly nodeNames: readonly string[]; readonly detail: string }
+  | ({ readonly kind: 'disagreement'; readonly nodeNames: NodeNames } & Disagreement)
   | WrongAnswer
   | ({ readonly kind: typeof OUTAGE } & Outage)
   | DeadNode;
@@ -120,6 +123,7 @@ type DoubtFinding =
     }
   | { readonly kind: 'scenario missed'; readonly rounds: number; readonly detail: string }
   | { readonly kind: 'unread keys'; readonly keys: number }
+  | { readonly kind: 'late reads'; readonly read: number; readonly keys: number }
   | {
       readonly kind: 'incomplete traces' | 'silent nodes' | 'no convergence' | 'unread nodes';
       readonly detail: string;
@@ -231,6 +235,8 @@ function nameFailure(finding: Finding): string {
       if (isAtStart) return FAILED_RESTART;
       return isInvariant(invariant) ? `broken invariant '${invariant}'` : invariant;
     }
+    case 'disagreement':
+      return 'the nodes disagree at the end';
     case 'divergence':
       return `nodes ${finding.nodeNames.join(' and ')} both applied … entries but have different states`;
     case 'wrong answer':
@@ -280,6 +286,8 @@ function nameFailure(finding: Finding): string {
       return 'the scenario did not happen in … rounds';
     case 'unread keys':
       return '… keys could not be read after the faults';
+    case 'late reads':
+      return 'time ran out during the final reads';
     case 'silent nodes':
       return 'not every node answered';
     case 'no convergence':

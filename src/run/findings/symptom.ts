@@ -17,6 +17,8 @@ export interface Symptom {
 export interface FoundSymptom extends Symptom {
   /** One mistake shows as many wrong answers, or as many broken rules. */
   readonly group?: 'answer' | 'rule';
+  /** Set if the data were still wrong at the end. A bug of passing wrong answers does not cover that. */
+  readonly isLasting?: true;
   /** The key of the finding. */
   readonly what: string;
   /** Its sentence, unless it is the first finding of its run. */

@@ -1,3 +1,4 @@
+import { keyText, valueText } from '../../../checker/history/text.ts';
 import {
   aside,
   asProof,
@@ -10,7 +11,7 @@ import {
 import { inflect, plural } from '../../../checker/plural.ts';
 import { advise, describeRestarts, type NodeFacts } from '../../base/diagnosis.ts';
 import { nameLogFile, nodeName } from '../../base/network.ts';
-import { formatSeconds, NS_PER_S } from '../../base/time.ts';
+import { formatSeconds, NS_PER_MS, NS_PER_S } from '../../base/time.ts';
 import { FAILED_RESTART, type Finding, isInvariant, OUTAGE, UNCAUGHT } from './finding.ts';
 import { describePromise } from './promise.ts';
 import { adviseOnDoubt, describeDoubt } from './rule-wording.ts';
@@ -49,6 +50,8 @@ function chooseWords(finding: Finding): Words {
         phrase`${detail}${aside(when)}`,
       );
     }
+    case 'disagreement':
+      return describeDisagreement(finding);
     case 'divergence':
       return finding.detail;
     case 'wrong answer':
@@ -143,6 +146,12 @@ function chooseWords(finding: Finding): Words {
       );
     case 'unread keys':
       return `${plural(finding.keys, 'key')} could not be read after the faults`;
+    case 'late reads':
+      return join(
+        `time ran out after ${finding.read} of ${plural(finding.keys, 'key')} were read back`,
+        '; ',
+        'lower --rate, or raise --concurrency',
+      );
     case 'silent nodes':
       return join('not every node answered', ': ', finding.detail);
     case 'no convergence':
@@ -187,6 +196,19 @@ function chooseWords(finding: Finding): Words {
       );
     }
   }
+}
+
+function describeDisagreement(finding: Extract<Finding, { kind: 'disagreement' }>): Phrase {
+  const { keys, key, lastedMs, nodeNames } = finding;
+  const answers = finding.answers.map(
+    ({ node, isLeader, value }) =>
+      `${nodeName(node, nodeNames)} returned ${valueText(value)}${isLeader ? ' as the leader' : ''}`,
+  );
+  return join(
+    `the nodes still disagree about ${plural(keys, 'key')} at the end`,
+    ': ',
+    `after ${formatSeconds(lastedMs * NS_PER_MS, 0)} without faults or writes, ${answers.join(' and ')} for ${keyText(key)}`,
+  );
 }
 
 /** Says where the run ended, and the result for the part that was recorded. */

@@ -12,7 +12,7 @@ import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { MajorityRecord } from '../../nemesis/majorities.ts';
 import type { RoundRecord } from '../../nemesis/nemesis.ts';
 import type { MachineRecord } from '../machine-watch.ts';
-import type { Convergence } from '../verdict/convergence.ts';
+import type { Convergence, FinalReads } from '../verdict/convergence.ts';
 import type { VictimRecord } from '../verdict/damage.ts';
 import type { NodeRoles } from '../verdict/service.ts';
 import type { ClockRecord, LeaderRecord, RestartRecord, RunFile, StreamRecord } from './results.ts';
@@ -79,7 +79,7 @@ export type RunObservation =
   /** A node tried to use something that cannot be simulated. */
   | { readonly type: 'refusal'; readonly what: string }
   /** The final reads are over. */
-  | { readonly type: 'final reads'; readonly unreadKeys: number }
+  | ({ readonly type: 'final reads' } & FinalReads)
   | ({ readonly type: 'victim' } & VictimRecord)
   | ({ readonly type: 'convergence' } & Convergence)
   /** What each node was doing at the end. */

@@ -7,6 +7,8 @@ import type { RunFacts } from './judge.ts';
 import { takesDown } from './restarts.ts';
 
 const MAX_FILES = 3;
+const CATCHING_UP = 'Nodes that serve reads must catch up with each other in that time.';
+const MORE_TIME = "If yours need longer, raise 'timeouts.operation' in splitbrain.yaml.";
 const ANY_MAJORITY =
   "In a Raft, any majority of the nodes can serve. If yours needs more, or certain nodes, add 'quorum: other' to splitbrain.yaml.";
 
@@ -18,8 +20,9 @@ export function listAssumptions(
     faults,
     stuckMajorities = [],
     serviceProblems = [],
+    convergence,
   }: Pick<RunFacts, 'check' | 'invariants' | 'faults' | 'stuckMajorities'> &
-    Partial<Pick<RunFacts, 'serviceProblems'>>,
+    Partial<Pick<RunFacts, 'serviceProblems' | 'convergence'>>,
   { system }: RunConfig,
   repeated: readonly RepeatedRequest[],
 ): readonly string[] {
@@ -27,6 +30,8 @@ export function listAssumptions(
   const [broken] = invariants?.rules === undefined ? [] : invariants.findings;
   const atNs = broken?.atNs ?? counterexample?.atNs;
   if (atNs === undefined && broken === undefined) {
+    if (convergence?.disagreement)
+      return [system.canSetTimeouts ? `${CATCHING_UP} ${MORE_TIME}` : CATCHING_UP];
     // A store that does not serve with all its nodes has an outage, whatever its quorum is.
     const restsOnMajority = stuckMajorities.length > 0 && serviceProblems.length === 0;
     return restsOnMajority && system.evidence.includes('raft') ? [ANY_MAJORITY] : [];

@@ -18,6 +18,7 @@ import { findLeaderSituations } from './situations.ts';
 import { rateShortfall, withoutServiceMs } from './statistics.ts';
 import { nameAnomalies } from './symptom/anomaly-symptom.ts';
 import { findSymptom, listSymptoms } from './symptom/find-symptom.ts';
+import { findLastingAnomaly } from './symptom/lasting-symptom.ts';
 
 /**
  * Turns the records of a run into its verdict. Every verdict is made here: for a run that ended,
@@ -33,8 +34,9 @@ export function conclude(records: RunRecords, options: HistoryCheckOptions = {})
   const symptom = findSymptom(records, gathered, judgement, anomaly);
   const [first] = gathered.facts.check?.counterexamples ?? [];
   const name = anomaly && (first?.anomaly?.name ?? first?.kind ?? nameBadge(anomaly));
+  const lasting = hasWrongAnswer ? findLastingAnomaly(records, gathered) : null;
   const named = {
-    ...(symptom && { symptom, symptoms: listSymptoms(gathered.facts, anomalies) }),
+    ...(symptom && { symptom, symptoms: listSymptoms(gathered.facts, anomalies, lasting) }),
     ...(failure && name && { failure: { ...failure, name } }),
   };
   return assembleVerdict(records, gathered, { ...judgement, ...named }, anomaly);

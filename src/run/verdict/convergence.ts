@@ -1,3 +1,4 @@
+import type { Json } from '../../../checker/history/event.ts';
 import { plural } from '../../../checker/plural.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import type { Cluster, NodeId, NodeStatus } from '../../contract/system.ts';
@@ -8,13 +9,36 @@ const POLL_NS = 100_000_000;
 /** Whether all nodes reached the same state after the faults were over. */
 export interface Convergence {
   readonly reached: boolean;
-  /** Whether two nodes applied the same entries but have different states. That is always a bug. */
+  /** Whether two nodes have different states after the same entries, or a `disagreement`. */
   readonly diverged: boolean;
   /** The two nodes that diverged. Missing in runs of older versions. */
   readonly nodes?: readonly NodeId[];
   readonly detail: string;
+  readonly disagreement?: Disagreement;
   /** Set if no node answered a read for so long after the final transfers of leadership. */
   readonly stuck?: { readonly lastedMs: number; readonly errors: string };
+}
+
+/** Nodes kept giving different answers to the final reads. */
+export interface Disagreement {
+  /** For how many keys, and the first of them. */
+  readonly keys: number;
+  readonly key: string;
+  /** The last answers of two nodes for that key. `isLeader`: it was made the leader for that read. */
+  readonly answers: readonly {
+    readonly node: NodeId;
+    readonly isLeader: boolean;
+    readonly value: Json;
+  }[];
+  readonly lastedMs: number;
+}
+
+/** What came of reading each key through any node. */
+export interface FinalReads {
+  /** Those for which the store gave no answer. */
+  readonly unreadKeys: number;
+  /** Set if time ran out while answers still came: how many of the keys were read. */
+  readonly late?: { readonly read: number; readonly keys: number };
 }
 
 /** Waits until all replicas vote, have applied the same entries and have the same state. */

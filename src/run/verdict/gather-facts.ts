@@ -121,6 +121,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
     invariants: traces.invariants,
     convergence,
     unreadKeys: countUnreadKeys(observations),
+    lateReads: findLast(observations, 'final reads')?.late,
     serviceProblems: findServiceProblems(records, phases, reads, restarts),
     stuckMajorities: ofType(observations, 'majority')
       .filter((one) => one.hasServed === false && !traces.invariants?.hasUnknownVoters)

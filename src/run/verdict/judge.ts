@@ -31,7 +31,7 @@ import type {
   Verdict,
   VerdictFile,
 } from '../records/results.ts';
-import type { Convergence } from './convergence.ts';
+import type { Convergence, FinalReads } from './convergence.ts';
 import { takesDown } from './restarts.ts';
 
 /** Everything that the verdict depends on. */
@@ -81,8 +81,9 @@ export interface RunFacts {
   readonly kinds: readonly FaultKind[];
   /** Whether the seed chose them. Otherwise they were requested, and each must have an effect. */
   readonly areKindsDrawn: boolean;
-  /** Keys in use at the end whose final read never succeeded. */
+  /** Keys whose final read never succeeded. */
   readonly unreadKeys: number;
+  readonly lateReads?: FinalReads['late'];
   /** Only if the user can raise the timeouts. */
   readonly timeouts?: TimeoutsFinding | null;
   /** Set if the operations did not pass through the links to the nodes. */
@@ -118,6 +119,7 @@ const DOUBT_CHECKS: readonly RunCheck[] = [
   findBypass,
   findDisprovedFaults,
   findStandstill,
+  findLateReads,
   findUndecidedCheck,
   findWeakPhases,
   findMissedScenario,
@@ -219,7 +221,8 @@ function findDeadNodes(facts: RunFacts): Finding[] {
 
 function findDivergence({ convergence, nodeNames }: RunFacts): Finding[] {
   if (!convergence?.diverged) return [];
-  const { nodes = [1, 2], detail } = convergence;
+  const { nodes = [1, 2], detail, disagreement } = convergence;
+  if (disagreement) return [{ kind: 'disagreement', ...disagreement, nodeNames }];
   return [
     { kind: 'divergence', nodeNames: nodes.map((node) => nodeName(node, nodeNames)), detail },
   ];
@@ -315,6 +318,10 @@ function findBypass({ bypass }: RunFacts): Finding[] {
 
 function findDisprovedFaults({ disproved = [] }: RunFacts): readonly Finding[] {
   return disproved;
+}
+
+function findLateReads({ lateReads }: RunFacts): Finding[] {
+  return lateReads ? [{ kind: 'late reads', ...lateReads }] : [];
 }
 
 function findUndecidedCheck({ check }: RunFacts): Finding[] {

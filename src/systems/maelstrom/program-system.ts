@@ -25,7 +25,15 @@ import { type ReplayHooks, ScriptDebugger } from './source/script-debugger.ts';
 
 const OPERATION_TIMEOUT_MS = 1000;
 /** The workloads that need only a key-value store. */
-const KEY_WORKLOADS = ['register', 'lin-kv', 'counter', 'lock', 'set-full', 'unordered-queue'];
+const KEY_WORKLOADS = [
+  'register',
+  'lin-kv',
+  'counter',
+  'lock',
+  'set-full',
+  'unordered-queue',
+  'no-lost-writes',
+];
 
 const LINKS: readonly Ability[] = ['block', 'slow', 'hold', 'hold-type', 'lossy'];
 const EVERYWHERE: readonly Ability[] = [...LINKS, 'crash', 'pause', 'ambush'];
@@ -111,7 +119,7 @@ export async function programSystem(
     servesWithMajority: definition.servesWithMajority ?? isRecognised(capabilities.raft),
     nodeCount,
     nodeNames: listNodeNames(nodeCount),
-    workloads: isKeyValue ? ['register'] : [workload],
+    workloads: isKeyValue && workload !== 'no-lost-writes' ? ['register'] : [workload],
     ...(isKeyValue
       ? { workloadsOnRequest: KEY_WORKLOADS, consistency: definition.consistency }
       : {}),

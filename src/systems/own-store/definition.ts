@@ -60,8 +60,8 @@ export interface StoreDefinition {
   readonly outside?: readonly AllowedAddress[] | undefined;
   /** Absolute path of the module with the user's own operations. */
   readonly operations?: string | undefined;
-  /** If there is one, its client has queues, and this is what they promise. */
-  readonly workload?: (typeof QUEUE_GUARANTEES)[number] | undefined;
+  /** What it promises instead of linearizability. */
+  readonly workload?: QueueGuarantee | 'no-lost-writes' | undefined;
   /** If there is one, its clients run transactions. */
   readonly consistency?: Consistency | undefined;
   /** The values that each setting can have; the first is the default. */
@@ -71,4 +71,13 @@ export interface StoreDefinition {
 /** Whether the store's client has `transact`, and not `read` and `write`. */
 export function usesTransactions({ consistency }: StoreDefinition): boolean {
   return consistency !== undefined && !isForSingleOperations(consistency);
+}
+
+export type QueueGuarantee = (typeof QUEUE_GUARANTEES)[number];
+
+/** What the queues of a store promise. Undefined unless its client has queues. */
+export function getQueueGuarantee({
+  workload,
+}: Pick<StoreDefinition, 'workload'>): QueueGuarantee | undefined {
+  return workload === 'no-lost-writes' ? undefined : workload;
 }

@@ -23,7 +23,7 @@ const EXPECTED = {
   quorum: 'majority if any majority of the nodes must serve, or other',
   snapshotAfter: 'after how many writes a node that is away needs a snapshot, such as 1000',
   operations: 'the path of a module with a generator and a model, such as operations.mjs',
-  workload: `${QUEUE_GUARANTEES.join(' or ')}, for a client with enqueue, dequeue and drain`,
+  workload: `no-lost-writes; or ${QUEUE_GUARANTEES.join(' or ')}, for a client with enqueue, dequeue and drain`,
   outside:
     'a list of what a run may reach beyond itself, such as [10.0.0.5:443, auth.example.com], or []',
 } as const;
@@ -45,7 +45,7 @@ export const STORE_FIELDS = {
     /^[1-9]\d{0,5}$/.test(text),
   ).optional(),
   operations: textField(EXPECTED.operations).optional(),
-  workload: z.enum(QUEUE_GUARANTEES, EXPECTED.workload).optional(),
+  workload: z.enum([...QUEUE_GUARANTEES, 'no-lost-writes'], EXPECTED.workload).optional(),
   timeouts: TIMEOUTS_FIELD.optional(),
   outside: z
     .array(

@@ -3,7 +3,12 @@ import type { Ability, Evidence, System } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
 import { readObservedEvents } from '../../invariants/observed-events.ts';
 import type { UserClient } from './client/index.ts';
-import { type OptionalMessage, type StoreDefinition, usesTransactions } from './definition.ts';
+import {
+  getQueueGuarantee,
+  type OptionalMessage,
+  type StoreDefinition,
+  usesTransactions,
+} from './definition.ts';
 import { loadOperations } from './operations/load-operations.ts';
 import { chooseSettings } from './settings.ts';
 
@@ -16,6 +21,7 @@ const BUILT_IN = [
   'total-queue',
   'transactions',
   'bank',
+  'no-lost-writes',
 ];
 
 export type Capabilities = Pick<System, 'abilities' | 'evidence'>;
@@ -36,7 +42,7 @@ export async function describeStore(
     nodeNames: definition.nodes,
     roles: definition.roles,
     ...(await loadWorkloads(definition)),
-    hasQueues: definition.workload !== undefined,
+    hasQueues: getQueueGuarantee(definition) !== undefined,
     consistency: definition.consistency,
     electionTimeoutMs: definition.electionTimeoutMs,
     operationTimeoutMs: definition.timeouts.operationMs,

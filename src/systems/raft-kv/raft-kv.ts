@@ -104,7 +104,7 @@ function storeIn(cluster: 'sim' | 'docker'): Omit<System, 'makeCluster'> {
     servesWithMajority: true,
     evidence: EVIDENCE,
     workloads: WORKLOADS,
-    workloadsOnRequest: ['set-full', 'unordered-queue'],
+    workloadsOnRequest: ['set-full', 'unordered-queue', 'no-lost-writes'],
     impossibleErrors: IMPOSSIBLE_ERRORS,
     electionTimeoutMs: timing.electionTimeoutMs,
     operationTimeoutMs: OPERATION_TIMEOUT_MS[cluster],

@@ -5,6 +5,7 @@ import { FAILED_WRITE } from '../../../run/findings/answers/advice.ts';
 import type { CounterexampleSummary } from '../../../run/findings/check-summary.ts';
 import { describePromise } from '../../../run/findings/promise.ts';
 import type { VerdictFile } from '../../../run/records/results.ts';
+import type { Disagreement } from '../../../run/verdict/convergence.ts';
 import { isRead } from '../is-read.ts';
 import type { ReportedOperation } from '../operations.ts';
 import type { Focus } from '../page-data.ts';
@@ -115,6 +116,24 @@ export function focusOnAnswers(
     momentsNs: [],
     ...(isFitting && { possibilities: renumber(possibilities, positions) }),
   };
+}
+
+/** The last reads on which two nodes disagree. Nobody knows which one is right. */
+export function focusOnDispute(
+  operations: Operations,
+  { key, answers }: Pick<Disagreement, 'key' | 'answers'>,
+): Focus | null {
+  const positions = answers.map(({ node, value }) =>
+    operations.findLastIndex(
+      (one) =>
+        one.node === node &&
+        one.outcome === 'ok' &&
+        sameJson(one.output ?? null, one.key === key ? value : [['r', key, value]]),
+    ),
+  );
+  if (positions.includes(-1)) return null;
+  const steps = positions.sort((a, b) => a - b).map((operation) => ({ operation, isWrong: true }));
+  return { title: 'The contradiction', steps, verdict: 'disagrees', momentsNs: [] };
 }
 
 function renumber(given: Possibilities, positions: ReadonlyMap<number, number>): Possibilities {

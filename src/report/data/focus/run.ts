@@ -3,7 +3,13 @@ import type { NodeNames } from '../../../base/network.ts';
 import type { VerdictFile } from '../../../run/records/results.ts';
 import { NO_RECORDS, type NodeRecords } from '../../records/node-records.ts';
 import type { Focus, Note, Step } from '../page-data.ts';
-import { focusOnAnswers, MAX_STEPS, nameWrongAnswer, type Operations } from './answers.ts';
+import {
+  focusOnAnswers,
+  focusOnDispute,
+  MAX_STEPS,
+  nameWrongAnswer,
+  type Operations,
+} from './answers.ts';
 import { focusOnOutage, hasStoppedWrites } from './outage.ts';
 import { listLastEvents, listToldEvents } from './told-events.ts';
 
@@ -46,6 +52,8 @@ export function focusOnRun(
     const name = nameWrongAnswer(verdict.check);
     return { focus: focusOnAnswers(operations, counterexample, name, possibilities), notes };
   }
+  if (failure?.kind === 'other' && failure.dispute)
+    return { focus: focusOnDispute(operations, failure.dispute), notes };
   if (hasStoppedWrites(verdict) || verdict.advice?.loop !== undefined) {
     return focusOnOutage(operations, notes, steps, verdict);
   }

@@ -17,6 +17,8 @@ export const VALUE_MODELS: readonly string[] = [
 ];
 
 export const STALE_READ: Symptom = { kind: 'stale read' };
+export const MISSED_WRITE: Symptom = { kind: 'missed write' };
+export const LOST_WRITE: Symptom = { kind: 'lost write' };
 export const UNNAMED: Symptom = { kind: 'not linearizable' };
 
 /** The names and values in the text of a message, which may be cut off. */
@@ -25,7 +27,7 @@ const NOT_WRITTEN = /id$|^(key|from|term|in_reply_to)$/i;
 
 /** What besides the answers of a run helps to name their anomaly. */
 interface AnomalyContext {
-  /** When the final reads began. All nodes have had time to catch up by then. */
+  /** When the final reads began. */
   readonly finalNs: number;
   readonly repeats: readonly RepeatedRequest[];
   /** Empty if the nodes cannot tell who leads. */
@@ -48,13 +50,13 @@ export function nameProblems(
   const confirmed = misses.filter(
     (miss) => miss.sighting.call.f === 'cas' || isMissedAgain(miss, misses),
   );
-  // A node that answers reads from an old copy still gets a cas and the final reads right.
+  // A node that answers reads from an old copy still gets a cas and its last final read right.
   const isLasting = confirmed.some(
-    ({ sighting: { call } }) => call.f === 'cas' || (call.time ?? 0) >= finalNs,
+    ({ sighting: { call, isLast } }) => call.f === 'cas' || (isLast && (call.time ?? 0) >= finalNs),
   );
   // Without a read that agrees, a cas may just have compared wrongly.
   const isRead = misses.some(({ sighting }) => sighting.call.f !== 'cas');
-  if (isRead && isSeen && isLasting) return { kind: 'lost write', detail: 'that clients had seen' };
+  if (isRead && isSeen && isLasting) return { ...LOST_WRITE, detail: 'that clients had seen' };
   const failed = problems.flatMap((key) => key.failed);
   if (failed.length > 0) {
     const isCompared = failed.every(({ answer }) => answer !== null && isMismatch(answer));
@@ -64,9 +66,9 @@ export function nameProblems(
   if (isSeen) return nameStaleReads(misses, leaders);
   // Nobody saw the write, and only one read missed it: it may be lost, or the read may be stale.
   const mayBeSeen = misses.some(({ missed }) => missed.some(({ isShared }) => isShared));
-  if (confirmed.length === 0 || mayBeSeen) return { kind: 'missed write' };
+  if (confirmed.length === 0 || mayBeSeen) return MISSED_WRITE;
   const isOnlyCas = misses.every(({ missed }) => missed.every(({ call }) => call.f === 'cas'));
-  return { kind: 'lost write', detail: isOnlyCas ? 'of a cas' : 'that nobody saw' };
+  return { ...LOST_WRITE, detail: isOnlyCas ? 'of a cas' : 'that nobody saw' };
 }
 
 function nameStaleReads(misses: readonly Miss[], leaders: readonly LeaderRecord[]): Symptom {

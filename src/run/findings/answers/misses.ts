@@ -9,6 +9,8 @@ interface Sighting {
   readonly answer: HistoryEvent;
   /** The value of a register, or the elements of a list, and how often it has each. */
   readonly shown: ReadonlyMap<JsonKey, number>;
+  /** Whether its node has given no later answer. */
+  readonly isLast: boolean;
 }
 
 /** An operation that may have changed a key. */
@@ -64,10 +66,20 @@ export function findKeyProblems(
     typeof value === 'string' && pieces.length > 0 && !pieces.includes(value)
       ? [...new Set(pieces.filter((piece) => value.includes(piece)))]
       : listParts(value);
+  const lastAnswers = new Map(
+    pairs.flatMap(({ answer }) => (answer?.type === 'ok' ? [[answer.node, answer]] : [])),
+  );
   const sightings = pairs.flatMap(({ call, answer }): Sighting[] => {
     if (answer?.type !== 'ok' || !(reads.includes(call.f) || call.f === 'cas')) return [];
     const value = call.f === 'cas' ? expectedBy(call) : (answer.value ?? null);
-    return [{ call, answer, shown: countValues(listShown(value)) }];
+    return [
+      {
+        call,
+        answer,
+        shown: countValues(listShown(value)),
+        isLast: lastAnswers.get(answer.node) === answer,
+      },
+    ];
   });
   const changes = pairs
     .filter(({ call }) => !reads.includes(call.f))

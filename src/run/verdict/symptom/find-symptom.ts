@@ -15,6 +15,7 @@ import type { GatheredFacts } from '../gather-facts.ts';
 import { type Judgement, listViolations, type RunFacts } from '../judge.ts';
 import type { Anomalies } from './anomaly-symptom.ts';
 import { nameCrash, nameStop } from './crash-symptom.ts';
+import type { LastingAnomaly } from './lasting-symptom.ts';
 import { nameOutage } from './outage-symptom.ts';
 
 /** For the rules whose names are too long for a symptom. */
@@ -26,9 +27,11 @@ const SHORT_NAMES: Readonly<Record<string, string>> = {
   'new incarnation after a restart': 'new incarnations',
 };
 
+const DIVERGED = 'diverged state';
 const ANSWER_NAMES: Readonly<Record<string, string>> = {
   'outdated state': 'stale read',
-  divergence: 'diverged state',
+  divergence: DIVERGED,
+  disagreement: DIVERGED,
 };
 
 const WAYS: Readonly<Record<NonNullable<RuleBreak['way']>, string>> = {
@@ -91,10 +94,14 @@ export function findSymptom(
   }
 }
 
-/** The plain symptom of each finding of a violation, each once. The rule that broke first leads. */
+/**
+ * The plain symptom of each finding of a violation, each once. The rule that broke first leads, and
+ * data that stay wrong come before passing answers.
+ */
 export function listSymptoms(
   facts: RunFacts,
   anomalies: Anomalies | null,
+  lasting: LastingAnomaly | null,
 ): readonly FoundSymptom[] {
   const findings = listViolations(facts);
   const rules = findings.flatMap((one) =>
@@ -123,23 +130,37 @@ export function listSymptoms(
         return [nameCrash(finding.kind, finding.end, facts.nodeNames, true)];
       case OUTAGE:
         return [{ kind: 'outage' }];
+      case 'divergence':
+      case 'disagreement':
+        return [{ kind: DIVERGED, group: 'answer', isLasting: true }];
       default:
         return [{ kind: ANSWER_NAMES[finding.kind] ?? finding.kind, group: 'answer' }];
     }
   };
-  const all = findings.flatMap((finding, at) =>
+  const all: FoundSymptom[] = findings.flatMap((finding, at) =>
     name(finding).map((one) => ({
       ...one,
       what: makeFindingKey(finding),
       ...(at > 0 && { reason: describeFinding(finding) }),
     })),
   );
+  if (lasting !== null) all.unshift(toLastingSymptom(lasting, all));
   const first = facts.invariants?.ruleBreak?.rule ?? '';
-  const rank = ({ kind, group }: FoundSymptom) =>
-    group !== 'rule' ? 2 : Number(kind !== nameRule(first));
+  const rank = ({ kind, group, isLasting }: FoundSymptom) =>
+    group !== 'rule' ? 2 + Number(!isLasting) : Number(kind !== nameRule(first));
   return all
     .filter((one, at) => all.findIndex((other) => isSameSymptom(one, other)) === at)
     .sort((a, b) => rank(a) - rank(b));
+}
+
+function toLastingSymptom(
+  { kind, counterexample }: LastingAnomaly,
+  others: readonly FoundSymptom[],
+): FoundSymptom {
+  const { kind: name = 'not linearizable', explanation: detail } = counterexample;
+  const finding = { kind: 'counterexample', name, detail } as const;
+  const own = { kind, what: makeFindingKey(finding), reason: describeFinding(finding) };
+  return { ...(others.find((one) => one.kind === kind) ?? own), group: 'answer', isLasting: true };
 }
 
 /** The kind of symptom that a broken rule has. */

@@ -4,7 +4,7 @@ import { NOT_SUPPORTED } from '../../../../workloads/workload.ts';
 import { explainErrors } from '../../../base/diagnosis.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
 import type { ConnectOptions, UserClient } from '../client/user-client.ts';
-import type { StoreDefinition } from '../definition.ts';
+import type { QueueGuarantee } from '../definition.ts';
 import { ANSWER_CHECKS } from './check-answers.ts';
 import { ERROR_CHECKS } from './check-errors.ts';
 import { QUEUE_CHECKS, REDELIVERY_CHECK } from './check-queues.ts';
@@ -51,7 +51,7 @@ export async function checkClient(
   targets: readonly TrialConnection[],
   patience: Patience,
   transacts = false,
-  queue?: StoreDefinition['workload'],
+  queue?: QueueGuarantee,
 ): Promise<readonly TrialFinding[]> {
   const found = await findWritable(client, targets, patience, transacts, queue !== undefined);
   if (!('trial' in found)) return [{ name: 'a node accepts writes', problem: found.problem }];
@@ -89,7 +89,7 @@ export async function checkClient(
   return findings;
 }
 
-function chooseChecks(transacts: boolean, queue: StoreDefinition['workload']): readonly Check[] {
+function chooseChecks(transacts: boolean, queue: QueueGuarantee | undefined): readonly Check[] {
   if (queue === 'total-queue') return [...QUEUE_CHECKS, REDELIVERY_CHECK];
   if (queue !== undefined) return QUEUE_CHECKS;
   return transacts ? TRANSACTION_CHECKS : [...ANSWER_CHECKS, ...ERROR_CHECKS];

@@ -31,7 +31,7 @@ import { withNames } from '../client/driver/names.ts';
 import { UserClientFactory } from '../client/factory.ts';
 import { anyWrite, waitForFirstWrite } from '../client/first-write.ts';
 import type { ConnectOptions, UserClient } from '../client/user-client.ts';
-import { type StoreDefinition, usesTransactions } from '../definition.ts';
+import { getQueueGuarantee, type StoreDefinition, usesTransactions } from '../definition.ts';
 import { checkOperations } from '../operations/check-operations.ts';
 import { chooseSettings } from '../settings.ts';
 import {
@@ -146,7 +146,7 @@ async function findStartFailure(
     return { name: 'setup succeeds', problem: messageOf(error) };
   }
   const transacts = usesTransactions(definition);
-  const enqueues = definition.workload !== undefined;
+  const enqueues = getQueueGuarantee(definition) !== undefined;
   const problem = await waitForFirstWrite(cluster, { ...definition, transacts, enqueues });
   return problem === null ? null : { name: 'a node accepts writes', problem };
 }
@@ -196,7 +196,7 @@ async function checkConnections(
   const { operationMs, connectMs } = definition.timeouts;
   const patience = { operationMs: PATIENCE * operationMs, connectMs: PATIENCE * connectMs };
   const transacts = usesTransactions(definition);
-  const queue = definition.workload;
+  const queue = getQueueGuarantee(definition);
   const findings: TrialFinding[] = [];
   const { access } = finder;
   if (client.connect !== undefined) {

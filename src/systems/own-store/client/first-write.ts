@@ -13,7 +13,7 @@ import { Random } from '../../../base/random.ts';
 import { getPort, listNodesWithClients } from '../../../base/roles.ts';
 import type { Cluster, ClusterConfig } from '../../../contract/system.ts';
 import { waitForWrite } from '../../wait-for-write.ts';
-import type { StoreDefinition } from '../definition.ts';
+import { getQueueGuarantee, type StoreDefinition } from '../definition.ts';
 import { PROBE, QUEUE_FIX } from './session/perform.ts';
 
 const POLL_MS = 100;
@@ -33,7 +33,7 @@ export async function requireFirstWrite(
   const needs = workloads.find(({ name }) => name === config.workload)?.needs;
   const transacts = needs === 'transact';
   const enqueues =
-    needs === 'enqueue' || (definition.workload !== undefined && needsQueues(config));
+    needs === 'enqueue' || (getQueueGuarantee(definition) !== undefined && needsQueues(config));
   const problem = await waitForFirstWrite(cluster, { ...definition, transacts, enqueues });
   if (problem === null) return;
   const doctor = forReader.command(

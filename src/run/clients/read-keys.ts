@@ -1,0 +1,63 @@
+import type { Json } from '../../../checker/history/event.ts';
+import type { Invocation } from '../../../workloads/index.ts';
+import { NS_PER_MS } from '../../base/time.ts';
+import type { Cluster, NodeId } from '../../contract/system.ts';
+import type { StopSignal } from '../../nemesis/wait.ts';
+import type { Client } from './client.ts';
+
+/** What is needed to read many keys, once all faults have healed. */
+export interface ReadOptions {
+  readonly cluster: Cluster;
+  /** At least one. They must be idle. */
+  readonly clients: readonly Client[];
+  /** One for each key. */
+  readonly reads: readonly Invocation[];
+  /** For how long clients go on without any answer. */
+  readonly patienceMs: number;
+  /** Of the run. While answers come, reading may take that much longer, since writing did. */
+  readonly durationMs: number;
+  readonly stop: StopSignal;
+}
+
+/** What came of reading many keys. */
+export interface Reading {
+  readonly answers: ReadonlyMap<Invocation, Json>;
+  /** Whether time ran out while answers still came. Then the store has not failed. */
+  readonly isLate: boolean;
+  /** The last one. */
+  readonly error: string | undefined;
+}
+
+/**
+ * Reads each key until that succeeds, with all clients at once. A key that fails waits behind the
+ * others, so that it does not take their time.
+ *
+ * @param node null: whichever each client chooses
+ */
+export async function readKeys(node: NodeId | null, options: ReadOptions): Promise<Reading> {
+  const { cluster, clients, reads, patienceMs, durationMs, stop } = options;
+  const nowMs = () => cluster.clock.nowNs() / NS_PER_MS;
+  const endMs = nowMs() + patienceMs + durationMs;
+  const answers = new Map<Invocation, Json>();
+  const queue = [...reads];
+  let taken = 0;
+  let answeredMs = nowMs();
+  let error: string | undefined;
+  const isAnswering = () => nowMs() < answeredMs + patienceMs;
+  const work = async (client: Client) => {
+    while (taken < queue.length && !stop.stopped && isAnswering() && nowMs() < endMs) {
+      const read = queue[taken++] as Invocation;
+      const outcome = await client.doOnce(read);
+      if (outcome.type === 'ok') {
+        answers.set(read, outcome.value);
+        answeredMs = nowMs();
+      } else {
+        error = outcome.error;
+        await client.pause(stop);
+        queue.push(read);
+      }
+    }
+  };
+  await Promise.all(clients.map((client) => client.lendTo(node, () => work(client))));
+  return { answers, isLate: answers.size < reads.length && isAnswering(), error };
+}

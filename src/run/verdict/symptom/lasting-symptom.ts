@@ -1,0 +1,77 @@
+import type { Json } from '../../../../checker/history/event.ts';
+import { onlyReads, type TransactionStep, TXN } from '../../../../checker/history/steps.ts';
+import type { HistoryEvent } from '../../../../checker/index.ts';
+import { type EventPair, pairEvents } from '../../../../workloads/pair-events.ts';
+import { LOST_WRITE, MISSED_WRITE, STALE_READ } from '../../findings/answers/anomaly.ts';
+import type { CounterexampleSummary } from '../../findings/check-summary.ts';
+import type { RunRecords } from '../../records/records.ts';
+import { checkHistory } from '../check-history.ts';
+import type { GatheredFacts } from '../gather-facts.ts';
+import { nameAnomalies, SECOND_CHECK_MS } from './anomaly-symptom.ts';
+
+/** Data that were still wrong at the end of a run. */
+export interface LastingAnomaly {
+  /** Of its symptom. Never one that says only that a read was behind. */
+  readonly kind: string;
+  readonly counterexample: CounterexampleSummary;
+}
+
+/**
+ * Finds out whether the data of a run with wrong answers stayed wrong. The check of a key stops at its
+ * first wrong answer, which may be a passing one. So this checks only the writes and the last reads.
+ */
+export function findLastingAnomaly(
+  records: RunRecords,
+  gathered: GatheredFacts,
+): LastingAnomaly | null {
+  const { facts, workload } = gathered;
+  const finalNs = facts.phases.find(({ name }) => name === 'final')?.startNs;
+  if (finalNs === undefined) return null;
+  const all = facts.check?.counterexamples ?? [];
+  if (workload.guarantee !== undefined) {
+    const counterexample = all.find(({ atNs }) => atNs > finalNs);
+    return counterexample?.kind ? { kind: counterexample.kind, counterexample } : null;
+  }
+  // A consistency spans all keys.
+  const keys = facts.check?.consistency ? null : new Set(all.map(({ key }) => key));
+  const isSuspect = ({ key }: HistoryEvent) => !keys || keys.has(null) || keys.has(key ?? null);
+  const pairs = pairEvents(records.history.filter(isSuspect));
+  const reduced = { ...records, history: dropPassingAnswers(pairs, workload.reads, finalNs) };
+  const { check } = checkHistory(reduced, workload, { timeLimitMs: SECOND_CHECK_MS });
+  const [counterexample] = check?.counterexamples ?? [];
+  if (counterexample === undefined) return null;
+  const { kind } = nameAnomalies(reduced, { ...gathered, facts: { ...facts, check } }).whole;
+  const isAboutReads = keys === null || kind === STALE_READ.kind || kind === MISSED_WRITE.kind;
+  return { kind: isAboutReads ? LOST_WRITE.kind : kind, counterexample };
+}
+
+/** The history of the writes, and of the last answer of each node to each final read. */
+function dropPassingAnswers(
+  pairs: readonly EventPair[],
+  reads: readonly string[],
+  finalNs: number,
+): readonly HistoryEvent[] {
+  const writes: HistoryEvent[] = [];
+  const lastReads = new Map<string, readonly HistoryEvent[]>();
+  for (const { call, answer } of pairs) {
+    const { f, key, value, time = 0 } = call;
+    if (!(f === TXN ? onlyReads(value) : reads.includes(f))) {
+      writes.push(...(answer ? [call, answer] : [call]).map(dropWhatWasSeen));
+    } else if (time >= finalNs && answer?.type === 'ok') {
+      // A driver does not say which node has answered, so any later answer replaces that one.
+      lastReads.delete(JSON.stringify([key, value, null]));
+      lastReads.set(JSON.stringify([key, value, answer.node]), [call, answer]);
+    }
+  }
+  return [...writes, ...[...lastReads.values()].flat()]
+    .sort((a, b) => a.index - b.index)
+    .map((event, index) => ({ ...event, index }));
+}
+
+/** A write may also have read: in a step of its transaction, or in a comparison that failed. */
+function dropWhatWasSeen(event: HistoryEvent): HistoryEvent {
+  if (event.error === 'mismatch') return { ...event, error: 'refused' };
+  if (event.f !== TXN) return event;
+  const steps = event.value as readonly TransactionStep[];
+  return { ...event, value: steps.filter(([f]) => f !== 'r') as Json };
+}
