@@ -8,6 +8,7 @@ import { benchChecker } from './checker/bench-checker.ts';
 import { benchFalseAlarms } from './mutants/bench-false-alarms.ts';
 import { benchMutants } from './mutants/bench-mutants.ts';
 import { benchCauses } from './mutants/causes/bench-causes.ts';
+import { benchContainers } from './mutants/containers/bench-containers.ts';
 import { refuse } from './mutants/options.ts';
 import { benchPrograms } from './mutants/programs/bench-programs.ts';
 import { benchNights } from './nights/bench-nights.ts';
@@ -34,6 +35,7 @@ const OPTIONS = {
   minutes: { type: 'string' },
   json: { type: 'boolean' },
   node: { type: 'boolean' },
+  containers: { type: 'boolean' },
 } as const;
 
 type Arguments = ReturnType<typeof parseArgs<{ allowPositionals: true; options: typeof OPTIONS }>>;
@@ -72,9 +74,15 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     run: (folder, options) => benchTrackRecord(ROOT, folder, options),
   },
   mutants: {
-    usage: ['[--only ID | rare] [--budget SECONDS] [--minutes N] [--json]', '--node [--only ID,…]'],
-    run: (folder, options) =>
-      options.node ? benchPrograms(ROOT, folder, options.only) : benchMutants(ROOT, options),
+    usage: [
+      '[--only ID | rare] [--budget SECONDS] [--minutes N] [--json]',
+      '--node [--only ID,…]',
+      '--containers [--only ID,…]',
+    ],
+    run: (folder, options) => {
+      if (options.containers) return benchContainers(ROOT, options.only);
+      return options.node ? benchPrograms(ROOT, folder, options.only) : benchMutants(ROOT, options);
+    },
   },
   causes: {
     usage: ['[--only store | program]'],

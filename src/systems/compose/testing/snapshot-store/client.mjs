@@ -3,7 +3,8 @@ async function ask({ host, port }, body) {
     method: 'POST',
     body: JSON.stringify(body),
   });
-  if (!response.ok) throw Object.assign(new Error('read-only'), { definite: true });
+  if (response.status === 503) throw Object.assign(new Error('read-only'), { definite: true });
+  if (!response.ok) throw new Error('the primary does not answer');
   return await response.json();
 }
 

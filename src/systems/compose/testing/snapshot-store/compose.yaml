@@ -1,9 +1,9 @@
 services:
   db:
     image: ${SPLITBRAIN_BASE_IMAGE:-node:24-bookworm-slim}
-    command: [node, /server.mjs]
+    command: [node, /program/server.mjs]
     cap_drop: [ALL]
-    volumes: [./server.mjs:/server.mjs:ro, data:/data]
+    volumes: [./program:/program:ro, data:/data]
     environment:
       MISTAKE: ${SPLITBRAIN_SET_MISTAKE:-none}
 

@@ -1,0 +1,98 @@
+import { rmSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { UsageError } from '../../../src/base/errors.ts';
+import type { Verdict } from '../../../src/run/records/results.ts';
+import { type Page, Publisher, table } from '../../page.ts';
+import { runCommand } from '../../track-record/run-command.ts';
+import { listArguments, MISTAKES, STORE, TWINS, type Variant } from './catalogue.ts';
+
+/** A mistake gets as many runs as fit into a default night on two cores. */
+const SEEDS = { mistake: 12, twin: 3 };
+/** A run mostly waits, so several share a core. */
+const JOBS = 4;
+const VARIANTS: readonly Variant[] = [...TWINS, ...MISTAKES];
+
+/** One run of a variant. */
+interface Trial {
+  readonly id: string;
+  readonly seed: number;
+  readonly verdict: Verdict;
+  readonly symptoms: readonly string[];
+}
+
+/**
+ * Runs each variant of the small store in containers, with default settings. The folder of a run
+ * that is neither valid nor a find stays in `results/`.
+ *
+ * @param only ids with commas between them. Then no page is written
+ * @throws UsageError if there is no such variant
+ */
+export async function benchContainers(root: string, only: string | undefined): Promise<void> {
+  const queue = only?.split(',').map(findVariant) ?? [...VARIANTS];
+  const publisher = only === undefined ? await Publisher.begin(root) : null;
+  const trials: Trial[] = [];
+  const work = async () => {
+    for (let next = queue.shift(); next !== undefined; next = queue.shift())
+      trials.push(...(await tryVariant(root, next)));
+  };
+  await Promise.all(Array.from({ length: JOBS }, work));
+  if (publisher !== null) process.stdout.write(`${await publisher.writePage(makePage(trials))}\n`);
+}
+
+function findVariant(id: string): Variant {
+  const found = VARIANTS.find((one) => one.id === id);
+  if (found !== undefined) return found;
+  throw new UsageError(`--only: choose from ${VARIANTS.map((one) => one.id).join(', ')}.`);
+}
+
+async function tryVariant(root: string, variant: Variant): Promise<readonly Trial[]> {
+  const isTwin = TWINS.includes(variant);
+  const trials: Trial[] = [];
+  while (trials.length < SEEDS[isTwin ? 'twin' : 'mistake']) {
+    const seed = 100 * VARIANTS.indexOf(variant) + trials.length + 1;
+    const command = [...listArguments(variant, seed), '--results', join(root, 'results')];
+    const { verdict, sentence, symptoms = [], report } = await runCommand(root, command);
+    process.stdout.write(`${variant.id}, seed ${seed}: ${sentence.split('\n')[0]}\n`);
+    trials.push({ id: variant.id, seed, verdict, symptoms: symptoms.map(({ kind }) => kind) });
+    const isFound = verdict === 'violation' && !isTwin;
+    if (isFound || verdict === 'valid') rmSync(dirname(resolve(root, report)), { recursive: true });
+    if (isFound) break;
+  }
+  return trials;
+}
+
+function makePage(trials: readonly Trial[]): Page {
+  const select = ({ id }: Variant, ...verdicts: readonly Verdict[]) =>
+    trials.filter(
+      (one) => one.id === id && (verdicts.length === 0 || verdicts.includes(one.verdict)),
+    );
+  const name = ({ id, readsStale }: Variant) => `\`${id}\`${readsStale ? ' †' : ''}`;
+  const found = MISTAKES.filter((one) => select(one, 'violation').length > 0).length;
+  const alarms = TWINS.flatMap((one) => select(one, 'violation', 'error')).length;
+  const mistakes = MISTAKES.map((one) => {
+    const shown = select(one, 'violation')[0]?.symptoms.join(', ') ?? '**not found**';
+    return [name(one), one.area, one.what, shown, select(one).length];
+  });
+  const twins = TWINS.map((one) => {
+    const groups = [select(one), select(one, 'inconclusive'), select(one, 'violation', 'error')];
+    return [name(one), one.what, ...groups.map(({ length }) => length)];
+  });
+  return {
+    name: 'container-mutants',
+    title: 'Which mistakes are found in containers?',
+    command: 'npm run bench -- mutants --containers',
+    other: `the store in ${STORE}`,
+    intro: `Each mistake is planted in a small store with a primary and two replicas.
+It gets default runs, one seed after another, until one is a violation or ${SEEDS.mistake} have passed. ${JOBS} runs share the machine.
+Variants with † allow stale reads, and run with \`--workload no-lost-writes\`. We wrote the store and its mistakes together with the checks.`,
+    body: [
+      `${found} of ${MISTAKES.length} mistakes were found. ${alarms} of ${TWINS.length * SEEDS.twin} runs of correct stores were false alarms.`,
+      '## Mistakes',
+      table(['id', 'hides in', 'mistake', 'shown as', 'runs'], mistakes),
+      '## Correct stores',
+      'A `violation` or an `error` is a false alarm.',
+      table(['id', 'what it does', 'runs', 'inconclusive', 'false alarms'], twins),
+    ].join('\n\n'),
+    data: { trials },
+  };
+}

@@ -1,0 +1,97 @@
+/** The folder of the small store whose setting `mistake` plants each entry, from the package's root. */
+export const STORE = 'src/systems/compose/testing/snapshot-store/replicated';
+
+/** A variant of that store. */
+export interface Variant {
+  readonly id: string;
+  readonly what: string;
+  /** Whether its replicas answer without asking the primary. It then claims only `no-lost-writes`. */
+  readonly readsStale?: true;
+}
+
+/** A mistake that is easy to cause, and easy to overlook. */
+export interface Mistake extends Variant {
+  readonly area: 'old data' | 'one replica' | 'a start' | 'an exit' | 'silence';
+}
+
+export const MISTAKES: readonly Mistake[] = [
+  { id: 'forgets-first-key', area: 'old data', what: 'Snapshots lose the oldest key.' },
+  { id: 'rots-first-key', area: 'old data', what: 'Snapshots change the value of the oldest key.' },
+  { id: 'expires-keys', area: 'old data', what: 'A key expires 50 s after its last write.' },
+  { id: 'replica-forgets', area: 'one replica', what: 'One replica loses the oldest key.' },
+  {
+    id: 'replica-stops',
+    area: 'one replica',
+    what: 'One replica stops applying entries, and keeps serving.',
+    readsStale: true,
+  },
+  {
+    id: 'replica-keeps-unanswered',
+    area: 'one replica',
+    what: 'A replica keeps a write that never reached the primary.',
+    readsStale: true,
+  },
+  {
+    id: 'serves-while-loading',
+    area: 'a start',
+    what: 'For 3 s after its start, a node lacks its old keys.',
+  },
+  {
+    id: 'fails-one-start',
+    area: 'a start',
+    what: 'The first restart of a node fails, and the next one works.',
+  },
+  {
+    id: 'removes-early',
+    area: 'a start',
+    what: 'The old snapshot is removed before the new one has its name.',
+  },
+  {
+    id: 'syncs-late',
+    area: 'a start',
+    what: 'The old snapshot is removed before the new one is synced.',
+  },
+  { id: 'segfaults', area: 'an exit', what: 'The primary dies of SIGSEGV, once.' },
+  {
+    id: 'exits-fatally',
+    area: 'an exit',
+    what: 'The primary prints a fatal line and exits, once.',
+  },
+  {
+    id: 'exits-quietly',
+    area: 'an exit',
+    what: 'The primary exits with code 0 and no message, once.',
+  },
+  {
+    id: 'segfaults-when-cut-off',
+    area: 'an exit',
+    what: 'A replica dies of SIGSEGV when it loses the primary.',
+  },
+  {
+    id: 'logs-mismatch',
+    area: 'silence',
+    what: 'A node logs a line that `logFindings` lists, and goes on.',
+  },
+  { id: 'never-syncs', area: 'silence', what: 'Nothing is ever synced.' },
+  {
+    id: 'drops-writes',
+    area: 'silence',
+    what: 'One write in 50 is acknowledged and not stored.',
+    readsStale: true,
+  },
+];
+
+/** Correct stores that look like one of the mistakes. */
+export const TWINS: readonly Variant[] = [
+  { id: 'none', what: 'The store as it is. A node exits when a sync fails.' },
+  { id: 'lags', what: 'Replicas are 15 s behind.', readsStale: true },
+  { id: 'exits-when-cut-off', what: 'A replica exits when it loses the primary.' },
+  { id: 'exits-on-purpose', what: 'The primary exits with a message that `allowedExits` lists.' },
+  { id: 'logs-errors', what: 'Replicas log errors that `logFindings` does not list.' },
+];
+
+/** The arguments of a default run of a variant. */
+export function listArguments({ id, readsStale }: Variant, seed: number): readonly string[] {
+  const claim = readsStale ? ['--workload', 'no-lost-writes'] : [];
+  return ['run', '--system', STORE, '--set', `mistake=${id}`, ...claim, '--seed', `${seed}`];
+}

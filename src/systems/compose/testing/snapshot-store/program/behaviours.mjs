@@ -1,0 +1,102 @@
+/**
+ * What each value of MISTAKE changes in the store. `bench/mutants/containers/catalogue.ts` describes
+ * them, and says which are correct.
+ */
+import fs from 'node:fs';
+
+const { MISTAKE, NAME } = process.env;
+
+const CORRECT = {
+  syncs: true,
+  readsStale: false,
+  snapshotSteps: ['sync', 'rename', 'remove'],
+  store: (entry) => [entry],
+  accept: (news) => news,
+  keepUnanswered: () => [],
+  read: (entry) => entry?.value,
+  beforeSnapshot: () => {},
+  onStart: () => {},
+  onCutOff: () => {},
+};
+
+const isOlder = (entry, seconds) => Date.now() - entry?.atMs > 1000 * seconds;
+const onlyAt = (name, changes) => (name === NAME ? changes : {});
+const print = (line) => fs.writeSync(2, `${line}\n`);
+const segfault = () => process.kill(process.pid, 'SIGSEGV');
+
+function exit(code, line) {
+  print(line);
+  process.exit(code);
+}
+
+/** Changes the first key of a run once nobody writes it any more. */
+function spoilFirstKey(spoil) {
+  return {
+    beforeSnapshot: (entries) => {
+      const entry = entries.get('k1');
+      if (isOlder(entry, 5)) entry.value = spoil(entry.value);
+    },
+  };
+}
+
+/** Does something once in a run, at the primary. */
+function atWrite(number, action) {
+  return {
+    store: (entry) => {
+      if (entry.index === number) setImmediate(action);
+      return [entry];
+    },
+  };
+}
+
+const CHANGES = {
+  none: {},
+  'forgets-first-key': spoilFirstKey(() => null),
+  'rots-first-key': spoilFirstKey((value) => -Math.abs(value)),
+  'expires-keys': { read: (entry) => (isOlder(entry, 50) ? null : entry?.value) },
+
+  'replica-forgets': onlyAt(
+    'n3',
+    spoilFirstKey(() => null),
+  ),
+  'replica-stops': {
+    readsStale: true,
+    ...onlyAt('n2', { accept: (news) => news.filter(({ index }) => index < 100) }),
+  },
+  'replica-keeps-unanswered': { readsStale: true, keepUnanswered: (entry) => [entry] },
+
+  'serves-while-loading': {
+    read: (entry) => (process.uptime() < 3 && isOlder(entry, 10) ? null : entry?.value),
+  },
+  'fails-one-start': {
+    onStart: (entries) => {
+      if (entries.size === 0 || fs.existsSync('/tmp/failed')) return;
+      fs.writeFileSync('/tmp/failed', '');
+      exit(1, 'Error: the table is busy');
+    },
+  },
+  'removes-early': { snapshotSteps: ['sync', 'remove', 'rename'] },
+  'syncs-late': { snapshotSteps: ['rename', 'remove', 'sync'] },
+
+  segfaults: atWrite(100, segfault),
+  'exits-fatally': atWrite(100, () => exit(1, 'FATAL index 100 is out of range')),
+  'exits-quietly': atWrite(100, () => process.exit(0)),
+  'segfaults-when-cut-off': { onCutOff: segfault },
+
+  'logs-mismatch': atWrite(100, () => print('ERROR digest mismatch at index 100')),
+  'never-syncs': { syncs: false },
+  'drops-writes': { readsStale: true, store: (entry) => (entry.value % 50 === 0 ? [] : [entry]) },
+
+  lags: {
+    readsStale: true,
+    // What a replica has received shows only 15 s later.
+    accept: (news) =>
+      news.map((entry) => Object.defineProperty(entry, 'dueS', { value: process.uptime() + 15 })),
+    read: (entry) => (entry?.dueS > process.uptime() ? null : entry?.value),
+  },
+  'exits-when-cut-off': { onCutOff: () => exit(1, 'lost the primary, shutting down') },
+  'exits-on-purpose': atWrite(100, () => exit(3, 'restarting to apply the new settings')),
+  'logs-errors': { onCutOff: () => print('ERROR the primary does not answer') },
+};
+
+export const behaviour = { ...CORRECT, ...CHANGES[MISTAKE] };

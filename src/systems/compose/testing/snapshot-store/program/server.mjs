@@ -1,0 +1,71 @@
+/**
+ * A small store that is linearizable, unless MISTAKE says otherwise. One node takes all writes. The
+ * others name it in PRIMARY, and fetch its new entries before they answer a read from their own copy.
+ */
+import fs from 'node:fs';
+import { createServer, request } from 'node:http';
+import { json } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { behaviour } from './behaviours.mjs';
+import { append, entries, lastIndex } from './disk.mjs';
+
+const { PRIMARY } = process.env;
+const PORT = 7000;
+const TIMEOUT_MS = 1500;
+
+/** Undefined if there is no answer. */
+function askPrimary(body) {
+  const options = {
+    host: PRIMARY,
+    port: PORT,
+    method: 'POST',
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+  };
+  const asking = new Promise((resolve, reject) => {
+    request(options, resolve).on('error', reject).end(JSON.stringify(body));
+  });
+  return asking.then(json).catch(() => undefined);
+}
+
+async function catchUp() {
+  const news = await askPrimary({ after: lastIndex });
+  if (news === undefined) return false;
+  append(behaviour.accept(news.filter(({ index }) => index > lastIndex)));
+  return true;
+}
+
+async function write(key, value) {
+  if (PRIMARY === undefined) {
+    append(behaviour.store({ key, value, index: lastIndex + 1, atMs: Date.now() }));
+    return value;
+  }
+  const answer = await askPrimary({ key, value });
+  if (answer === undefined) append(behaviour.keepUnanswered({ key, value, index: lastIndex }));
+  return answer;
+}
+
+/** Undefined if the primary has not answered. */
+async function answer({ key, value, after }) {
+  if (after !== undefined)
+    return [...entries.values()]
+      .filter(({ index }) => index > after)
+      .sort((a, b) => a.index - b.index);
+  if (value !== undefined) return await write(key, value);
+  if (PRIMARY !== undefined && !behaviour.readsStale && !(await catchUp())) return undefined;
+  return behaviour.read(entries.get(key)) ?? null;
+}
+
+createServer(async (incoming, response) => {
+  const body = await json(incoming).catch(() => null);
+  if (body === null) return;
+  if (body.value !== undefined && fs.existsSync('/tmp/read-only'))
+    return response.writeHead(503).end();
+  const result = await answer(body);
+  response.writeHead(result === undefined ? 504 : 200).end(JSON.stringify(result));
+}).listen(PORT);
+
+for (let hadContact = false; PRIMARY !== undefined; await sleep(100)) {
+  const hasContact = await catchUp();
+  if (hadContact && !hasContact && !(await catchUp())) behaviour.onCutOff();
+  hadContact = hasContact;
+}
