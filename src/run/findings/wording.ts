@@ -207,7 +207,7 @@ function describeDisagreement(finding: Extract<Finding, { kind: 'disagreement' }
   return join(
     `the nodes still disagree about ${plural(keys, 'key')} at the end`,
     ': ',
-    `after ${formatSeconds(lastedMs * NS_PER_MS, 0)} without faults or writes, ${answers.join(' and ')} for ${keyText(key)}`,
+    `after ${formatSeconds(lastedMs * NS_PER_MS, 0)} to catch up, ${answers.join(' and ')} for ${keyText(key)}`,
   );
 }
 
