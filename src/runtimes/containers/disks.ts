@@ -3,6 +3,7 @@ import { shellWord } from '../../base/command-line.ts';
 import { HarnessError, messageOf } from '../../base/errors.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { RemoteShell } from '../remote/shell.ts';
+import { findUncutFiles } from './disks-coverage.ts';
 import { docker } from './engine/docker-cli.ts';
 import { formatLabels } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
@@ -44,6 +45,15 @@ interface Disk extends NodeVolume {
   readonly device: string;
 }
 
+/** What the power cuts of a node may have missed. */
+interface Coverage {
+  readonly node: NodeId;
+  /** As `findUncutFiles` returns them. */
+  readonly paths: readonly string[] | null;
+  /** Whether it had synced anything on its disks before one of the cuts. */
+  readonly hasSynced: boolean;
+}
+
 /**
  * Disks of their own for the nodes' volumes: files that Linux uses as block devices, with a file
  * system each. If a file system is shut down without notice, everything that was not synced is
@@ -55,6 +65,14 @@ interface Disk extends NodeVolume {
 export class Disks {
   readonly #shell: RemoteShell;
   readonly #disks: readonly Disk[];
+  /** The flushes of each node's disks after we last caused some ourselves. */
+  readonly #flushes = new Map<NodeId, string>();
+  /** As `Coverage.hasSynced`, for each node that has lost power. */
+  readonly #hasSynced = new Map<NodeId, boolean>();
+  /** Seconds since 1970, on the engine's clock. */
+  #syncedAt = '0';
+  /** Null if the container is not that of a run. */
+  #options: DiskOptions | null = null;
 
   private constructor(shell: RemoteShell, disks: readonly Disk[]) {
     this.#shell = shell;
@@ -78,7 +96,9 @@ export class Disks {
         ...formatLabels(labels),
         ...[...DISK_RIGHTS, image, 'sleep', 'infinity'],
       ]);
-      return await Disks.createIn(name, volumes);
+      const disks = await Disks.createIn(name, volumes);
+      disks.#options = { image, labels };
+      return disks;
     } catch (error) {
       throw new HarnessError(
         `${explainDiskFailure(error)}. Choose faults without power-cut, for example --faults partition,crash,pause`,
@@ -112,6 +132,8 @@ export class Disks {
   /** Makes everything durable that was written so far. */
   async sync(): Promise<void> {
     for (const { device } of this.#disks) await this.#shell.run(`sync --file-system /mnt${device}`);
+    for (const { node } of this.#disks) this.#flushes.set(node, await this.#readFlushes(node));
+    this.#syncedAt = (await this.#shell.run('date +%s.%N')).trim();
   }
 
   /**
@@ -121,14 +143,42 @@ export class Disks {
    */
   async cutPower(node: NodeId): Promise<void> {
     const disks = this.#disks.filter((disk) => disk.node === node);
+    const hasFlushed = (await this.#readFlushes(node)) !== this.#flushes.get(node);
+    this.#hasSynced.set(node, hasFlushed || this.#hasSynced.get(node) === true);
     for (const { device } of disks) {
       await this.#shell.run(`xfs_io -x -c shutdown /mnt${device} && umount /mnt${device}`);
     }
     for (const disk of disks) await this.#shell.run(recover(disk));
+    this.#flushes.set(node, await this.#readFlushes(node));
+  }
+
+  /**
+   * Tests whether the nodes that have lost power keep their data on these disks. It lists those that
+   * may have changed other files since `sync`.
+   */
+  async checkCoverage(layout: ClusterLayout): Promise<readonly Coverage[]> {
+    const options = this.#options;
+    const all = await Promise.all(
+      [...this.#hasSynced].map(async ([node, hasSynced]) => {
+        const volumes = this.#disks.flatMap((disk) => (disk.node === node ? disk.volume : []));
+        const search = options && { ...options, volumes, since: this.#syncedAt };
+        const paths = search && (await findUncutFiles(layout, node, search).catch(() => null));
+        return { node, paths, hasSynced };
+      }),
+    );
+    return all.filter(({ paths }) => paths?.length !== 0).sort((a, b) => a.node - b.node);
   }
 
   close(): void {
     this.#shell.close();
+  }
+
+  /** A sync ends with a flush, and Linux's own write-back does not. Before Linux 5.5, any write counts. */
+  #readFlushes(node: NodeId): Promise<string> {
+    const files = this.#disks.flatMap((disk) =>
+      disk.node === node ? `/sys/block/${posix.basename(disk.device)}/stat` : [],
+    );
+    return this.#shell.run(`awk '{ print (NF < 16 ? $5 : $16) }' /dev/null ${files.join(' ')}`);
   }
 }
 
