@@ -50,7 +50,8 @@ services:
     <<: *service
     hostname: entrance
     environment: { NEXT: lb }
-    volumes: ['./store.mjs:/store.mjs', './data/front:/data']
+    volumes: ['./store.mjs:/store.mjs', './data/front:/data', '.:/app:ro']
+    command: sh -c 'touch /data/new && ls /app/data/front/new && exec node /app/store.mjs'
 networks:
   default: { ipam: { config: [{ subnet: 172.29.214.0/24 }] } }`,
   'client.mjs': `const HOSTS = { back: '${ADDRESS}', front: 'entrance' };

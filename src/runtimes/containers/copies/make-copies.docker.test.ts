@@ -28,7 +28,14 @@ function prepare(files: Readonly<Record<string, string>>) {
     const planned = planCopies({ services: { db: { volumes } }, volumes: {}, networks: {} });
     const project = `splitbrain-${runId}-${folder.slice(-6)}`;
     const { signal } = new AbortController();
-    const options = { project, image: baseImage(), labels, disks: new Map(), signal };
+    const options = {
+      project,
+      image: baseImage(),
+      labels,
+      disks: new Map(),
+      users: new Map(),
+      signal,
+    };
     return makeCopies(planned, { ...options, folder, runFolder });
   };
   return { folder, copy };
@@ -56,6 +63,21 @@ describe.skipIf(isSkipped)('a copy', () => {
       list,
     ]);
     expect(listed.split('\n')).toEqual(['./data', './data/log', './new', './new/n1', '640']);
+  });
+
+  test('keeps the ACLs of a folder and of a file', { tags: 'nightly' }, async () => {
+    const { folder, copy } = prepare({ 'data/log': '', conf: '' });
+    const runIn = (source = '', script = '') =>
+      docker(['run', '--rm', '-v', `${source}:/v`, '-w', '/v', baseImage(), 'bash', '-c', script]);
+    // The image has no setfacl.
+    const acl = String.raw`$'SCHILY.acl.access:=user::rw-\nuser:4321:rw-\ngroup::r--\nmask::rw-\nother::---'`;
+    await runIn(
+      folder,
+      `tar -cf /t --format=pax --pax-option=${acl} conf data/log && tar -xpf /t --acls`,
+    );
+    const { volumes } = await copy('data', 'conf');
+    const found = volumes.map(({ name }) => runIn(name, 'tar -c --acls . | grep -a user:4321'));
+    expect(await Promise.all(found)).toEqual(['user:4321:rw-', 'user:4321:rw-']);
   });
 
   test('is refused past its size', async () => {

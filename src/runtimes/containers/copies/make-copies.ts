@@ -5,6 +5,7 @@ import type { CopiedPath } from '../../../contract/copied-path.ts';
 import { docker } from '../engine/docker-cli.ts';
 import { formatLabels } from '../engine/names.ts';
 import type { Volume } from '../project/read-project.ts';
+import { FIND_MOUNTS, findUser, giveToUser, type ServiceUser } from './owners.ts';
 import { type Copy, type CopyVolume, isWithin } from './plan-copies.ts';
 
 /** For all copies of a run together. */
@@ -12,9 +13,12 @@ const MAX_BYTES = 1 << 30;
 const ATTEMPTS = 3;
 /** Enough to copy that much on a busy machine. */
 const TIMEOUT_MS = 600_000;
+/** What tar keeps beside modes. An SELinux label would keep the run's containers out. */
+const KEPT =
+  '--numeric-owner --acls --xattrs --xattrs-include="user.*" --xattrs-include=security.capability';
 
 /**
- * Copies `/from/N` to `/to/N` with owners and modes, and prints a `Report`. The files of a running
+ * Copies `/from/N` to `/to/N` with their attributes, and prints a `Report`. The files of a running
  * store fit together only as they were at one moment, so nothing may change meanwhile. A folder that
  * Docker would have created is open to all users, as it is with Docker Desktop.
  */
@@ -23,10 +27,11 @@ const { spawnSync } = require('node:child_process');
 const { createHash } = require('node:crypto');
 const { copies, maxBytes, attempts } = JSON.parse(process.argv[1]);
 const end = (report) => { console.log(JSON.stringify(report)); process.exit(); };
+${FIND_MOUNTS}
 function survey() {
   const [contents, sizes, times] = [createHash('sha256'), [], []];
   let total = 0;
-  copies.forEach(({ kind, skipped }, at) => {
+  copies.forEach(({ kind, skipped, viewMount }, at) => {
     const changes = createHash('sha256');
     sizes[at] = 0;
     const visit = (path) => {
@@ -38,22 +43,24 @@ function survey() {
       total += stat.size;
       if (total > maxBytes) end({ problem: 'large', at, path });
       contents.update(path + stat.size);
-      changes.update(path + stat.size + ' ' + stat.ctimeMs);
+      if (!viewMount) changes.update(path + stat.size + ' ' + stat.ctimeMs);
     };
     if (kind !== 'missing') visit('');
     times[at] = changes.digest('hex');
   });
   return { sizes, times, digest: contents.digest('hex') };
 }
-function copy({ kind, skipped, parts }, at) {
+function copy({ kind, skipped, parts, viewMount }, at) {
   const [from, to] = ['/from/' + at, '/to/' + at];
   for (const name of fs.readdirSync(to)) fs.rmSync(to + '/' + name, { recursive: true });
   if (kind === 'missing') fs.chmodSync(to, 0o777);
-  const script = {
-    file: 'cp -p "$1" "$2/file"',
-    folder: 'tar -cS -C "$1" --anchored --no-wildcards --exclude ".$3" . | tar -xp --numeric-owner -C "$2"',
-  }[kind];
-  const done = spawnSync('bash', ['-o', 'pipefail', '-c', script ?? '', 'bash', from, to, skipped ?? '/\\n']);
+  const files = kind === 'file'
+    ? '-C /from --transform "s/.*/file/" ' + at
+    : '-C "$1" --anchored --no-wildcards --exclude ".$3" .';
+  // The exit code 1 means that a file has changed meanwhile.
+  const pack = 'tar -cS --warning=none ${KEPT} ' + files + (viewMount ? ' || [ $? = 1 ]' : '');
+  const script = kind === 'missing' ? '' : '(' + pack + ') | tar -xp ${KEPT} -C "$2"';
+  const done = spawnSync('bash', ['-o', 'pipefail', '-c', script, 'bash', from, to, skipped ?? '/\\n']);
   for (const part of done.status === 0 ? parts : []) {
     part.split('/').reduce((folder, name) => {
       const stat = fs.lstatSync(folder + '/' + name, { throwIfNoEntry: false });
@@ -69,7 +76,7 @@ for (let attempt = 1; ; attempt++) {
   const before = survey();
   const errors = copies.map(copy).join('');
   const at = survey().times.findIndex((time, i) => time !== before.times[i]);
-  if (at < 0 && errors === '') end(before);
+  if (at < 0 && errors === '') end({ ...before, hasFakeOwners: copies.map((_, i) => hasFakeOwners('/from/' + i)) });
   if (attempt < attempts) continue;
   if (at >= 0) end({ problem: 'changing', at, path: '' });
   console.error(errors.split('\\n')[0]);
@@ -78,17 +85,25 @@ for (let attempt = 1; ; attempt++) {
 
 /** What that program prints: the size of each copy, or what is wrong with one. */
 type Report =
-  | { readonly sizes: readonly number[]; readonly digest: string }
+  | {
+      readonly sizes: readonly number[];
+      readonly digest: string;
+      readonly hasFakeOwners: readonly boolean[];
+    }
   | { readonly problem: keyof typeof PROBLEMS; readonly at: number; readonly path: string };
 
 const OTHER_WAYS = "If it only reads there, add ':ro' to the mount. For data, use a named volume.";
 
-/** Each continues a sentence that says which service can write to which path. */
+const OTHER_WAYS_TO_READ = 'Mount only the files and folders in it that are needed.';
+
+/** Each follows a sentence that says which service uses which path. */
 const PROBLEMS = {
-  large: () => `Each run copies such paths, but no more than 1 GiB in all. ${OTHER_WAYS}`,
-  changing: () =>
-    `Each run copies it, but its files keep changing, so they might not fit together. Stop what writes there, such as your own copy of the store. ${OTHER_WAYS}`,
-  device: (path: string) => `It has the device ${path}, which may hold real data. ${OTHER_WAYS}`,
+  large: (_: string, fix: string) =>
+    `Each run copies such paths, but no more than 1 GiB in all. ${fix}`,
+  changing: (_: string, fix: string) =>
+    `Each run copies it, but its files keep changing, so they might not fit together. Stop what writes there, such as your own copy of the store. ${fix}`,
+  device: (path: string, fix: string) =>
+    `It has the device ${path}, which may hold real data. ${fix}`,
   link: (path: string) =>
     `In it, ${path} is mounted too, through a symbolic link. Mount the path that the link leads to.`,
 };
@@ -101,6 +116,8 @@ export interface CopyOptions {
   readonly labels: Readonly<Record<string, string>>;
   /** The volumes that can lose their power, by name. */
   readonly disks: ReadonlyMap<string, Volume>;
+  /** By service. */
+  readonly users: ReadonlyMap<string, ServiceUser>;
   /** Of the compose file. Messages name paths relative to it. */
   readonly folder: string;
   /** The run's own folder, which must exist. The results that it is among are not copied. */
@@ -130,11 +147,9 @@ export async function makeCopies(
   if (copies.length === 0) return { volumes: [], paths: [] };
   const { image, labels, folder, runFolder, signal } = options;
   const volumes = await createVolumes(copies, options);
-  const mounts = volumes.flatMap(({ kind, source, name }, i) => [
+  const mounts = volumes.flatMap(({ kind, source, name, viewMount }, i) => [
     `type=volume,source=${name},target=/to/${i},volume-nocopy`,
-    ...(kind === 'missing'
-      ? []
-      : [`type=bind,"source=${source.replaceAll('"', '""')}",target=/from/${i},readonly`]),
+    ...(kind === 'missing' ? [] : [`${viewMount ?? formatBind(source)},target=/from/${i}`]),
   ]);
   const orders = {
     copies: copies.map((copy) => ({ ...copy, skipped: findResults(copy, runFolder) })),
@@ -159,10 +174,18 @@ export async function makeCopies(
   );
   const report = JSON.parse(output) as Report;
   if ('problem' in report) {
-    const { source, services } = copies[report.at] as Copy;
+    const { source, services, viewMount } = copies[report.at] as Copy;
     const path = shortenPath(source, folder);
-    const problem = PROBLEMS[report.problem](path + report.path);
-    throw new UsageError(`${services.join(' or ')} can write to ${path}. ${problem}`);
+    const use = viewMount
+      ? `reads ${path}, of which this engine can make no overlay`
+      : `can write to ${path}`;
+    const fix = viewMount ? OTHER_WAYS_TO_READ : OTHER_WAYS;
+    const problem = PROBLEMS[report.problem](path + report.path, fix);
+    throw new UsageError(`${services.join(' or ')} ${use}. ${problem}`);
+  }
+  for (const { name, services } of volumes.filter((_, i) => report.hasFakeOwners[i])) {
+    const user = findUser(services, options.users);
+    if (user !== undefined) await giveToUser(name, user, options);
   }
   const paths = copies.map(({ source, kind, services }, i) => ({
     path: shortenPath(source, folder),
@@ -171,6 +194,11 @@ export async function makeCopies(
   }));
   const hasData = paths.some(({ bytes }) => bytes);
   return { volumes, paths, ...(hasData && { keyPrefix: `k${report.digest.slice(0, 8)}-` }) };
+}
+
+/** The value of `--mount` that reads a path of this machine, without a target. */
+export function formatBind(path: string): string {
+  return `type=bind,"source=${path.replaceAll('"', '""')}",readonly`;
 }
 
 /** `./data`, if the path is in this folder. */

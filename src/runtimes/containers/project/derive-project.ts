@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import type { Secret } from '../../../base/secrets.ts';
 import type { NodeId } from '../../../contract/system.ts';
@@ -85,7 +86,7 @@ export function deriveProject(inputs: DerivedInputs): object {
 }
 
 /**
- * Each run gets new, empty volumes. External volumes are shared, but no service can write to them.
+ * Each run gets new, empty volumes. Its copies and views exist already.
  */
 function volumes({ project, layout, labels, disks }: DerivedInputs): object {
   const launchers = layout.hasLauncher ? layout.nodes.map(launcherVolume) : [];
@@ -265,8 +266,13 @@ function listDataFolders({ volumes = [] }: Service, image: ImageCommand = {}): r
   return [...mounted, ...Object.keys(image.Volumes ?? {}).map(escapeDollars)];
 }
 
-/** The image of a service in the project of a run. */
+/**
+ * The image of a service in the project of a run. Runs that build it from other folders or with other
+ * arguments get other tags, or they could start each other's build.
+ */
 export function deriveImageName(systemName: string, name: string, service: Service): string {
-  const built = `splitbrain-built/${systemName}-${name}`.toLowerCase();
-  return service.build === undefined ? (service.image ?? built) : built;
+  const { image, build, platform } = service;
+  if (build === undefined && image !== undefined) return image;
+  const hash = createHash('sha256').update(JSON.stringify([build, platform]));
+  return `splitbrain-built/${systemName}-${name}:${hash.digest('hex').slice(0, 12)}`.toLowerCase();
 }

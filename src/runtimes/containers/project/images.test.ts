@@ -15,7 +15,6 @@ test('images are pulled for the platform in the compose file', () =>
     const services = { db: { image: 'db', platform: 'linux/arm64' } };
     const needs = {
       hasLauncher: false,
-      hasPowerCuts: false,
       signal: new AbortController().signal,
       onDelay: () => {},
     };

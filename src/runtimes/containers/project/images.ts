@@ -24,20 +24,16 @@ const PURPOSES = {
 export interface ImageNeeds extends Waiting {
   /** Whether nodes start through a launcher of ours. */
   readonly hasLauncher: boolean;
-  /** Whether the power will be cut. */
-  readonly hasPowerCuts: boolean;
 }
 
 /** The images of the containers that a run adds to the user's. */
 export interface ClusterImages {
   readonly holderImage: string;
-  /** Null if the power will not be cut. */
-  readonly diskImage: string | null;
   readonly toxiproxyImage: string;
 }
 
 /**
- * Pulls or builds all missing images of a cluster, except those that compose builds.
+ * Pulls or builds all missing images of a cluster, except that of its disks and those that compose builds.
  *
  * @throws HarnessError if one cannot be pulled or built, with the fix
  */
@@ -47,13 +43,12 @@ export async function ensureClusterImages(
 ): Promise<ClusterImages> {
   await ensurePulled(toxiproxyImage(), needs);
   const holderImage = await ensureOwnImage(needs.hasLauncher ? 'clock' : 'network', needs);
-  const diskImage = needs.hasPowerCuts ? await ensureOwnImage('disk', needs) : null;
   for (const [name, { image, platform, build }] of Object.entries(project.services)) {
     if (image === undefined || build !== undefined) continue;
     const fix = `check the image of ${name} in the compose file, or build it first`;
     await ensurePulled(image, needs, { platform, fix });
   }
-  return { holderImage, diskImage, toxiproxyImage: toxiproxyImage() };
+  return { holderImage, toxiproxyImage: toxiproxyImage() };
 }
 
 /**

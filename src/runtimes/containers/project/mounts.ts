@@ -29,13 +29,13 @@ const ENGINE_SOCKET = /\/(?:docker|podman|containerd)\.sock$/;
 /** The folders that usually hold one. */
 const SOCKET_FOLDERS = ['/', '/run', '/var', '/var/run', '/run/containerd', '/run/podman'];
 /** What is in these is the state of this machine, which no copy can stand for. */
-const KERNEL_FOLDER = /^\/(?:dev|proc|sys)(?:\/|$)/;
+const KERNEL_FOLDER = /^\/(?:dev(?!\/shm(?:\/|$))|proc|sys)(?:\/|$)/;
 /** Mounts that are empty at the start, or cannot be written to. */
 const EMPTY_TYPES = ['tmpfs', 'image'];
 
 /**
  * Refuses mounts through which a service could change real data, and volumes that nodes share. Files
- * and folders are safe, because a run copies them.
+ * and folders are safe, because a run replaces them by copies and views.
  *
  * @throws UsageError with line and fix
  */
@@ -46,6 +46,7 @@ export function checkMounts(project: Project, nodes: readonly string[], file: Co
       if (problem !== null) throw file.error(['services', name, 'volumes'], problem);
     }
   }
+  checkSecretFiles(project, file);
   const owners = new Map<string, string>();
   for (const node of nodes) {
     for (const { kind, source, isReadOnly } of (project.services[node]?.volumes ?? []).map(
@@ -59,6 +60,22 @@ export function checkMounts(project: Project, nodes: readonly string[], file: Co
         throw file.error(['services', node, 'volumes'], message);
       }
       owners.set(source, node);
+    }
+  }
+}
+
+/** Compose mounts the originals of these. */
+function checkSecretFiles(project: Project, file: ComposeFile): void {
+  for (const section of ['secrets', 'configs']) {
+    for (const [name, entry] of Object.entries(project[section] ?? {})) {
+      const path = unescapeDollars(String(entry?.file ?? ''));
+      const kind = classifyPath(path);
+      if (kind !== 'socket' && kind !== 'folder') continue;
+      const folder = `${path} is a folder, in which a socket may lead to your own store. Mount it under 'volumes' instead.`;
+      throw file.error(
+        [section, name],
+        kind === 'socket' ? explainSocket('a service', path) : folder,
+      );
     }
   }
 }
@@ -89,7 +106,7 @@ export function findNodeVolumes(
       ...copied.map((one) => one.volume),
     ];
     if (own.length === 0) {
-      const fix = `Mount a named volume, or a folder that no other service mounts, where ${name} keeps its data, such as ${name}-data:/data. If it has none, give it a role with 'disk: false'.`;
+      const fix = `Mount a volume, or a folder that no other service mounts, where ${name} keeps its data, such as ${name}-data:/data. If it has none, give it a role with 'disk: false'.`;
       throw file.error(['services', name], `a power cut needs to know the data of ${name}. ${fix}`);
     }
     return own.map((volume) => {
@@ -110,11 +127,16 @@ function findProblem(project: Project, service: string, mount: ParsedMount): str
   if (kind === 'folder' && (ENGINE_SOCKET.test(source) || SOCKET_FOLDERS.includes(source))) {
     return `${service} can control Docker through ${source}, and with it other projects. Remove this mount.`;
   }
+  const found = kind === 'folder' ? classifyPath(unescapeDollars(source)) : null;
+  if (found === 'socket') return explainSocket(service, source);
+  if (kind === 'folder' && source === '/dev') {
+    return `${service} can write to /dev, whose devices and sockets work even through a read-only mount. Mount only the devices that it needs.`;
+  }
   if (isReadOnly || kind === 'empty') return null;
   const readOnly = `If ${service} only reads it, add ':ro' to the mount.`;
   if (kind === 'folder') {
-    if (canBeCopied(unescapeDollars(source))) return null;
-    return `${service} can write to ${source}, which is a socket, a device or a part of the kernel, and so cannot be copied. Remove this mount. ${readOnly}`;
+    if (found !== 'kernel') return null;
+    return `${service} can write to ${source}, which is a device or a part of the kernel, and so cannot be copied. Remove this mount. ${readOnly}`;
   }
   if (kind === 'volume' && !isStoredElsewhere(project, source)) return null;
   return (
@@ -123,15 +145,35 @@ function findProblem(project: Project, service: string, mount: ParsedMount): str
   );
 }
 
-/** A path that is missing, or that this user cannot see, is left to the container that copies. */
-function canBeCopied(path: string): boolean {
-  if (KERNEL_FOLDER.test(path)) return false;
+/** Why a socket or a FIFO cannot be mounted, and what to do. */
+export function explainSocket(service: string, path: string): string {
+  return (
+    `${service} can write to ${path}, which is a socket or a FIFO, and may lead to your own store even if it is read-only. ` +
+    'Remove this mount. If the program behind it is needed, make that a service, and mount the same folder in both.'
+  );
+}
+
+/** A path that is missing, or that this user cannot see, is left to the containers that replace it. */
+function classifyPath(path: string): 'file' | 'folder' | 'socket' | 'kernel' | 'unknown' {
   try {
     const stat = statSync(path);
-    return (stat.isFile() || stat.isDirectory()) && !KERNEL_FOLDER.test(realpathSync(path));
+    if (stat.isSocket() || stat.isFIFO()) return 'socket';
+    if (isKernelPath(path) || isKernelPath(realpathSync(path))) return 'kernel';
+    if (stat.isDirectory()) return 'folder';
+    return stat.isFile() ? 'file' : 'kernel';
   } catch {
-    return true;
+    return isKernelPath(path) ? 'kernel' : 'unknown';
   }
+}
+
+export function isKernelPath(path: string): boolean {
+  return KERNEL_FOLDER.test(path);
+}
+
+/** Whether Docker would change the SELinux label of the source, which it does for read-only mounts too. */
+export function isRelabelled(mount: Mount): boolean {
+  if (typeof mount !== 'string') return Boolean(mount.bind?.selinux);
+  return (mount.split(':')[2] ?? '').toLowerCase().split(',').includes('z');
 }
 
 /** The files and folders of this machine that a service mounts. */
@@ -174,6 +216,6 @@ export function parseMount(mount: Mount): ParsedMount {
 }
 
 /** Without a slash at the end. */
-function normalize(folder = ''): string {
+export function normalize(folder = ''): string {
   return posix.join('/', folder, '.');
 }

@@ -6,8 +6,16 @@ import { createMask, type Mask, rememberSecrets } from '../../../base/secrets.ts
 import type { OwnCopy } from '../../../contract/cluster-description.ts';
 import type { Settings } from '../../../contract/system.ts';
 import type { ComposeProject } from '../compose-project.ts';
-import { type MadeCopies, makeCopies, shortenPath } from '../copies/make-copies.ts';
-import { mountCopies, planCopies } from '../copies/plan-copies.ts';
+import {
+  type CopyOptions,
+  type MadeCopies,
+  makeCopies,
+  shortenPath,
+} from '../copies/make-copies.ts';
+import { makeViews } from '../copies/make-views.ts';
+import type { ServiceUser } from '../copies/owners.ts';
+import { type Copy, mountCopies, planCopies } from '../copies/plan-copies.ts';
+import { mountViews, planViews } from '../copies/plan-views.ts';
 import { findOwnCopy } from '../description/own-copy.ts';
 import { Disks } from '../disks.ts';
 import { type ComposeTool, compose, findCompose } from '../engine/compose-tool.ts';
@@ -21,9 +29,10 @@ import { type DerivedInputs, deriveImageName, deriveProject } from './derive-pro
 import { toEnvironment } from './environment.ts';
 import { expandServices } from './expand-services.ts';
 import { type Hosts, planHosts } from './hosts.ts';
-import { ensureClusterImages, type ImageNeeds } from './images.ts';
-import { readImageCommands } from './launcher.ts';
+import { ensureClusterImages, ensureOwnImage, type ImageNeeds } from './images.ts';
+import { type ImageCommand, readImageCommands } from './launcher.ts';
 import { checkMounts, findNodeVolumes } from './mounts.ts';
+import { nameVolumes } from './name-volumes.ts';
 import { addNoProxy } from './no-proxy.ts';
 import type { Obstacles } from './obstacles.ts';
 import { type Project, readProject, restartPolicy } from './read-project.ts';
@@ -115,39 +124,12 @@ export async function prepareProject(
   const { hosts, subnet } = planHosts(project, layout);
 
   const { runId, hasLauncher } = layout;
-  const withDisks = new Map([...layout.services].filter(([node]) => hasDisk(definition, node)));
-  const planned = planCopies(project);
-  const volumes =
-    layout.hasPowerCuts &&
-    (await obstacles.attempt(['power-cut'], () =>
-      findNodeVolumes(project, withDisks, files, planned),
-    ));
-  const needs = { hasLauncher, hasPowerCuts: Boolean(volumes), signal, onDelay };
-  const { diskImage, ...images } = await ensureClusterImages(project, needs);
+  const images = await ensureClusterImages(project, { hasLauncher, signal, onDelay });
   const owner = { runId, harness: thisProcess(), runFolder: dirname(workFolder) };
-  const disks =
-    diskImage === null || !volumes
-      ? null
-      : await Disks.create(layout, volumes, { image: diskImage, labels: makeLabels(owner) });
-  if (disks !== null) onOpened(() => disks.close());
-  await mkdir(workFolder, { recursive: true });
-  const sources = planned.flatMap(({ kind, source }) =>
-    kind === 'missing' ? [] : shortenPath(source, folder),
-  );
-  if (sources.length > 0) onDelay(`copying ${sources.join(', ')}`);
-  const copies = await makeCopies(planned, {
-    project: layout.project,
-    image: images.holderImage,
-    labels: makeLabels(owner),
-    disks: disks?.volumes ?? new Map(),
-    folder,
-    runFolder: owner.runFolder,
-    signal,
-  });
-  const safe = mountCopies(project, copies.volumes);
-
+  const labels = makeLabels(owner);
+  // These are enough to build the images, which decide what is mounted.
   let inputs: DerivedInputs = {
-    project: await addNoProxy(safe, hosts),
+    project,
     layout,
     hosts,
     secrets,
@@ -155,7 +137,7 @@ export async function prepareProject(
     labels: makeComposeLabels(owner),
     ...images,
     systemName: definition.name,
-    disks: disks?.volumes ?? new Map(),
+    disks: new Map(),
   };
   const run: PreparedProject['compose'] = async (args, timeoutMs, signal) => {
     const input = Buffer.from(JSON.stringify(deriveProject(inputs)));
@@ -168,13 +150,38 @@ export async function prepareProject(
     onDelay('building the images of the compose file');
     await run(['build'], BUILD_TIMEOUT_MS, signal);
   }
-  if (hasLauncher) {
-    // Only now do all images exist.
-    const nodeImages = services
-      .filter(([service]) => definition.nodes.includes(service))
-      .map((named) => [named[0], deriveImageName(definition.name, ...named)] as const);
-    inputs = { ...inputs, imageCommands: await readImageCommands(nodeImages) };
-  }
+  const { imageCommands, users } = await inspectImages(project, definition);
+
+  const withDisks = new Map(
+    [...layout.services].filter(([node]) => layout.hasPowerCuts && hasDisk(definition, node)),
+  );
+  const named = nameVolumes(project, [...withDisks.values()], imageCommands);
+  const planned = planCopies(named);
+  const volumes =
+    layout.hasPowerCuts &&
+    (await obstacles.attempt(['power-cut'], () =>
+      findNodeVolumes(named, withDisks, files, planned),
+    ));
+  const disks = volumes
+    ? await Disks.create(layout, volumes, {
+        image: await ensureOwnImage('disk', { signal, onDelay }),
+        labels,
+      })
+    : null;
+  if (disks !== null) onOpened(() => disks.close());
+  const diskVolumes = disks?.volumes ?? new Map();
+  await mkdir(workFolder, { recursive: true });
+  const { safe, copies } = await replaceMounts(named, planned, onDelay, {
+    project: layout.project,
+    image: images.holderImage,
+    labels,
+    disks: diskVolumes,
+    users,
+    folder,
+    runFolder: owner.runFolder,
+    signal,
+  });
+  inputs = { ...inputs, project: await addNoProxy(safe, hosts), disks: diskVolumes, imageCommands };
   const shown = hideSecrets(safe, files.text, secrets);
   await saveProject(workFolder, { ...inputs, project: shown, secrets: [] });
 
@@ -185,13 +192,45 @@ export async function prepareProject(
     subnet,
     outside: definition.outside,
     ownCopy: await findOwnCopy(tool, listFiles(definition), environment, project),
-    askEngine: (names) => askEngine(names, images.holderImage, makeLabels(owner)),
+    askEngine: (names) => askEngine(names, images.holderImage, labels),
     restarting: new Set(restarting.map(([service]) => service)),
     disks,
     services: project.services,
     mask,
     copies,
   };
+}
+
+/** What the images say about the nodes, and about other services that mount something. */
+async function inspectImages({ services }: Project, { name, nodes }: ComposeProject) {
+  const images = Object.entries(services)
+    // The old tool also lists services of inactive profiles, and does not build them.
+    .filter(([service, { volumes, profiles }]) => nodes.includes(service) || (volumes && !profiles))
+    .map((named) => [named[0], deriveImageName(name, ...named)] as const);
+  const imageCommands: ReadonlyMap<string, ImageCommand & { readonly User?: string }> =
+    await readImageCommands(images);
+  const users = images.map(([service, image]): [string, ServiceUser] => {
+    const user = services[service]?.user ?? imageCommands.get(service)?.User ?? '';
+    return [service, { image, user: String(user) }];
+  });
+  return { imageCommands, users: new Map(users) };
+}
+
+/** Puts copies and views in place of the user's folders and volumes. */
+async function replaceMounts(
+  project: Project,
+  planned: readonly Copy[],
+  onDelay: ImageNeeds['onDelay'],
+  options: CopyOptions,
+): Promise<{ readonly safe: Project; readonly copies: MadeCopies }> {
+  const sources = planned.flatMap(({ kind, source }) =>
+    kind === 'missing' ? [] : shortenPath(source, options.folder),
+  );
+  if (sources.length > 0) onDelay(`copying ${sources.join(', ')}`);
+  const copies = await makeCopies(planned, options);
+  const views = await makeViews(planViews(project, planned), options);
+  const viewed = mountViews(project, views, copies.volumes, options.disks);
+  return { safe: mountCopies(viewed, copies.volumes), copies };
 }
 
 async function saveProject(folder: string, inputs: DerivedInputs): Promise<void> {

@@ -8,10 +8,11 @@ import { temporaryFolder } from '../../../cli/testing/command.ts';
 import { planCluster } from '../layout.ts';
 import { type ComposeFile, checkServices } from './check-services.ts';
 import { checkKeys } from './compose-keys.ts';
-import { deriveProject } from './derive-project.ts';
+import { deriveImageName, deriveProject } from './derive-project.ts';
 import { expandServices } from './expand-services.ts';
 import { planHosts } from './hosts.ts';
-import { checkMounts, findNodeVolumes } from './mounts.ts';
+import { checkMounts, findNodeVolumes, parseMount } from './mounts.ts';
+import { nameVolumes } from './name-volumes.ts';
 import type { Project, Service } from './read-project.ts';
 
 const NODES = ['db1', 'db2'];
@@ -74,7 +75,7 @@ describe('a project is refused', () => {
     [
       'with a device that a service can write to',
       projectOf({ web: { volumes: ['/dev/sdb:/data:rw'] } }),
-      'services.web.volumes: web can write to /dev/sdb, which is a socket, a device or a part of the kernel',
+      'services.web.volumes: web can write to /dev/sdb, which is a device or a part of the kernel',
     ],
     [
       'with a part of the kernel in the format of the newer compose tool',
@@ -186,15 +187,20 @@ describe('a project is refused', () => {
     );
   });
 
-  test('with a socket that a service can write to, also behind a link', async () => {
+  test('with a socket, also behind a link, read-only or as a secret', async () => {
     const { path, remove } = temporaryFolder();
     const server = createServer();
     onTestFinished(() => void server.close(remove));
     await once(server.listen(join(path, 's')), 'listening');
     symlinkSync('s', join(path, 'link'));
-    expect(check(projectOf({ web: { volumes: [`${path}/link:/s`] } }))).toThrow(
-      'which is a socket',
-    );
+    for (const mode of ['rw', 'ro']) {
+      const web = { volumes: [`${path}/link:/s:${mode}`] };
+      expect(check(projectOf({ web }))).toThrow(/which is a socket(?!.*:ro)/);
+    }
+    const withSecret = (file: string) => check(projectOf({}, { secrets: { key: { file } } }));
+    expect(withSecret(`${path}/s`)).toThrow(/^secrets.key: .* which is a socket/);
+    expect(withSecret(path)).toThrow("Mount it under 'volumes' instead");
+    expect(withSecret('/dev/null')).not.toThrow();
     expect(check(projectOf({ web: { volumes: [`${path}:/a`, `${path}/new:/b`] } }))).not.toThrow();
   });
 
@@ -246,9 +252,27 @@ describe('a power cut', () => {
     ]);
   });
 
+  test("affects anonymous volumes, and those of a node's image that nothing replaces", () => {
+    const image = { Volumes: { '/data/': {}, '/cache': {}, '/wal': {}, '/tmp': {} } };
+    const project = projectOf({ db1: { ...db1, tmpfs: '/tmp:size=1m' } });
+    const { services, volumes } = nameVolumes(
+      project,
+      NODES,
+      new Map(NODES.map((name) => [name, image])),
+    );
+    const disks = find(services)().map(({ volume }) => volume);
+    const listCut = (name: string) =>
+      services[name]?.volumes
+        ?.map(parseMount)
+        .flatMap(({ source = '', target }) => (disks.includes(source) ? target : []));
+    expect(listCut('db1')).toEqual(['/data', '/logs', '/cache', '/wal']);
+    expect(listCut('db2')).toEqual(['/data', '/cache', '/wal', '/tmp']);
+    expect(['data1', 'logs1', ...Object.keys(volumes)]).toEqual(disks);
+  });
+
   test('is refused if a node has no such volume, or another service uses it', () => {
     expect(find({ db1 })).toThrow(
-      'services.db2: a power cut needs to know the data of db2. Mount a named volume',
+      'services.db2: a power cut needs to know the data of db2. Mount a volume',
     );
     expect(find({ db1, db2, backup: { volumes: ['data2:/from'] } })).toThrow(
       "services.backup.volumes: backup uses the volume 'data2' of db2 too",
@@ -363,7 +387,7 @@ describe('the project of a run', () => {
     });
     expect(services.web).toEqual({
       build: { context: '/src' },
-      image: 'splitbrain-built/s-web',
+      image: expect.stringMatching(/^splitbrain-built\/s-web:\w+$/),
       restart: 'no',
       labels,
       logging: { driver: 'json-file' },
@@ -441,9 +465,24 @@ describe('the project of a run', () => {
     const db1 = { image: 'db', build: { context: '/src' } };
     const db2 = { image: 'db:latest', pull_policy: 'always' };
     const { services } = derive(expandServices(projectOf({ db1, db2, web: { image: 'db:old' } })));
-    expect(services.db2).toMatchObject({ image: 'splitbrain-built/s-db2', build: db1.build });
+    expect(services.db2).toMatchObject({
+      image: expect.stringMatching(/^splitbrain-built\/s-db2:/),
+      build: db1.build,
+    });
     expect(services.db2).not.toHaveProperty('pull_policy');
     expect(services.web).toMatchObject({ image: 'db:old' });
+  });
+
+  test('gives the same name only to images that are built in the same way', () => {
+    const build = { context: '/src', args: { SYNC: 'always' } };
+    const names = [
+      { build },
+      { build, command: 'serve' },
+      { build, platform: 'linux/arm64' },
+      { build: { ...build, context: '/other' } },
+      { build: { ...build, args: { SYNC: 'never' } } },
+    ].map((service) => deriveImageName('s', 'db', service));
+    expect(names.map((name) => names.indexOf(name))).toEqual([0, 0, 2, 3, 4]);
   });
 
   test('makes each replica a service, which has the name of all and is awaited too', () => {

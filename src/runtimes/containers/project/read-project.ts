@@ -106,7 +106,9 @@ export type Mount =
       readonly target?: string | undefined;
       readonly read_only?: boolean | undefined;
       readonly volume?: { readonly nocopy?: boolean | undefined } | undefined;
-      readonly bind?: { readonly recursive?: string | undefined } | undefined;
+      readonly bind?:
+        | { readonly recursive?: string | undefined; readonly selinux?: unknown }
+        | undefined;
     };
 
 /** A named volume of a compose file. */

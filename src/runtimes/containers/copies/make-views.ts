@@ -1,0 +1,160 @@
+import { UsageError } from '../../../base/errors.ts';
+import { docker, tryDocker } from '../engine/docker-cli.ts';
+import { formatLabels, unescapeDollars } from '../engine/names.ts';
+import { explainSocket } from '../project/mounts.ts';
+import { type CopyOptions, formatBind, makeCopies, shortenPath } from './make-copies.ts';
+import { FIND_MOUNTS, findUser } from './owners.ts';
+import type { MadeView, View } from './plan-views.ts';
+
+/** Creates the missing parts of `/from/N` in `/to/N`, and prints an `Original` for each. */
+const PROGRAM = `const fs = require('node:fs');
+${FIND_MOUNTS}
+console.log(JSON.stringify(JSON.parse(process.argv[1]).map((parts, at) => {
+  for (const part of parts) fs.mkdirSync('/to/' + at + '/' + part, { recursive: true });
+  const from = '/from/' + at;
+  const stat = fs.statSync(from);
+  return {
+    kind: stat.isDirectory() ? 'folder' : stat.isSocket() || stat.isFIFO() ? 'socket' : 'file',
+    hasMounts: mounts.some(({ path }) => path.startsWith(from + '/')),
+    hasFakeOwners: hasFakeOwners(from),
+  };
+})));`;
+
+/** Succeeds if a container can read `/view`, and the engine has made it of the right folder. */
+const TRIAL = 'ls /view >/dev/null && [ "$(stat -c %y /view)" = "$(stat -c %y /from)" ]';
+
+/** The source of a view as the engine sees it, which can enter folders that this user cannot. */
+interface Original {
+  readonly kind: 'folder' | 'file' | 'socket';
+  /** Whether other file systems are mounted in it. An overlay would not show their files. */
+  readonly hasMounts: boolean;
+  readonly hasFakeOwners: boolean;
+}
+
+/**
+ * Creates a volume for each view. It is a read-only overlay of the original, so its size does not
+ * matter. Linux finds the other end of a socket or FIFO by its inode, and an overlay has inodes of its
+ * own. So these lead nowhere, even if they appear later. Where no overlay works, the view is a copy.
+ *
+ * @returns none for a path that turns out to be a file
+ * @throws UsageError if one is a socket, is a missing volume, or needs a copy that cannot be made
+ * @throws HarnessError if the engine fails; a container and volumes may exist nevertheless
+ */
+export async function makeViews(
+  views: readonly View[],
+  options: CopyOptions,
+): Promise<readonly MadeView[]> {
+  if (views.length === 0) return [];
+  const made: MadeView[] = [];
+  for (const { view, original, mount, layers } of await openOriginals(views, options)) {
+    const { source, services } = view;
+    if (original.kind === 'file') continue;
+    if (original.kind === 'socket') {
+      const path = shortenPath(source, options.folder);
+      throw new UsageError(explainSocket(services.join(' or '), path));
+    }
+    const needsOwner = original.hasFakeOwners && findUser(services, options.users) !== undefined;
+    const name = `${options.project}_${view.volume}`;
+    const isOverlay =
+      !original.hasMounts && !needsOwner && (await tryOverlay(name, layers, mount, options));
+    made.push({ ...view, name: isOverlay ? name : await copyView(view, mount, options) });
+  }
+  return made;
+}
+
+/**
+ * Mounts the originals in a container that sleeps until the run ends, because the engine has the
+ * files of some volumes only while they are in use.
+ */
+async function openOriginals(views: readonly View[], options: CopyOptions) {
+  const { project, image, labels, signal } = options;
+  const container = `${project}-views`;
+  const sources = [];
+  for (const view of views) {
+    const parts = `${project}_${view.volume}-parts`;
+    await docker(['volume', 'create', ...formatLabels(labels), parts]);
+    sources.push({ view, parts, mount: await formatOriginal(view, options) });
+  }
+  await docker([
+    ...['run', '--detach', '--name', container, '--restart', 'no', '--network', 'none'],
+    ...['--security-opt', 'label=disable', ...formatLabels(labels)],
+    ...sources.flatMap(({ mount, parts }, i) => [
+      ...['--mount', `${mount},target=/from/${i}`],
+      ...['--mount', `type=volume,source=${parts},target=/to/${i}`],
+    ]),
+    ...[image, 'sleep', 'infinity'],
+  ]);
+  const orders = JSON.stringify(views.map(({ missingParts }) => missingParts));
+  const [printed, inspected] = await Promise.all([
+    docker(['exec', container, 'node', '--eval', PROGRAM, orders], { signal }),
+    docker(['inspect', '--format', '{{json .Mounts}}', container]),
+  ]);
+  const originals: readonly Original[] = JSON.parse(printed);
+  const mounts: readonly { Source: string; Destination: string }[] = JSON.parse(inspected);
+  const locate = (path: string) => mounts.find((one) => one.Destination === path)?.Source ?? '';
+  return sources.map(({ view, mount }, i) => ({
+    view,
+    mount,
+    original: originals[i] as Original,
+    layers: [locate(`/from/${i}`), locate(`/to/${i}`)],
+  }));
+}
+
+/** The value of `--mount` that reads the original, without a target. */
+async function formatOriginal(view: View, options: CopyOptions): Promise<string> {
+  if (view.definition === null) return formatBind(view.source);
+  return `type=volume,source=${await ensureVolume(view, options)},readonly,volume-nocopy`;
+}
+
+/** Finds or creates a volume that is stored elsewhere, as Compose would, and returns its name. */
+async function ensureVolume(
+  { source, definition }: View,
+  { project, labels }: CopyOptions,
+): Promise<string> {
+  const { external, name, driver = 'local', driver_opts: settings = {} } = definition ?? {};
+  if (external) {
+    const given = String(Reflect.get(Object(external), 'name') ?? name ?? source);
+    if ((await tryDocker(['volume', 'inspect', given])).ok) return given;
+    throw new UsageError(
+      `the external volume '${given}' does not exist. Create it, or remove 'external' from it.`,
+    );
+  }
+  const own = `${project}_${source}`;
+  return await docker([
+    ...['volume', 'create', '--driver', driver],
+    ...Object.entries(settings).map(([key, value]) => unescapeDollars(`--opt=${key}=${value}`)),
+    // What has our labels is removed after the run, and another driver might delete the data then.
+    ...(driver === 'local' ? [...formatLabels(labels), own] : [String(name ?? own)]),
+  ]);
+}
+
+/** @returns false if the engine cannot mount it, or SELinux keeps containers from reading it */
+async function tryOverlay(
+  name: string,
+  layers: readonly string[],
+  original: string,
+  { image, labels, signal }: CopyOptions,
+): Promise<boolean> {
+  const lower = layers.map((path) => path.replaceAll(/[\\:,]/g, '\\$&')).join(':');
+  const created = await tryDocker([
+    ...['volume', 'create', ...formatLabels(labels), '--opt=type=overlay', '--opt=device=overlay'],
+    ...[`--opt=o=ro,nodev,lowerdir=${lower}`, name],
+  ]);
+  const trial = [
+    ...['run', '--rm', '--network', 'none', ...formatLabels(labels)],
+    ...['--mount', `type=volume,source=${name},target=/view,readonly,volume-nocopy`],
+    ...['--mount', `${original},target=/from`, image, 'sh', '-c', TRIAL],
+  ];
+  return created.ok && (await tryDocker(trial, { signal })).ok;
+}
+
+/** @returns the name of the volume */
+async function copyView(view: View, viewMount: string, options: CopyOptions): Promise<string> {
+  const { source, services, missingParts: parts } = view;
+  const volume = `${view.volume}-copy`;
+  const { volumes } = await makeCopies(
+    [{ source, realPath: source, kind: 'folder', volume, services, parts, viewMount }],
+    options,
+  );
+  return volumes[0]?.name ?? '';
+}
