@@ -17,6 +17,7 @@ import type { RuntimeName } from './runtime.ts';
 import type { Situations } from './situations.ts';
 import type { Culprit, FoundLines, SourceLine } from './source-line.ts';
 import type { TraceCheck, TraceContext } from './trace-check.ts';
+import type { UncutFiles } from './uncut-files.ts';
 
 export { clientHostOf } from '../base/network.ts';
 export type {
@@ -623,6 +624,8 @@ export interface Cluster {
   listOutsideConnections?(): Promise<readonly OutsideConnection[]>;
   /** The user's files and folders that it has replaced. It also works after `stop`. */
   listCopies?(): readonly CopiedPath[];
+  /** The nodes that have lost power, and may keep data where that discards nothing. */
+  listUncutFiles?(): Promise<readonly UncutFiles[]>;
   /** Hides the secrets that the store was given, in a message that a run stores. */
   mask?(text: string): string;
   /** Null unless the client is the user's. */

@@ -153,7 +153,7 @@ export async function recordRun(
   // Also after a violation or a failure has ended the run early, because restarts may be its cause.
   const nodes = phases === null ? [] : await listDisturbed(cluster);
   if (nodes.length > 0) recorder.observe({ type: 'disturbed nodes', nodes });
-  recordFaultFacts(cluster, recorder);
+  await recordFaultFacts(cluster, recorder);
   const situations = cluster.listSituations?.();
   if (situations) recorder.observe({ type: 'situations', situations });
   try {
@@ -192,14 +192,16 @@ function leaveOut(
   return { ...scenario, steps };
 }
 
-/** Records the crash points that were seen, and the client's faults that did not end. */
-function recordFaultFacts(cluster: Cluster, recorder: Recorder): void {
+/** Records the crash points that were seen, the client's faults that did not end, and what power cuts missed. */
+async function recordFaultFacts(cluster: Cluster, recorder: Recorder): Promise<void> {
   const watched = cluster.nodes.flatMap((node) => cluster.getCrashPoints?.(node) ?? []);
   if (watched.length > 0 && !cluster.obstacles?.has('crash-points')) {
     recorder.observe({ type: 'crash points', calls: watched.flatMap(({ calls }) => [...calls]) });
   }
   const faults = cluster.ownFaults?.listUnfinished() ?? [];
   if (faults.length > 0) recorder.observe({ type: 'unfinished', faults });
+  const nodes = (await cluster.listUncutFiles?.()) ?? [];
+  if (nodes.length > 0) recorder.observe({ type: 'uncut files', nodes });
 }
 
 /** The nodes that something else has restarted, or keeps down. None if nobody can tell any more. */

@@ -8,6 +8,7 @@ import type { UnfinishedFault } from '../../contract/own-faults.ts';
 import type { Situations } from '../../contract/situations.ts';
 import type { ClientTraffic, RepeatedRequest } from '../../contract/system.ts';
 import type { TraceCheck, TraceContext } from '../../contract/trace-check.ts';
+import type { UncutFiles } from '../../contract/uncut-files.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { MajorityRecord } from '../../nemesis/majorities.ts';
 import type { RoundRecord } from '../../nemesis/nemesis.ts';
@@ -55,6 +56,8 @@ export type RunObservation =
   | { readonly type: 'shard leaders'; readonly atNs: number; readonly nodes: readonly number[] }
   /** Only if there were any. */
   | { readonly type: 'copies'; readonly copies: readonly CopiedPath[] }
+  /** Only if there were any. */
+  | { readonly type: 'uncut files'; readonly nodes: readonly UncutFiles[] }
   | ({ readonly type: 'clock' } & ClockRecord)
   /** A node has a new process, for whatever reason. Only where others can restart nodes too. */
   | ({ readonly type: 'restart' } & RestartRecord)

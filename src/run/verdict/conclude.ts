@@ -19,6 +19,7 @@ import { rateShortfall, withoutServiceMs } from './statistics.ts';
 import { nameAnomalies } from './symptom/anomaly-symptom.ts';
 import { findSymptom, listSymptoms } from './symptom/find-symptom.ts';
 import { findLastingAnomaly } from './symptom/lasting-symptom.ts';
+import { listDiskAssumptions } from './uncut-files.ts';
 
 /**
  * Turns the records of a run into its verdict. Every verdict is made here: for a run that ended,
@@ -67,9 +68,11 @@ function assembleVerdict(
   const sharing = findLast(observations, 'client traffic')?.linkSharing;
   const [shards] = ofType(observations, 'shard leaders');
   const copies = findLast(observations, 'copies')?.copies;
+  const uncut = findLast(observations, 'uncut files')?.nodes ?? [];
   const assumptions = listAssumptions(facts, config, repeated).concat(
     sharing === undefined ? [] : describeSharing(sharing),
     shards === undefined ? [] : describeShards(shards.nodes, config),
+    listDiskAssumptions(judgement.verdict === 'violation' ? [] : uncut, config.system.nodeNames),
   );
   const messages = findLast(observations, 'messages')?.count;
   const propagation = measurePropagation(history, workload, messages);

@@ -40,6 +40,7 @@ import {
 import { countRounds } from './statistics.ts';
 import { findStall } from './symptom/outage-symptom.ts';
 import { findTimeouts } from './timeouts.ts';
+import { qualifyPowerCuts } from './uncut-files.ts';
 import { wrongAnswers } from './wrong-answers.ts';
 
 /** What the checks have found in the records of a run. */
@@ -82,7 +83,11 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
   );
   const { faults: injected, failedRestarts } = explainFailedRestarts(
     ofType(observations, 'failed restart'),
-    measured,
+    qualifyPowerCuts(
+      measured,
+      findLast(observations, 'uncut files')?.nodes ?? [],
+      system.nodeNames,
+    ),
   );
   const { check, refusal = null, isMistake } = checkHistory(records, workload, options);
   const contradiction = findContradiction(

@@ -28,6 +28,7 @@ import type {
   Observation,
   Skew,
 } from '../../contract/system.ts';
+import type { UncutFiles } from '../../contract/uncut-files.ts';
 import { RemoteOwnFaults } from '../remote/own-faults.ts';
 import type { ComposeProject } from './compose-project.ts';
 import { type ContainerState, Containers } from './engine/containers.ts';
@@ -330,6 +331,10 @@ export class ComposeCluster implements Cluster {
 
   listCopies(): readonly CopiedPath[] {
     return this.#running?.copies ?? [];
+  }
+
+  async listUncutFiles(): Promise<readonly UncutFiles[]> {
+    return (await this.#running?.disks?.checkCoverage(this.#parts.layout)) ?? [];
   }
 
   mask(text: string): string {

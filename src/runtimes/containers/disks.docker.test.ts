@@ -96,6 +96,16 @@ describe.skipIf(isSkipped)('power cuts', () => {
     expect(stdout + stderr).not.toMatch(/Input\/output error|I\/O error|EIO/);
   });
 
+  test('name the files that the node has changed outside of its disks', async () => {
+    // The node writes this file at each start.
+    await inNode('rm', '/name');
+    expect(await cluster.listUncutFiles()).toEqual([]);
+    await inNode('sh', '-c', 'echo 1 | tee /run/pid /dev/shm/x /small; echo 12345 >"/opt/a log"');
+    expect(await cluster.listUncutFiles()).toEqual([
+      { node: 1, paths: ['/opt/a log', '/small'], hasSynced: true },
+    ]);
+  });
+
   test('keep what damage has changed, with the owner of the file', async () => {
     const path = `/data/a folder/${'long'.repeat(30)}`;
     await inNode('sh', '-c', `mkdir '/data/a folder' && echo old >'${path}' && chown 7 '${path}'`);

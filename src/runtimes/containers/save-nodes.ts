@@ -108,15 +108,17 @@ async function saveData(
   }
 }
 
-/** The paths of a container's volumes, and of files and folders that it created outside of them. */
+/** The paths of a container's writable volumes, and of files and folders that it created outside of them. */
 async function dataPaths(container: string): Promise<readonly string[]> {
-  const format = '{{range .Mounts}}{{println .Type .Destination}}{{end}}';
+  const format = '{{range .Mounts}}{{println .Type .Destination .RW}}{{end}}';
   const [mounted, changed] = await Promise.all([
     docker(['inspect', '--format', format, container]),
     docker(['diff', container]),
   ]);
   const mounts = mounted.split('\n').map((line) => line.split(' '));
-  const volumes = mounts.flatMap(([type, path]) => (type === 'volume' && path ? path : []));
+  const volumes = mounts.flatMap(([type, path, isWritable]) =>
+    type === 'volume' && isWritable !== 'false' && path ? path : [],
+  );
   const made = changed.split('\n').flatMap((line) => (line.startsWith('A ') ? line.slice(2) : []));
   // The folders in which something is mounted were created by Docker, not by the store.
   const isMount = (path: string) => mounts.some(([, mount]) => `${mount}/`.startsWith(`${path}/`));
