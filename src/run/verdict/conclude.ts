@@ -126,12 +126,21 @@ function assembleVerdict(
     ...(advice === null ? {} : { advice }),
     ...(stream === null ? {} : { stream }),
     ...(propagation === null ? {} : { propagation }),
-    withoutServiceMs: withoutServiceMs(
-      history,
-      workload.guarantee && phases.find(({ name }) => name === 'final')?.startNs,
-    ),
+    withoutServiceMs: withoutServiceMs(history, findPausesNs(history, phases, workload)),
     wallDurationMs: findLast(observations, 'end')?.wallDurationMs ?? null,
   };
+}
+
+/** From when clients pause on purpose: before the final reads of a guarantee, or else between them. */
+function findPausesNs(
+  history: readonly HistoryEvent[],
+  phases: readonly PhaseRecord[],
+  { guarantee }: GatheredFacts['workload'],
+): number {
+  const finalNs = phases.find(({ name }) => name === 'final')?.startNs ?? Infinity;
+  if (guarantee !== undefined) return finalNs;
+  const first = history.find(({ type, time = 0 }) => type === 'ok' && time > finalNs);
+  return (first?.time ?? Infinity) + 1;
 }
 
 function countPoints(

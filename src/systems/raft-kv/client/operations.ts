@@ -39,6 +39,9 @@ function commandOf(operation: Invocation): Command {
  * value.
  */
 function outcomeOf(operation: Invocation, answer: Answer): Completion {
-  if (answer.type === 'ok' && ['read', 'get'].includes(operation.f)) return answer;
-  return { ...answer, value: operation.value };
+  const isRead = ['read', 'get'].includes(operation.f);
+  if (answer.type === 'ok' && isRead) return answer;
+  // If reads go through the log, a follower refuses them all.
+  const isRefused = isRead && answer.type === 'fail' && answer.error === 'not_leader';
+  return { ...answer, value: operation.value, ...(isRefused && { isRefused }) };
 }
