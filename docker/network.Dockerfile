@@ -9,14 +9,15 @@ RUN apt-get update \
 CMD ["sleep", "infinity"]
 
 # Only for runs that skew clocks or watch crash points. Docker copies /splitbrain into a volume, which the node mounts too. Loading
-# clock.so once shows if a symbol is missing.
+# clock.so once shows if a symbol is missing. Some storage drivers have no file capabilities, and the listener can do without.
 FROM network AS clock
 COPY clock /source/clock
 COPY points /source/points
 RUN apt-get update \
- && apt-get install --yes --no-install-recommends gcc libc6-dev \
+ && apt-get install --yes --no-install-recommends gcc libc6-dev libcap2-bin \
  && sh /source/clock/build /splitbrain \
  && sh /source/points/build /splitbrain \
+ && { setcap cap_sys_ptrace=p /splitbrain/listen-capable || true; } \
  && LD_BIND_NOW=1 LD_PRELOAD=/splitbrain/clock.so /bin/true \
  && apt-get purge --yes --auto-remove gcc libc6-dev \
  && rm -rf /var/lib/apt/lists/*

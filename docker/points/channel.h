@@ -8,7 +8,7 @@
  *
  * Reports:
  *   ready                the listener runs; the message carries its descriptor
- *   obstacle ERROR       the kernel refused, and the node runs without a listener
+ *   obstacle ERRNO TEXT  the kernel refused, and the node runs without a listener
  *   seen COUNT POINT     so many more calls
  *   affected COUNT       so many more calls were delayed or failed
  *   held TRAP POINT
@@ -24,6 +24,8 @@
 #include <time.h>
 
 #define MAX_MESSAGE 65536
+/* The relay creates it, because the node's user may not. See patterns.h. */
+#define TEMPLATES_FILE FOLDER "/templates"
 
 static const struct sockaddr_un ADDRESS = {AF_UNIX, FOLDER "/points"};
 

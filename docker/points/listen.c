@@ -1,9 +1,10 @@
 /*
- * listen NAME ARGUMENTS...    becomes the program, which it finds in PATH
+ * listen [--keep-ptrace] NAME ARGUMENTS...    becomes the program, which it finds in PATH
  *
  * First it starts a seccomp listener, which sees the syncs, renames and removals of the program and its descendants
  * in the folders of SPLITBRAIN_DATA. The listener counts them, and delays, holds or fails them as the orders in
  * channel.h say. It is a child, so the program keeps its process ID, its signals and its exit code.
+ * The program loses the capability SYS_PTRACE, unless the option says that it is its own.
  */
 #include <err.h>
 #include <errno.h>
@@ -23,6 +24,7 @@
 #include <unistd.h>
 #include "channel.h"
 #include "names.h"
+#include "rights.h"
 
 #ifdef __aarch64__
 #define ARCHITECTURE AUDIT_ARCH_AARCH64
@@ -36,7 +38,7 @@
 #define SET_FLAGS _IOW('!', 4, uint64_t)
 #define SYNC_WAKE_UP 1
 
-/* Names without a number in them may be random too. After so many points, all new ones have the pattern *. */
+/* Names may be random in ways that no pattern covers. After so many points, all new ones have the pattern *. */
 #define MAX_POINTS 200
 #define REPORT_MS 50
 /* A report wakes several processes of Docker, so the count of a point that comes all the time can wait. */
@@ -60,6 +62,7 @@ static struct waiting {
   uint64_t id;
   struct point *point;
   int64_t due_ms;
+  int is_data;
 } *waiting;
 static int waiting_count;
 
@@ -112,10 +115,12 @@ static struct point *find_point(char name[MAX_NAME]) {
   return &points[point_count++];
 }
 
-static int is_trapped(const struct point *point) {
+static int is_listed(const char *name) {
   char field[MAX_NAME + 2] = "\t";
-  return orders.trap && !!strstr(orders.points, strcat(strcat(field, point->name), "\t")) != orders.is_except;
+  return !!strstr(orders.points, strcat(strcat(field, name), "\t"));
 }
+
+static int is_trapped(const struct point *point) { return orders.trap && is_listed(point->name) != orders.is_except; }
 
 /* With no error, the kernel makes the call. */
 static void answer(uint64_t id, int error) {
@@ -125,11 +130,11 @@ static void answer(uint64_t id, int error) {
 
 static void receive_call(void) {
   struct seccomp_notif request = {};
-  char name[MAX_NAME];
+  struct naming naming;
   /* The caller may have been killed meanwhile. */
   if (ioctl(listener, SECCOMP_IOCTL_NOTIF_RECV, &request)) return;
-  if (!name_point(&request, name)) return answer(request.id, 0);
-  struct point *point = find_point(name);
+  if (!name_point(&request, orders.failure, &naming)) return answer(request.id, 0);
+  struct point *point = find_point(is_listed(naming.plain_name) ? naming.plain_name : naming.name);
   point->unreported++;
   int is_affected = orders.delay_ms || orders.is_stalled;
   unreported_affected += is_affected;
@@ -143,11 +148,11 @@ static void receive_call(void) {
   }
   waiting = realloc(waiting, (waiting_count + 1) * sizeof *waiting);
   if (!waiting) _exit(1);
-  waiting[waiting_count++] = (struct waiting){request.id, point, now + orders.delay_ms};
+  waiting[waiting_count++] = (struct waiting){request.id, point, now + orders.delay_ms, naming.is_data};
 }
 
 static void release(const struct waiting *call) {
-  int fails = orders.failure && orders.failure != last_failure && !strncmp(call->point->name, "sync:", 5);
+  int fails = orders.failure && orders.failure != last_failure && call->is_data && !strncmp(call->point->name, "sync:", 5);
   if (fails) {
     last_failure = orders.failure;
     unreported_affected++;
@@ -180,6 +185,8 @@ static void serve(char **words) {
   sigfillset(&all);
   sigprocmask(SIG_SETMASK, &all, 0);
   setsid();
+  set_ptrace(1);
+  load_templates();
   /* Somebody may wait until the program closes a pipe, or look for its name among the processes. */
   for (int file = 0; file < 3; file++) {
     if (file != channel && file != listener) close(file);
@@ -230,22 +237,37 @@ static void report_ready(void) {
   sendmsg(channel, &message, MSG_NOSIGNAL);
 }
 
+/* Appends to a variable that has colons between its items. */
+static void append_item(const char *variable, const char *item) {
+  char *before = getenv(variable) ?: "", *all;
+  if (asprintf(&all, "%s%s%s", before, *before ? ":" : "", item) >= 0) setenv(variable, all, 1);
+}
+
 static void start_listener(char **words) {
   channel = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0);
   if (connect(channel, (struct sockaddr *)&ADDRESS, sizeof ADDRESS)) return;
   read_orders();
   if (orders.is_off) return;
   listener = install_filter();
-  if (listener < 0) return report("obstacle\t%s\n", strerror(errno));
+  if (listener < 0) return report("obstacle\t%d\t%s\n", errno, strerror(errno));
   report_ready();
   /* Unlike after `fork`, the program's `wait` does not see this child. */
   if (syscall(SYS_clone, 0, 0, 0, 0, 0) == 0) serve(words);
+  /* If the listener did not get its capability, Yama still lets it read this one process. */
+  prctl(PR_SET_PTRACER, getpid());
+  append_item("LD_PRELOAD", FOLDER "/retry.so");
+  /* Otherwise a program with AddressSanitizer refuses to start after another library. */
+  append_item("ASAN_OPTIONS", "verify_asan_link_order=0");
 }
 
 int main(int count, char **words) {
-  if (count < 2) errx(64, "the service has no command");
+  int keeps_ptrace = count > 1 && !strcmp(words[1], "--keep-ptrace");
+  char **command = words + 1 + keeps_ptrace;
+  if (!*command) errx(64, "the service has no command");
+  gain_ptrace(words);
   set_data_folders(strdup(getenv("SPLITBRAIN_DATA") ?: ""));
   start_listener(words);
-  execvp(words[1], words + 1);
-  err(errno == ENOENT ? 127 : 126, "%s", words[1]);
+  if (!keeps_ptrace) set_ptrace(0);
+  execvp(*command, command);
+  err(errno == ENOENT ? 127 : 126, "%s", *command);
 }

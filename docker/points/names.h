@@ -1,11 +1,10 @@
 /* Names the crash point of a call, such as sync:wal/#.log: what it does, and the pattern of its file in the node's data. */
-#include <ctype.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <string.h>
 #include "../clock/owner.h"
+#include "patterns.h"
 
-#define MAX_NAME 200
 #define MAX_FOLDERS 32
 
 /* A call that the listener sees. Its file is the path in one argument, from the descriptor in another; -1 is none. */
@@ -57,8 +56,22 @@ static int read_text(pid_t pid, uint64_t address, char text[PATH_MAX]) {
   return size > 0 && memchr(text, 0, size);
 }
 
+static int find_mapped_path(pid_t pid, uint64_t address, char path[2 * PATH_MAX]) {
+  char line[2 * PATH_MAX];
+  sprintf(line, "/proc/%d/maps", pid);
+  FILE *maps = fopen(line, "r");
+  if (!maps) return 0;
+  int is_found = 0;
+  for (uint64_t start, end; !is_found && fgets(line, sizeof line, maps);) {
+    is_found = sscanf(line, "%lx-%lx %*s %*s %*s %*s %[^\n]", &start, &end, path) == 3 && start <= address && address < end;
+  }
+  fclose(maps);
+  return is_found;
+}
+
 /* Returns 0 if the kernel does not let us see the path. */
 static int find_path(const struct call *call, const struct seccomp_notif *request, char path[2 * PATH_MAX]) {
+  if (call->number == SYS_msync) return find_mapped_path(request->pid, request->data.args[0], path);
   char link[48], given[PATH_MAX] = "", folder[PATH_MAX];
   int descriptor = call->descriptor < 0 ? AT_FDCWD : (int)request->data.args[call->descriptor];
   if (call->path >= 0 && !read_text(request->pid, request->data.args[call->path], given)) return 0;
@@ -81,44 +94,41 @@ static int find_path(const struct call *call, const struct seccomp_notif *reques
   return 1;
 }
 
-static size_t count_while(const char *text, int (*is_meant)(int)) {
-  size_t count = 0;
-  while (is_meant((unsigned char)text[count])) count++;
-  return count;
+/* The files of a process in /proc belong to its user, or to root if it has changed its user itself. */
+static int find_path_as_anyone(const struct call *call, const struct seccomp_notif *request, char path[2 * PATH_MAX]) {
+  if (find_path(call, request, path)) return 1;
+  become_owner(request->pid);
+  if (find_path(call, request, path)) return 1;
+  setfsuid(geteuid()), setfsgid(getegid());
+  return find_path(call, request, path);
 }
 
-/* Appends a path in which # stands for each number, hash or random word, and for several with dashes between them. */
-static void append_pattern(char name[MAX_NAME], const char *path) {
-  char *end = strchr(name, 0), *limit = name + MAX_NAME - 2;
-  while (*path && end < limit && strcmp(path, " (deleted)")) {
-    size_t length = count_while(path, isalnum), letters = count_while(path, isalpha);
-    int is_hex = count_while(path, isxdigit) == length, follows_number = end[-1] == '-' && end[-2] == '#';
-    int is_number = letters < length || (is_hex && length >= 4 && follows_number);
-    /* log12 keeps its word, and so does db1, although that is also a number in hex. */
-    int has_word = !(is_hex && length >= 4) && letters + count_while(path + letters, isdigit) == length;
-    size_t kept = !is_number ? length : has_word ? letters : 0;
-    for (size_t i = 0; i < kept && end < limit; i++) *end++ = path[i];
-    if (is_number && follows_number && !kept) end--;
-    else if (is_number) *end++ = '#';
-    if (!length) *end++ = isgraph((unsigned char)*path) ? *path : '?';
-    path += length ?: 1;
-  }
-  *end = 0;
-}
+/* What is known about the file of a call. */
+struct naming {
+  char name[MAX_NAME];
+  /* The name without any template. A scenario may ask for it. */
+  char plain_name[MAX_NAME];
+  /* Whether the file was seen to be in the node's data. */
+  int is_data;
+};
 
-/* Returns 0 if the call is not about the node's data. A file that cannot be seen has the pattern ?. */
-static int name_point(const struct seccomp_notif *request, char name[MAX_NAME]) {
+/*
+ * Returns 0 if the call is not about the node's data. A file that cannot be seen has the pattern ?. So has that of
+ * `msync`, which takes long to find: we look for it only if the call `may_fail`.
+ */
+static int name_point(const struct seccomp_notif *request, int may_fail, struct naming *naming) {
   const struct call *call = CALLS;
   while (call->number != request->data.nr) call++;
+  int is_mapped = call->number == SYS_msync;
+  if (is_mapped && !(request->data.args[2] & MS_SYNC)) return 0;
   char path[2 * PATH_MAX];
-  const char *file = "?";
-  if (call->number == SYS_msync) {
-    if (!(request->data.args[2] & MS_SYNC)) return 0;
-  } else if (find_path(call, request, path) || (become_owner(request->pid), find_path(call, request, path))) {
-    file = find_in_data(path);
-  }
-  if (!file) return 0;
-  sprintf(name, "%s:", call->verb);
-  append_pattern(name, file);
+  naming->is_data = (!is_mapped || may_fail) && find_path_as_anyone(call, request, path);
+  const char *in_data = naming->is_data ? find_in_data(path) : "?";
+  if (!in_data) return 0;
+  char *file = strdupa(is_mapped ? "?" : in_data);
+  sprintf(naming->name, "%s:", call->verb);
+  append_pattern(strcpy(naming->plain_name, naming->name), file);
+  mask_random_words(file);
+  append_pattern(naming->name, file);
   return 1;
 }

@@ -4,6 +4,7 @@
  * It runs in the node's holder, where no fault reaches it, and ends with its input.
  */
 #include <err.h>
+#include <fcntl.h>
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
@@ -65,6 +66,7 @@ static int open_socket(void) {
 
 int main(void) {
   int server = open_socket();
+  close(creat(TEMPLATES_FILE, 0666));
   /* Otherwise `poll` would not see the second of two lines. */
   setvbuf(stdin, 0, _IONBF, 0);
   for (;; fflush(stdout)) {

@@ -1,17 +1,28 @@
-import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
+import {
+  chmodSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+} from 'node:fs';
 import { release } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { packageFolder } from '../../base/package-folder.ts';
+import { hashOf } from '../../base/random.ts';
 import { eventually, temporaryFolder } from '../../cli/testing/command.ts';
 import { DATA_VARIABLE, Listener } from './listener.ts';
-import { canRun } from './testing/build-clocks.ts';
+import { canRun, compileC } from './testing/build-clocks.ts';
 
 const { path, remove } = temporaryFolder();
 const programs = join(path, 'bin');
 afterAll(remove);
+
+const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
 /** `sync(name)` syncs a file, and prints its name or the error. */
 const PRELUDE = `const fs = require('node:fs');
@@ -27,8 +38,7 @@ async function setUp() {
   onTestFinished(() => listener.close());
   await listener.update();
   const data = realpathSync(mkdtempSync(join(path, 'data-')));
-  const start = (script: string) => {
-    const words = [process.execPath, '--eval', `${PRELUDE} (async () => { ${script} })()`];
+  const launch = (...words: readonly string[]) => {
     const env = { [DATA_VARIABLE]: data };
     // A container ends all its processes together.
     const inContainer = [
@@ -46,7 +56,9 @@ async function setUp() {
     });
     return { node, lines: () => output.split('\n').slice(0, -1) };
   };
-  return { listener, onFailure, data, start };
+  const start = (script: string) =>
+    launch(process.execPath, '--eval', `${PRELUDE} (async () => { ${script} })()`);
+  return { listener, onFailure, data, start, launch };
 }
 
 const canUnshare = !(
@@ -58,7 +70,9 @@ const hasNewKernel = release().localeCompare('5.19', 'en', { numeric: true }) >=
 describe.runIf(canUnshare && hasNewKernel && (await canRun('gcc')))(
   'the listener for crash points',
   () => {
+    let diskCalls: string;
     beforeAll(async () => {
+      diskCalls = await compileC('disk-calls', path);
       await execa('sh', [join(packageFolder(), 'docker/points/build'), programs]);
     });
 
@@ -151,6 +165,73 @@ describe.runIf(canUnshare && hasNewKernel && (await canRun('gcc')))(
       expect((await start("await sync('a')").node).stdout).toBe('a');
       await listener.update();
       expect([listener.hasFailedSync, listener.affectedCalls]).toEqual([false, 1]);
+    });
+
+    test.each([
+      ['mkstemp', 'state.', 6, `${LETTERS}${LETTERS.toUpperCase()}0123456789`, 'sync:state.#'],
+      ['Python', 'tmp', 8, `${LETTERS}0123456789_`, 'sync:#'],
+    ])(
+      'gives the random names of %s one point, also after a restart',
+      async (_, prefix, length, alphabet, point) => {
+        const { listener, start } = await setUp();
+        const draw = (i: number) =>
+          Array.from(
+            { length },
+            (_, j) => alphabet[hashOf(hashOf(1, i), j) % alphabet.length],
+          ).join('');
+        const syncAll = async (names: readonly string[], last: string) => {
+          const { node } = start(
+            `for (const name of ${JSON.stringify([...names, last])}) await sync(name); process.stdin.resume();`,
+          );
+          await eventually('the last call is counted', () => listener.calls.has(`sync:${last}`));
+          node.stdin.end();
+          await node;
+        };
+        await syncAll(
+          Array.from({ length: 300 }, (_, i) => prefix + draw(i)),
+          'state.tmp',
+        );
+        expect(listener.calls.get(point)).toBeGreaterThan(295);
+        const plain = prefix + 'x'.repeat(length);
+        listener.calls.clear();
+        await syncAll([plain], 'checkpoints');
+        expect([...listener.calls.keys()]).toEqual([point, 'sync:checkpoints']);
+        // A fixed name may look like one of them.
+        await listener.setTrap({
+          points: [`sync:${plain}`],
+          isExcept: false,
+          skips: 0,
+          hold: 'disk',
+        });
+        start(`await sync('${plain}')`);
+        await eventually('a scenario can still name it', () => listener.held === `sync:${plain}`);
+      },
+    );
+
+    test.each(['setuid', 'msync'])('fails only a sync of the data: %s', async (how) => {
+      const { listener, data, launch } = await setUp();
+      for (const folder of [path, data]) chmodSync(folder, 0o777);
+      await listener.setProblem({ failsNextSync: true });
+      const { stdout } = await launch(diskCalls, how, `../outside-${how}`, 'no/name', 'a').node;
+      expect(stdout).toMatch(/^synced\n(?!Input).*\nInput\/output error$/);
+    });
+
+    test('lets no signal fail a call that it has not received yet', async () => {
+      const { listener, launch } = await setUp();
+      let output: PromiseLike<{ stdout: string }> | undefined;
+      await listener.restDuring(async () => {
+        const { node, lines } = launch(diskCalls, 'signals', 'a');
+        output = node;
+        await eventually('signals have come', () => lines().length > 1);
+      });
+      expect((await output)?.stdout).toContain('synced');
+    });
+
+    test('names WSL if another listener exists', async () => {
+      const { listener, launch } = await setUp();
+      await launch(join(programs, 'listen'), 'true').node;
+      await listener.update();
+      expect(listener.obstacle).toMatch(/resource busy.*networkingMode=nat/);
     });
 
     test('delays calls', async () => {

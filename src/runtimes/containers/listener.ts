@@ -18,6 +18,9 @@ export const NO_NEW_RIGHTS =
   'With the listener, programs gain no rights through sudo, setuid or file capabilities';
 const NEEDS =
   'Crash points take Linux 5.19 or later, a native image, and a seccomp profile that allows seccomp';
+/** As Linux numbers them, whatever this machine runs. */
+const EBUSY = 16;
+const EINVAL = 22;
 
 const ANSWER_TIMEOUT_MS = 20_000;
 /** A node that has just died never answers. */
@@ -153,7 +156,7 @@ export class Listener implements NodePoints {
   }
 
   #read(line: string): void {
-    const [report, first = '', point = ''] = line.split('\t');
+    const [report, first = '', second = ''] = line.split('\t');
     switch (report) {
       case 'done':
         this.#waiting.shift()?.();
@@ -163,16 +166,16 @@ export class Listener implements NodePoints {
         this.hasFailedSync = false;
         break;
       case 'obstacle':
-        this.obstacle = `the kernel refused a seccomp listener (${first}). ${NEEDS}`;
+        this.obstacle = explainRefusal(Number(first), second);
         break;
       case 'seen':
-        this.calls.set(point, (this.calls.get(point) ?? 0) + Number(first));
+        this.calls.set(second, (this.calls.get(second) ?? 0) + Number(first));
         break;
       case 'affected':
         this.affectedCalls += Number(first);
         break;
       case 'held':
-        if (Number(first) === this.#trapNumber) this.held = point;
+        if (Number(first) === this.#trapNumber) this.held = second;
         break;
       case 'failed':
         this.hasFailedSync = true;
@@ -197,4 +200,15 @@ export class Listener implements NodePoints {
     }
     for (const resolve of this.#waiting.splice(0)) resolve();
   }
+}
+
+/** Says what to do if the kernel refuses a listener with this error of Linux. */
+function explainRefusal(errno: number, message: string): string {
+  const advice = {
+    [EBUSY]:
+      'Linux allows only one, and the Docker engine already runs under another. WSL has one with mirrored ' +
+      "networking: set networkingMode=nat in .wslconfig, and run 'wsl --shutdown'",
+    [EINVAL]: `${NEEDS}. On Ubuntu 22.04, linux-generic-hwe-22.04 has a newer kernel`,
+  }[errno];
+  return `the kernel refused a seccomp listener (${message}). ${advice ?? NEEDS}`;
 }

@@ -70,7 +70,8 @@ export async function tryClocks(waiting: Waiting): Promise<string> {
 /** Lets a listener answer the sync of a program that runs without any capability. */
 export async function tryCrashPoints(waiting: Waiting): Promise<string> {
   const image = await ensureOwnImage('clock', waiting);
-  await withContainer(['--network', 'none', '--cap-drop', 'ALL', image], async (name, shell) => {
+  const rights = ['--cap-drop', 'ALL', '--cap-add', 'SYS_PTRACE'];
+  await withContainer(['--network', 'none', ...rights, image], async (name, shell) => {
     const relay = ['docker', 'exec', '--interactive', name, RELAY] as const;
     const listener = new Listener('this check', relay, () => {});
     try {

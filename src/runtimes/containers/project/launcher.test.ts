@@ -22,3 +22,21 @@ test('an image needs neither an entrypoint nor a command', () => {
     command: ['db'],
   });
 });
+
+test('the listener gets SYS_PTRACE, and a program keeps it only if it is its own', () => {
+  const listen = '/splitbrain/listen';
+  expect(prefixLauncher({ cap_add: ['IPC_LOCK'] }, {}, [listen])).toMatchObject({
+    entrypoint: [listen],
+    cap_add: ['IPC_LOCK', 'SYS_PTRACE'],
+  });
+  for (const service of [
+    { cap_add: ['CAP_SYS_PTRACE'] },
+    { cap_add: ['all'] },
+    { privileged: true },
+  ]) {
+    expect(prefixLauncher(service, {}, [listen, LAUNCH])).toEqual({
+      entrypoint: [listen, '--keep-ptrace', LAUNCH],
+      command: [],
+    });
+  }
+});

@@ -1,5 +1,6 @@
 import { docker } from '../engine/docker-cli.ts';
 import { escapeDollars } from '../engine/names.ts';
+import { LISTEN } from '../listener.ts';
 import type { Command, Service } from './read-project.ts';
 
 /** What an image runs by default, as Docker reports it. */
@@ -27,7 +28,8 @@ export async function readImageCommands(
 
 /**
  * The compose keys that start a service's own command through launchers. Docker drops
- * the image's command if a service has an entrypoint, so this may have to repeat it.
+ * the image's command if a service has an entrypoint, so this may have to repeat it. The listener for
+ * crash points also needs a capability: see `docker/points/rights.h`.
  *
  * @param launchers each of them starts the next
  */
@@ -35,15 +37,26 @@ export function prefixLauncher(
   service: Service,
   { Entrypoint, Cmd }: ImageCommand,
   launchers: readonly string[],
-): { readonly entrypoint: Command; readonly command: Command } {
+): {
+  readonly entrypoint: Command;
+  readonly command: Command;
+  readonly cap_add?: readonly string[];
+} {
+  const added = (service.cap_add ?? []) as readonly string[];
+  const hasPtrace =
+    service.privileged === true || added.some((name) => /^(ALL|(CAP_)?SYS_PTRACE)$/i.test(name));
+  const words = launchers.flatMap((one) =>
+    one === LISTEN && hasPtrace ? [one, '--keep-ptrace'] : one,
+  );
   const entrypoint = service.entrypoint ?? (Entrypoint ?? []).map(escapeDollars);
   const defaultCommand = service.entrypoint?.length ? [] : (Cmd ?? []).map(escapeDollars);
   return {
+    ...(launchers.includes(LISTEN) && !hasPtrace && { cap_add: [...added, 'SYS_PTRACE'] }),
     entrypoint:
       typeof entrypoint === 'string'
-        ? [...launchers, entrypoint].join(' ')
+        ? [...words, entrypoint].join(' ')
         : // For Docker, [''] means no entrypoint.
-          [...launchers, ...(entrypoint.join(' ') === '' ? [] : entrypoint)],
+          [...words, ...(entrypoint.join(' ') === '' ? [] : entrypoint)],
     command: service.command?.length ? service.command : defaultCommand,
   };
 }
