@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -220,6 +221,72 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
       ]);
   });
 
+  describe('with a receiver that has more data waiting than all buffers take', () => {
+    const links: Link[] = [{ from: 1, to: 2, carries: 'requests' }];
+    const patiently = { timeout: 30_000 };
+    const expectHealed = () =>
+      expect.poll(async () => (await newlyHeard())[1], patiently).toHaveProperty('request a');
+
+    async function flood(greeting = 'flood') {
+      const words = ['exec', '--interactive', `${PROJECT}-n1`, 'node', '--eval', FLOOD, greeting];
+      const sender = execa('docker', words);
+      await once(sender.stdout, 'data');
+      /** Says whether the receiver got every byte, or the connection was closed. */
+      return async () => {
+        sender.stdin.end();
+        return (await sender).stdout.split('\n').at(-1);
+      };
+    }
+
+    test('a delay and a hold lose nothing, even if they end during the pause', async () => {
+      await cluster.pause(2);
+      const finish = await flood();
+      await cluster.slow(links, 50);
+      await cluster.unslow(links);
+      await cluster.hold(links);
+      await cluster.release(links);
+      await cluster.clock.sleep(3000);
+      await cluster.resume(2);
+      expect(await finish()).toBe('complete');
+    });
+
+    test('nothing arrives during a cut, and its end closes the connection', async () => {
+      const countReceived = async () => (await statuses())[1]?.links?.[1]?.requestsReceived;
+      await cluster.pause(2);
+      const finish = await flood();
+      await cluster.block(links);
+      await cluster.resume(2);
+      await expect.poll(countReceived, patiently).toBeDefined();
+      const before = await countReceived();
+      await newlyHeard();
+      await expect.poll(countReceived, patiently).toBe(before);
+      await cluster.unblock(links);
+      expect(await finish()).toBe('closed');
+      await expectHealed();
+    });
+
+    test('it can be killed while its links heal', { tags: 'nightly' }, async () => {
+      await cluster.pause(2);
+      const finish = await flood();
+      await cluster.slow(links, 50);
+      await cluster.hold(links);
+      await Promise.all([cluster.crash(2), cluster.release(links), cluster.unslow(links)]);
+      await cluster.heal();
+      expect(await finish()).toBe('closed');
+      await expectHealed();
+    });
+
+    test('a connection that it never reads does not prolong the hold of the others', {
+      tags: 'nightly',
+    }, async () => {
+      const finish = await flood('ignore');
+      await cluster.hold(links);
+      await cluster.release(links);
+      await expectHealed();
+      expect(await finish()).toBe('closed');
+    });
+  });
+
   test('a node that exits unexpectedly is reported with the end of its log', async () => {
     await docker(['exec', `${PROJECT}-n3`, 'sh', '-c', 'kill -TERM 1']);
     expect((await cluster.failure).message).toMatch(
@@ -280,6 +347,23 @@ const TWELVE_CONNECTIONS = `
     socket.on('data', () => { resolve(Date.now()); socket.destroy(); });
   });
   Promise.all(Array.from({ length: 12 }, answer)).then((all) => console.log(JSON.stringify(all)));
+`;
+
+/** Writes to node b until nothing moves. When its input ends, it asks how many bytes have arrived. */
+const FLOOD = `
+  const socket = net.connect(7001, 'b').on('error', () => {});
+  const outcome = new Promise((resolve) => socket
+    .on('data', (count) => resolve(Number(count) === socket.bytesWritten ? 'complete' : 'gap'))
+    .on('close', () => resolve('closed')));
+  let isFull = false;
+  const timer = setTimeout(() => (isFull = socket.bytesWritten > 16e6) && console.log('full'), 500);
+  const write = (error) => error || isFull || (timer.refresh(), socket.write(Buffer.alloc(1e6), write));
+  socket.write(process.argv[1], write);
+  process.stdin.resume().on('end', async () => {
+    socket.write('?');
+    console.log(await outcome);
+    process.exit();
+  });
 `;
 
 function configOf(runId: string, nodesFolder: string): ClusterConfig {

@@ -15,8 +15,11 @@ import type { NetworkNode } from './rules.ts';
 export class Holders {
   readonly nodes: readonly NetworkNode[];
   readonly #shells: ReadonlyMap<NodeId, RemoteShell>;
+  readonly #toxiproxyShell: RemoteShell;
 
-  constructor(layout: ClusterLayout, nodes: readonly NetworkNode[]) {
+  /** @param toxiproxyShell runs in Toxiproxy's network, and is closed with the others */
+  constructor(layout: ClusterLayout, nodes: readonly NetworkNode[], toxiproxyShell: RemoteShell) {
+    this.#toxiproxyShell = toxiproxyShell;
     this.nodes = nodes;
     this.#shells = new Map(
       nodes.map(({ node }) => [node, openShell(networkContainer(layout, node))]),
@@ -60,6 +63,7 @@ export class Holders {
   }
 
   close(): void {
+    this.#toxiproxyShell.close();
     for (const shell of this.#shells.values()) shell.close();
   }
 }

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError } from '../../../base/errors.ts';
 import { OTHER_SERVICES } from '../../../base/network.ts';
 import { hashOf } from '../../../base/random.ts';
@@ -23,12 +24,17 @@ import {
   type Toxics,
 } from './toxics.ts';
 
+const RELEASE_POLL_MS = 100;
+/** For so many polls, a running receiver may leave a stream clogged after its hold has ended. */
+const RELEASE_POLLS = 20;
+
 /** What is needed to cut and heal the links of a cluster. */
 export interface LinksOptions {
   readonly toxics: Toxics;
   /** Its address in the nodes' network. */
   readonly toxiproxyAddress: string;
   readonly holders: Holders;
+  isPaused(node: NodeId): Promise<boolean>;
 }
 
 /**
@@ -46,6 +52,8 @@ export class Links {
   readonly #inForce = new Map<string, readonly [Stream, LinkFault]>();
   /** How often connections were delayed. */
   #delays = 0;
+  /** Ends when no stream is overdue. */
+  #releasing: Promise<void> = Promise.resolve();
   #turn: Promise<unknown> = Promise.resolve();
 
   constructor(options: LinksOptions) {
@@ -53,7 +61,7 @@ export class Links {
   }
 
   get hasFaults(): boolean {
-    return this.#inForce.size > 0;
+    return this.#inForce.size > 0 || this.#options.toxics.overdue.length > 0;
   }
 
   /** Opens routes for which the nodes already have rules. */
@@ -71,7 +79,6 @@ export class Links {
       const fresh = findFresh();
       if (fresh.length === 0) return;
       const peers = holders.nodes.filter(({ node }) => node !== to);
-      // Toxiproxy refuses an empty list.
       if (peers.length === 0) return;
       const routes = fresh
         .flatMap((port) => peers.map(({ node: from }) => ({ from, to, port })))
@@ -136,17 +143,57 @@ export class Links {
       // of healed links.
       await this.#setCutRules();
       await this.#options.toxics.heal(findRouteStreams(streams, this.#routes), kind);
+      this.#releaseLater();
     });
   }
 
-  healAll(): Promise<void> {
-    return this.#inTurn(async () => {
+  /** Paused nodes must resume first: this waits until all held data is on its way. */
+  async healAll(): Promise<void> {
+    await this.#inTurn(async () => {
       this.#inForce.clear();
       const { holders, toxics } = this.#options;
       await Promise.all(holders.nodes.map(({ node }) => holders.setRules(node, NO_DELAYS)));
       await this.#setCutRules();
       await toxics.healAll();
+      this.#releaseLater();
     });
+    await this.#releasing;
+  }
+
+  #releaseLater(): void {
+    this.#releasing = this.#releasing.then(() => this.#releaseOverdue());
+    // `healAll` reports a failure.
+    this.#releasing.catch(() => {});
+  }
+
+  /**
+   * Delivers held data as soon as its receiver reads again. A paused node cannot tell the difference.
+   * A running one may wait for another connection of the same route, so those are closed in the end.
+   */
+  async #releaseOverdue(): Promise<void> {
+    const { toxics } = this.#options;
+    while (toxics.overdue.length > 0) {
+      const unread = await this.#keepUnpaused(toxics.overdue);
+      for (let poll = 0; poll < RELEASE_POLLS && toxics.overdue.length > 0; poll++) {
+        await sleep(RELEASE_POLL_MS);
+        await this.#inTurn(() => toxics.release());
+      }
+      await this.#inTurn(async () => {
+        const stillUnread = toxics.overdue.filter((stream) => unread.includes(stream));
+        await toxics.reset(await this.#keepUnpaused(stillUnread));
+      });
+    }
+  }
+
+  /** The streams whose receiver is not paused. */
+  async #keepUnpaused(streams: readonly Stream[]): Promise<readonly Stream[]> {
+    const questions = streams.map(async ({ proxy, stream }) => {
+      const route = this.#routes.find(({ name }) => name === proxy);
+      const receiver = stream === 'upstream' ? route?.to : route?.from;
+      return typeof receiver === 'number' && (await this.#options.isPaused(receiver));
+    });
+    const isPaused = await Promise.all(questions);
+    return streams.filter((_, i) => !isPaused[i]);
   }
 
   async #open(routes: readonly Route[]): Promise<void> {

@@ -166,7 +166,7 @@ export interface Cut {
 }
 
 /**
- * The rules of a node for its cut links. They replace the earlier ones. Toxiproxy drops the data of
+ * The rules of a node for its cut links. They replace the earlier ones. Toxiproxy stops the data of
  * cut links, but tells each side when the other one opens or closes a connection. These rules make
  * the link silent, and also drop what does not pass through Toxiproxy. Packets that only
  * acknowledge pass, because the other direction needs them.
@@ -182,11 +182,11 @@ export function cutRules(cuts: readonly Cut[]): string {
       : []),
     ...(cut.losesRequests
       ? [
-          ...closes('dport', cut.requestPorts),
+          ...silenceRules('dport', cut.requestPorts),
           `cut_others meta l4proto != tcp ip saddr ${peer.address} drop`,
         ]
       : []),
-    ...(cut.losesReplies ? closes('sport', cut.replyPorts) : []),
+    ...(cut.losesReplies ? silenceRules('sport', cut.replyPorts) : []),
     ...directRules(peer, 'original', cut.onRequests),
     ...directRules(peer, 'reply', cut.onReplies),
   ]);
@@ -253,9 +253,13 @@ function directRules(
 }
 
 /**
- * Drops them before the kernel's table of connections sees them. Otherwise it would forget the
- * connection, and its next packet would be refused.
+ * Drops the closing of connections, and data that Toxiproxy could not deliver before the cut. This comes
+ * before the kernel's table of connections. Otherwise that would forget a closed connection, and its
+ * next packet would be refused.
  */
-function closes(field: 'sport' | 'dport', ports: readonly number[]): readonly string[] {
-  return ports.map((port) => `cut_closes tcp ${field} ${port} tcp flags & (fin | rst) != 0 drop`);
+function silenceRules(field: 'sport' | 'dport', ports: readonly number[]): readonly string[] {
+  return ports.flatMap((port) => [
+    `cut_closes tcp ${field} ${port} tcp flags & (psh | fin | rst) != 0 drop`,
+    `cut_closes tcp ${field} ${port} ip length > ${MAX_ACK_BYTES} drop`,
+  ]);
 }

@@ -2,10 +2,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError, messageOf } from '../../../base/errors.ts';
 import type { ClusterDescription, KnownService } from '../../../contract/cluster-description.ts';
 import type { Containers } from '../engine/containers.ts';
-import { docker } from '../engine/docker-cli.ts';
+import { docker, tryDocker } from '../engine/docker-cli.ts';
 import {
   gatewayContainer,
   nameServerContainer,
+  nodeContainer,
   TOXIPROXY_API_PORT,
   toxiproxyContainer,
 } from '../engine/names.ts';
@@ -17,6 +18,7 @@ import { GATEWAY_PORT, Gateway } from './gateway.ts';
 import { Holders } from './holders.ts';
 import { Links } from './links.ts';
 import { initialRules } from './rules.ts';
+import { findCloggedPorts, openToxiproxyShell } from './send-queues.ts';
 import { Toxics } from './toxics.ts';
 
 /** An engine in a virtual machine may need seconds to forward a published port. */
@@ -59,10 +61,13 @@ export async function startNetwork(
     const { address = '', fixedAddress = address } = host ?? {};
     return { node, address, knownAddress: fixedAddress };
   });
-  const holders = new Holders(layout, nodes);
+  const shell = await openToxiproxyShell(layout);
+  const holders = new Holders(layout, nodes, shell);
   const border = new Border(bridge, project, nameServer);
   onCreated(holders, border);
-  const toxics = new Toxics(`http://127.0.0.1:${published.get(TOXIPROXY_API_PORT)}`);
+  const toxics = new Toxics(`http://127.0.0.1:${published.get(TOXIPROXY_API_PORT)}`, () =>
+    findCloggedPorts(shell),
+  );
   await waitForToxiproxy(toxics);
   const { subnet } = project;
   await explainRules([
@@ -74,8 +79,13 @@ export async function startNetwork(
       await Promise.all(bridge.hosts.map(take));
     }),
   ]);
-  const links = new Links({ toxics, toxiproxyAddress: bridge.toxiproxy, holders });
-  await links.open(layout.published);
+  const links = new Links({
+    toxics,
+    toxiproxyAddress: bridge.toxiproxy,
+    holders,
+    isPaused: (node) => isPaused(nodeContainer(layout, node)),
+  });
+  await Promise.all([links.open(layout.published), shell.run('true')]);
   const ports = layout.published.map(({ name, proxyPort }): [string, number] => [
     name,
     published.get(proxyPort) ?? 0,
@@ -84,6 +94,11 @@ export async function startNetwork(
   const port = entrance?.get(GATEWAY_PORT);
   const gateway = port ? new Gateway({ description, port, nodes: layout.services, links }) : null;
   return { description, gateway, toxics, holders, links, ports: new Map(ports) };
+}
+
+async function isPaused(container: string): Promise<boolean> {
+  const { stdout } = await tryDocker(['inspect', '--format', '{{.State.Paused}}', container]);
+  return stdout.trim() === 'true';
 }
 
 /** Adds what Docker has given a service in this run. A reverse lookup shows its holder's name. */

@@ -1,5 +1,5 @@
-import { describe, expect, test } from 'vitest';
-import { findStreams } from './toxics.ts';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { findStreams, Toxics } from './toxics.ts';
 
 describe('findStreams', () => {
   test('requests flow upstream on the sender’s connections, replies downstream on the receiver’s', () => {
@@ -27,5 +27,41 @@ describe('findStreams', () => {
       { from: 1, to: 2, carries: 'requests' },
     ]);
     expect(streams).toHaveLength(2);
+  });
+});
+
+describe('a Toxiproxy that misbehaves', () => {
+  /** It accepts every call, and changes nothing. */
+  async function setUp(list: () => Promise<Response>): Promise<Toxics> {
+    vi.stubGlobal('fetch', async (url: string, { method }: RequestInit) =>
+      method === 'GET' && url.endsWith('/proxies') ? await list() : new Response('{}'),
+    );
+    onTestFinished(() => void vi.useRealTimers().unstubAllGlobals());
+    const toxics = new Toxics('http://127.0.0.1', async () => ({
+      local: new Set(),
+      remote: new Set(),
+    }));
+    await toxics.populate({ proxies: [{ name: 'p', port: 1, upstream: 'n1:1' }] });
+    return toxics;
+  }
+
+  test('is noticed if it is stuck, although it still reports its version', async () => {
+    const toxics = await setUp(() => new Promise(() => {}));
+    vi.useFakeTimers();
+    await Promise.all([
+      expect(toxics.version()).rejects.toThrow('timeout'),
+      vi.runAllTimersAsync(),
+    ]);
+  });
+
+  test('is noticed if it ignores a change', async () => {
+    const listed = ['slow', 'stop', 'buffer'].map((stage) => ({
+      name: `${stage}_upstream`,
+      attributes: { latency: 0 },
+    }));
+    const toxics = await setUp(async () => Response.json({ p: { toxics: listed } }));
+    await expect(
+      toxics.inject([{ proxy: 'p', stream: 'upstream' }], { kind: 'block' }),
+    ).rejects.toThrow("did not change the toxic 'stop_upstream'");
   });
 });

@@ -1,13 +1,8 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import { type Proxy as ProxyHandle, type Toxic, Toxiproxy } from 'toxiproxy-node-client';
-import { bypassProxy } from '../../../base/bypass-proxy.ts';
-import { HarnessError, messageOf } from '../../../base/errors.ts';
+import { HarnessError } from '../../../base/errors.ts';
 import type { Link } from '../../../base/network.ts';
-import { within } from '../../../base/within.ts';
 import { proxyName } from '../engine/names.ts';
-
-/** A call to Toxiproxy's API that takes longer counts as failed. */
-const CALL_TIMEOUT_MS = 5_000;
+import type { CloggedPorts } from './send-queues.ts';
+import { type Delay, ToxiproxyApi } from './toxiproxy-api.ts';
 
 /** A proxy that listens on a port of Toxiproxy's container. */
 export interface ProxyPlan {
@@ -17,203 +12,227 @@ export interface ProxyPlan {
   readonly upstream: string;
 }
 
-type ToxicBody = Parameters<ProxyHandle['addToxic']>[0];
-
 /** Drops everything on a stream, delays it, or holds it back until the fault is healed. */
 export type LinkFault =
   | { readonly kind: 'block' }
   | { readonly kind: 'slow'; readonly latencyMs: number; readonly jitterMs: number }
   | { readonly kind: 'hold' };
 
+const NO_DELAY: Delay = { latency: 0, jitter: 0 };
+const ONE_YEAR: Delay = { latency: 365 * 86_400_000, jitter: 0 };
+
 /**
- * A stream is held by a delay of one hour. When the delay is taken back, Toxiproxy delivers everything
- * at once, in order. Paused nodes must resume before that: Toxiproxy hangs when it releases a lot
- * of data to a node that does not read.
+ * The `latency` toxics that every stream has, in this order. `stop` keeps the data of a cut or a hold.
+ * `buffer` never changes: it takes what an interrupted `stop` passes on, even if the receiver has died.
  */
-const HOLD_MS = 3_600_000;
-
-const NO_DELAY = { latency: 0, jitter: 0 };
-/**
- * How long Toxiproxy gets to deliver what it has held back. If a receiver has died, it notices that
- * now. If a toxic were changed at the same moment, it would hang for ever.
- */
-const DELIVERY_MS = 200;
-
-/** Toxiproxy's list of its proxies. */
-interface ListedProxies {
-  readonly [name: string]: { readonly toxics: readonly ListedToxic[] };
-}
-
-interface ListedToxic {
-  readonly name: string;
-  readonly attributes?: { readonly latency?: number };
-}
+const STAGES = ['slow', 'stop', 'buffer'] as const;
+type Stage = (typeof STAGES)[number];
 
 /**
- * Injects link faults through the Toxiproxy of a run. Each fault affects all connections of a
- * stream (toxicity 1). Changes are made in parallel, and then verified with Toxiproxy's list of
- * toxics.
+ * Injects link faults through the Toxiproxy of a run. Callers make one change at a time.
+ *
+ * Toxiproxy interrupts all connections of a stream to add, change or remove a toxic. That hangs if
+ * the stream is *clogged*: if data waits for a receiver that does not read. So a fault begins without
+ * any interruption, and its end interrupts only streams that are not clogged.
+ *
+ * Each method throws a HarnessError if Toxiproxy fails, or its list of toxics does not show the change.
  */
 export class Toxics {
-  readonly #api: Toxiproxy;
-  #proxies: Readonly<Record<string, ProxyHandle>> = {};
+  readonly #api: ToxiproxyApi;
+  readonly #findCloggedPorts: () => Promise<CloggedPorts>;
+  readonly #plans = new Map<string, ProxyPlan>();
   /** By stream and kind of fault. */
-  readonly #inForce = new Map<string, Toxic<unknown>>();
-  /**
-   * The delays that have ended. They stay, with a length of 0: deleting one takes 5 s for each message
-   * whose receiver has died meanwhile, and may hang for ever.
-   */
-  readonly #idle = new Map<string, Toxic<unknown>>();
+  readonly #inForce = new Map<string, LinkFault>();
+  /** The streams whose `stop` keeps their data, by their keys. */
+  readonly #stopped = new Map<string, Stream>();
 
   /** @param url the API's address, as seen from this machine */
-  constructor(url: string) {
-    bypassProxy();
-    this.#api = new Toxiproxy(url);
+  constructor(url: string, findCloggedPorts: () => Promise<CloggedPorts>) {
+    this.#api = new ToxiproxyApi(url);
+    this.#findCloggedPorts = findCloggedPorts;
   }
 
-  /** @throws HarnessError if Toxiproxy does not answer */
-  version(): Promise<string> {
-    return inTime(this.#api.getVersion());
+  /** The streams whose hold has ended while they were clogged. They wait for `release` or `reset`. */
+  get overdue(): readonly Stream[] {
+    return [...this.#stopped.values()].filter((stream) => !this.#mustStop(stream));
   }
 
-  /**
-   * Adds proxies to those that exist.
-   *
-   * @throws HarnessError if Toxiproxy refuses
-   */
+  /** Also fails if one proxy is stuck, because the list needs the lock of each. */
+  async version(): Promise<string> {
+    if (this.#plans.size > 0) await this.#api.list();
+    return await this.#api.version();
+  }
+
+  /** Adds proxies to those that exist. */
   async populate({ proxies }: { readonly proxies: readonly ProxyPlan[] }): Promise<void> {
-    const body = proxies.map(({ name, port, upstream }) => ({
-      name,
-      listen: `0.0.0.0:${port}`,
-      upstream,
-      enabled: true,
-    }));
-    this.#proxies = { ...this.#proxies, ...(await inTime(this.#api.populate(body))) };
+    await Promise.all(proxies.map((plan) => this.#create(plan)));
   }
 
   /**
    * Injects a fault on all these streams, and resolves when it is in force. If a stream is already
    * slow, the new latency replaces the old one.
-   *
-   * @throws HarnessError if Toxiproxy fails, or its list of toxics does not show the change
    */
   async inject(streams: readonly Stream[], fault: LinkFault): Promise<void> {
-    const fresh = streams.filter((stream) => !this.#inForce.has(faultKey(stream, fault.kind)));
-    const slowed = fault.kind === 'slow' ? streams.filter((s) => !fresh.includes(s)) : [];
-    await inTime(
-      Promise.all([
-        ...fresh.map((stream) => this.#addToxic(stream, fault)),
-        ...slowed.map((stream) =>
-          this.#inForce.get(faultKey(stream, 'slow'))?.update(body(stream, fault)),
-        ),
-      ]),
-    );
-    await this.#verify(streams, fault.kind, true);
+    const stage = fault.kind === 'slow' ? 'slow' : 'stop';
+    for (const stream of streams) {
+      this.#inForce.set(faultKey(stream, fault.kind), fault);
+      if (stage === 'stop') this.#stopped.set(streamKey(stream), stream);
+    }
+    await Promise.all(streams.map((stream) => this.#setDelay(stream, stage)));
+    await this.#verify(streams);
   }
 
-  /**
-   * Removes one kind of fault from these streams. Deletes the toxic of a cut instead of setting its toxicity
-   * to 0: then connections would continue with a gap where bytes were dropped. Deleting a `timeout`
-   * toxic closes them.
-   *
-   * @throws HarnessError if Toxiproxy fails, or its list of toxics does not show the change
-   */
+  /** Removes one kind of fault from these streams. The end of a cut closes their connections. */
   async heal(streams: readonly Stream[], kind: LinkFault['kind']): Promise<void> {
-    const held = streams.filter((stream) => this.#inForce.has(faultKey(stream, kind)));
-    await inTime(Promise.all(held.map((stream) => this.#removeToxic(faultKey(stream, kind)))));
-    await this.#verify(held, kind, false);
+    const healed = streams.filter((stream) => this.#inForce.delete(faultKey(stream, kind)));
+    if (healed.length === 0) return;
+    if (kind === 'block') await this.#endCuts(healed);
+    else if (kind === 'slow') await this.#endDelays(healed);
+    else await this.release();
+    await this.#verify(healed);
   }
 
   /** Removes all faults. */
   async healAll(): Promise<void> {
-    await inTime(Promise.all([...this.#inForce.keys()].map((name) => this.#removeToxic(name))));
-    const listed = await this.#list();
-    const left = Object.entries(listed).filter(([, { toxics }]) => toxics.some(isActive));
-    if (left.length > 0) {
-      throw new HarnessError(
-        `Toxiproxy still has toxics on ${left.map(([name]) => name).join(', ')}`,
-      );
+    const streams = [...this.#plans.keys()].flatMap(listDirections);
+    for (const kind of ['block', 'hold', 'slow'] as const) await this.heal(streams, kind);
+  }
+
+  /** Delivers the data of the overdue streams that are no longer clogged: at once, and in order. */
+  async release(): Promise<void> {
+    const isClogged = await this.#findClogged();
+    const free = this.overdue.filter((stream) => !isClogged(stream));
+    for (const stream of free) this.#stopped.delete(streamKey(stream));
+    await Promise.all(free.map((one) => this.#api.interruptDelay(locate(one, 'stop'), NO_DELAY)));
+  }
+
+  /** Replaces the proxies of these streams, clogged or not. Their connections close, and their faults stay. */
+  async reset(streams: readonly Stream[]): Promise<void> {
+    const resets = [...new Set(streams.map(({ proxy }) => proxy))].map(async (proxy) => {
+      for (const stream of listDirections(proxy)) this.#updateStopped(stream);
+      // A proxy may need seconds to stop. In a deletion, all other proxies would wait for that.
+      await this.#api.post(`/${proxy}`, { enabled: false });
+      await this.#api.delete(`/${proxy}`);
+      await this.#create(this.#getPlan(proxy));
+    });
+    await Promise.all(resets);
+  }
+
+  async #create(plan: ProxyPlan): Promise<void> {
+    const { name, port, upstream } = plan;
+    await this.#api.post('', { name, listen: `0.0.0.0:${port}`, upstream, enabled: false });
+    for (const one of listDirections(name)) {
+      for (const stage of STAGES) {
+        await this.#api.post(`/${name}/toxics`, {
+          name: toxicName(one, stage),
+          type: 'latency',
+          stream: one.stream,
+          toxicity: stage === 'buffer' ? 0 : 1,
+          attributes: this.#getDelay(one, stage),
+        });
+      }
     }
+    await this.#api.post(`/${name}`, { enabled: true });
+    this.#plans.set(name, plan);
   }
 
-  async #addToxic(stream: Stream, fault: LinkFault): Promise<void> {
-    const proxy = this.#proxies[stream.proxy];
-    if (proxy === undefined) throw new HarnessError(`there is no proxy '${stream.proxy}'`);
-    const key = faultKey(stream, fault.kind);
-    const idle = this.#idle.get(key);
-    await idle?.update(body(stream, fault));
-    this.#inForce.set(key, idle ?? (await proxy.addToxic(body(stream, fault))));
-    this.#idle.delete(key);
+  /** Resets only what is clogged: Toxiproxy never frees the data that waits in a deleted proxy. */
+  async #endCuts(streams: readonly Stream[]): Promise<void> {
+    const clogged = streams.filter(await this.#findClogged());
+    const others = streams.filter(({ proxy }) => !clogged.some((one) => one.proxy === proxy));
+    await Promise.all([this.reset(clogged), ...others.map((stream) => this.#discard(stream))]);
   }
 
-  async #removeToxic(name: string): Promise<void> {
-    const toxic = this.#inForce.get(name);
-    this.#inForce.delete(name);
-    if (toxic?.type !== 'latency') return await toxic?.remove();
-    this.#idle.set(name, toxic);
-    await toxic.update({ ...toxic.toJson(), attributes: NO_DELAY });
-    await sleep(DELIVERY_MS);
+  /** A `timeout` toxic drops what was kept. Its removal closes the connections, so none goes on with a gap. */
+  async #discard(one: Stream): Promise<void> {
+    const toxic = { name: toxicName(one, 'drop'), type: 'timeout', stream: one.stream };
+    await this.#api.post(`/${one.proxy}/toxics`, toxic);
+    await this.#api.interruptDelay(locate(one, 'stop'), NO_DELAY);
+    this.#updateStopped(one);
+    if (this.#mustStop(one)) await this.#setDelay(one, 'stop');
+    await this.#api.delete(locate(one, 'drop'));
   }
 
-  async #verify(
-    streams: readonly Stream[],
-    kind: LinkFault['kind'],
-    expected: boolean,
-  ): Promise<void> {
+  /** Where data cannot go on anyway, the oldest message keeps the delay that it has. */
+  async #endDelays(streams: readonly Stream[]): Promise<void> {
+    const isClogged = await this.#findClogged();
+    const changes = streams.map((stream) =>
+      isClogged(stream) || this.#stopped.has(streamKey(stream))
+        ? this.#setDelay(stream, 'slow')
+        : this.#api.interruptDelay(locate(stream, 'slow'), NO_DELAY),
+    );
+    await Promise.all(changes);
+  }
+
+  async #findClogged(): Promise<(stream: Stream) => boolean> {
+    const { local, remote } = await this.#findCloggedPorts();
+    return ({ proxy, stream }) => {
+      const { port, upstream } = this.#getPlan(proxy);
+      return stream === 'upstream'
+        ? remote.has(Number(upstream.split(':').at(-1)))
+        : local.has(port);
+    };
+  }
+
+  #mustStop(stream: Stream): boolean {
+    return (['block', 'hold'] as const).some((kind) => this.#inForce.has(faultKey(stream, kind)));
+  }
+
+  #updateStopped(stream: Stream): void {
+    if (!this.#mustStop(stream)) this.#stopped.delete(streamKey(stream));
+  }
+
+  #getDelay(stream: Stream, stage: Stage): Delay {
+    if (stage === 'stop' && this.#stopped.has(streamKey(stream))) return ONE_YEAR;
+    const fault = this.#inForce.get(faultKey(stream, 'slow'));
+    if (stage !== 'slow' || fault?.kind !== 'slow') return NO_DELAY;
+    // Toxiproxy varies the latency by up to ± jitter, but ours only adds to it.
+    return {
+      latency: Math.max(1, Math.round(fault.latencyMs + fault.jitterMs / 2)),
+      jitter: Math.floor(fault.jitterMs / 2),
+    };
+  }
+
+  #setDelay(stream: Stream, stage: Stage): Promise<void> {
+    return this.#api.setDelay(locate(stream, stage), this.#getDelay(stream, stage));
+  }
+
+  #getPlan(proxy: string): ProxyPlan {
+    const plan = this.#plans.get(proxy);
+    if (plan === undefined) throw new HarnessError(`there is no proxy '${proxy}'`);
+    return plan;
+  }
+
+  async #verify(streams: readonly Stream[]): Promise<void> {
     if (streams.length === 0) return;
-    const listed = await this.#list();
-    for (const { proxy, stream } of streams) {
-      const names = listed[proxy]?.toxics.filter(isActive).map(({ name }) => name) ?? [];
-      if (names.includes(toxicName(kind, stream)) !== expected) {
-        const problem = expected ? 'does not have' : 'still has';
-        const toxic = toxicName(kind, stream);
-        throw new HarnessError(`Toxiproxy: proxy ${proxy} ${problem} the toxic '${toxic}'`);
+    const listed = await this.#api.list();
+    for (const stream of streams) {
+      for (const stage of STAGES) {
+        const name = toxicName(stream, stage);
+        const toxic = listed[stream.proxy]?.toxics.find((one) => one.name === name);
+        if (toxic?.attributes.latency === this.#getDelay(stream, stage).latency) continue;
+        throw new HarnessError(
+          `Toxiproxy did not change the toxic '${name}' of ${stream.proxy}. Use an image of Toxiproxy 2.12.0.`,
+        );
       }
     }
   }
-
-  async #list(): Promise<ListedProxies> {
-    // The client library's own list does not contain the toxics.
-    const url = `${this.#api.host}/proxies`;
-    return (await inTime(this.#api.getApi().get<ListedProxies>(url))).data;
-  }
 }
 
-function body({ stream }: Stream, fault: LinkFault): ToxicBody {
-  const common = { name: toxicName(fault.kind, stream), stream, toxicity: 1 };
-  if (fault.kind === 'block') {
-    return { ...common, type: 'timeout', attributes: { timeout: 0 } };
-  }
-  const { latencyMs, jitterMs } =
-    fault.kind === 'hold' ? { latencyMs: HOLD_MS, jitterMs: 0 } : fault;
-  // Toxiproxy varies the latency by up to ± jitter, but ours only adds to it.
-  const attributes = {
-    latency: Math.max(1, Math.round(latencyMs + jitterMs / 2)),
-    jitter: Math.floor(jitterMs / 2),
-  };
-  return { ...common, type: 'latency', attributes };
+function listDirections(proxy: string): readonly Stream[] {
+  return (['upstream', 'downstream'] as const).map((stream) => ({ proxy, stream }));
 }
 
-function isActive({ attributes }: ListedToxic): boolean {
-  return attributes?.latency !== 0;
+function toxicName({ stream }: Stream, stage: Stage | 'drop'): string {
+  return `${stage}_${stream}`;
 }
 
-function toxicName(kind: LinkFault['kind'], stream: Stream['stream']): string {
-  return `${kind}_${stream}`;
+function locate(stream: Stream, stage: Stage | 'drop'): string {
+  return `/${stream.proxy}/toxics/${toxicName(stream, stage)}`;
 }
 
 export function faultKey(stream: Stream, kind: LinkFault['kind']): string {
   return `${streamKey(stream)}/${kind}`;
-}
-
-/** Limits the time of a call, and turns every failure into a HarnessError. */
-async function inTime<T>(call: Promise<T>): Promise<T> {
-  try {
-    return await within(call, CALL_TIMEOUT_MS);
-  } catch (error) {
-    if (error instanceof HarnessError) throw error;
-    throw new HarnessError(`Toxiproxy failed: ${messageOf(error)}`, { cause: error });
-  }
 }
 
 /** One direction of one proxy. `upstream` is what the side that opened the connection sends. */

@@ -61,7 +61,7 @@ export class ToxiproxyWatch {
     if (this.#misses < MAX_MISSES) return this.start();
     const why = await this.#why();
     this.#error = new HarnessError(
-      `Toxiproxy stopped during the run (${why}). Start the run again.`,
+      `Toxiproxy stopped during the run, or is stuck (${why}). Start the run again.`,
     );
     this.#report(this.#error);
   }

@@ -12,7 +12,7 @@ export const CHATTER: ComposeProject = {
   composeFile: join(folder, 'compose.yaml'),
   nodes: ['a', 'b', 'c'],
   port: 8000,
-  peerPorts: [7000],
+  peerPorts: [7000, 7001],
 };
 
 /** What a node reports about itself. */

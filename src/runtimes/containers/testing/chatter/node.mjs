@@ -37,6 +37,15 @@ createTcpServer((socket) => {
   });
 }).listen(PEER_PORT);
 
+// Takes any amount of data, and answers a question mark with its size.
+createTcpServer((socket) => {
+  socket.on('error', () => {});
+  socket.on('data', (data) => {
+    if (data.includes('ignore')) socket.pause();
+    if (data.includes('?')) socket.write(String(socket.bytesRead));
+  });
+}).listen(PEER_PORT + 1);
+
 const udp = createSocket('udp4').bind(PEER_PORT);
 udp.on('message', (message) => hear('datagram', message.toString()));
 udp.on('error', () => {});
