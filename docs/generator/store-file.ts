@@ -31,6 +31,10 @@ const STORE = {
     '[`no-lost-writes`](../lost-writes.md), if reads may be stale. Or `total-queue` or `unordered-queue`, if the client has `enqueue`, `dequeue` and `drain`. Runs then [test its queues](../test-a-queue.md) by default, and `doctor` checks these methods.',
   timeouts:
     'Durations for some of `operation`, `connect`, `setup`, `start`, `restart` and `fault`: `{ operation: 5s }`. The [defaults](../drivers.md#timeouts) follow from `electionTimeout`.',
+  allowedExits:
+    "Regular expressions for [exits that are normal](../exits-and-logs.md#allow-an-exit): `['lost the lease']`. A node whose last lines match one is started again. Default: none",
+  logFindings:
+    "Regular expressions for [log lines that are a violation](../exits-and-logs.md#make-a-log-line-a-finding): `['digest mismatch']`. Default: none",
   outside:
     'All that a run may reach beyond itself: `[10.0.0.5:443, auth.example.com]`, or `[]` for nothing. `init` writes `[]`. On Kubernetes, it limits only the client. Default: everything but your own copy of the store',
   faults:

@@ -15,6 +15,8 @@ export interface NodeEnd {
   readonly thrown?: string;
   /** Whether it exited with a code. Otherwise the last lines of its log may be chance. */
   readonly hasExited: boolean;
+  /** Its exit code, as a shell shows it. Missing in runs of older versions. */
+  readonly code?: number;
   /** What to try, in sentences. */
   readonly advice?: string;
   /** Its stack, or the end of its log. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { judgeExit } from './exits/judge-exit.ts';
 import { blameUncaught, findLastWords, findUncaught } from './uncaught.ts';
 
 const NODE = `file:///a.mjs:1
@@ -35,7 +36,8 @@ Caused by: java.lang.Error: y
 
 function blame(log: string, exitCode: number): string | null {
   const uncaught = findUncaught(`started\n${log}\n`.split('\n'), exitCode);
-  return (uncaught && blameUncaught(1, 'n1', uncaught))?.message ?? null;
+  const isBlamed = uncaught && judgeExit({ code: exitCode, log: [], uncaught }).kind === 'finding';
+  return isBlamed ? blameUncaught(1, 'n1', uncaught).message : null;
 }
 
 test.each([

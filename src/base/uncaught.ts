@@ -1,3 +1,4 @@
+import { findLastLine, readMessage } from './exits/log-lines.ts';
 import { mentionsFullDisk, type NodeEnd } from './failed-restart.ts';
 import type { NodeId } from './network.ts';
 
@@ -34,18 +35,24 @@ const MACHINE_PROBLEM =
 const SIMULATOR_LIMIT =
   /only the data folder is simulated|The simulator has only|not implemented on wasip1|not supported on this platform/i;
 
-/** The finding for a node's exception; null if the machine or the simulator may have caused it. */
+/** Whether a line says that the machine or the simulator lacks something. */
+export function mentionsMachineProblem(line: string): boolean {
+  return mentionsFullDisk(line) || MACHINE_PROBLEM.test(line) || SIMULATOR_LIMIT.test(line);
+}
+
+/** Keeps both ends of a long stack. */
+export function shortenStack(stack: readonly string[]): readonly string[] {
+  const isLong = stack.length > FIRST_LINES + LAST_LINES;
+  return isLong ? [...stack.slice(0, FIRST_LINES), '…', ...stack.slice(-LAST_LINES)] : stack;
+}
+
+/** The finding for a node's exception. */
 export function blameUncaught(
   node: NodeId,
   name: string,
   { reason, stack }: Uncaught,
-): UncaughtError | null {
-  const text = stack.join('\n');
-  if (mentionsFullDisk(text) || MACHINE_PROBLEM.test(text) || SIMULATOR_LIMIT.test(text)) {
-    return null;
-  }
-  const isLong = stack.length > FIRST_LINES + LAST_LINES;
-  const shown = isLong ? [...stack.slice(0, FIRST_LINES), '…', ...stack.slice(-LAST_LINES)] : stack;
+): UncaughtError {
+  const shown = shortenStack(stack);
   const start = `${name} ended with `;
   const thrown = reason.slice(0, LINE_LENGTH - start.length);
   const output = shown.slice(shown[0] === reason ? 1 : 0).map((line) => line.slice(0, LINE_LENGTH));
@@ -72,18 +79,16 @@ export function findUncaught(log: readonly string[], exitCode: number): Uncaught
   );
 }
 
-const COMPLAINT = /panic|fatal|error|corrupt|fail/i;
+/** What a log most likely gives as the reason why its program ended. */
+export function readLastWords(log: readonly string[], exitCode: number): string | undefined {
+  const line = findUncaught(log, exitCode)?.reason ?? findLastLine(log, exitCode);
+  return line && readMessage(line);
+}
 
-/** The line of a log that most likely says why its program ended, after a colon. Or nothing. */
+/** The same after a colon. Or nothing. */
 export function findLastWords(log: readonly string[], exitCode: number): string {
-  const last = log.slice(-LAST_LINES).filter((line) => line.trim() !== '');
-  const line =
-    findUncaught(log, exitCode)?.reason ??
-    last.findLast((one) => COMPLAINT.test(one)) ??
-    last.at(-1);
-  // A line of JSON has much else, such as its time and a stack.
-  const words = line?.match(/"(?:error|reason)":"((?:[^"\\]|\\.)+)"/)?.[1] ?? line;
-  return words === undefined ? '' : `: ${words.slice(0, LINE_LENGTH)}`;
+  const words = readLastWords(log, exitCode);
+  return words === undefined ? '' : `: ${words}`;
 }
 
 /** The exit code of `abort()`. */
@@ -118,7 +123,10 @@ function readGo(lines: readonly string[]): Uncaught | null {
   // A program that recovers from a panic prints its stack with this function.
   const isRecovered = stack.some((line) => line.startsWith('runtime/debug.Stack('));
   if (isRecovered || !endsWithFrames(stack, /^goroutine \d/, GO_FRAME)) return null;
-  return { reason: stack[0] ?? '', stack };
+  const [reason = ''] = stack;
+  // logrus panics with an address, so only the line before says why.
+  const logged = reason.includes('(*logrus.Entry)') ? lines.at(-stack.length - 1) : undefined;
+  return { reason, stack: logged === undefined ? stack : [logged, ...stack] };
 }
 
 /** The traceback of a caught exception begins in the function that caught it. */

@@ -19,6 +19,9 @@ export const PROCESS_EVENTS = [
 ] as const;
 export type ProcessEvent = (typeof PROCESS_EVENTS)[number];
 
+/** Begins the lines that splitbrain adds to a node's log for its starts and exits. */
+export const LOG_MARK = '--- splitbrain: ';
+
 /** A file of messages or a program's log may lose its beginning once it has this size. */
 export const MESSAGES_BYTES: number = 32 * 1024 * 1024;
 export const LOG_BYTES: number = 1024 * 1024;

@@ -5,6 +5,7 @@ import type { Session, SessionOptions } from '../../workloads/workload.ts';
 import type { Clock, ClockProfile, Skew } from '../base/clock.ts';
 import type { NodeFacts } from '../base/diagnosis.ts';
 import type { DiskProblem } from '../base/disk-problem.ts';
+import type { LifeEvents } from '../base/exits/life-events.ts';
 import type { ClientHost, Endpoint, Link, NodeId } from '../base/network.ts';
 import type { Random } from '../base/random.ts';
 import type { Roles } from '../base/roles.ts';
@@ -350,6 +351,8 @@ export interface System {
    * client gets one, the run is a violation.
    */
   readonly impossibleErrors?: Readonly<Record<string, string>>;
+  /** Regular expressions. A line of a node's saved log that matches one is a violation. @internal */
+  readonly logFindings?: readonly string[] | undefined;
   /**
    * Names of the workloads from which a seed draws one. One that is listed twice is drawn twice as
    * often.
@@ -502,11 +505,13 @@ export interface Cluster {
   readonly obstacles?: ReadonlyMap<Ability, string>;
   /** Required for the ability `own-faults`, once it has started. @internal */
   readonly ownFaults?: OwnFaults | undefined;
+  /** The starts and exits of its nodes, on its clock. @internal */
+  readonly lives?: Pick<LifeEvents, 'listen'>;
   /**
-   * Resolves with the error if the cluster itself breaks, or if a node exits unexpectedly and its
+   * Resolves with the error if the cluster itself breaks, or if a node exits without an excuse and its
    * traces will not explain why. The message then has the node's last log lines. It is a
-   * `RestartError` if the node did not start again after a fault, and an `UncaughtError` if an
-   * exception or a panic ended it.
+   * `RestartError` if the node did not start again after a fault, an `UncaughtError` if an
+   * exception or a panic ended it, and an `ExitError` for any other exit that the store is to blame for.
    */
   readonly failure: Promise<Error>;
   /** Resolves when every node answers. */
@@ -519,7 +524,7 @@ export interface Cluster {
   crash(node: NodeId): Promise<void>;
   /**
    * Starts a node that is down. If another fault keeps it from starting, it stays down until
-   * `heal`.
+   * that fault ends, or until `heal`.
    */
   restart(node: NodeId): Promise<void>;
   /**

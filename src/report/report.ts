@@ -24,6 +24,7 @@ import { faultsSection } from './sections/faults.ts';
 import { findingsSection } from './sections/findings.ts';
 import { footer, masthead, systemPhrase } from './sections/frame.ts';
 import { nextSteps } from './sections/next-steps.ts';
+import { nodesSection } from './sections/nodes.ts';
 import { section } from './sections/parts.ts';
 import { situationsTable } from './sections/reached.ts';
 import { rulesSection } from './sections/rules.ts';
@@ -122,6 +123,7 @@ export function renderRun(input: ReportInput, simpler?: ReportInput): string {
     ['situations', 'Situations', situationsSection(verdict)],
     ['rules', 'Rules', rulesSection(verdict)],
     ['faults', 'Faults', faultsSection(run, verdict)],
+    ['exits', 'Exits', nodesSection(run, verdict)],
     ['charts', 'Charts', operations.length > 0 && chartsSection(scene.data, operations)],
     ['check', 'Check', checkSection(run, verdict, operations)],
     ['run', 'Run', runSection(run, verdict, scenario)],

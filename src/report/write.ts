@@ -68,6 +68,9 @@ async function readRun(folder: string, stored: VerdictFile): Promise<ReportInput
     'raft.jsonl',
     'messages.jsonl',
   ];
+  const records = await readNodeRecords(folder, run, findFailureNs(verdict));
+  // Only the runtimes of programs have a file of their processes.
+  const lives = (verdict.lives ?? []).map(({ atNs, node, event }) => ({ atNs, node, event }));
   return {
     folder: forFile.path(folder),
     run,
@@ -76,7 +79,7 @@ async function readRun(folder: string, stored: VerdictFile): Promise<ReportInput
     scenario,
     words: readWords(folder),
     path: folder,
-    records: await readNodeRecords(folder, run, findFailureNs(verdict)),
+    records: records.processes.length > 0 ? records : { ...records, processes: lives },
     nodeFiles: [
       ...logs.toSorted(),
       ...traces.filter((name) => existsSync(join(folder, 'nodes', name))),
@@ -89,7 +92,7 @@ async function readRun(folder: string, stored: VerdictFile): Promise<ReportInput
 /** When the failure in the headline happened; the end of the run if it has none. */
 function findFailureNs(verdict: VerdictFile): number {
   const { check, clues = [], invariants, ending, failure } = verdict;
-  if (failure?.kind === 'exit') return failure.atNs ?? ending.atNs;
+  if (failure?.kind === 'exit' || failure?.kind === 'log') return failure.atNs ?? ending.atNs;
   const answeredNs = failure?.kind === 'answer' ? check?.counterexamples[0]?.atNs : undefined;
   return answeredNs ?? clues.at(-1)?.atNs ?? invariants?.findings[0]?.atNs ?? ending.atNs;
 }

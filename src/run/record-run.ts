@@ -3,6 +3,7 @@ import { findWorkload } from '../../workloads/own/own.ts';
 import { OWN_WORKLOAD, type OwnOperations } from '../../workloads/own/own-operations.ts';
 import { isDisturbed, type NodeFacts } from '../base/diagnosis.ts';
 import { messageOf, ProgramError, UsageError } from '../base/errors.ts';
+import { ExitError } from '../base/exits/exit-errors.ts';
 import { RestartError } from '../base/failed-restart.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import { UncaughtError } from '../base/uncaught.ts';
@@ -116,11 +117,18 @@ export async function recordRun(
     streamCheck?.push(event);
     rules?.advance(event.time ?? 0, recorder.observations);
   });
-  // Clients may take a while to notice it.
-  let failedNs: number | undefined;
-  void cluster.failure.then(() => {
-    failedNs = nowNs();
-  });
+  let mayRecordFinding = true;
+  /** Returns whether the store is to blame for the error. Only the first such error is recorded. */
+  const recordFinding = (error: unknown): boolean => {
+    const finding = toFinding(error, nowNs());
+    if (finding === null) return false;
+    if (mayRecordFinding) recorder.observe(finding);
+    mayRecordFinding = false;
+    return true;
+  };
+  const fail = (error: unknown) => {
+    failure ??= messageOf(error);
+  };
   try {
     requireAbilities(orders.system, cluster);
     await cluster.start();
@@ -136,11 +144,18 @@ export async function recordRun(
     const testsReading = orders.system.isRaftStrict !== true;
     const logs = cluster.restartLogClock?.(startNs) === true && { logNs: 0 };
     recorder.observe({ type: 'start', traceNs, ...logs, ...(testsReading && { testsReading }) });
+    cluster.lives?.listen((event) => {
+      try {
+        recorder.observe({ type: 'life', ...event, atNs: event.atNs - startNs });
+      } catch (error) {
+        fail(error);
+      }
+    });
+    // At once, because the run may be killed before its clients stop. It may also come after them.
+    cluster.failure.then(recordFinding).catch(fail);
     await phases.run(startNs, stop);
   } catch (error) {
-    const finding = toFinding(error, failedNs ?? nowNs());
-    if (finding !== null) recorder.observe(finding);
-    else {
+    if (!recordFinding(error)) {
       failure = messageOf(error);
       if (error instanceof UsageError) mistake = error;
     }
@@ -159,7 +174,7 @@ export async function recordRun(
   try {
     await cluster.stop();
   } catch (error) {
-    failure ??= messageOf(error);
+    fail(error);
   }
   const connections = (await cluster.listOutsideConnections?.()) ?? [];
   if (connections.length > 0) recorder.observe({ type: 'outside', connections });
@@ -173,6 +188,8 @@ export async function recordRun(
     stream: streamCheck?.end() ?? null,
     wallDurationMs: Math.round(performance.now() - beganMs),
   });
+  mayRecordFinding = false;
+  cluster.lives?.listen(() => {});
   recorder.close();
   const { events, observations } = recorder;
   return { events, observations, scenario, refusal: phases === null ? mistake : null };
@@ -213,10 +230,20 @@ async function listDisturbed(cluster: Cluster): Promise<readonly NodeFacts[]> {
   }
 }
 
+const FINDING_TYPES = {
+  RestartError: 'failed restart',
+  UncaughtError: 'uncaught exception',
+  ExitError: 'unexpected exit',
+} as const;
+
 /** The record for an error that is the fault of the store; null for any other. */
 function toFinding(error: unknown, atNs: number): RunObservation | null {
-  if (error instanceof RestartError || error instanceof UncaughtError) {
-    const type = error instanceof RestartError ? 'failed restart' : 'uncaught exception';
+  if (
+    error instanceof RestartError ||
+    error instanceof UncaughtError ||
+    error instanceof ExitError
+  ) {
+    const type = FINDING_TYPES[error.name];
     return { type, node: error.node, message: error.message, end: error.end, atNs };
   }
   // A node may also throw while its cluster starts.

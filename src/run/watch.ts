@@ -20,6 +20,8 @@ export class Watch {
   readonly #last = new Map<NodeId, Observation>();
   /** When each node last answered, and its incarnation then. Null if restarts are not recorded. */
   readonly #lastSeen: Map<NodeId, { readonly atNs: number; readonly incarnation: number }> | null;
+  /** The process and term of each node that last said that it leads. */
+  readonly #leading = new Map<NodeId, string | undefined>();
   #lastClocksNs = Number.NEGATIVE_INFINITY;
 
   /** @param startNs the run's start on the cluster's clock */
@@ -63,6 +65,7 @@ export class Watch {
   }
 
   #noteLeader(observations: readonly Observation[]): void {
+    for (const observation of observations) this.#noteLeadership(observation);
     let best: { node: NodeId; term: number } | null = null;
     for (const { node, status } of observations) {
       if (status?.role !== 'leader') continue;
@@ -80,6 +83,17 @@ export class Watch {
       ...(former !== undefined && { former: claimOf(former) }),
     };
     this.#observe({ type: 'leader', ...this.#leader });
+  }
+
+  #noteLeadership({ node, atNs, status }: Observation): void {
+    // A paused node cannot change its mind, and the end of a process is recorded elsewhere.
+    if (status === null) return;
+    const { role, incarnation, term } = status;
+    const leads = role === 'leader';
+    const reign = leads ? `${incarnation} ${term}` : undefined;
+    if (reign === this.#leading.get(node)) return;
+    this.#leading.set(node, reign);
+    this.#observe({ type: 'leadership', atNs: atNs - this.#startNs, node, leads });
   }
 
   #noteShardLeaders(observations: readonly Observation[]): void {

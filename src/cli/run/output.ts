@@ -1,6 +1,7 @@
 import { inflect, plural } from '../../../checker/plural.ts';
 import { describeWorkload } from '../../../workloads/own/own.ts';
 import { forReader } from '../../base/command-line.ts';
+import { readLastWords } from '../../base/uncaught.ts';
 import { addCases, listCheckedRules } from '../../contract/rule-cases.ts';
 import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import { countSituations, SITUATION_NAMES } from '../../contract/situations.ts';
@@ -12,6 +13,7 @@ import type { PlannedRun } from '../../run/plan/plan.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import type { RunOutcome } from '../../run/run.ts';
 import { print, printLine } from '../terminal/print.ts';
+import { lifeLines } from '../terminal/verdict-lines.ts';
 
 /**
  * The lines that say what a run will do, before it starts.
@@ -88,17 +90,20 @@ export interface SeedResult {
 
 /** Prints the verdict of one of many seeds. */
 export function printSeed({ seed, outcome, report }: SeedResult): void {
-  const { verdict, rounds, findings = [], reasons } = outcome.verdict;
+  const { verdict, rounds, findings = [], reasons, failure } = outcome.verdict;
   // Faults at given times make one round, which always happens.
   const happened =
     rounds.total > 1 ? `scenario happened in ${rounds.happened} of ${rounds.total} rounds  ` : '';
-  const reason = reasons[0]?.split('\n')[0];
+  const [reason, ...log] = reasons[0]?.split('\n') ?? [];
   // A key has no numbers, so it is enough only above a line with the reason.
   const hasOwnLine = verdict !== 'inconclusive' || findings[0]?.kind === 'rule in doubt';
   const label = hasOwnLine ? findings[0]?.key : reason;
   const why = label === undefined ? '' : `${label}  `;
   printLine(`seed ${seed}  ${verdict.padEnd(12)}  ${why}${happened}${forReader.path(report)}`);
   if (reason !== undefined && hasOwnLine) print(`  ${reason}`);
+  const lastWords = readLastWords(failure?.kind === 'exit' ? failure.output : log, 1);
+  if (lastWords !== undefined && reason?.endsWith(':')) print(`    ${lastWords}`);
+  for (const line of lifeLines(outcome.verdict)) print(line);
   if (rounds.problem !== undefined) print(`  most common problem: ${rounds.problem}`);
 }
 

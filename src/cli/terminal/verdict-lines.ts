@@ -1,6 +1,7 @@
 import { plural } from '../../../checker/plural.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { describeCopies } from '../../run/findings/copy-wording.ts';
+import { describeExits, describeLongSilence } from '../../run/findings/life-wording.ts';
 import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
 import { describeLastStrike, describePoints } from '../../run/findings/point-wording.ts';
 import { describeBlindness } from '../../run/findings/rule-wording.ts';
@@ -35,6 +36,7 @@ export function verdictLines(verdict: VerdictFile): string[] {
     ...(verdict.disturbance === undefined
       ? []
       : quoteLines(`  restarts    ${verdict.disturbance}`)),
+    ...lifeLines(verdict),
     ...(strike === undefined ? [] : quoteLines(`  points      ${strike}`)),
     ...(verdict.victim === undefined ? [] : quoteLines(`  damage      ${verdict.victim}`)),
     ...describeOutside(listOutside(verdict)).flatMap((one) => quoteLines(`  outside     ${one}`)),
@@ -43,6 +45,15 @@ export function verdictLines(verdict: VerdictFile): string[] {
     ...(verdict.verdict === 'violation' ? [] : blindLines([verdict])),
     ...(verdict.invariants?.limits ?? []).flatMap((one) => quoteLines(`  unchecked   ${one}`)),
   ];
+}
+
+/** The exits that a run has gone on after, and a long time without service. */
+export function lifeLines(verdict: VerdictFile): readonly string[] {
+  const silence = describeLongSilence(verdict);
+  return [
+    ...describeExits(verdict).map((one) => `  exits       ${one}`),
+    ...(silence === null ? [] : [`  service     ${silence}`]),
+  ].flatMap(quoteLines);
 }
 
 /** Where a mistake would have passed in these runs: faults were left out, or evidence was unclear. */

@@ -1,7 +1,9 @@
 /** Decides which bug a finding belongs to, and what it is called. */
-import { findRecoveryProblem } from '../../run/findings/finding.ts';
-import { simplifySymptom } from '../../run/findings/stored-findings.ts';
+
+import { FAILED_RESTART, findRecoveryProblem, UNCAUGHT } from '../../run/findings/finding.ts';
+import { readStoredEnd, simplifySymptom } from '../../run/findings/stored-findings.ts';
 import { type FoundSymptom, isSameSymptom, type Symptom } from '../../run/findings/symptom.ts';
+import { nameCrash } from '../../run/verdict/symptom/crash-symptom.ts';
 import type { Bug, FailureLine, NightRecord, Version } from '../records.ts';
 import { makeShortHash } from './reproducers.ts';
 
@@ -41,7 +43,8 @@ export function findBug<B extends Bug>(
   return (
     bugs.find((bug) => bug.olderSymptoms?.some(isOlder)) ??
     bugs.find((bug) => bug.symptoms.some(isShown)) ??
-    bugs.find((bug) => bug.symptoms.length === 0 && hasLabel(bug))
+    bugs.find((bug) => bug.symptoms.length === 0 && hasLabel(bug)) ??
+    bugs.find((bug) => renameCrashes(bug).some(isShown))
   );
 }
 
@@ -53,6 +56,16 @@ function mayCover(
   return (
     !isLasting || group !== 'answer' || lastingNames !== undefined || symptoms[0]?.kind === kind
   );
+}
+
+/**
+ * Older versions gave one symptom to all crashes through a logger. Such a bug keeps its name, but only
+ * for the crashes that it has stored. These are their symptoms of today.
+ */
+function renameCrashes({ examples }: Bug): readonly Symptom[] {
+  return examples
+    .filter(({ what }) => what === UNCAUGHT || what === FAILED_RESTART)
+    .map(({ what, sentence }) => nameCrash(what, readStoredEnd(sentence), undefined, true));
 }
 
 /** What decides whether a new symptom is a bug of its own. */

@@ -42,8 +42,12 @@ export function listEvidence(
   const events = new EventList(scene);
   const arrivals = listArrivals(scene, window);
   const kinds = [
-    // Events of processes say more than the faults behind them, but containers record none.
-    scene.data.records.processes.length === 0 ? listFaults(scene, window, true) : [],
+    // Events of processes say more than the faults behind them, except for a crash point.
+    listFaults(scene, window, true).filter(
+      ({ event }) =>
+        scene.data.records.processes.length === 0 ||
+        scene.data.bands[event.at]?.point !== undefined,
+    ),
     // Without a last right state, only the last message is suspect.
     chooseArrivals(scene, arrivals).slice(0, fromNs === -Infinity ? 1 : undefined),
     listFaults(scene, window, false),

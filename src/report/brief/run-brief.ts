@@ -1,9 +1,11 @@
 import { stripVTControlCharacters } from 'node:util';
+import { findLastLine } from '../../base/exits/log-lines.ts';
 import { nodeName } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
 import { CULPRIT_PHRASES, describeFrame, type SourceLine } from '../../contract/source-line.ts';
-import { isInvariant, WRONG_ANSWER_KINDS } from '../../run/findings/finding.ts';
+import { isInvariant, UNCAUGHT, WRONG_ANSWER_KINDS } from '../../run/findings/finding.ts';
+import { describeExits, describeLongSilence } from '../../run/findings/life-wording.ts';
 import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
 import { describeLastStrike } from '../../run/findings/point-wording.ts';
 import { describePromise } from '../../run/findings/promise.ts';
@@ -42,6 +44,7 @@ export interface RunEvidence {
 const MAX_SETTINGS = 4;
 const MAX_NEVER = 3;
 const MAX_REASONS = 2;
+const CONTEXT_LINES = 2;
 
 const NOT_RECORDED =
   'The recorded history lacks the violating operation, so the picture cannot show it.';
@@ -108,8 +111,20 @@ function wordVerdict({
   const statement = failure?.statement ?? { claim: omitVerdict(verdict) };
   if (failure?.kind === 'exit') {
     const name = nodeName(failure.node, run.config.system.nodeNames);
-    const fallback = `${name} ${failure.isAtStart ? 'did not start again' : 'ended with an uncaught exception'}`;
-    return { ...toHeadline(statement, fallback), lines: keepOwnFrames(failure.output) };
+    const isThrown = failure.name === UNCAUGHT;
+    const how = isThrown ? 'ended with an uncaught exception' : 'exited unexpectedly';
+    const fallback = `${name} ${failure.isAtStart ? 'did not start again' : how}`;
+    const lines = keepOwnFrames(failure.output);
+    // The box shows only a few lines, so it begins just before the one that says why.
+    const at = isThrown ? 0 : lines.lastIndexOf(findLastLine(lines, 1) ?? '');
+    return {
+      ...toHeadline(statement, fallback),
+      lines: lines.slice(Math.max(0, at - CONTEXT_LINES)),
+    };
+  }
+  if (failure?.kind === 'log') {
+    const name = nodeName(failure.node, run.config.system.nodeNames);
+    return { ...toHeadline(statement, `${name} logged a line that is a finding`), lines: [] };
   }
   // The message of an error may go on with the lines of a log.
   const [claim = '', ...lines] = stripVTControlCharacters(statement.claim ?? '').split('\n');
@@ -286,7 +301,15 @@ function listRemarks(verdict: VerdictFile, original?: VerdictFile): readonly Htm
   const { assumptions = [], refusals } = original ?? verdict;
   const leftOut = verdict.verdict === 'violation' ? [] : describeLeftOut(verdict.leftOut);
   const strike = describeLastStrike(verdict);
+  const silence = describeLongSilence(verdict);
+  const isViolation = verdict.verdict === 'violation';
+  const exits = isViolation ? [] : describeExits(verdict);
+  const errors = isViolation ? 0 : (verdict.logged?.lines.length ?? 0);
   return [
+    silence !== null && [h('strong', null, 'Service: '), `${silence}.`],
+    exits.length > 0 && [h('strong', null, 'Exits: '), endSentence(exits.join('; '))],
+    errors > 0 &&
+      h('a', { href: '#exits' }, `The logs have ${countNoun(errors, 'distinct error line')}.`),
     strike !== null && [h('strong', null, 'Crash point: '), strike],
     assumptions.length > 0 && [
       h('strong', null, original ? 'Assumed in the original run: ' : 'Assumed: '),

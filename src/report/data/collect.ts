@@ -79,7 +79,10 @@ export interface Material
   readonly concurrency: number;
 }
 
-type Judged = Pick<VerdictFile, 'check' | 'faults' | 'restarts' | 'phases' | 'leaders' | 'clocks'>;
+type Judged = Pick<
+  VerdictFile,
+  'check' | 'faults' | 'restarts' | 'phases' | 'leaders' | 'leadership' | 'clocks'
+>;
 
 /** An empty column if nothing is known. */
 function unlessNull<T>(column: readonly (T | null)[]): readonly (T | null)[] {
@@ -175,6 +178,7 @@ export function collectPageData(material: Material, verdict: Judged): PageData {
     ),
     moments: [...phases, ...moments].sort((a, b) => a.atNs - b.atNs),
     leaders: verdict.leaders,
+    ...(verdict.leadership && { leadership: verdict.leadership }),
     nodes,
     nodeNames: nodeNames?.map(visible),
     records: showRecords(material.records ?? NO_RECORDS),

@@ -124,6 +124,7 @@ export interface PageData {
   /** The starts of the phases of a run, or the events of a history's nemesis; rising. */
   readonly moments: readonly { readonly name: string; readonly atNs: number }[];
   readonly leaders: VerdictFile['leaders'];
+  readonly leadership?: VerdictFile['leadership'];
   readonly nodes: readonly number[];
   /** What users call nodes 1, 2, and so on. Default: n1, n2, … */
   readonly nodeNames?: readonly string[] | undefined;

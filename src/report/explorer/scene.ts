@@ -190,7 +190,7 @@ export class Scene {
       .map(({ message }) => message);
   }
 
-  /** When a node had no process. In containers, this is empty, and only its faults say so. */
+  /** When a node had no process. In older runs in containers, this is empty, and only its faults say so. */
   listDowns(node: number): readonly DownSpan[] {
     return this.#remember(`downs ${node}`, () => {
       const downs: DownSpan[] = [];
@@ -258,13 +258,19 @@ export class Scene {
   /** The roles of a node. Without events of Raft, only the times in which it was seen to lead. */
   listRoles(node: number): readonly RoleSpan[] {
     return this.#remember(`roles ${node}`, () => {
-      const { records, leaders, bands, notes, endNs } = this.data;
+      const { records, leaders, leadership, bands, notes, endNs } = this.data;
+      // Older runs have recorded only one leader at a time.
+      const said =
+        leadership?.filter((one) => one.node === node).map((one) => ({ ...one, term: null })) ??
+        leaders.map((one) => ({ ...one, leads: one.node === node }));
       const shown =
         records.roles.length > 0
           ? records.roles.filter((one) => one.node === node)
-          : leaders.map(({ atNs, term, ...seen }) => {
-              return { atNs, term, role: seen.node === node ? ('leader' as const) : null };
-            });
+          : said.map(({ atNs, term, leads }) => ({
+              atNs,
+              term,
+              role: leads ? ('leader' as const) : null,
+            }));
       const stopsNs =
         records.processes.length > 0
           ? this.listDowns(node).map(({ fromNs }) => fromNs)

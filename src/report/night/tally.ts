@@ -1,5 +1,11 @@
 import { inflect, plural } from '../../../checker/plural.ts';
-import { FAILED_RESTART, OUTAGE, UNCAUGHT } from '../../run/findings/finding.ts';
+import {
+  FAILED_RESTART,
+  LOG_FINDING,
+  OUTAGE,
+  UNCAUGHT,
+  UNEXPECTED_EXIT,
+} from '../../run/findings/finding.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import type { ClaimRow } from './night-page-data.ts';
 
@@ -64,6 +70,8 @@ export function describeOtherRuns({
 }: ClaimRow): string {
   const counts = [
     [recoveryProblems[UNCAUGHT] ?? 0, 'with an uncaught exception'],
+    [recoveryProblems[UNEXPECTED_EXIT] ?? 0, 'with an unexpected exit'],
+    [recoveryProblems[LOG_FINDING] ?? 0, 'with a log finding'],
     [recoveryProblems[FAILED_RESTART] ?? 0, 'with a failed restart'],
     [recoveryProblems[OUTAGE] ?? 0, 'with an outage'],
     [inconclusiveRuns, 'inconclusive'],

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { NS_PER_MS } from '../../base/time.ts';
-import { LOG_BYTES } from '../../contract/node-files.ts';
+import { LOG_BYTES, LOG_MARK } from '../../contract/node-files.ts';
 import { Excerpt, type Kept } from './excerpt.ts';
 import type { OutputLine } from './node-records.ts';
 import { cutText, measureHalves, type NodesFolder, readHalves, toRunTime } from './run-folder.ts';
@@ -29,6 +29,8 @@ export async function readOutput(folder: NodesFolder, focusNs: number): Promise<
     let atNs: number | null = null;
     await readHalves(file, (line) => {
       const [prefix = '', second, fraction = '', zone] = TIME.exec(line) ?? [];
+      // A page has starts and exits as events of their own.
+      if (line.startsWith(LOG_MARK, prefix.length)) return;
       // A line without a time continues the one before it.
       if (second !== undefined) {
         const secondNs = Date.parse(`${second}${zone}`) * NS_PER_MS - logNs;

@@ -28,7 +28,10 @@ export function nextSteps(
   { simplest, folder, nodeFiles }: RunExtras,
 ): Html {
   const isViolation = verdict.verdict === 'violation';
-  const doctor = isViolation && verdict.failure?.kind !== 'exit' ? doctorCommand(run) : null;
+  const doctor =
+    isViolation && !['exit', 'log'].includes(verdict.failure?.kind ?? '')
+      ? doctorCommand(run)
+      : null;
   const files = nodeFiles.map((name, at) => [
     at === 0 ? 'What the nodes wrote: ' : ', ',
     h('a', { href: `nodes/${encodeURIComponent(name)}` }, name),

@@ -6,9 +6,11 @@ import {
   FAILED_RESTART,
   type Finding,
   isInvariant,
+  LOG_FINDING,
   OUTAGE,
   type Outage,
   UNCAUGHT,
+  UNEXPECTED_EXIT,
 } from './finding.ts';
 import { wordFinding } from './wording.ts';
 
@@ -25,6 +27,7 @@ export type Failure = {
   | /** The first counterexample of the check has the operations. */ { readonly kind: 'answer' }
   | { readonly kind: 'outage'; readonly of: Outage['of'] }
   | ({ readonly kind: 'exit'; readonly isAtStart: boolean } & Exit)
+  | { readonly kind: 'log'; readonly node: number; readonly atNs: number; readonly text: string }
   /** The clues of the verdict have its events, if it has any. */
   | { readonly kind: 'other'; readonly dispute?: Pick<Disagreement, 'key' | 'answers'> }
 );
@@ -58,6 +61,11 @@ export function toFailure(finding: Finding, isViolation: boolean): Failure {
       return { kind: 'other', name: 'diverged state', statement };
     case OUTAGE:
       return { kind: 'outage', name: 'outage', of: finding.of, statement };
+    case LOG_FINDING: {
+      const { kind: name, node, atNs, text } = finding;
+      return { kind: 'log', name, statement, node, atNs, text };
+    }
+    case UNEXPECTED_EXIT:
     case UNCAUGHT:
     case FAILED_RESTART: {
       const { kind: name, node, atNs, end, after } = finding;

@@ -38,7 +38,20 @@ type ViolationFinding =
   | ({ readonly kind: 'disagreement'; readonly nodeNames: NodeNames } & Disagreement)
   | WrongAnswer
   | ({ readonly kind: typeof OUTAGE } & Outage)
-  | DeadNode;
+  | DeadNode
+  | ({ readonly kind: typeof LOG_FINDING; readonly name: string } & LoggedLine);
+
+/** The first of the lines in the nodes' logs that differ only in their values. @internal */
+export interface LoggedLine {
+  readonly node: number;
+  readonly atNs: number;
+  readonly text: string;
+  /** How many such lines there are, and who has printed them. */
+  readonly count: number;
+  readonly nodes: readonly number[];
+  /** The one of `logFindings` that it matches. */
+  readonly pattern?: string;
+}
 
 /** A time in which the store did not serve. */
 export interface Outage {
@@ -49,7 +62,7 @@ export interface Outage {
 
 /** A node has ended by itself, or did not start again. */
 export interface DeadNode {
-  readonly kind: typeof FAILED_RESTART | typeof UNCAUGHT;
+  readonly kind: typeof FAILED_RESTART | typeof UNCAUGHT | typeof UNEXPECTED_EXIT;
   readonly node: number;
   readonly atNs?: number | undefined;
   readonly end: NodeEnd;
@@ -194,16 +207,19 @@ export const WRONG_ANSWER_KINDS = [
 export const FAILED_RESTART = 'failed restart';
 export const OUTAGE = 'no service';
 export const UNCAUGHT = 'uncaught exception';
+export const UNEXPECTED_EXIT = 'unexpected exit';
+export const LOG_FINDING = 'log finding';
 
 /**
- * A store failed to stay up or to recover. That is a violation, but its answers may be right.
+ * A store failed to stay up or to recover, or logged a problem. That is a violation, but its answers may be right.
  * @internal
  */
-export type RecoveryProblem = typeof FAILED_RESTART | typeof OUTAGE | typeof UNCAUGHT;
+export type RecoveryProblem = DeadNode['kind'] | typeof OUTAGE | typeof LOG_FINDING;
 
 /** The recovery problem that the key of a finding stands for, or null. */
 export function findRecoveryProblem(key: string | undefined): RecoveryProblem | null {
-  return key === FAILED_RESTART || key === OUTAGE || key === UNCAUGHT ? key : null;
+  const problems = [FAILED_RESTART, OUTAGE, UNCAUGHT, UNEXPECTED_EXIT, LOG_FINDING] as const;
+  return problems.find((one) => one === key) ?? null;
 }
 
 const SEEMED_BROKEN = 'seemed broken';
@@ -245,6 +261,8 @@ function nameFailure(finding: Finding): string {
     case FAILED_RESTART:
     case OUTAGE:
     case UNCAUGHT:
+    case UNEXPECTED_EXIT:
+    case LOG_FINDING:
     case 'incomplete traces':
       return finding.kind;
     case 'harness failure':

@@ -71,6 +71,11 @@ export function splitEnd(message: string): NodeEnd {
   return { what, output, hasExited: /\bexit/.test(first), ...(thrown !== undefined && { thrown }) };
 }
 
+/** The same from the sentence that a night has stored of a run. */
+export function readStoredEnd(sentence: string): NodeEnd {
+  return splitEnd(sentence.replace(/^violation: [^:]+: /, ''));
+}
+
 function migrateReason(reason: string, { check, invariants }: StoredVerdict): FindingLabel {
   const key = dropDetails(reason);
   if (check?.counterexamples.some(({ explanation }) => reason.endsWith(explanation))) {

@@ -12,7 +12,15 @@ import { inflect, plural } from '../../../checker/plural.ts';
 import { advise, describeRestarts, type NodeFacts } from '../../base/diagnosis.ts';
 import { nameLogFile, nodeName } from '../../base/network.ts';
 import { formatSeconds, NS_PER_MS, NS_PER_S } from '../../base/time.ts';
-import { FAILED_RESTART, type Finding, isInvariant, OUTAGE, UNCAUGHT } from './finding.ts';
+import {
+  FAILED_RESTART,
+  type Finding,
+  isInvariant,
+  LOG_FINDING,
+  OUTAGE,
+  UNCAUGHT,
+  UNEXPECTED_EXIT,
+} from './finding.ts';
 import { describePromise } from './promise.ts';
 import { adviseOnDoubt, describeDoubt } from './rule-wording.ts';
 
@@ -59,6 +67,13 @@ function chooseWords(finding: Finding): Words {
     case 'answers out of order':
     case OUTAGE:
       return label(finding.kind, finding.detail);
+    case LOG_FINDING: {
+      const { name, text, atNs, pattern, count } = finding;
+      const proof = `it matches '${pattern}' of logFindings, and the logs have ${plural(count, 'such line')}`;
+      const claim = phrase`${name} logged '${text}'${aside(` (${describeMoment(atNs)})`)}`;
+      return label(finding.kind, join(claim, '; ', proof));
+    }
+    case UNEXPECTED_EXIT:
     case FAILED_RESTART:
     case UNCAUGHT:
       return label(finding.kind, `${finding.after ? `${finding.after}, ` : ''}${finding.detail}`);

@@ -57,7 +57,10 @@ export interface RunConfig {
 
 /** The system that was tested. The verdict requires all evidence that it offers. @internal */
 export interface SystemRecord
-  extends Pick<System, 'canSetTimeouts' | 'hasDriver' | 'hasOnlyDriver' | 'durableFiles' | 'raft'> {
+  extends Pick<
+    System,
+    'canSetTimeouts' | 'hasDriver' | 'hasOnlyDriver' | 'durableFiles' | 'raft' | 'logFindings'
+  > {
   readonly name: string;
   readonly abilities: readonly Ability[];
   readonly evidence: readonly Evidence[];
@@ -94,6 +97,7 @@ export function recordOf(system: System, settings: Settings, clockDriftPpm: numb
     ...(system.canSetTimeouts && { canSetTimeouts: true }),
     ...(system.hasDriver && { hasDriver: true }),
     ...(system.hasOnlyDriver && { hasOnlyDriver: true }),
+    ...(system.logFindings && { logFindings: system.logFindings }),
     ...(system.raft && { raft: system.raft }),
     ...(system.durableFiles && { durableFiles: system.durableFiles }),
     ...(nodeNames === undefined ? {} : { nodeNames }),

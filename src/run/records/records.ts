@@ -1,6 +1,7 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
+import type { LifeEvent } from '../../base/exits/life-events.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
@@ -16,7 +17,14 @@ import type { MachineRecord } from '../machine-watch.ts';
 import type { Convergence, FinalReads } from '../verdict/convergence.ts';
 import type { VictimRecord } from '../verdict/damage.ts';
 import type { NodeRoles } from '../verdict/service.ts';
-import type { ClockRecord, LeaderRecord, RestartRecord, RunFile, StreamRecord } from './results.ts';
+import type {
+  ClockRecord,
+  LeaderRecord,
+  LeadershipRecord,
+  RestartRecord,
+  RunFile,
+  StreamRecord,
+} from './results.ts';
 
 /**
  * Everything that a run recorded. The verdict depends on nothing else, so it is the same at the end
@@ -30,6 +38,8 @@ export interface RunRecords {
   readonly ownOperations?: OwnOperations | undefined;
   /** Checks the nodes' traces. Null if the system has no traces. */
   readonly checkTraces: (context: TraceContext) => TraceCheck | null;
+  /** The lines of a node's saved log. */
+  readonly readLog?: (node: number) => Iterable<string>;
   /** The lines of the file with all messages between the nodes. No verdict depends on them. */
   readonly readMessageLog?: () => Iterable<string>;
 }
@@ -52,6 +62,7 @@ export type RunObservation =
       readonly testsReading?: true;
     }
   | ({ readonly type: 'leader' } & LeaderRecord)
+  | ({ readonly type: 'leadership' } & LeadershipRecord)
   /** Instead of `leader`, if several nodes lead: those that did when they last answered. */
   | { readonly type: 'shard leaders'; readonly atNs: number; readonly nodes: readonly number[] }
   /** Only if there were any. */
@@ -79,6 +90,9 @@ export type RunObservation =
   | ({ readonly type: 'failed restart' } & EndRecord)
   /** An exception or a panic ended a node, which ends the run. The message has the stack. */
   | ({ readonly type: 'uncaught exception' } & EndRecord)
+  /** A node has exited in another way, without an excuse, which ends the run. */
+  | ({ readonly type: 'unexpected exit' } & EndRecord)
+  | ({ readonly type: 'life' } & LifeEvent)
   /** A node tried to use something that cannot be simulated. */
   | { readonly type: 'refusal'; readonly what: string }
   /** The final reads are over. */

@@ -1,3 +1,4 @@
+import type { LifeEvent } from '../../base/exits/life-events.ts';
 import type { ProcessIdentity } from '../../base/process-identity.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { PointCounts } from '../../contract/crash-points.ts';
@@ -13,7 +14,7 @@ import type {
 import type { ByKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import type { Failure } from '../findings/failure.ts';
-import type { FindingLabel } from '../findings/finding.ts';
+import type { FindingLabel, LoggedLine } from '../findings/finding.ts';
 import type { FoundSymptom, Symptom } from '../findings/symptom.ts';
 import type { RunConfig } from '../plan/config.ts';
 
@@ -114,6 +115,13 @@ export interface LeaderRecord {
   readonly former?: 'leads' | 'follows' | 'unknown';
 }
 
+/** A node has begun or ceased to say that it leads, whatever the others say. @internal */
+export interface LeadershipRecord {
+  readonly atNs: number;
+  readonly node: number;
+  readonly leads: boolean;
+}
+
 /** A node got a new process. @internal */
 export interface RestartRecord {
   readonly node: number;
@@ -205,6 +213,10 @@ export interface VerdictFile {
   readonly faults: readonly FaultRecord[];
   /** The crash points that the nodes came to. Missing if the run did not watch them. */
   readonly crashPoints?: PointCounts;
+  /** The starts and exits of the nodes. For programs, only the exits that no fault asked for. @internal */
+  readonly lives?: readonly (LifeEvent & { readonly name: string })[];
+  /** The distinct lines of the logs that are errors or findings, and how many others were left out. @internal */
+  readonly logged?: { readonly lines: readonly LoggedLine[]; readonly omitted: number };
   /** Restarts that something else caused, such as an upgrade. Missing if there were none. */
   readonly restarts?: readonly RestartRecord[];
   /** Such restarts and their cause, as a phrase. Missing if there were none, or `sentence` has them. */
@@ -217,6 +229,8 @@ export interface VerdictFile {
   readonly leaderChanges: { readonly total: number; readonly duringFaults: number } | null;
   /** Each change of leader. Empty if the store has several leaders at a time. */
   readonly leaders: readonly LeaderRecord[];
+  /** When each node said that it leads. Missing if traces show that. @internal */
+  readonly leadership?: readonly LeadershipRecord[];
   /** Measurements of the nodes' clocks. */
   readonly clocks: readonly ClockRecord[];
   /** What the run has tried, and what it has not. Missing in runs of older versions. */

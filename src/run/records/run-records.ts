@@ -15,6 +15,7 @@ import { conclude } from '../verdict/conclude.ts';
 import { RUN_FILES, readRunFile, readVerdictFile, writeJson, writeWhole } from './folder.ts';
 import { readJsonLines } from './json-lines.ts';
 import { formatRunJunit } from './junit.ts';
+import { markLogs, readNodeLog } from './node-logs.ts';
 import { hashHistory, requireSameOperations, saveStates, saveWords } from './own-records.ts';
 import type { RunObservation, RunRecords } from './records.ts';
 import type { VerdictFile } from './results.ts';
@@ -48,6 +49,7 @@ export async function readRecords(
     history: isEmpty(history) ? [] : (await readHistory(history, { allowTruncated: true })).events,
     observations: isEmpty(observations) ? [] : (readJsonLines(observations) as RunObservation[]),
     readMessageLog: () => readMessageLog(folder),
+    readLog: (node) => readNodeLog(folder, node),
     checkTraces: (context) => {
       if (system !== null) return system.checkTraces?.(nodesFolder, context) ?? null;
       if (run.config.system.evidence.includes('raft'))
@@ -108,7 +110,11 @@ export async function concludeFolder(
 
 /** Judges the records of a run, and saves the verdict in its folder. */
 export function writeVerdict(folder: string, records: RunRecords): VerdictFile {
-  let verdict = conclude({ ...records, readMessageLog: () => readMessageLog(folder) });
+  let verdict = conclude({
+    ...records,
+    readMessageLog: () => readMessageLog(folder),
+    readLog: (node) => readNodeLog(folder, node),
+  });
   const { history, ownOperations } = records;
   if (ownOperations !== undefined) {
     saveWords(folder, wordOperations(history, verdict.check, ownOperations));
@@ -117,5 +123,6 @@ export function writeVerdict(folder: string, records: RunRecords): VerdictFile {
   }
   writeJson(join(folder, RUN_FILES.verdict), verdict);
   writeWhole(join(folder, RUN_FILES.junit), formatRunJunit(verdict));
+  markLogs(folder, verdict.lives ?? []);
   return verdict;
 }

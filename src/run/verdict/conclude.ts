@@ -1,4 +1,5 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { nodeName } from '../../base/network.ts';
 import { addPointCounts, type PointCounts } from '../../contract/crash-points.ts';
 import { describeSharing } from '../../contract/link-sharing.ts';
 import type { Evidence } from '../../contract/system.ts';
@@ -46,7 +47,7 @@ export function conclude(records: RunRecords, options: HistoryCheckOptions = {})
 /** Adds to a judgement what explains it, and the figures that pages and nights show. */
 function assembleVerdict(
   records: RunRecords,
-  { facts, workload, contradiction, traces, restarts, victim, isMistake }: GatheredFacts,
+  { facts, workload, contradiction, traces, logged, restarts, victim, isMistake }: GatheredFacts,
   judgement: Judgement & Pick<VerdictFile, 'symptom'>,
   anomaly: Symptom | null,
 ): VerdictFile {
@@ -101,6 +102,8 @@ function assembleVerdict(
     rounds,
     faults,
     ...(crashPoints && { crashPoints }),
+    ...listNodeEvents(records),
+    ...(logged.lines.length > 0 && { logged }),
     ...(restarts.length === 0 ? {} : { restarts }),
     ...(disturbance === null ? {} : { disturbance }),
     ...(victim === null ? {} : { victim }),
@@ -141,6 +144,22 @@ function findPausesNs(
   if (guarantee !== undefined) return finalNs;
   const first = history.find(({ type, time = 0 }) => type === 'ok' && time > finalNs);
   return (first?.time ?? Infinity) + 1;
+}
+
+/** When each node ran, and when it said that it leads. */
+function listNodeEvents({
+  run,
+  observations,
+}: RunRecords): Pick<VerdictFile, 'lives' | 'leadership'> {
+  const { nodeNames, evidence } = run.config.system;
+  const lives = ofType(observations, 'life')
+    .map(({ type, ...event }) => ({ ...event, name: nodeName(event.node, nodeNames) }))
+    .sort((a, b) => a.atNs - b.atNs);
+  const leadership = ofType(observations, 'leadership').map(({ type, ...change }) => change);
+  return {
+    ...(lives.length > 0 && { lives }),
+    ...(leadership.length > 0 && !evidence.includes('traces') && { leadership }),
+  };
 }
 
 function countPoints(

@@ -11,7 +11,7 @@ import { brokenAtNs, type StallActivity } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { latestRecords } from '../../nemesis/nemesis.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
-import { type Outage, UNCAUGHT } from '../findings/finding.ts';
+import { type Outage, UNCAUGHT, UNEXPECTED_EXIT } from '../findings/finding.ts';
 import { wasIdleEnough } from '../machine-watch.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { needsReads, phasesOf, planPhases } from '../plan/phases.ts';
@@ -31,6 +31,7 @@ import type { RunFacts } from './judge.ts';
 import { logOrderProblems } from './log-order.ts';
 import { explainFailedRestarts, findOtherRestarts, toDeadNode } from './restarts.ts';
 import { findCalmEndNs } from './rule-watch.ts';
+import { type ScannedLogs, scanLogs } from './scan-logs.ts';
 import {
   describeStuckMajority,
   endlessOutage,
@@ -50,6 +51,7 @@ export interface GatheredFacts {
   readonly workload: WorkloadTraits;
   readonly contradiction: Contradiction;
   readonly traces: ReadTraces;
+  readonly logged: ScannedLogs;
   /** The restarts of nodes that no fault caused. */
   readonly restarts: readonly RestartRecord[];
   /** What became of the node whose files were damaged; null if there was none. */
@@ -107,6 +109,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
     faults,
   );
 
+  const logged = scanLogs(records);
   const traffic = findLast(observations, 'client traffic');
   const impossibleErrors = { ...system.impossibleErrors, ...workload.impossibleErrors };
   const facts: RunFacts = {
@@ -133,7 +136,10 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
       .map((one) => describeStuckMajority(one, system.nodeNames)),
     failedRestarts,
     unfinished: findLast(observations, 'unfinished')?.faults ?? [],
-    uncaught: ofType(observations, UNCAUGHT).map((one) => toDeadNode(UNCAUGHT, one)),
+    uncaught: [...ofType(observations, UNCAUGHT), ...ofType(observations, UNEXPECTED_EXIT)].map(
+      (one) => toDeadNode(one.type, one),
+    ),
+    loggedLines: logged.lines,
     otherRestarts: restarts.length,
     disturbedNodes: findLast(observations, 'disturbed nodes')?.nodes ?? [],
     rounds: countRounds(ofType(observations, 'round')),
@@ -148,6 +154,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
     workload,
     contradiction,
     traces,
+    logged,
     restarts,
     victim,
     isMistake: end?.isMistake === true || isMistake === true,

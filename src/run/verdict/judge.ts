@@ -14,6 +14,8 @@ import {
   type DeadNode,
   type DisprovedFault,
   type Finding,
+  LOG_FINDING,
+  type LoggedLine,
   makeFindingKey,
   OUTAGE,
   type Outage,
@@ -57,7 +59,9 @@ export interface RunFacts {
   readonly failedRestarts: readonly DeadNode[];
   /** The client's faults that may never have ended. Default: none */
   readonly unfinished?: readonly UnfinishedFault[];
-  /** The exceptions and panics that ended nodes, with their stacks. Default: none */
+  /** The distinct lines of the logs that are errors or findings. Default: none */
+  readonly loggedLines?: readonly LoggedLine[];
+  /** The exceptions, panics and other exits without an excuse that ended nodes. Default: none */
   readonly uncaught?: readonly DeadNode[];
   /** How often something else restarted a node. Default: never */
   readonly otherRestarts?: number;
@@ -105,6 +109,7 @@ const VIOLATION_CHECKS: readonly RunCheck[] = [
   findDivergence,
   findWrongAnswers,
   findDeadNodes,
+  findListedLines,
   findOutages,
 ];
 const ERROR_CHECKS: readonly RunCheck[] = [
@@ -217,6 +222,12 @@ function findDeadNodes(facts: RunFacts): Finding[] {
     ...facts.failedRestarts,
     ...listTraceFindings(facts).filter(({ isAtStart }) => isAtStart),
   ];
+}
+
+function findListedLines({ loggedLines = [], nodeNames }: RunFacts): Finding[] {
+  return loggedLines
+    .filter(({ pattern }) => pattern !== undefined)
+    .map((line) => ({ kind: LOG_FINDING, name: nodeName(line.node, nodeNames), ...line }));
 }
 
 function findDivergence({ convergence, nodeNames }: RunFacts): Finding[] {

@@ -3,6 +3,8 @@ import type { SessionOptions } from '../../../workloads/workload.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import { HarnessError } from '../../base/errors.ts';
+import { SIGKILL_EXIT_CODE } from '../../base/exits/judge-exit.ts';
+import type { LifeEvents } from '../../base/exits/life-events.ts';
 import { clientHostOf } from '../../base/network.ts';
 import { OfferedRequests } from '../../base/offered-requests.ts';
 import { RealClock } from '../../base/real-clock.ts';
@@ -31,15 +33,15 @@ import type {
 import type { UncutFiles } from '../../contract/uncut-files.ts';
 import { RemoteOwnFaults } from '../remote/own-faults.ts';
 import type { ComposeProject } from './compose-project.ts';
-import { type ContainerState, Containers } from './engine/containers.ts';
+import { Containers } from './engine/containers.ts';
 import { nodeContainer, proxyName } from './engine/names.ts';
 import { planCluster } from './layout.ts';
 import { cleanRun } from './leftovers/clean.ts';
 import type { Border } from './network/border.ts';
 import { ToxiproxyWatch } from './network/toxiproxy-watch.ts';
-import { type Exit, NodeProcesses } from './node-processes.ts';
+import { NodeProcesses } from './node-processes.ts';
 import { Obstacles } from './project/obstacles.ts';
-import { Restarts, SIGKILL_EXIT_CODE } from './restarts.ts';
+import { Restarts } from './restarts.ts';
 import { saveNodes } from './save-nodes.ts';
 import {
   type ClusterParts,
@@ -68,8 +70,6 @@ export class ComposeCluster implements Cluster {
   readonly #abort = new AbortController();
   /** Closes what this process has opened. */
   readonly #closers: (() => void)[] = [];
-  /** The last start, crash or power cut of each node. */
-  readonly #turns = new Map<NodeId, Promise<unknown>>();
   #fail: (error: Error) => void = () => {};
   #starting: Promise<RunningCluster> | null = null;
   #stopping: Promise<void> | null = null;
@@ -99,7 +99,7 @@ export class ComposeCluster implements Cluster {
       containers,
       clients,
       clock: this.clock,
-      processes: new NodeProcesses(layout, containers, (exit) => void this.#onExit(exit)),
+      processes: new NodeProcesses(layout, containers, this.clock),
       offered: new OfferedRequests(),
       obstacles: new Obstacles(config.areFaultsDrawn),
       workFolder: join(dirname(this.#nodesFolder), 'docker'),
@@ -118,6 +118,10 @@ export class ComposeCluster implements Cluster {
     const names = this.#running?.description.services.map(({ name }) => name);
     const { definition, processes } = this.#parts;
     return names?.filter((name) => !definition.nodes.includes(name) && processes.running.has(name));
+  }
+
+  get lives(): LifeEvents {
+    return this.#parts.processes.events;
   }
 
   get obstacles(): ReadonlyMap<Ability, string> {
@@ -181,19 +185,19 @@ export class ComposeCluster implements Cluster {
 
   async crash(node: NodeId): Promise<void> {
     this.#requireRunning();
-    await this.#inTurn(node, () => this.#parts.processes.crash(node));
+    await this.#parts.processes.stop(node, 'crash');
   }
 
   async shutDown(node: NodeId): Promise<'exited' | 'killed'> {
     this.#requireRunning();
     const { processes } = this.#parts;
-    await processes.crash(node, 'stop');
+    await processes.stop(node, 'shutdown');
     return processes.lastExitCode(node) === SIGKILL_EXIT_CODE ? 'killed' : 'exited';
   }
 
   async restart(node: NodeId): Promise<void> {
     await this.#stopAfterFailedSync(node);
-    await this.#restarts?.restart(node, false);
+    await this.#restarts?.restart(node);
   }
 
   async pause(node: NodeId): Promise<void> {
@@ -212,10 +216,8 @@ export class ComposeCluster implements Cluster {
   async powerCut(node: NodeId): Promise<void> {
     const { disks } = this.#requireRunning();
     if (disks === null) throw new HarnessError('this cluster was started without power cuts');
-    const { processes } = this.#parts;
-    await this.#inTurn(node, async () => {
-      // All processes of the node are gone first, so none can see its disk fail.
-      await processes.crash(node);
+    // All processes of the node are gone first, so none can see its disk fail.
+    await this.#parts.processes.stop(node, 'power cut', async () => {
       await disks.cutPower(node);
     });
   }
@@ -224,7 +226,10 @@ export class ComposeCluster implements Cluster {
   async setDiskProblem(node: NodeId, problem: DiskProblem): Promise<void> {
     const listener = this.#requireRunning().listeners.get(node);
     if (!listener) throw new HarnessError('this cluster was started without crash points');
+    const { hindrances } = this.#parts.processes;
+    if (problem.isStalled) hindrances.begin(node, 'stalled disk');
     await listener.setProblem(problem);
+    if (!listener.problem.isStalled) hindrances.end(node, 'stalled disk');
   }
 
   getCrashPoints(node: NodeId): NodePoints | undefined {
@@ -233,13 +238,14 @@ export class ComposeCluster implements Cluster {
 
   getDisk(node: NodeId): NodeDisk | undefined {
     const volumes = this.#volumes.get(node);
+    const { processes } = this.#parts;
     const change = (action: () => Promise<void>) => {
-      this.#restarts?.damaged.set(node, null);
-      return this.#inTurn(node, action);
+      Object.assign(processes.get(node), { isDamaged: true, lastExit: null });
+      return processes.inTurn(node, action);
     };
     return (
       volumes && {
-        readFiles: () => this.#inTurn(node, () => volumes.readFiles()),
+        readFiles: () => processes.inTurn(node, () => volumes.readFiles()),
         writeFile: (path, bytes) => change(() => volumes.writeFile(path, bytes)),
         wipe: () => change(() => volumes.wipe()),
       }
@@ -247,7 +253,9 @@ export class ComposeCluster implements Cluster {
   }
 
   describeExit(node: NodeId): string | null {
-    return this.#restarts?.damaged.get(node) ?? null;
+    const { isDamaged, lastExit } = this.#parts.processes.get(node);
+    if (!isDamaged || lastExit === null) return null;
+    return [`it exited with code ${lastExit.code}`, lastExit.lastWords].filter(Boolean).join(': ');
   }
 
   async skew(node: NodeId, skew: Skew): Promise<void> {
@@ -270,11 +278,13 @@ export class ComposeCluster implements Cluster {
   }
 
   async block(links: readonly Link[]): Promise<void> {
+    this.#parts.processes.hindrances.cut(links, 'block');
     await this.#requireRunning().links.inject(links, { kind: 'block' });
   }
 
   async unblock(links: readonly Link[], jitterMs = 0): Promise<void> {
     await this.#requireRunning().links.heal(links, 'block', jitterMs);
+    this.#parts.processes.hindrances.join(links, 'block', jitterMs);
   }
 
   async slow(links: readonly Link[], latencyMs: number, jitterMs = 0): Promise<void> {
@@ -286,28 +296,29 @@ export class ComposeCluster implements Cluster {
   }
 
   async hold(links: readonly Link[]): Promise<void> {
+    this.#parts.processes.hindrances.cut(links, 'hold');
     await this.#requireRunning().links.inject(links, { kind: 'hold' });
   }
 
   async release(links: readonly Link[], jitterMs = 0): Promise<void> {
     await this.#requireRunning().links.heal(links, 'hold', jitterMs);
+    this.#parts.processes.hindrances.join(links, 'hold', jitterMs);
   }
 
   async heal(): Promise<void> {
     const { links, clocks, listeners } = this.#requireRunning();
-    const inState = (state: ContainerState): readonly NodeId[] =>
-      this.nodes.filter((node) => this.#parts.processes.state(node) === state);
     // Nodes resume first: Toxiproxy hangs when it releases a lot of data to a paused node.
-    await Promise.all(inState('paused').map((node) => this.resume(node)));
+    await Promise.all(this.nodes.map((node) => this.resume(node)));
     await Promise.all([
       links.healAll(),
-      ...[...listeners.values()].map((listener) => listener.setProblem({})),
+      ...[...listeners.keys()].map((node) => this.setDiskProblem(node, {})),
       ...(clocks === null || this.obstacles.has('skew-wall')
         ? []
         : this.nodes.map((node) => clocks.skew(node, { offsetMs: 0, rate: 1 }))),
     ]);
+    this.#parts.processes.hindrances.joinAll();
     await Promise.all(this.nodes.map((node) => this.#stopAfterFailedSync(node)));
-    await Promise.all(inState('down').map((node) => this.#restarts?.restart(node, true)));
+    await this.#restarts?.restartAll();
     await this.ownFaults?.healAll();
   }
 
@@ -316,6 +327,10 @@ export class ComposeCluster implements Cluster {
   }
 
   async order(node: NodeId, order: AdminCommand): Promise<AdminCommandReply | null> {
+    for (const one of this.nodes) {
+      const record = this.#parts.processes.get(one);
+      record.isRemoved = isRemovedBy(order, one) ?? record.isRemoved ?? false;
+    }
     return await this.#requireRunning().observer.order(node, order);
   }
 
@@ -360,13 +375,13 @@ export class ComposeCluster implements Cluster {
   }
 
   #makeOwnFaults({ control, observer }: RunningCluster): RemoteOwnFaults | undefined {
-    const { clients, layout } = this.#parts;
+    const { clients, layout, processes } = this.#parts;
     const findPlace = (node: NodeId) => {
       const address = control.get(node);
       if (address === undefined || !observer.isListening(node)) return null;
       return { control: address, exec: ['docker', 'exec', nodeContainer(layout, node)] };
     };
-    return clients.faults && new RemoteOwnFaults(clients.faults, findPlace);
+    return clients.faults && new RemoteOwnFaults(clients.faults, findPlace, processes.hindrances);
   }
 
   /** A correct store may refuse all writes after a failed sync, until its operator restarts it. */
@@ -376,37 +391,32 @@ export class ComposeCluster implements Cluster {
 
   #makeRestarts(running: RunningCluster, firstStartMs: number): Restarts {
     const { definition, layout, processes, containers } = this.#parts;
-    const { restarting, portWatch, observer, links } = running;
+    const { restarting, portWatch, observer, listeners } = running;
     return new Restarts({
       clock: this.clock,
       services: layout.services,
       restarting,
       firstStartMs,
       restartMs: definition.timeouts?.restartMs,
-      processes: {
-        start: (node) => this.#inTurn(node, () => processes.start(node)),
-        state: (node) => processes.state(node),
-      },
+      allowedExits: definition.allowedExits,
+      tracedCodes: layout.trace?.exitCodes,
+      voters: definition.servesWithMajority ? listReplicas(definition, this.nodes) : undefined,
+      processes,
+      containers,
       ask: async (node) => {
         await portWatch.update(node);
         return await observer.ask(node);
       },
-      hasExcuse: () => links.hasFaults || this.ownFaults?.isAnyLasting === true,
+      hasFailedSync: async (node) => {
+        const listener = listeners.get(node);
+        // The news may still be on its way.
+        await listener?.update().catch(() => {});
+        return listener?.hasFailedSync === true;
+      },
       hasListener: layout.hasCrashPoints,
       inspect: running.inspect,
-      readLog: (node) => containers.readLog(node),
       fail: (error) => this.#fail(error),
     });
-  }
-
-  /**
-   * Keeps the starts, crashes and power cuts of a node apart. Otherwise it could start on a disk that is
-   * being shut down.
-   */
-  #inTurn<T>(node: NodeId, action: () => Promise<T>): Promise<T> {
-    const done = (this.#turns.get(node) ?? Promise.resolve()).then(action, action);
-    this.#turns.set(node, done);
-    return done;
   }
 
   async #stop(): Promise<void> {
@@ -414,6 +424,7 @@ export class ComposeCluster implements Cluster {
     this.#abort.abort(new HarnessError('the cluster was stopped while it was starting'));
     this.#toxiproxyWatch.stop();
     await this.#starting?.catch(() => null);
+    await this.#parts.processes.close();
     for (const close of this.#closers.splice(0)) close();
     await clients.close();
     if (!this.#hasContainers) return;
@@ -426,21 +437,6 @@ export class ComposeCluster implements Cluster {
     }
   }
 
-  /** Reports a node that exited unexpectedly. During the start, `start` does this. */
-  async #onExit(exit: Exit): Promise<void> {
-    if (this.#running === null || this.#stopping !== null) return;
-    const isTraced = this.#parts.layout.trace?.exitCodes.includes(exit.exitCode);
-    if (isTraced && !this.#restarts?.damaged.has(exit.node)) return;
-    const listener = this.#running.listeners.get(exit.node);
-    // A correct store may stop when its disk fails or hangs.
-    const isExcused = () => listener?.hasFailedSync || listener?.problem.isStalled;
-    if (isExcused()) return;
-    // The news of a failed sync may still be on its way.
-    await listener?.update().catch(() => {});
-    if (isExcused()) return;
-    await this.#restarts?.onExit(exit);
-  }
-
   /** @throws HarnessError if the cluster has not started, is stopping, or has lost its Toxiproxy */
   #requireRunning(): RunningCluster {
     this.#toxiproxyWatch.assertRunning();
@@ -448,4 +444,12 @@ export class ComposeCluster implements Cluster {
     if (this.#running === null) throw new HarnessError('the cluster has not started yet');
     return this.#running;
   }
+}
+
+/** Whether a node is no member after an order. Undefined if the order does not change that. */
+function isRemovedBy(order: AdminCommand, node: NodeId): boolean | undefined {
+  if (order.type === 'setVoters') return !order.voters.includes(node);
+  if (order.type === 'replace' && order.by === node) return false;
+  if (order.type === 'transfer' || order.node !== node) return undefined;
+  return order.type === 'remove' || order.type === 'replace';
 }

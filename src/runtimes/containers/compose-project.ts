@@ -16,6 +16,10 @@ export interface ComposeProject {
   /** The port inside the container to which clients connect, unless a role has its own. */
   readonly port: number;
   readonly roles?: Roles | undefined;
+  /** As in `splitbrain.yaml`. */
+  readonly allowedExits?: readonly string[] | undefined;
+  /** Whether any majority of the nodes must serve. */
+  readonly servesWithMajority?: boolean | undefined;
   /** Missing for a store whose timeouts the user cannot set. */
   readonly timeouts?: Pick<Timeouts, 'startMs' | 'restartMs'>;
   /** All that its services may reach beyond the run. Missing: everything but the user's own copy. */

@@ -2,9 +2,11 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { RealClock } from '../../base/real-clock.ts';
 import { eventually, temporaryFolder } from '../../cli/testing/command.ts';
+import { watchContainers } from './engine/events.ts';
 import type { ClusterLayout } from './layout.ts';
-import { NodeProcesses, watchContainers } from './node-processes.ts';
+import { NodeProcesses } from './node-processes.ts';
 
 test('watching events ends also if docker is a script that starts the real command', async () => {
   const { path, remove } = temporaryFolder();
@@ -28,10 +30,16 @@ test('watching events ends also if docker is a script that starts the real comma
 
 test('a node whose start Docker reports late is not taken for one that has exited', async () => {
   const layout: Partial<ClusterLayout> = { project: 'p', nodes: [1, 2], services: new Map() };
-  const processes = new NodeProcesses(layout as ClusterLayout, { control: vi.fn() }, vi.fn());
-  processes.handle({ kind: 'start', container: 'p-n1', exitCode: 0 });
-  processes.handle({ kind: 'die', container: 'p-n1', exitCode: 1 });
-  setImmediate(() => processes.handle({ kind: 'start', container: 'p-n2', exitCode: 0 }));
+  const processes = new NodeProcesses(
+    layout as ClusterLayout,
+    { control: vi.fn(), states: vi.fn() },
+    new RealClock(),
+  );
+  processes.handle({ kind: 'start', container: 'p-n1', timeMs: 0, exitCode: 0 });
+  processes.handle({ kind: 'die', container: 'p-n1', timeMs: 0, exitCode: 1 });
+  setImmediate(() =>
+    processes.handle({ kind: 'start', container: 'p-n2', timeMs: 0, exitCode: 0 }),
+  );
   await processes.waitForFirstStarts();
   expect([processes.state(1), processes.state(2)]).toEqual(['down', 'running']);
 });

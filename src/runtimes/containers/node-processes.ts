@@ -1,11 +1,13 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { createInterface } from 'node:readline';
-import { setTimeout as sleep } from 'node:timers/promises';
+import type { Clock } from '../../base/clock.ts';
 import { HarnessError } from '../../base/errors.ts';
-import { killGroup } from '../../base/process-groups.ts';
+import { Hindrances } from '../../base/exits/hindrances.ts';
+import { CRASH_SIGNALS, SIGKILL_EXIT_CODE } from '../../base/exits/judge-exit.ts';
+import { LifeEvents, type Stopper } from '../../base/exits/life-events.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { ContainerState, Containers } from './engine/containers.ts';
-import { nodeContainer, RUN_LABEL } from './engine/names.ts';
+import type { ContainerEvent } from './engine/events.ts';
+import { nodeContainer } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
 
 /**
@@ -13,94 +15,154 @@ import type { ClusterLayout } from './layout.ts';
  */
 const REPORT_TIMEOUT_MS = 20_000;
 const POLL_MS = 5;
+/** SIGINT, SIGQUIT, SIGKILL and SIGTERM. */
+const STOP_SIGNALS = [2, 3, 9, 15];
 
-/** The exit of a node that nobody stopped. */
+/** The exit of a node that no fault has stopped. */
 export interface Exit {
   readonly node: NodeId;
-  readonly exitCode: number;
-  readonly isOutOfMemory: boolean;
+  readonly code: number;
+  /** When the engine reported it: on the cluster's clock, and on its own. */
+  readonly atNs: number;
+  readonly logMs: number;
 }
 
-/** What is known about the process of one node. */
-interface NodeProcess {
+/** One process of a node, from its start to its exit. */
+export interface Life {
+  readonly startNs: number;
+  /** Earlier lines of the node's log are those of earlier processes. */
+  readonly logSinceMs: number;
+  /** False if it began with the cluster. */
+  readonly isRestart: boolean;
+  /** Whether it has accepted connections. */
+  hasServed?: boolean;
+  /** When it first answered. Many stores open their port before they read their disk. */
+  answeredNs: number | null;
+  isOver?: boolean;
+  isOutOfMemory?: boolean;
+  isStoppedFromOutside?: boolean;
+  /** Set if no start follows its exit by itself. */
+  staysDown?: 'until asked' | 'for good';
+}
+
+/** All that is known about whether a node runs, and why not. */
+interface NodeRecord {
   state: ContainerState;
   starts: number;
-  isOutOfMemory: boolean;
-  /** Whether `crash` is killing it, so that its exit is expected. */
-  isCrashing: boolean;
-  lastExitCode?: number;
+  /** The fault that stops it or keeps it down. Null if it runs, or has exited by itself. */
+  stoppedBy: Stopper | null;
+  /** The current one, or else the last. */
+  life: Life;
+  /** How its last process ended, for whatever reason. */
+  lastEnd: Exit | null;
+  /** The last exit that was judged. */
+  lastExit:
+    | (Pick<Exit, 'code' | 'atNs'> & {
+        readonly lastWords: string | undefined;
+        readonly log: readonly string[];
+      })
+    | null;
+  /** Whether a fault has changed its files, or has removed it from the members. */
+  isDamaged?: boolean;
+  isRemoved?: boolean;
+  /** The last change that was asked for, and the judgement of its last exit. */
+  turn: Promise<unknown>;
+  judging?: Promise<void>;
 }
 
-/** Starts, crashes and pauses the nodes' processes, and knows the state of each. */
+/** Keeps the one record of each node. Every start, stop and pause goes through it. */
 export class NodeProcesses {
   /** The services that run now, whether they are nodes or not. */
   readonly running: Set<string | undefined> = new Set();
-  readonly #containers: Pick<Containers, 'control'>;
-  readonly #onExit: (exit: Exit) => void;
+  readonly events: LifeEvents = new LifeEvents();
+  readonly hindrances: Hindrances;
+  /** Judges and records an exit. Null while the cluster starts. */
+  onExit: ((exit: Exit) => Promise<void>) | null = null;
+  isClosed = false;
+  readonly #clock: Pick<Clock, 'nowNs' | 'sleep'>;
+  readonly #containers: Pick<Containers, 'control' | 'states'>;
   readonly #names: ClusterLayout['services'];
   readonly #byContainer: ReadonlyMap<string, NodeId>;
-  readonly #processes: ReadonlyMap<NodeId, NodeProcess>;
+  readonly #records = new Map<NodeId, NodeRecord>();
 
-  /** @param onExit called for each node that exits unexpectedly */
   constructor(
     layout: ClusterLayout,
-    containers: Pick<Containers, 'control'>,
-    onExit: (exit: Exit) => void,
+    containers: Pick<Containers, 'control' | 'states'>,
+    clock: Pick<Clock, 'nowNs' | 'sleep'>,
   ) {
     this.#containers = containers;
-    this.#onExit = onExit;
+    this.#clock = clock;
     this.#names = layout.services;
     this.#byContainer = new Map(layout.nodes.map((node) => [nodeContainer(layout, node), node]));
-    this.#processes = new Map(
-      layout.nodes.map((node) => [
-        node,
-        { state: 'down', starts: 0, isOutOfMemory: false, isCrashing: false },
-      ]),
-    );
+    this.hindrances = new Hindrances(clock, layout.nodes);
+    for (const node of layout.nodes) {
+      const life = this.#beginLife(0);
+      this.#records.set(node, {
+        state: 'down',
+        starts: 0,
+        stoppedBy: null,
+        life,
+        lastEnd: null,
+        lastExit: null,
+        turn: Promise.resolve(),
+      });
+    }
   }
 
   /** Must be called for every event of the run's containers. */
-  handle({ kind, container, service, exitCode }: ContainerEvent): void {
+  handle({ kind, container, service, exitCode, signal = 0, timeMs }: ContainerEvent): void {
     if (kind === 'start') this.running.add(service);
     if (kind === 'die') this.running.delete(service);
     const node = this.#byContainer.get(container);
     if (node === undefined) return;
-    const process = this.#process(node);
+    const record = this.get(node);
+    const moment = { node, atNs: this.#clock.nowNs(), logMs: timeMs };
     switch (kind) {
       case 'start':
-        process.state = 'running';
-        process.starts += 1;
-        process.isOutOfMemory = false;
+        record.state = 'running';
+        record.starts += 1;
+        record.stoppedBy = null;
+        record.life = this.#beginLife(record.lastEnd?.logMs ?? 0);
+        this.hindrances.end(node, 'down');
+        this.events.add({ ...moment, event: 'start' });
         break;
       case 'pause':
-        process.state = 'paused';
+        record.state = 'paused';
+        this.hindrances.begin(node, 'paused');
         break;
       case 'unpause':
-        process.state = 'running';
+        if (record.state === 'paused') record.state = 'running';
+        this.hindrances.end(node, 'paused');
+        break;
+      case 'kill':
+        record.life.isStoppedFromOutside ||= !record.stoppedBy && STOP_SIGNALS.includes(signal);
         break;
       case 'oom':
-        process.isOutOfMemory = true;
+        record.life.isOutOfMemory = true;
         break;
       case 'die':
-        process.state = 'down';
-        process.lastExitCode = exitCode;
-        if (!process.isCrashing) this.#onExit({ node, exitCode, ...process });
-        process.isCrashing = false;
+        this.#endLife(record, { ...moment, code: exitCode });
     }
   }
 
+  get(node: NodeId): NodeRecord {
+    const record = this.#records.get(node);
+    if (record === undefined) throw new HarnessError(`there is no node ${node}`);
+    return record;
+  }
+
   state(node: NodeId): ContainerState {
-    return this.#process(node).state;
+    return this.get(node).state;
   }
 
   /** Undefined until the process has exited once. */
   lastExitCode(node: NodeId): number | undefined {
-    return this.#process(node).lastExitCode;
+    return this.get(node).lastEnd?.code;
   }
 
   /** How often the process was started. */
   starts(node: NodeId): number {
-    return this.#process(node).starts;
+    return this.get(node).starts;
   }
 
   /**
@@ -108,30 +170,48 @@ export class NodeProcesses {
    * that, and until then a node looks as if it had exited.
    */
   async waitForFirstStarts(): Promise<void> {
-    for (const node of this.#processes.keys()) await this.#until(node, () => this.starts(node) > 0);
+    for (const node of this.#records.keys()) await this.#until(node, () => this.starts(node) > 0);
   }
 
-  /** @param how `stop` gives it the stop signal and the grace period of its service */
-  async crash(node: NodeId, how: 'kill' | 'stop' = 'kill'): Promise<void> {
-    const process = this.#process(node);
-    if (process.state === 'down') return;
-    process.isCrashing = true;
-    await this.#containers.control(node, how);
-    await this.#until(node, (state) => state === 'down');
+  /**
+   * Keeps a node down until `start`. A `shutdown` has the stop signal and the grace period of its service.
+   *
+   * @param whileDown runs before anybody can start it again
+   */
+  stop(node: NodeId, by: Stopper, whileDown?: () => Promise<void>): Promise<void> {
+    const record = this.get(node);
+    record.stoppedBy ??= by;
+    return this.inTurn(node, async () => {
+      // A start may have had its turn meanwhile.
+      record.stoppedBy = by;
+      this.hindrances.begin(node, 'down');
+      if (record.state !== 'down') {
+        await this.#containers.control(node, by === 'shutdown' ? 'stop' : 'kill');
+        await this.#until(node, (state) => state === 'down');
+      }
+      await record.judging;
+      if (record.life.staysDown !== 'for good') await whileDown?.();
+    });
   }
 
-  async start(node: NodeId): Promise<void> {
-    const { starts } = this.#process(node);
-    if (this.state(node) !== 'down') return;
-    await this.#containers.control(node, 'start');
-    // Waits for the start, not for the state `running`: the process may already have exited again.
-    await this.#until(node, () => this.starts(node) > starts);
+  /** Does nothing if the node runs, or if its exit has ended the run. */
+  start(node: NodeId): Promise<void> {
+    const record = this.get(node);
+    return this.inTurn(node, async () => {
+      await record.judging;
+      const { state, starts, life } = record;
+      if (state !== 'down' || life.staysDown === 'for good' || this.isClosed) return;
+      await this.#containers.control(node, 'start');
+      // Waits for the start, not for the state `running`: the process may already have exited again.
+      await this.#until(node, () => record.starts > starts);
+    });
   }
 
   async pause(node: NodeId): Promise<void> {
-    if (this.state(node) !== 'running') return;
+    const { state, life } = this.get(node);
+    if (state !== 'running') return;
     await this.#containers.control(node, 'pause');
-    await this.#until(node, (state) => state !== 'running');
+    await this.#until(node, (now) => now !== 'running' || life.isOver === true);
   }
 
   async resume(node: NodeId): Promise<void> {
@@ -140,76 +220,56 @@ export class NodeProcesses {
     await this.#until(node, (state) => state !== 'paused');
   }
 
+  /** Keeps the changes to a node apart. Otherwise it could start on a disk that is being shut down. */
+  inTurn<T>(node: NodeId, action: () => Promise<T>): Promise<T> {
+    const record = this.get(node);
+    const done = record.turn.then(action, action);
+    record.turn = done;
+    return done;
+  }
+
+  /** Starts no more nodes, and resolves when all exits so far are judged, also those not yet reported. */
+  async close(): Promise<void> {
+    this.isClosed = true;
+    if (this.onExit === null) return;
+    const states = await this.#containers.states().catch(() => null);
+    const settle = async ([node, record]: [NodeId, NodeRecord]) => {
+      const { life } = record;
+      if (states?.get(node) === 'down') await this.#until(node, () => life.isOver === true);
+      await record.judging;
+    };
+    await Promise.allSettled([...this.#records].map(settle));
+    this.onExit = null;
+  }
+
+  #beginLife(logSinceMs: number): Life {
+    const isRestart = this.onExit !== null;
+    return { startNs: this.#clock.nowNs(), logSinceMs, isRestart, answeredNs: null };
+  }
+
+  #endLife(record: NodeRecord, end: Exit): void {
+    const { node, code } = end;
+    const { stoppedBy } = record;
+    record.state = 'down';
+    record.lastEnd = end;
+    record.life.isOver = true;
+    this.hindrances.end(node, 'paused');
+    if (this.onExit !== null) this.hindrances.begin(node, 'away');
+    // It may have exited just before it was killed, or have crashed while it shut down.
+    const isAsked =
+      stoppedBy === 'shutdown' ? !(code in CRASH_SIGNALS) : code === SIGKILL_EXIT_CODE;
+    if (stoppedBy !== null && isAsked) this.events.add({ ...end, event: stoppedBy });
+    else if (this.onExit !== null) record.judging = this.onExit(end);
+    else if (!this.isClosed) this.events.add({ ...end, event: 'exit' });
+  }
+
   async #until(node: NodeId, isReached: (state: ContainerState) => boolean): Promise<void> {
-    const deadlineMs = performance.now() + REPORT_TIMEOUT_MS;
+    const deadlineNs = this.#clock.nowNs() + REPORT_TIMEOUT_MS * NS_PER_MS;
     while (!isReached(this.state(node))) {
-      if (performance.now() > deadlineMs) {
+      if (this.#clock.nowNs() > deadlineNs) {
         throw new HarnessError(`Docker did not report the new state of ${this.#names.get(node)}`);
       }
-      await sleep(POLL_MS);
+      await this.#clock.sleep(POLL_MS);
     }
   }
-
-  #process(node: NodeId): NodeProcess {
-    const process = this.#processes.get(node);
-    if (process === undefined) throw new HarnessError(`there is no node ${node}`);
-    return process;
-  }
-}
-
-const EVENT_KINDS = ['start', 'die', 'oom', 'pause', 'unpause'] as const;
-
-/** An event that Docker reports for a container. */
-interface ContainerEvent {
-  readonly kind: (typeof EVENT_KINDS)[number];
-  readonly container: string;
-  readonly service?: string | undefined;
-  /** Only for `die`. */
-  readonly exitCode: number;
-}
-
-/**
- * Reports what happens to a run's containers, in order. Unlike polling, this costs nothing while
- * nothing happens.
- *
- * @param onEnd called if the engine stops reporting
- * @returns a function that stops this
- */
-export function watchContainers(
-  runId: string,
-  onEvent: (event: ContainerEvent) => void,
-  onEnd: () => void,
-): () => void {
-  const fields = [
-    '.Action',
-    '.Actor.Attributes.name',
-    'index .Actor.Attributes "com.docker.compose.service"',
-    '.Actor.Attributes.exitCode',
-  ];
-  const process: ChildProcess = spawn(
-    'docker',
-    [
-      ...['events', '--filter', 'type=container', '--filter', `label=${RUN_LABEL}=${runId}`],
-      ...EVENT_KINDS.flatMap((kind) => ['--filter', `event=${kind}`]),
-      // Includes events from before the engine accepted this request.
-      ...['--since', '5m', '--format', fields.map((field) => `{{${field}}}`).join(' ')],
-    ],
-    // In its own process group, Ctrl-C in a terminal does not reach it.
-    { detached: true, stdio: ['ignore', 'pipe', 'ignore'] },
-  );
-  process.on('error', onEnd);
-  process.on('exit', onEnd);
-  if (process.stdout !== null) {
-    createInterface({ input: process.stdout }).on('line', (line) => {
-      const [kind, container = '', service, exitCode] = line.split(' ');
-      const known = EVENT_KINDS.find((each) => each === kind);
-      if (known !== undefined)
-        onEvent({ kind: known, container, service, exitCode: Number(exitCode) });
-    });
-  }
-  return () => {
-    process.off('exit', onEnd);
-    // The whole group, because `docker` may be a script that starts the real command.
-    killGroup(process);
-  };
 }

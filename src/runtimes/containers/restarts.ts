@@ -1,12 +1,13 @@
 import type { Clock } from '../../base/clock.ts';
 import { advise, type NodeFacts } from '../../base/diagnosis.ts';
-import { HarnessError } from '../../base/errors.ts';
-import { describeStartMoment, mentionsFullDisk } from '../../base/failed-restart.ts';
+import { blameExit, blameFailedRestart } from '../../base/exits/exit-errors.ts';
+import { type ExitFacts, judgeExit } from '../../base/exits/judge-exit.ts';
+import { describeStartMoment } from '../../base/failed-restart.ts';
 import { NS_PER_MS } from '../../base/time.ts';
-import { blameUncaught, findLastWords, findUncaught } from '../../base/uncaught.ts';
+import { findUncaught, readLastWords } from '../../base/uncaught.ts';
 import type { NodeId } from '../../contract/system.ts';
-import { blameFailedRestart, describeLogEnd } from '../remote/log-end.ts';
-import type { Exit, NodeProcesses } from './node-processes.ts';
+import type { Containers } from './engine/containers.ts';
+import type { Exit, Life, NodeProcesses } from './node-processes.ts';
 
 /** The default of `RestartsOptions.restartMs`. */
 const RESTART_TIMEOUT_MS = 10_000;
@@ -17,223 +18,198 @@ const RESTART_TIMEOUT_MS = 10_000;
 const MIN_RECOVERY_MS = 60_000;
 const RECOVERY_STARTS = 3;
 const POLL_MS = 50;
-/** The pause before a service with a restart policy is started again. */
+/** The pause before a node that has exited is started again. */
 const RETRY_MS = 500;
-/** A signal can interrupt a call until the listener has received it. No real disk allows that. */
-const INTERRUPTED = /\bEINTR\b|interrupted system call/i;
 
-/** What is needed to restart nodes as Docker's restart policy would. */
-export interface RestartsOptions {
+/** What is needed to keep the nodes of a running cluster up. */
+export interface RestartsOptions extends Pick<ExitFacts, 'hasListener' | 'allowedExits'> {
   readonly clock: Pick<Clock, 'nowNs' | 'sleep'>;
   /** Service names by node. */
   readonly services: ReadonlyMap<NodeId, string>;
-  /**
-   * Services that Docker would restart when they exit. Some exit until their peers are reachable.
-   */
+  /** Services that Docker would restart when they exit. */
   readonly restarting: ReadonlySet<string>;
   /** How long the whole cluster needed to start. */
   readonly firstStartMs: number;
   /** How long a fault waits for the first answer of a restarted node, if the user can set it. */
   readonly restartMs?: number | undefined;
-  readonly processes: Pick<NodeProcesses, 'start' | 'state'>;
+  /** As `NodeTrace.exitCodes`. */
+  readonly tracedCodes?: readonly number[] | undefined;
+  /** Set if any majority of these nodes must serve. */
+  readonly voters?: readonly NodeId[] | undefined;
+  readonly processes: NodeProcesses;
+  readonly containers: Pick<Containers, 'readLog' | 'readExitMs'>;
   ask(node: NodeId): Promise<{ readonly isServing: boolean; readonly isAnswering: boolean }>;
-  /** Whether a fault is in force that may keep any node from starting, such as a partition. */
-  hasExcuse(): boolean;
-  /** Whether the nodes' crash points are watched. */
-  readonly hasListener?: boolean;
+  /** Whether a fault has made a sync of the node's last process fail. */
+  hasFailedSync(node: NodeId): Promise<boolean>;
   inspect(node: NodeId): NodeFacts;
-  readLog(node: NodeId): Promise<readonly string[]>;
   fail(error: Error): void;
 }
 
-/** The latest restart of a node. */
-interface Restart {
-  /** Whether all faults had healed, so that the node has no excuse. */
-  readonly isHealed: boolean;
-  readonly startNs: number;
-  /** When it first accepted connections; null if it has not yet. */
-  servingNs: number | null;
-  /** When it first answered. Many stores open their port before they read their disk. */
-  answeredNs: number | null;
-  exitCode: number | null;
-}
-
 /**
- * Starts nodes again after faults, and decides who is to blame when one exits. A node may refuse to
- * start while it cannot reach its peers. It then stays down, and gets another try when all faults
- * have healed.
+ * Starts nodes again: after a fault, and when the excuse for an exit has ended. An exit without an
+ * excuse ends the run, and its node stays down, so that its files and its log are those of the exit.
  */
 export class Restarts {
   readonly #options: RestartsOptions;
   readonly #restartMs: number;
-  readonly #restarts = new Map<NodeId, Restart>();
-  /** The nodes whose files were damaged, and how each last ended by itself. They may stay down. */
-  readonly damaged: Map<NodeId, string | null> = new Map();
+  #healedNs = Infinity;
 
   constructor(options: RestartsOptions) {
     this.#options = options;
     this.#restartMs = options.restartMs ?? RESTART_TIMEOUT_MS;
+    options.processes.onExit = (exit) => this.#judge(exit).catch(options.fail);
   }
 
   /** Resolves when the node answers, has exited, or is slow. */
-  async restart(node: NodeId, isHealed: boolean): Promise<void> {
-    await this.#start(node, isHealed);
-    await this.#follow(node, 'isAnswering', this.#restartMs, { stopped: false });
+  async restart(node: NodeId): Promise<void> {
+    const { processes, clock } = this.#options;
+    await processes.start(node);
+    const { life } = processes.get(node);
+    const endNs = clock.nowNs() + this.#restartMs * NS_PER_MS;
+    while (clock.nowNs() < endNs && !processes.isClosed) {
+      await this.#ask(node);
+      if (life.answeredNs !== null || life.isOver) return;
+      await clock.sleep(POLL_MS);
+    }
   }
 
-  /**
-   * After all faults have healed: waits for the nodes that are still starting, and reports those
-   * that never serve.
-   */
+  /** After all faults have healed: starts the nodes that are down. */
+  async restartAll(): Promise<void> {
+    const { processes, services, clock } = this.#options;
+    this.#healedNs = clock.nowNs();
+    const down = [...services.keys()].filter((node) => processes.state(node) === 'down');
+    await Promise.all(down.map((node) => this.restart(node)));
+  }
+
+  /** After that: waits for the nodes that are still starting, and reports those that never serve. */
   async waitForAll(stop: { readonly stopped: boolean }): Promise<void> {
-    const { firstStartMs, restartMs, services, inspect, readLog, fail } = this.#options;
+    const { firstStartMs, services, processes, clock, fail } = this.#options;
     const limitMs = Math.max(MIN_RECOVERY_MS, this.#restartMs, RECOVERY_STARTS * firstStartMs);
-    const wait = async ([node, { isHealed }]: [NodeId, Restart]) => {
-      if (!isHealed) await this.#start(node, true);
-      if ((await this.#follow(node, 'isServing', limitMs, stop)) !== 'late') return;
-      const exitCode = this.#restarts.get(node)?.exitCode ?? null;
-      const what =
-        exitCode === null ? 'did not open its port' : `kept exiting with code ${exitCode}`;
-      const when = `for ${Math.round(limitMs / 1000)} s after all faults had healed`;
-      // Only a store of the user's has this timeout.
-      const fix =
-        exitCode === null && restartMs !== undefined ? advise(inspect(node), 'restart') : '';
-      const end = {
-        what: `${services.get(node)} ${what} ${when}`,
-        hasExited: exitCode !== null,
-        advice: fix.trim(),
-      };
-      fail(blameFailedRestart(node, end, await readLog(node)));
+    const endNs = clock.nowNs() + limitMs * NS_PER_MS;
+    const wait = async (node: NodeId) => {
+      const record = processes.get(node);
+      const isDue = ({ isOver, isRestart, hasServed, staysDown }: Life) =>
+        isOver ? !staysDown : isRestart && !hasServed;
+      while (!record.isDamaged && isDue(record.life) && !stop.stopped) {
+        if (clock.nowNs() >= endNs) return fail(await this.#blameLateNode(node, limitMs));
+        await this.#ask(node);
+        await clock.sleep(POLL_MS);
+      }
     };
-    const isDue = (node: NodeId) => this.#isStarting(node) && !this.damaged.has(node);
-    await Promise.all([...this.#restarts].filter(([node]) => isDue(node)).map(wait));
+    await Promise.all([...services.keys()].map(wait));
   }
 
   /** Must be called whenever a node is seen to accept connections. */
   noteServing(node: NodeId): void {
-    const restart = this.#restarts.get(node);
-    const nowNs = this.#options.clock.nowNs();
+    const { processes, clock } = this.#options;
+    const { life } = processes.get(node);
     // Until then, `restart` asks the node itself, and others may know only the ports of its earlier
     // process.
-    if (restart === undefined || nowNs - restart.startNs < this.#restartMs * NS_PER_MS) return;
-    restart.servingNs ??= nowNs;
-    restart.answeredNs ??= nowNs;
+    if (clock.nowNs() - life.startNs >= this.#restartMs * NS_PER_MS) this.#noteAnswer(node, life);
   }
 
-  /** Must be called for each node that exits although nobody stopped it. */
-  async onExit(exit: Exit): Promise<void> {
-    const { node, exitCode } = exit;
-    const { clock, services, readLog, fail } = this.#options;
-    if (this.damaged.has(node) && !isKilledByMachine(exit)) {
-      const words = findLastWords(await readLog(node), exitCode);
-      this.damaged.set(node, `it exited with code ${exitCode}${words}`);
+  async #ask(node: NodeId): Promise<void> {
+    const { life } = this.#options.processes.get(node);
+    const { isServing, isAnswering } = await this.#options.ask(node);
+    life.hasServed ||= isServing;
+    if (isAnswering) this.#noteAnswer(node, life);
+  }
+
+  #noteAnswer(node: NodeId, life: Life): void {
+    if (life.isOver) return;
+    life.hasServed = true;
+    life.answeredNs ??= this.#options.clock.nowNs();
+    this.#options.processes.hindrances.end(node, 'away');
+  }
+
+  async #judge(exit: Exit): Promise<void> {
+    const { processes, services, fail } = this.#options;
+    const { node, code } = exit;
+    const record = processes.get(node);
+    const { life } = record;
+    const { facts, when, exitNs } = await this.#gatherFacts(exit);
+    const judgement = judgeExit(facts);
+    const lastWords = readLastWords(facts.log, code);
+    record.lastExit = { code, lastWords, log: facts.log, atNs: exitNs };
+    processes.events.add({ ...exit, event: 'exit', atNs: exitNs, judgement, lastWords });
+    if (judgement.kind !== 'excused') {
+      life.staysDown = 'for good';
+      return fail(blameExit({ node, name: services.get(node) ?? '' }, facts, judgement, when));
+    }
+    const { why } = judgement;
+    if (why === 'damage' || why === 'trace') {
+      life.staysDown = 'until asked';
       return;
     }
-    const restart = this.#restarts.get(node);
-    const answeredNs = restart?.answeredNs ?? null;
-    const when =
-      restart === undefined || isKilledByMachine(exit)
-        ? null
-        : describeStartMoment(
-            answeredNs === null ? null : (clock.nowNs() - answeredNs) / NS_PER_MS,
-          );
-    if (restart !== undefined && when !== null) {
-      restart.exitCode = exitCode;
-      if (this.#isRetried(node) || (!restart.isHealed && !this.#canReachPeers(node))) return;
-    }
-    const name = services.get(node) ?? '';
-    const lines = await readLog(node);
-    const log = describeLogEnd(lines);
-    if (this.#options.hasListener && INTERRUPTED.test(log)) {
-      const why =
-        "splitbrain's listener for crash points lets a signal do that to a call to the disk";
-      return fail(new HarnessError(`${name} exited after an interrupted call, and ${why}. ${log}`));
-    }
-    if (when === null) return fail(blameExit(exit, name, lines));
-    const end = { what: `${name} exited with code ${exitCode} ${when}`, hasExited: true };
-    fail(blameFailedRestart(node, end, lines));
-  }
-
-  async #start(node: NodeId, isHealed: boolean, exitCode: number | null = null): Promise<void> {
-    const { processes, clock } = this.#options;
-    if (processes.state(node) !== 'down') return;
-    this.#restarts.set(node, {
-      isHealed,
-      startNs: clock.nowNs(),
-      servingNs: null,
-      answeredNs: null,
-      exitCode,
+    // Otherwise nodes that keep exiting could excuse each other for ever.
+    if (why === 'peers' && life.startNs >= this.#healedNs) processes.hindrances.end(node, 'away');
+    const isWaiting = why === 'peers' || why === 'disk';
+    this.#restartWhen(node, () => !isWaiting || facts.isOver()).catch((error) => {
+      if (!processes.isClosed) fail(error);
     });
-    await processes.start(node);
   }
 
-  async #follow(
-    node: NodeId,
-    need: 'isServing' | 'isAnswering',
-    limitMs: number,
-    stop: { readonly stopped: boolean },
-  ): Promise<'over' | 'late'> {
-    const { clock, processes, ask } = this.#options;
-    const endNs = clock.nowNs() + limitMs * NS_PER_MS;
-    while (clock.nowNs() < endNs) {
-      const answer = await ask(node);
-      const restart = this.#restarts.get(node);
-      if (restart === undefined) return 'over';
-      if (answer.isServing) restart.servingNs ??= clock.nowNs();
-      if (answer.isAnswering) restart.answeredNs ??= clock.nowNs();
-      if (answer[need] || stop.stopped) return 'over';
-      const isDown = processes.state(node) === 'down';
-      if (isDown && !this.#isRetried(node)) return 'over';
-      await clock.sleep(isDown ? RETRY_MS : POLL_MS);
-      if (isDown) await this.#start(node, restart.isHealed, restart.exitCode);
+  async #gatherFacts({ node, code, atNs: heardNs, logMs }: Exit) {
+    const { processes, containers, services, restarting, voters } = this.#options;
+    const { hasListener, allowedExits, tracedCodes } = this.#options;
+    const { life, isDamaged, isRemoved } = processes.get(node);
+    const { startNs, answeredNs, isRestart } = life;
+    const [log, exitMs, hasFailedSync] = await Promise.all([
+      containers.readLog(node, life.logSinceMs),
+      containers.readExitMs(node),
+      this.#options.hasFailedSync(node),
+    ]);
+    // A busy engine needs seconds to report an exit.
+    const exitNs = Math.max(startNs, heardNs - Math.round((logMs - (exitMs ?? logMs)) * NS_PER_MS));
+    const servedMs = answeredNs === null ? null : Math.max(0, exitNs - answeredNs) / NS_PER_MS;
+    const when = isRestart ? describeStartMoment(servedMs) : null;
+    const isStarting = when !== null;
+    const lifetime = { startNs, exitNs, heardNs };
+    const hindered = processes.hindrances.find(node, lifetime, isStarting ? undefined : voters);
+    const facts = {
+      code,
+      log,
+      uncaught: findUncaught(log, code),
+      isStarting,
+      isRetried: isRestart && !life.hasServed && restarting.has(services.get(node) ?? ''),
+      isOutOfMemory: life.isOutOfMemory,
+      isStoppedFromOutside: life.isStoppedFromOutside,
+      isTraced: tracedCodes?.includes(code),
+      hasListener,
+      isDamaged,
+      isRemoved,
+      allowedExits,
+      ...hindered,
+      ...(hasFailedSync && { isKeptFromDisk: true }),
+    };
+    return { facts, when, exitNs };
+  }
+
+  /** Gives up if a fault takes the node over, because that fault starts it when it ends. */
+  async #restartWhen(node: NodeId, isExcuseOver: () => boolean): Promise<void> {
+    const { processes, clock } = this.#options;
+    const record = processes.get(node);
+    const { life } = record;
+    await clock.sleep(RETRY_MS);
+    while (record.life === life && record.stoppedBy === null && !processes.isClosed) {
+      if (isExcuseOver() || clock.nowNs() >= this.#healedNs) return await this.restart(node);
+      await clock.sleep(POLL_MS);
     }
-    return 'late';
   }
 
-  #isStarting(node: NodeId): boolean {
-    return this.#restarts.get(node)?.servingNs === null;
+  async #blameLateNode(node: NodeId, limitMs: number): Promise<Error> {
+    const { processes, containers, services, restartMs, inspect } = this.#options;
+    const { life, lastExit } = processes.get(node);
+    const name = services.get(node);
+    const when = `for ${Math.round(limitMs / 1000)} s after all faults had healed`;
+    if (lastExit !== null && lastExit.atNs >= this.#healedNs) {
+      const { code, log } = lastExit;
+      const what = `${name} kept exiting with code ${code} ${when}`;
+      return blameFailedRestart(node, { what, code, hasExited: true }, log);
+    }
+    // Only a store of the user's has this timeout.
+    const advice = restartMs === undefined ? '' : advise(inspect(node), 'restart').trim();
+    const end = { what: `${name} did not open its port ${when}`, hasExited: false, advice };
+    return blameFailedRestart(node, end, await containers.readLog(node, life.logSinceMs));
   }
-
-  #isRetried(node: NodeId): boolean {
-    const { restarting, services } = this.#options;
-    return this.#isStarting(node) && restarting.has(services.get(node) ?? '');
-  }
-
-  #canReachPeers(node: NodeId): boolean {
-    const { services, processes, hasExcuse } = this.#options;
-    const isUp = (peer: NodeId) => processes.state(peer) === 'running' && !this.#isStarting(peer);
-    return (
-      !hasExcuse() &&
-      [...services.keys()].every((peer) => peer === node || isUp(peer) || this.damaged.has(peer))
-    );
-  }
-}
-
-export const SIGKILL_EXIT_CODE: number = 137;
-
-/** Whether the kernel or somebody else killed the node, which says nothing about the store. */
-function isKilledByMachine({ exitCode, isOutOfMemory }: Exit): boolean {
-  return isOutOfMemory || exitCode === SIGKILL_EXIT_CODE;
-}
-
-/** The error for a node that exited although nobody stopped it. */
-function blameExit(exit: Exit, name: string, lines: readonly string[]): Error {
-  const { node, exitCode, isOutOfMemory } = exit;
-  const log = describeLogEnd(lines);
-  if (isOutOfMemory) {
-    return new HarnessError(
-      `${name} ran out of memory and was killed. Raise its memory limit. ${log}`,
-    );
-  }
-  // This run kills nodes too, but does not report them as unexpected exits.
-  if (exitCode === SIGKILL_EXIT_CODE) {
-    return new HarnessError(
-      `${name} was killed from outside, most likely because this machine ran out of memory. ${log}`,
-    );
-  }
-  const uncaught = lines.some(mentionsFullDisk) ? null : findUncaught(lines, exitCode);
-  return (
-    (uncaught && blameUncaught(node, name, uncaught)) ??
-    new HarnessError(`${name} exited unexpectedly with code ${exitCode}. ${log}`)
-  );
 }

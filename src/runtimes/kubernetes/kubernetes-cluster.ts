@@ -4,6 +4,7 @@ import type { SessionOptions } from '../../../workloads/workload.ts';
 import type { Clock } from '../../base/clock.ts';
 import { advise, describeNode, type NodeFacts } from '../../base/diagnosis.ts';
 import { HarnessError, UsageError } from '../../base/errors.ts';
+import type { LifeEvents } from '../../base/exits/life-events.ts';
 import { clientHostOf } from '../../base/network.ts';
 import { OfferedRequests } from '../../base/offered-requests.ts';
 import { RealClock } from '../../base/real-clock.ts';
@@ -30,6 +31,7 @@ import { PodWatch } from './api/pod-watch.ts';
 import { findStoreFiles, requireSafeFiles } from './files/find-files.ts';
 import type { KubernetesStore } from './kubernetes-store.ts';
 import { Links } from './links.ts';
+import { PodExits } from './pod-exits.ts';
 import { PodNode } from './pod-node.ts';
 import { POD_FAULTS, type PodFault, requirePermission } from './survey.ts';
 
@@ -48,6 +50,8 @@ export class KubernetesCluster implements Cluster {
   readonly nodes: readonly NodeId[];
   readonly failure: Promise<Error>;
   readonly ownFaults: RemoteOwnFaults | undefined;
+  readonly lives: LifeEvents;
+  readonly #exits: PodExits;
   readonly #config: ClusterConfig;
   readonly #store: KubernetesStore;
   readonly #clients: ClientFactory;
@@ -84,13 +88,21 @@ export class KubernetesCluster implements Cluster {
       };
     });
     const owner = this.#faults.length === 0 ? null : randomUUID();
+    this.#exits = new PodExits({
+      clock: this.clock,
+      store,
+      hasFaults: (config.faults ?? []).length > 0,
+      fail: this.#fail,
+    });
+    this.lives = this.#exits.events;
     for (const node of this.nodes) this.#pods.set(node, this.#makeNode(node, owner));
     const hosts = Array.from({ length: config.clients }, (_, i) => clientHostOf(i));
     this.#links = new Links(this.#pods, hosts);
     this.#watch = new PodWatch(this.#kubectl, () => this.#followPods());
     this.#observer = this.#makeObserver();
     this.ownFaults =
-      clients.faults && new RemoteOwnFaults(clients.faults, (node) => this.#findPlace(node));
+      clients.faults &&
+      new RemoteOwnFaults(clients.faults, (node) => this.#findPlace(node), this.#exits.hindrances);
   }
 
   /** @throws UsageError if the namespace, the pods or the user's rights do not allow the run */
@@ -148,10 +160,12 @@ export class KubernetesCluster implements Cluster {
     const pod = this.#getNode(node);
     const { uid, graceMs } = pod;
     const beganMs = performance.now();
+    this.#exits.hindrances.begin(node, 'down');
     await pod.delete();
     await this.#waitUntil(() => pod.uid !== uid || pod.state === 'down', graceMs);
     const end = performance.now() - beganMs < graceMs ? 'exited' : 'killed';
     await this.#waitUntil(() => pod.uid !== uid, graceMs);
+    this.#exits.hindrances.end(node, 'down');
     this.#restarting.add(node);
     await this.#waitForStart(pod);
     return end;
@@ -165,16 +179,19 @@ export class KubernetesCluster implements Cluster {
 
   async pause(node: NodeId): Promise<void> {
     this.#requireFault('pause');
+    this.#exits.hindrances.begin(node, 'paused');
     await this.#getNode(node).setPaused(true);
   }
 
   async resume(node: NodeId): Promise<void> {
     await this.#getNode(node).setPaused(false);
+    this.#exits.hindrances.end(node, 'paused');
   }
 
   async block(links: readonly Link[]): Promise<void> {
     this.#requireFault('partition');
     this.#links.set(links, 'cut');
+    this.#exits.hindrances.cut(links, 'block');
     await this.#renewFaults();
   }
 
@@ -182,6 +199,7 @@ export class KubernetesCluster implements Cluster {
   async unblock(links: readonly Link[]): Promise<void> {
     this.#links.set(links, 'heal');
     await this.#renewFaults();
+    this.#exits.hindrances.join(links, 'block');
   }
 
   readonly powerCut: () => Promise<void> = refuse('power-cut');
@@ -194,6 +212,7 @@ export class KubernetesCluster implements Cluster {
   async heal(): Promise<void> {
     this.#links.healAll();
     await Promise.all(this.nodes.map((node) => this.resume(node)));
+    this.#exits.hindrances.joinAll();
     await Promise.all(this.nodes.map((node) => this.restart(node)));
     await this.ownFaults?.healAll();
   }
@@ -226,8 +245,10 @@ export class KubernetesCluster implements Cluster {
 
   async observe(hasTraffic = false, hasState = false): Promise<readonly Observation[]> {
     const seen = await this.#observer.observe(hasTraffic, hasState);
-    for (const node of this.#restarting) {
-      if (this.#getNode(node).state === 'listening') this.#restarting.delete(node);
+    for (const [node, { state }] of this.#pods) {
+      if (state !== 'listening') continue;
+      this.#restarting.delete(node);
+      this.#exits.noteServing(node);
     }
     return seen;
   }
@@ -260,9 +281,11 @@ export class KubernetesCluster implements Cluster {
     const addresses = served.map((node) => this.#getAddress('control', node));
     await this.#clients.setUpStore?.(addresses, signal, { inspect: () => this.inspect() });
     await this.#waitForNodes('isAnswering');
+    this.#exits.isJudging = true;
   }
 
   async #stop(): Promise<void> {
+    if (this.#exits.isJudging) await this.#exits.close();
     this.#abort.abort(new HarnessError('the cluster was stopped while it was starting'));
     await this.#starting?.catch(() => {});
     clearInterval(this.#logTimer);
@@ -332,6 +355,7 @@ export class KubernetesCluster implements Cluster {
       owner,
       logFile: join(this.#config.nodesFolder, `${node}.log`),
       onMaskedLine: this.#config.onMaskedLine,
+      onChange: (change) => this.#exits.note(node, this.#getNode(node), change),
       listPeers: () => this.#links.listPeers(node),
       fail: this.#fail,
     });

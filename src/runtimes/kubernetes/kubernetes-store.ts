@@ -16,5 +16,9 @@ export interface KubernetesStore extends WithRoles {
   readonly nodes: readonly string[];
   /** The port on which a pod serves clients. */
   readonly port: number;
+  /** As in `splitbrain.yaml`. */
+  readonly allowedExits?: readonly string[] | undefined;
+  /** Whether any majority of the nodes must serve. */
+  readonly servesWithMajority?: boolean | undefined;
   readonly timeouts: Timeouts;
 }

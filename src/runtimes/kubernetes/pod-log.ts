@@ -1,14 +1,17 @@
 import { createWriteStream, type WriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
+import { describeLogEnd } from '../../base/exits/exit-errors.ts';
 import { linkLog } from '../../base/link-log.ts';
 import { createMask, rememberSecrets, type Secret } from '../../base/secrets.ts';
 import { SEARCHED_LINES } from '../../base/uncaught.ts';
+import { within } from '../../base/within.ts';
 import type { ClusterConfig } from '../../contract/system.ts';
-import { describeLogEnd } from '../remote/log-end.ts';
 import type { Kubectl, Stream } from './api/kubectl.ts';
 
 /** So many lines from before the run are saved. */
 const TAIL_LINES = 20;
+/** How long the last lines of a container may need to arrive after its exit. */
+const LAST_LINES_MS = 2000;
 
 /** Saves what a node prints while it does, because the log of a deleted pod is gone. */
 export class PodLog {
@@ -16,7 +19,7 @@ export class PodLog {
   readonly #pod: string;
   readonly #file: WriteStream;
   readonly #onMaskedLine: ClusterConfig['onMaskedLine'];
-  readonly #tail: string[] = [];
+  readonly #tail: { readonly timeMs: number; readonly text: string }[] = [];
   #stream: Stream | null = null;
   #hasFollowed = false;
   /** The time of the last line, as Kubernetes wrote it. */
@@ -61,7 +64,7 @@ export class PodLog {
       const saved = `${time} ${text}`;
       if (saved !== line) this.#onMaskedLine?.(saved, line);
       this.#file.write(`${saved}\n`);
-      this.#tail.push(text);
+      this.#tail.push({ timeMs: Date.parse(time), text });
       this.#tail.splice(0, this.#tail.length - SEARCHED_LINES);
     });
     void this.#stream.ended.then(() => {
@@ -71,11 +74,21 @@ export class PodLog {
 
   /** The last lines, with a sentence that introduces them. */
   describe(): string {
-    return describeLogEnd(this.#tail);
+    return describeLogEnd(this.lastLines);
   }
 
   get lastLines(): readonly string[] {
-    return this.#tail;
+    return this.#tail.map(({ text }) => text);
+  }
+
+  /** The last lines of a container that has just ended. Both times are rounded down to seconds. */
+  async readLife(
+    startMs: number,
+    exitMs: number,
+  ): Promise<{ lines: readonly string[]; lastMs: number }> {
+    if (this.#stream !== null) await within(this.#stream.ended, LAST_LINES_MS).catch(() => {});
+    const own = this.#tail.filter(({ timeMs }) => timeMs >= startMs && timeMs < exitMs + 1000);
+    return { lines: own.map(({ text }) => text), lastMs: own.at(-1)?.timeMs ?? 0 };
   }
 
   async close(): Promise<void> {

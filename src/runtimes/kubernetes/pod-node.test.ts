@@ -24,7 +24,7 @@ const BACK_OFF = { state: { waiting: { reason: 'CrashLoopBackOff' } } };
 function startNode(listEvents = async () => ({ items: [KILLED, SIDECAR_KILLED] })): PodNode {
   const kubectl = Object.assign(new FakeKubectl(), { request: listEvents, path: String });
   const store = { nodes: ['db-0'], port: 80, kubernetes: { connect: 'forward' } };
-  const options = { kubectl, store, node: 1, owner: null, logFile: devNull };
+  const options = { kubectl, store, node: 1, owner: null, logFile: devNull, onChange: () => {} };
   const node = new PodNode(options as unknown as PodNodeOptions);
   onTestFinished(() => node.close());
   node.update(makePod(running('a')));
@@ -63,7 +63,7 @@ test('a pod that is deleted does not count as a restart of its container', () =>
 test("long values of the pod's environment are masked in its log, but not the names of pods", () => {
   const kubectl = new FakeKubectl();
   const store = { nodes: ['my-store-0'], port: 80, kubernetes: { connect: 'forward' } };
-  const options = { kubectl, store, node: 1, owner: null, logFile: devNull };
+  const options = { kubectl, store, node: 1, owner: null, logFile: devNull, onChange: () => {} };
   const node = new PodNode(options as unknown as PodNodeOptions);
   onTestFinished(() => node.close());
   const env = [

@@ -1,14 +1,15 @@
 import { Socket } from 'node:net';
 import { advise, describeNode, type NodeFacts } from '../../base/diagnosis.ts';
 import { HarnessError } from '../../base/errors.ts';
+import { blameFailedRestart } from '../../base/exits/exit-errors.ts';
 import { getPort } from '../../base/roles.ts';
 import type { ClusterConfig, NodeId } from '../../contract/system.ts';
-import { blameFailedRestart } from '../remote/log-end.ts';
 import type { NodeState } from '../remote/observer.ts';
 import { Agent } from './agent/agent.ts';
 import type { Peer } from './agent/rules.ts';
 import { type Kubectl, KubectlError } from './api/kubectl.ts';
 import {
+  type ContainerState,
   type ContainerStatus,
   type EventList,
   findStoreContainer,
@@ -28,6 +29,12 @@ function connectUnwatched(host: string, port: number): Socket {
   return Reflect.apply(connect, new Socket(), [{ host, port }]).setNoDelay();
 }
 
+/** The store's container has started or ended. Whoever deletes its pod causes a `shutdown`. */
+export interface PodChange {
+  readonly event: 'start' | 'crash' | 'shutdown' | 'exit';
+  readonly termination?: ContainerState['terminated'];
+}
+
 /** What is needed to use one pod as a node. */
 export interface PodNodeOptions {
   readonly kubectl: Kubectl;
@@ -38,6 +45,7 @@ export interface PodNodeOptions {
   /** Identifies the run to agents. Null if it injects no faults, so that pods get no agent. */
   readonly owner: string | null;
   listPeers(): readonly Peer[];
+  onChange(change: PodChange): void;
   fail(error: Error): void;
 }
 
@@ -110,6 +118,7 @@ export class PodNode {
 
   /** @param pod the one that has the node's name now */
   update(pod: Pod | null): void {
+    const wasCrashed = this.#isCrashed;
     const isReplaced = pod?.metadata.uid !== this.#pod?.metadata.uid;
     if (isReplaced) {
       this.#agent?.close();
@@ -120,8 +129,12 @@ export class PodNode {
     const container = this.#isRunning ? this.#status?.containerID : undefined;
     const isDeleted =
       isReplaced || this.#isCrashed || pod?.metadata.deletionTimestamp !== undefined;
-    if (this.#container !== undefined && container !== this.#container && !isDeleted)
-      this.#exits += 1;
+    if (this.#container !== undefined && container !== this.#container && !wasCrashed) {
+      if (!isDeleted) this.#exits += 1;
+      this.#options.onChange(
+        isDeleted ? { event: 'shutdown' } : { event: 'exit', termination: this.#findExit() },
+      );
+    }
     if (this.#exits > 0 && this.hasExited) {
       this.#lastWaitingReason = this.#status?.state?.waiting?.reason ?? this.#lastWaitingReason;
     }
@@ -129,7 +142,10 @@ export class PodNode {
     this.#container = container;
     this.#forward?.close();
     this.#forward = null;
-    if (container !== undefined) this.starts += 1;
+    if (container !== undefined) {
+      this.starts += 1;
+      this.#options.onChange({ event: 'start' });
+    }
     this.followLog();
   }
 
@@ -166,6 +182,7 @@ export class PodNode {
    * The caller must renew the faults of all nodes.
    */
   crash(): void {
+    if (this.state !== 'down') this.#options.onChange({ event: 'crash' });
     this.#isCrashed = this.#pod !== null;
     this.#isPaused = false;
   }
@@ -237,15 +254,20 @@ export class PodNode {
     const { facts } = this;
     const code = facts.restarts || this.hasExited ? this.#findExit()?.exitCode : undefined;
     // Events may be an hour old, so the last exit must look like the answer to a signal.
-    if (this.#pod === null || code === undefined || (code > 0 && code <= 128)) return facts;
+    if (code === undefined || (code > 0 && code <= 128)) return facts;
+    return { ...facts, failedProbe: await this.findFailedProbe() };
+  }
+
+  /** The probe for which the kubelet has last killed the store in this pod. */
+  async findFailedProbe(): Promise<string | undefined> {
+    if (this.#pod === null) return undefined;
     const { kubectl } = this.#options;
     const container = findStoreContainer(this.#pod.spec, this.port).name;
     const path = `events?fieldSelector=involvedObject.uid=${this.#pod.metadata.uid},reason=Killing`;
     const events = await kubectl.request<EventList>('get', kubectl.path(path)).catch(() => null);
-    const failedProbe = events?.items
+    return events?.items
       .map(({ message = '' }) => /^Container (\S+) failed (\w+) probe/.exec(message))
       .findLast((match) => match?.[1] === container)?.[2];
-    return { ...facts, failedProbe };
   }
 
   /** It is a finding about the store only if Kubernetes has given it all that it needs. */

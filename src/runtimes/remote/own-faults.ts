@@ -1,4 +1,5 @@
 import { messageOf } from '../../base/errors.ts';
+import type { Hindrances } from '../../base/exits/hindrances.ts';
 import { within } from '../../base/within.ts';
 import type { ClientFaults, FaultPlace } from '../../contract/client-factory.ts';
 import type { OwnFaultResult, OwnFaults, UnfinishedFault } from '../../contract/own-faults.ts';
@@ -22,18 +23,19 @@ interface Injection {
 export class RemoteOwnFaults implements OwnFaults {
   readonly #faults: ClientFaults;
   readonly #findPlace: (node: NodeId) => FaultPlace | null;
+  readonly #hindrances: Hindrances | undefined;
   readonly #open = new Set<Injection>();
   readonly #unfinished = new Set<Injection>();
 
   /** @param findPlace null if the node does not listen. A paused one would act when it resumes */
-  constructor(faults: ClientFaults, findPlace: (node: NodeId) => FaultPlace | null) {
+  constructor(
+    faults: ClientFaults,
+    findPlace: (node: NodeId) => FaultPlace | null,
+    hindrances?: Hindrances,
+  ) {
+    this.#hindrances = hindrances;
     this.#faults = faults;
     this.#findPlace = findPlace;
-  }
-
-  /** Whether one is in force that may keep a node from starting. */
-  get isAnyLasting(): boolean {
-    return [...this.#open].some(({ name }) => this.#faults.isLasting(name));
   }
 
   async inject(name: string, node: NodeId): Promise<OwnFaultResult> {
@@ -42,6 +44,7 @@ export class RemoteOwnFaults implements OwnFaults {
       return { hadEffect: false, evidence: 'the node was down or paused', isLasting: false };
     }
     const isLasting = this.#faults.isLasting(name);
+    if (isLasting) this.#hindrances?.begin(node, `own ${name}`);
     const injecting = this.#faults.call('inject', name, place);
     const injected = injecting.catch(() => {});
     this.#open.add({ name, node, injected, isDue: false, reason: '' });
@@ -90,6 +93,7 @@ export class RemoteOwnFaults implements OwnFaults {
         await this.#limit(this.#faults.call('heal', one.name, place));
       }
       this.#open.delete(one);
+      this.#hindrances?.end(one.node, `own ${one.name}`);
     } catch (error) {
       one.reason = describeFailure(step, error);
     }

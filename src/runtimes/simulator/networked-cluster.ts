@@ -1,3 +1,4 @@
+import type { Hindrances } from '../../base/exits/hindrances.ts';
 import type { Link } from '../../base/network.ts';
 import type { Situations } from '../../contract/situations.ts';
 import type { Loss } from '../../contract/system.ts';
@@ -6,6 +7,8 @@ import type { Probes } from './probes.ts';
 
 /** The faults of links, for every cluster whose messages pass through a `SimNetwork`. */
 export abstract class NetworkedCluster {
+  /** Set if its nodes may exit when they are cut off. @internal */
+  protected readonly hindrances: Hindrances | undefined;
   protected abstract readonly network: SimNetwork;
   protected abstract readonly probes: Probes;
 
@@ -14,10 +17,12 @@ export abstract class NetworkedCluster {
   }
 
   async block(links: readonly Link[]): Promise<void> {
+    this.hindrances?.cut(links, 'block');
     this.network.block(links);
   }
 
   async unblock(links: readonly Link[], jitterMs = 0): Promise<void> {
+    this.hindrances?.join(links, 'block', jitterMs);
     this.network.unblock(links, jitterMs);
   }
 
@@ -30,18 +35,22 @@ export abstract class NetworkedCluster {
   }
 
   async hold(links: readonly Link[]): Promise<void> {
+    this.hindrances?.cut(links, 'hold');
     this.network.hold(links);
   }
 
   async release(links: readonly Link[], jitterMs = 0): Promise<void> {
+    this.hindrances?.join(links, 'hold', jitterMs);
     this.network.release(links, jitterMs);
   }
 
   async holdType(links: readonly Link[], type: string): Promise<void> {
+    this.hindrances?.cut(links, `hold ${type}`);
     this.network.holdType(links, type);
   }
 
   async releaseType(links: readonly Link[], type: string, jitterMs = 0): Promise<void> {
+    this.hindrances?.join(links, `hold ${type}`, jitterMs);
     this.network.releaseType(links, type, jitterMs);
   }
 
@@ -50,6 +59,7 @@ export abstract class NetworkedCluster {
   }
 
   async disturb(links: readonly Link[], loss: Loss | null): Promise<void> {
+    this.hindrances?.[loss?.dropPercent ? 'cut' : 'join'](links, 'loss');
     this.network.disturb(links, loss);
   }
 }

@@ -116,6 +116,13 @@ export class NodeLog {
     return uncaught ? `: ${uncaught.reason}` : findLastWords(this.#lines, code);
   }
 
+  /** The last lines since the start. One that says that the disk is full stays, however old it is. */
+  get lines(): readonly string[] {
+    this.#splitter.end();
+    const [full, lines] = [this.#fullDisk, this.#lines];
+    return full === undefined || lines.includes(full) ? lines : [full, ...lines];
+  }
+
   /** Whether a line since the start says that the disk is full, however much of it is shown. */
   get hasFullDisk(): boolean {
     return this.#fullDisk !== undefined;

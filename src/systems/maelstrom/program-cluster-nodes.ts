@@ -1,9 +1,15 @@
 import type { Scheduler } from '../../base/clock.ts';
 import type { DiskProblem } from '../../base/disk-problem.ts';
 import { HarnessError } from '../../base/errors.ts';
+import { blameExit } from '../../base/exits/exit-errors.ts';
+import { Hindrances } from '../../base/exits/hindrances.ts';
+import { judgeExit } from '../../base/exits/judge-exit.ts';
+import { LifeEvents } from '../../base/exits/life-events.ts';
 import { describeStartMoment } from '../../base/failed-restart.ts';
 import { type NodeId, nodeName } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
+import { NS_PER_MS } from '../../base/time.ts';
+import { readLastWords } from '../../base/uncaught.ts';
 import type { ProcessEvent } from '../../contract/node-files.ts';
 import type { DiskMoment } from '../../runtimes/simulator/ambush.ts';
 import {
@@ -20,6 +26,9 @@ import { setupRequests } from './operations.ts';
 import { listNodeNames, sortNodeNames } from './program-definition.ts';
 import { ProgramNode } from './program-node.ts';
 import type { ProgramWatch } from './raft-watch.ts';
+
+/** How often a node that has exited looks whether its excuse has ended. */
+const RETRY_NS = 100 * NS_PER_MS;
 
 /** Where the programs run. */
 export interface ProgramRuntime {
@@ -59,6 +68,13 @@ export class ClusterNodes {
   readonly refusals: Set<string> = new Set();
   /** The nodes whose files were damaged, and how each last ended by itself. They may stay down. */
   readonly damaged: Map<NodeId, string | null> = new Map();
+  /** Only the exits that no fault has asked for. `processes.jsonl` has all events. */
+  readonly exits: LifeEvents = new LifeEvents();
+  readonly hindrances: Hindrances;
+  /** From the start of the cluster to its stop. Before that, a plain exit is a mistake in how it is run. */
+  isRunning = false;
+  /** Nodes that have exited, and start when their excuse ends. A fault that stops one takes it over. */
+  readonly waiting: Set<NodeId> = new Set();
   readonly #config: NodesConfig;
   readonly #runtime: ProgramRuntime;
   readonly #owner: NodesOwner;
@@ -78,6 +94,7 @@ export class ClusterNodes {
     this.#config = config;
     this.#runtime = runtime;
     this.#owner = owner;
+    this.hindrances = new Hindrances(runtime.clock, config.nodes);
     this.failure = new Promise((resolve) => {
       this.#fail = (error) => {
         this.#firstFailure ??= error;
@@ -119,14 +136,16 @@ export class ClusterNodes {
       this.#disksFailing.add(id);
       this.#disksFailed.add(id);
     } else this.#disksFailing.delete(id);
+    this.hindrances[problem.isStalled ? 'begin' : 'end'](id, 'stalled disk');
     this.get(id).machine.setDiskProblem?.(problem);
   }
 
   /** Repairs disks and clocks, and lets every node run again. */
   async heal(): Promise<void> {
-    this.#disksFailing.clear();
+    this.hindrances.joinAll();
     for (const program of this.#programs.values()) {
-      program.machine.setDiskProblem?.({});
+      this.setDiskProblem(program.id, {});
+      this.hindrances.end(program.id, 'paused');
       program.machine.skew?.({ offsetMs: 0, rate: 1 });
       program.resume();
     }
@@ -169,9 +188,15 @@ export class ClusterNodes {
         () => this.#runtime.timeMs(),
         (line) => this.#takeLine(id, line),
       ),
-      onKill: record,
+      onKill: (event) => {
+        record(event);
+        this.hindrances.begin(id, 'down');
+      },
       onStart: (hasLostPower) => {
         record('start');
+        this.waiting.delete(id);
+        this.hindrances.end(id, 'down');
+        this.hindrances.end(id, 'away');
         this.#config.watch?.started(id, hasLostPower);
       },
       makeMachine: (events) =>
@@ -214,17 +239,51 @@ export class ClusterNodes {
     const program = this.get(id);
     this.#owner.record(program.name, 'exit');
     this.#owner.breakConnections(id);
-    if (this.damaged.has(id) && !exit.mayBeMachine) {
-      this.damaged.set(id, program.describeEnd(exit));
+    const when = program.starts === 1 ? null : describeStartMoment(servedMs);
+    const known = program.readExit(exit);
+    const atNs = this.#runtime.clock.nowNs();
+    const lifetime = { startNs: atNs - (servedMs ?? 0) * NS_PER_MS, exitNs: atNs, heardNs: atNs };
+    const hindered = this.hindrances.find(id, lifetime);
+    // A silent peer or disk gives a program no error to throw, and it needs no peer to answer `init`.
+    const mayHaveGivenUp = exit.hasExited && known.uncaught === null && servedMs !== null;
+    const hasFailedDisk = this.#disksFailed.has(id);
+    const facts = {
+      ...known,
+      ...(mayHaveGivenUp && hindered),
+      ...(hasFailedDisk && { isKeptFromDisk: true }),
+      isStarting: when !== null,
+      isDamaged: this.damaged.has(id),
+    };
+    const judgement = judgeExit(facts);
+    const { code } = exit;
+    if (code !== undefined) {
+      const lastWords = known.uncaught?.reason ?? readLastWords(known.log, code);
+      this.exits.add({ node: id, event: 'exit', atNs, code, judgement, lastWords });
+    }
+    if (judgement.kind !== 'excused') {
+      // Without a code, the simulator has ended it at one of its limits.
+      const isBlamed =
+        known.uncaught === null ? this.isRunning && code !== undefined : servedMs !== null;
+      if (judgement.kind === 'error' || (when === null && !isBlamed))
+        this.reportMistake(id, describeExit(exit));
+      else if (when === null)
+        this.#fail(blameExit({ node: id, name: program.name }, facts, judgement, null));
+      else this.#fail(program.makeRestartError(describeExit(exit, when), exit.hasExited));
       return;
     }
-    if (this.#disksFailed.has(id)) return;
-    const when = program.starts === 1 || exit.mayBeMachine ? null : describeStartMoment(servedMs);
-    const uncaught = servedMs === null ? null : program.makeUncaughtError(exit);
-    if (when !== null)
-      this.#fail(program.makeRestartError(describeExit(exit, when), exit.hasExited));
-    else if (uncaught !== null) this.#fail(uncaught);
-    else this.reportMistake(id, describeExit(exit));
+    if (judgement.why !== 'peers') this.hindrances.begin(id, 'away');
+    if (judgement.why === 'damage') this.damaged.set(id, program.describeEnd(exit));
+    // The fault that has made its disk fail starts it.
+    else if (!hasFailedDisk) this.#restartWhen(id, hindered.isOver);
+  }
+
+  #restartWhen(id: NodeId, isExcuseOver: () => boolean): void {
+    this.waiting.add(id);
+    this.#runtime.clock.after(RETRY_NS, () => {
+      if (!this.isRunning || !this.waiting.has(id)) return;
+      if (isExcuseOver()) void this.restart(id);
+      else this.#restartWhen(id, isExcuseOver);
+    });
   }
 
   #takeLine(id: NodeId, line: string): boolean {

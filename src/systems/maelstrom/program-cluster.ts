@@ -1,6 +1,8 @@
 import type { Scheduler, Skew } from '../../base/clock.ts';
 import type { DiskProblem } from '../../base/disk-problem.ts';
 import { ProgramError } from '../../base/errors.ts';
+import type { Hindrances } from '../../base/exits/hindrances.ts';
+import type { LifeEvents } from '../../base/exits/life-events.ts';
 import { clientHostOf, type NodeId } from '../../base/network.ts';
 import { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
@@ -65,6 +67,8 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   readonly clock: Scheduler;
   readonly nodes: readonly NodeId[];
   readonly failure: Promise<Error>;
+  readonly lives: LifeEvents;
+  protected override readonly hindrances: Hindrances;
   protected readonly probes: Probes;
   readonly #config: ProgramClusterConfig;
   readonly #runtime: ProgramRuntime;
@@ -102,6 +106,8 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
         this.#ambush.noticedDisk(id, moment, !this.#programs.get(id).isServing),
     });
     this.failure = this.#programs.failure;
+    this.lives = this.#programs.exits;
+    this.hindrances = this.#programs.hindrances;
     this.probes = new Probes(this.#programs.all.some(({ machine }) => machine.diskState));
     this.#ambush = new Ambush(random.fork('ambush'), runtime.clock, {
       crash: (id, losesUnsynced) => {
@@ -200,11 +206,13 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     const cause = this.#programs.firstFailure;
     const reason = cause?.message ?? problem ?? null;
     if (reason !== null) throw new ProgramError(reason, { cause });
+    this.#programs.isRunning = true;
   }
 
   async stop(): Promise<void> {
     if (this.#isStopped) return;
     this.#isStopped = true;
+    this.#programs.isRunning = false;
     await Promise.all(this.#programs.all.map((program) => program.close()));
     this.#messages?.close();
     this.#runtime.close();
@@ -261,6 +269,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
 
   #kill(id: NodeId, losesPower: boolean): Promise<void> {
     const program = this.#programs.get(id);
+    this.#programs.waiting.delete(id);
     const disk = losesPower && program.machine.diskState;
     if (disk) this.probes.notePowerCut(disk, program.machine.isUp && !program.isServing);
     const killed = disk ? program.powerCut() : program.kill();
@@ -274,10 +283,12 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
 
   async pause(id: NodeId): Promise<void> {
     this.#programs.get(id).pause();
+    this.hindrances.begin(id, 'paused');
   }
 
   async resume(id: NodeId): Promise<void> {
     this.#programs.get(id).resume();
+    this.hindrances.end(id, 'paused');
   }
 
   async setDiskProblem(id: NodeId, problem: DiskProblem): Promise<void> {

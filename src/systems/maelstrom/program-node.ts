@@ -1,9 +1,9 @@
 import type { Scheduler } from '../../base/clock.ts';
 import { HarnessError } from '../../base/errors.ts';
+import type { ExitFacts } from '../../base/exits/judge-exit.ts';
 import { RestartError } from '../../base/failed-restart.ts';
 import type { NodeId } from '../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
-import { blameUncaught } from '../../base/uncaught.ts';
 import type { Machine, MachineEvents, ProgramExit } from '../../runtimes/simulator/machine.ts';
 import { type Body, type Message, parseMessages } from './messages.ts';
 import type { NodeLog } from './node-log.ts';
@@ -211,10 +211,16 @@ export class ProgramNode {
     return new RestartError(this.id, message, { what, hasExited, output });
   }
 
-  /** The finding for a program that an exception or a panic has ended; null for any other end. */
-  makeUncaughtError(exit: ProgramExit): Error | null {
-    const uncaught = exit.mayBeMachine ? null : this.#options.log.findUncaught(exit);
-    return uncaught && !this.#hasFullRealDisk ? blameUncaught(this.id, this.name, uncaught) : null;
+  /** What its log and its machine know about an exit. */
+  readExit(exit: ProgramExit): ExitFacts {
+    const { log } = this.#options;
+    return {
+      code: exit.code ?? 1,
+      log: log.lines,
+      uncaught: log.findUncaught(exit),
+      isStoppedFromOutside: exit.mayBeMachine,
+      hasSimulatedDisk: this.machine.setDiskProblem !== undefined,
+    };
   }
 
   /** How the program ended, in one line. */

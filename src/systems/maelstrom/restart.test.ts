@@ -131,10 +131,6 @@ describe('a node that is started again', () => {
   });
 
   test.each<[string, Script]>([
-    [
-      'exits much later',
-      ({ answer, exit, later }) => [answer(), later(9000, () => exit(exitWithCode(1)))],
-    ],
     ['is killed by the machine', ({ exit }) => exit(exitWithCode(137))],
     ['finds the real disk full', ({ exit }) => exit(exitWithCode(1), 'No space left on device\n')],
     [
@@ -167,6 +163,29 @@ describe('a node that is started again', () => {
     const rest = () => Promise.all([cluster.restart(1), cluster.crash(1)]);
     expect(await afterCrash(cluster, rest)).toBe(true);
   });
+});
+
+test('a program that exits without an excuse is a violation, even with code 0', async () => {
+  const { sentence } = await simulateCrashes(endLater(exitWithCode(0), 'giving up\n', 2100));
+  expect(sentence).toMatch(/^violation: unexpected exit: n0 exited with code 0: giving up\n/);
+});
+
+test('a program that gives up on a stalled disk starts when the stall ends', async () => {
+  const cluster = makeCluster((is) =>
+    is.disk.isStalled ? endLater(exitWithCode(1))(is) : is.answer(),
+  );
+  const isUpLater = async () => {
+    await cluster.clock.sleep(10_000);
+    return (await cluster.observe())[0]?.status !== null;
+  };
+  const rest = async () => {
+    await cluster.setDiskProblem(1, { isStalled: true });
+    await cluster.restart(1);
+    expect(await isUpLater()).toBe(false);
+    await cluster.setDiskProblem(1, {});
+    expect(await isUpLater()).toBe(true);
+  };
+  expect(await afterCrash(cluster, rest)).toBe(true);
 });
 
 const THROWN: ProgramExit = {

@@ -51,6 +51,9 @@ export interface StoreDefinition {
   readonly faultList?: FaultList | undefined;
   /** Whether any majority of the nodes must serve. */
   readonly servesWithMajority?: boolean | undefined;
+  /** Regular expressions for the last lines of a node that may exit, and for lines that are a violation. */
+  readonly allowedExits?: readonly string[] | undefined;
+  readonly logFindings?: readonly string[] | undefined;
   /** As in `System`. */
   readonly snapshotWrites?: number | undefined;
   /** The shortest time after which nodes replace a lost leader. */

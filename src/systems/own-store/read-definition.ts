@@ -2,6 +2,8 @@ import { dirname, resolve } from 'node:path';
 import { z } from 'zod';
 import { QUEUE_GUARANTEES } from '../../../workloads/collections/queues.ts';
 import { durationMsOf } from '../../base/duration.ts';
+import { messageOf } from '../../base/errors.ts';
+import { compilePattern } from '../../base/exits/log-lines.ts';
 import type { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { parseAllowedAddress } from '../../contract/outside.ts';
 import { isPort, type SHARED_FIELDS, textField } from '../definition-file.ts';
@@ -24,6 +26,7 @@ const EXPECTED = {
   snapshotAfter: 'after how many writes a node that is away needs a snapshot, such as 1000',
   operations: 'the path of a module with a generator and a model, such as operations.mjs',
   workload: `no-lost-writes; or ${QUEUE_GUARANTEES.join(' or ')}, for a client with enqueue, dequeue and drain`,
+  patterns: "a list of regular expressions in single quotes, such as ['lost the lease']",
   outside:
     'a list of what a run may reach beyond itself, such as [10.0.0.5:443, auth.example.com], or []',
 } as const;
@@ -46,6 +49,8 @@ export const STORE_FIELDS = {
   ).optional(),
   operations: textField(EXPECTED.operations).optional(),
   workload: z.enum([...QUEUE_GUARANTEES, 'no-lost-writes'], EXPECTED.workload).optional(),
+  allowedExits: z.array(textField(EXPECTED.patterns), EXPECTED.patterns).optional(),
+  logFindings: z.array(textField(EXPECTED.patterns), EXPECTED.patterns).optional(),
   timeouts: TIMEOUTS_FIELD.optional(),
   outside: z
     .array(
@@ -96,8 +101,28 @@ export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
     servesWithMajority: keys.quorum && keys.quorum === 'majority',
     snapshotWrites: keys.snapshotAfter === undefined ? undefined : Number(keys.snapshotAfter),
     outside: keys.outside?.flatMap((text) => parseAllowedAddress(text) ?? []),
+    allowedExits: checkPatterns(yaml, 'allowedExits', keys.allowedExits),
+    logFindings: checkPatterns(yaml, 'logFindings', keys.logFindings),
     timeouts: deriveTimeouts(electionTimeoutMs, keys.timeouts),
   };
+}
+
+function checkPatterns(yaml: YamlFile, key: string, patterns: readonly string[] | undefined) {
+  for (const [i, pattern] of patterns?.entries() ?? []) {
+    const problem = findPatternProblem(pattern);
+    if (problem !== null) throw yaml.error([key, i], `${key}: '${pattern}' ${problem}.`);
+  }
+  return patterns;
+}
+
+function findPatternProblem(pattern: string): string | null {
+  try {
+    if (!compilePattern(pattern).test('')) return null;
+    return 'matches even an empty line. Name some words of the message';
+  } catch (error) {
+    const reason = messageOf(error).split(': ').at(-1)?.toLowerCase();
+    return `is not a regular expression (${reason}). Put a \\ before a character such as ( or [ to match it`;
+  }
 }
 
 function clientOf(

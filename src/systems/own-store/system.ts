@@ -49,6 +49,7 @@ export async function describeStore(
     canSetTimeouts: true,
     hasDriver: client.connectCluster !== undefined,
     hasOnlyDriver: client.connect === undefined,
+    logFindings: definition.logFindings,
     faultList: definition.faultList,
     ...(client.faults && { ownFaults: Object.keys(client.faults) }),
     ...(definition.servesWithMajority && { servesWithMajority: true }),

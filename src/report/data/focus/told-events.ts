@@ -1,6 +1,7 @@
 import { visible } from '../../../../checker/history/visible.ts';
 import { type NodeNames, nodeName } from '../../../base/network.ts';
 import type { Failure } from '../../../run/findings/failure.ts';
+import { UNCAUGHT } from '../../../run/findings/finding.ts';
 import type { ClueLine, VerdictFile } from '../../../run/records/results.ts';
 import { formatBody, PROCESS_PHRASES } from '../../format.ts';
 import type { NodeRecords } from '../../records/node-records.ts';
@@ -14,10 +15,23 @@ interface ToldEvent extends Note {
 
 /** The clues and the story of a verdict, each event once. */
 export function listToldEvents(
-  { clues = [], story = [] }: VerdictFile,
+  { clues = [], story = [], failure }: VerdictFile,
   records: NodeRecords,
   names: NodeNames,
 ): ToldEvent[] {
+  if (failure?.kind === 'log') {
+    const { node, atNs, text } = failure;
+    return [
+      {
+        node,
+        atNs,
+        text: 'logs a finding',
+        details: [visible(text)],
+        isDeciding: true,
+        isWrong: true,
+      },
+    ];
+  }
   const describeStates = ({ states = {} }: Partial<(typeof story)[number]> = {}) =>
     Object.entries(states).map(([node, lines]) => `${nodeName(+node, names)}: ${lines.join('; ')}`);
   const isSame = (a: ClueLine, b: ClueLine) =>
@@ -74,7 +88,12 @@ function findMessage(
 
 /** How a node has ended: the stop before a failed restart, the last arrival, and the end itself. */
 export function listLastEvents(
-  { node, isAtStart, atNs: noticedNs = Infinity }: Extract<Failure, { readonly kind: 'exit' }>,
+  {
+    node,
+    name,
+    isAtStart,
+    atNs: noticedNs = Infinity,
+  }: Extract<Failure, { readonly kind: 'exit' }>,
   { processes, output, messages }: NodeRecords,
   names: NodeNames,
   runEndNs: number,
@@ -106,7 +125,11 @@ export function listLastEvents(
       atNs,
       isWrong: true,
       isEnd: true,
-      text: isAtStart ? 'fails to start' : 'ends with an uncaught exception',
+      text: isAtStart
+        ? 'fails to start'
+        : name === UNCAUGHT
+          ? 'ends with an uncaught exception'
+          : 'exits unexpectedly',
     },
   ].sort((a, b) => a.atNs - b.atNs);
 }

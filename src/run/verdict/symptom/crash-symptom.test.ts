@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { blameExit, type ExitError } from '../../../base/exits/exit-errors.ts';
+import { findUncaught } from '../../../base/uncaught.ts';
 import { splitEnd } from '../../findings/stored-findings.ts';
 import { nameCrash, nameStop } from './crash-symptom.ts';
 
@@ -92,4 +94,75 @@ test('a failed assertion keeps its words, but not its values', () => {
     kind: 'failed assertion',
     detail: "with 'entry … is …'",
   });
+});
+
+const goStack = (...frames: string[]) =>
+  `\n\ngoroutine 1 [running]:${[...frames, 'main.apply'].map((one) => `\n${one}(0x1)\n\t/a.go:1`).join('')}`;
+const ZAP = goStack(
+  'go.uber.org/zap/zapcore.CheckWriteAction.OnWrite',
+  'go.uber.org/zap.(*Logger).Panic',
+);
+const LOGRUS = goStack('github.com/sirupsen/logrus.(*Entry).log');
+
+/** In each log, WHY stands for the message, and 7 for what differs from run to run. */
+test.each<[string, number, string]>([
+  ['a panic of zap', 2, `panic: WHY${ZAP}`],
+  ['its JSON', 1, '{"level":"fatal","ts":7,"msg":"WHY","stacktrace":"main.f"}'],
+  [
+    'its console',
+    1,
+    `2027-01-07\tFATAL\ta.go:7\tWHY\t{"n": 7}${'\nmain.(*S).fail\n\t/a.go:7'.repeat(20)}`,
+  ],
+  ['logrus', 1, 'time="2027-01-07" level=fatal msg="WHY" index=7'],
+  ['a panic of logrus', 2, `level=panic msg="WHY"\npanic: (*logrus.Entry) 0xc7${LOGRUS}`],
+  ['glog in Go', 255, `F0107 03:04:07.1 7 a.go:7] WHY${goStack('k8s.io/klog/v2.Fatal').repeat(9)}`],
+  [
+    'glog in C++',
+    134,
+    'F0107 03:04:07.1 7 a.cc:7] WHY\n*** Check failure stack trace: ***\n    @ 0x7 Fail()',
+  ],
+  ['log.Fatal', 1, '2027/01/07 03:04:07 WHY'],
+  ['brackets', 1, '[2027/01/07] [FATAL] [a.rs:7] ["WHY"] [index=7]'],
+  ['log4j', 1, '2027-01-07 [myid:7] - ERROR [main:Peer@7] - WHY\n2027-01-07 INFO bye'],
+  [
+    'a wrapped exception',
+    1,
+    `Exception in thread "main" ${JAVA}\nCaused by: java.io.IOException: WHY\n\t... 7 more`,
+  ],
+  [
+    'a crash of the JVM',
+    134,
+    `# A fatal error has been detected\n# C  [a.so+0x7] WHY${'\n# more'.repeat(12)}`,
+  ],
+  ['an assertion of C', 134, "db: a.c:7: apply: Assertion `WHY' failed.\nAborted (core dumped)"],
+  [
+    'an exception of C++',
+    134,
+    "terminate called after throwing 'std::runtime_error'\n  what():  WHY",
+  ],
+])('crashes through %s have the name of their message', (_, code, template) => {
+  for (const when of [null, 'while it was starting again']) {
+    const name = (why: string, digit: string) => {
+      const log = [
+        'dial failed',
+        ...template.replace('WHY', why).replaceAll('7', digit).split('\n'),
+      ];
+      const facts = { code, log, uncaught: findUncaught(log, code) };
+      const { end } = blameExit(
+        { node: 1, name: 'n1' },
+        facts,
+        { kind: 'finding' },
+        when,
+      ) as ExitError;
+      const kind = when ? 'failed restart' : end.thrown ? 'uncaught exception' : 'unexpected exit';
+      return nameCrash(kind, end, undefined, true);
+    };
+    expect(name('lost entry 7', '7')).toEqual(name('lost entry 7', '8'));
+    expect(name('lost entry 7', '7')).not.toEqual(name('bad term 7', '7'));
+  }
+});
+
+test('what a node has logged before a segfault is no part of its symptom', () => {
+  const end = { what: '', hasExited: true, code: 139, output: ['Error: no peer', 'serving'] };
+  expect(nameCrash('unexpected exit', end, undefined).detail).toBe('by SIGSEGV');
 });

@@ -1,9 +1,11 @@
+import { CRASH_SIGNALS } from '../../../base/exits/judge-exit.ts';
+import { findLastLine, readMessage } from '../../../base/exits/log-lines.ts';
 import type { NodeEnd } from '../../../base/failed-restart.ts';
 import type { NodeNames } from '../../../base/network.ts';
-import { findLastWords } from '../../../base/uncaught.ts';
+import { UNEXPECTED_EXIT } from '../../findings/finding.ts';
 import type { Symptom } from '../../findings/symptom.ts';
-import { quoteWithoutValues } from './quote.ts';
-import { listOwnFunctions } from './stack.ts';
+import { quoteMessage, quoteWithoutValues } from './quote.ts';
+import { isLoggerFrame, listOwnFunctions } from './stack.ts';
 
 /** The top frame alone may be a helper that many mistakes fail in. More would depend on the caller. */
 const FRAMES = 2;
@@ -15,6 +17,8 @@ const PANIC = /^(panic|fatal error|a trap): (.*)/;
 const RUST_PANIC = /^thread '.*' (\(\d+\) )?panicked at .*:$/;
 /** Programs throw these for any reason, so only the message says which. */
 const PLAIN_TYPE = /^(panic|(Assertion|Runtime|IllegalState)?(Error|Exception))$/;
+const CAUSE = 'Caused by: ';
+const JSON_ERROR = /"(?:error|reason)":"((?:[^"\\]|\\.)+)"/;
 
 /** An exception or a panic, and the position of its line. */
 interface Reason {
@@ -32,28 +36,58 @@ interface Reason {
  */
 export function nameCrash(
   kind: string,
-  { thrown, output, hasExited }: NodeEnd,
+  { thrown, output, hasExited, code = 1 }: NodeEnd,
   nodeNames: NodeNames,
   isPlain = false,
 ): Symptom {
   const lines = [thrown ?? '', ...output].flatMap((text) => text.split('\n'));
-  const reason = findReason(lines);
-  // JavaScript can throw any value, and other languages have types with any name.
-  const stack = reason !== null || thrown !== undefined ? lines : [];
-  const functions = listOwnFunctions(stack, reason?.at ?? 0).slice(0, FRAMES);
-  const type = reason?.type ?? kind;
-  if (isPlain && functions.length > 0) return { kind: type, detail: `in ${functions[0]}` };
-  if (functions.length > 0) {
-    const { detail } = withMessage(
-      type,
-      PLAIN_TYPE.test(type) ? (reason?.message ?? '') : '',
-      nodeNames,
-    );
-    return { kind: type, detail: [`in ${functions.join(', ')}`, detail ?? []].flat().join(' ') };
-  }
   // The last words of a node that hangs are chance.
-  const lastWords = hasExited ? findLastWords(lines.slice(1), 1).replace(/^: /, '') : '';
-  return withMessage(type, reason?.message ?? thrown ?? lastWords, nodeNames);
+  const lastLine = hasExited ? findLastLine(lines, code) : undefined;
+  const reason = findReason(lines);
+  // A node that has served may have survived the exceptions before its last words.
+  const sinceAt = lastLine === undefined ? Infinity : lines.lastIndexOf(lastLine);
+  const isThrown = reason !== null && (kind !== UNEXPECTED_EXIT || reason.at >= sinceAt);
+  if (isThrown) return nameException(reason, lines, nodeNames, isPlain);
+  // JavaScript can throw any value, and other languages have types with any name.
+  if (thrown !== undefined)
+    return nameException({ type: kind, message: thrown, at: 0 }, lines, nodeNames, isPlain);
+  if (kind !== UNEXPECTED_EXIT && lastLine !== undefined)
+    return { kind, detail: `with ${quoteFailedStart(lastLine, nodeNames)}` };
+  if (lastLine !== undefined)
+    return { kind, detail: `with ${quoteMessage(readMessage(lastLine), nodeNames)}` };
+  if (code in CRASH_SIGNALS) return { kind, detail: `by ${CRASH_SIGNALS[code]}` };
+  return kind === UNEXPECTED_EXIT ? { kind, detail: `with code ${code}` } : { kind };
+}
+
+function nameException(
+  { type: kind, message, at }: Reason,
+  lines: readonly string[],
+  nodeNames: NodeNames,
+  isPlain: boolean,
+): Symptom {
+  const functions = listOwnFunctions(lines, at).slice(0, isPlain ? 1 : FRAMES);
+  if (functions.length === 0) return withMessage(kind, message, nodeNames);
+  const place = `in ${functions.join(', ')}`;
+  const stack = lines.slice(at);
+  // One function may wrap or log the errors of many others.
+  const cause = stack.findLast((line) => line.startsWith(CAUSE))?.slice(CAUSE.length);
+  // logrus panics with the address of the entry that it has logged.
+  const logged = message.startsWith('(*logrus.Entry)')
+    ? lines.find((line) => /level\W+panic/.test(line))
+    : message;
+  const words = cause ?? (stack.some(isLoggerFrame) ? logged : undefined);
+  if (words)
+    return { kind, detail: `${place} with ${quoteMessage(readMessage(words), nodeNames)}` };
+  const { detail } = withMessage(kind, !isPlain && PLAIN_TYPE.test(kind) ? message : '', nodeNames);
+  return { kind, detail: detail === undefined ? place : `${place} ${detail}` };
+}
+
+/** Nights have stored the short quote, so it stays wherever it has the words of the line. */
+function quoteFailedStart(line: string, nodeNames: NodeNames): string {
+  const error = JSON_ERROR.exec(line)?.[1];
+  const short = quoteWithoutValues(error ?? line, nodeNames);
+  const hasWords = /[a-z]{2}/i.test(short) && !/\b(msg|message)=…/.test(short);
+  return hasWords ? short : quoteMessage(readMessage(line), nodeNames);
 }
 
 /** The same for a node that traced why it stopped. `message` is what it traced. */

@@ -4,9 +4,11 @@ import {
   FAILED_RESTART,
   type Finding,
   isInvariant,
+  LOG_FINDING,
   makeFindingKey,
   OUTAGE,
   UNCAUGHT,
+  UNEXPECTED_EXIT,
 } from '../../findings/finding.ts';
 import { type FoundSymptom, isSameSymptom, type Symptom } from '../../findings/symptom.ts';
 import { describeFinding } from '../../findings/wording.ts';
@@ -17,6 +19,7 @@ import type { Anomalies } from './anomaly-symptom.ts';
 import { nameCrash, nameStop } from './crash-symptom.ts';
 import type { LastingAnomaly } from './lasting-symptom.ts';
 import { nameOutage } from './outage-symptom.ts';
+import { quoteMessage } from './quote.ts';
 
 /** For the rules whose names are too long for a symptom. */
 const SHORT_NAMES: Readonly<Record<string, string>> = {
@@ -80,6 +83,9 @@ export function findSymptom(
         traced[0]?.events.at(-1)?.message ?? '',
         nodeNames,
       );
+    case LOG_FINDING:
+      return nameLine(facts.loggedLines?.find(({ pattern }) => pattern)?.text ?? '', facts);
+    case UNEXPECTED_EXIT:
     case UNCAUGHT:
     case FAILED_RESTART:
       return findCrash(facts) ?? { kind: first.kind };
@@ -125,6 +131,9 @@ export function listSymptoms(
           ? []
           : [{ kind: nameRule(rule), group: 'rule' }];
       }
+      case LOG_FINDING:
+        return [nameLine(finding.text, facts)];
+      case UNEXPECTED_EXIT:
       case UNCAUGHT:
       case FAILED_RESTART:
         return [nameCrash(finding.kind, finding.end, facts.nodeNames, true)];
@@ -166,6 +175,11 @@ function toLastingSymptom(
 /** The kind of symptom that a broken rule has. */
 export function nameRule(rule: string): string {
   return SHORT_NAMES[rule] ?? rule;
+}
+
+/** One pattern may match the lines of several bugs, so the line names the bug. */
+function nameLine(text: string, { nodeNames }: RunFacts): Symptom {
+  return { kind: LOG_FINDING, detail: `with ${quoteMessage(text, nodeNames)}` };
 }
 
 function findCrash({ uncaught = [], failedRestarts, nodeNames }: RunFacts): Symptom | null {

@@ -6,15 +6,37 @@ const VALUE = /\{.*\}|\[.*\]|"[^"]*"/g;
 const WORD = /[\w.:/@-]*\w/g;
 const GAPS = /…(\W*…)+/g;
 
-/** Quotes a message of a store without what differs from run to run: numbers, values and nodes. */
+/** A logger's prefix may fill a short quote. */
+const MAX_MESSAGE_LENGTH = 200;
+/** Some loggers put the message itself in brackets or quotes. Unlike a value, it has a few words in a row. */
+const ENCLOSED = /\[[^[\]]*\]|"[^"]*"/g;
+const PROSE = /[a-z]{2} [a-z]{2}/i;
+const DATE =
+  /\b((Mon|Tue|Wed|Thu|Fri|Sat|Sun),? +(\d+ )?)?(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) +\d/g;
+
+/**
+ * Quotes a message of a store without what differs from run to run: numbers, values and nodes. Stored
+ * names of bugs depend on its result.
+ */
 export function quoteWithoutValues(message: string, nodeNames: NodeNames): string {
   const [line = ''] = message.trim().split('\n');
+  return quoteWords(line.replaceAll(VALUE, '…'), nodeNames, MAX_LENGTH);
+}
+
+/** The same for a line of a log. It keeps the words between a logger's brackets. */
+export function quoteMessage(line: string, nodeNames: NodeNames): string {
   const text = line
-    .replaceAll(VALUE, '…')
+    .replaceAll(DATE, '0')
+    .replaceAll(ENCLOSED, (part) => (PROSE.test(part) ? part : '…'));
+  return quoteWords(text, nodeNames, MAX_MESSAGE_LENGTH);
+}
+
+function quoteWords(line: string, nodeNames: NodeNames, maxLength: number): string {
+  const text = line
     .replaceAll(WORD, (word) => (/\d/.test(word) || nodeNames?.includes(word) ? '…' : word))
     .replaceAll(GAPS, '…')
     .replaceAll(/\s+/g, ' ')
     // Lines of a log begin with their time.
     .replace(/^…:? /, '');
-  return `'${text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text}'`;
+  return `'${text.length > maxLength ? `${text.slice(0, maxLength)}…` : text}'`;
 }

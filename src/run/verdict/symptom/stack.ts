@@ -7,6 +7,9 @@ type FrameReader = (line: string) => string | null;
 const GAP = '…';
 /** Such a function only reports what its caller has found. */
 const REPORTER = /^(assert|must|check$|ensure$|invariant$|panic|fatal|fail$|unreachable$|abort$)/i;
+/** The frames of libraries that panic or throw for their callers. */
+const LOGGER =
+  /^(\S*\/)?(zap|zapcore|zapgrpc|logrus|zerolog|glog|klog(\/v2)?|capnslog|go-hclog)\.\S+\(|^\s+at \S*\.(Preconditions|Verify|Validate|Assert)\./;
 const RUST_RUNTIME = /^(core|std|alloc|panic_\w+|_*rustc?(_\w+)?)$/;
 
 const READERS: readonly FrameReader[] = [readJavaScript, readGo, readJava, readRust, readWasm];
@@ -22,6 +25,7 @@ export function listOwnFunctions(lines: readonly string[], reasonAt: number): re
   const end = after.findIndex((line) => line === GAP || /^(created by|Caused by:) /.test(line));
   const innermostFirst = after
     .slice(0, end < 0 ? undefined : end)
+    .filter((line) => !isLoggerFrame(line))
     .flatMap((line) => READERS.flatMap((read) => read(line) ?? []).slice(0, 1));
   const python = lines.flatMap((line) => readPython(line) ?? []).reverse();
   const names = (python.length > 0 ? python : innermostFirst).filter(
@@ -29,6 +33,10 @@ export function listOwnFunctions(lines: readonly string[], reasonAt: number): re
   );
   // The depth of a recursion is chance.
   return [...new Set(names)];
+}
+
+export function isLoggerFrame(line: string): boolean {
+  return LOGGER.test(line);
 }
 
 function readJavaScript(line: string): string | null {

@@ -1,8 +1,8 @@
 import { HarnessError } from '../../../base/errors.ts';
+import { describeLogEnd } from '../../../base/exits/exit-errors.ts';
 import type { NodeId } from '../../../base/network.ts';
 import type { Mask } from '../../../base/secrets.ts';
 import { SEARCHED_LINES } from '../../../base/uncaught.ts';
-import { describeLogEnd } from '../../remote/log-end.ts';
 import { docker, lastLine, tryDocker } from './docker-cli.ts';
 import { type Hooks, runHooks } from './hooks.ts';
 import { type Layout, nodeContainer, toxiproxyContainer } from './names.ts';
@@ -80,8 +80,25 @@ export class Containers {
     return describeLogEnd(await this.readLog(node));
   }
 
-  /** The last lines of both streams; none if the engine fails. */
-  async readLog(node: NodeId): Promise<readonly string[]> {
+  /** When the node's last process ended, on the engine's clock. Null if the engine does not say. */
+  async readExitMs(node: NodeId): Promise<number | null> {
+    const args = [
+      'inspect',
+      '--format',
+      '{{.State.FinishedAt}}',
+      nodeContainer(this.#layout, node),
+    ];
+    const result = await tryDocker(args).catch(() => null);
+    const timeMs = Date.parse(result?.stdout.trim() ?? '');
+    return timeMs > 0 ? timeMs : null;
+  }
+
+  /**
+   * The last lines of both streams; none if the engine fails.
+   *
+   * @param sinceMs on the engine's clock
+   */
+  async readLog(node: NodeId, sinceMs = 0): Promise<readonly string[]> {
     const name = nodeContainer(this.#layout, node);
     const result = await tryDocker([
       'logs',
@@ -96,7 +113,9 @@ export class Containers {
     // Merges the two streams. The times have a fixed width.
     const lines = stamped.map((line) => ({ time: line.split(' ', 1)[0] ?? '', line }));
     lines.sort((a, b) => Number(a.time > b.time) - Number(a.time < b.time));
-    return lines.map(({ time, line }) => this.mask(line.slice(time.length + 1)));
+    return lines
+      .filter(({ time }) => Date.parse(time) > sinceMs)
+      .map(({ time, line }) => this.mask(line.slice(time.length + 1)));
   }
 
   /**

@@ -19,11 +19,14 @@ export interface Container {
 }
 
 /** Whether a container runs, waits or has ended. */
-interface ContainerState {
+export interface ContainerState {
   readonly running?: object;
   readonly waiting?: { readonly reason?: string; readonly message?: string };
   readonly terminated?: {
     readonly exitCode: number;
+    /** In whole seconds. */
+    readonly startedAt?: string;
+    readonly finishedAt?: string;
     readonly reason?: string;
     readonly message?: string;
   };

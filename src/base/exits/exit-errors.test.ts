@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { blameFailedRestart, describeLogEnd } from './log-end.ts';
+import { blameFailedRestart, describeLogEnd } from './exit-errors.ts';
 
 const TRACE = Array.from({ length: 300 }, (_, i) => `\tat frame ${i}`);
 const END = { what: 'n1 exited with code 1', hasExited: true };

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import { findUncaught } from '../uncaught.ts';
+import { type ExitFacts, judgeExit } from './judge-exit.ts';
+
+const PANIC = { code: 2, log: ['panic: no leader', '', 'goroutine 1 [running]:', 'main.main()'] };
+const NIL = { code: 2, log: PANIC.log.with(1, '[signal SIGSEGV: segmentation violation]') };
+const CUT = { isKeptFromPeers: true };
+const LEASE = { allowedExits: ['(?i)^lost the lease'] };
+
+test.each<[string, Partial<ExitFacts>, string]>([
+  ['a plain exit', {}, 'finding'],
+  ['code 0', { code: 0 }, 'finding'],
+  ['a segfault', { code: 139 }, 'finding'],
+  ['an exit at a start', { isStarting: true }, 'finding'],
+  ['a cut-off exit', CUT, 'excused peers'],
+  ['a cut-off exit with code 255', { ...CUT, code: 255 }, 'excused peers'],
+  ['a cut-off segfault', { ...CUT, code: 139 }, 'finding'],
+  ['a cut-off abort', { ...CUT, code: 134 }, 'finding'],
+  ['a cut-off panic', { ...CUT, ...PANIC }, 'finding'],
+  ['a cut-off panic at a start', { ...CUT, ...PANIC, isStarting: true }, 'excused peers'],
+  ['a cut-off segfault at a start', { ...CUT, code: 139, isStarting: true }, 'finding'],
+  ['the same in Go', { ...CUT, ...NIL, isStarting: true }, 'finding'],
+  ['a panic without a disk', { ...PANIC, isKeptFromDisk: true }, 'excused disk'],
+  ['our own I/O error', { log: ['EIO'], isKeptFromDisk: true }, 'excused disk'],
+  ['a panic on damaged files', { ...PANIC, isDamaged: true }, 'excused damage'],
+  ['a traced exit', { isTraced: true }, 'excused trace'],
+  ['a start that is tried again', { isRetried: true }, 'excused restart policy'],
+  ['a segfault that is tried again', { isRetried: true, code: 139 }, 'finding'],
+  ['an allowed message', { ...LEASE, log: ['\x1b[31mLost the lease', 'bye'] }, 'excused allowed'],
+  ['another message', { ...LEASE, log: ['lost the log'] }, 'finding'],
+  ['an old message', { ...LEASE, log: ['lost the lease', ...Array(20).fill('ok')] }, 'finding'],
+  ['a lack of memory', { ...CUT, isOutOfMemory: true }, 'error memory'],
+  ['a SIGKILL', { code: 137, isDamaged: true }, 'error outside'],
+  ['a stop from outside', { code: 0, isStoppedFromOutside: true }, 'error outside'],
+  ['a full disk', { ...CUT, log: ['ENOSPC', 'fatal: bye'] }, 'error resources'],
+  ['a lack of files', { log: ['fatal: too many open files'] }, 'error resources'],
+  ['an interrupted call', { log: ['fsync: EINTR'], hasListener: true }, 'error listener'],
+  ['the same without our listener', { log: ['fsync: EINTR'] }, 'finding'],
+  ['the exit of a removed member', { code: 0, isRemoved: true }, 'error removal'],
+  ['an exit under the faults of others', { mayHaveUnseenFaults: true }, 'error outside'],
+  ['a panic under them', { ...PANIC, mayHaveUnseenFaults: true }, 'finding'],
+])('%s is judged', (_, { code = 1, log = [], ...facts }, expected) => {
+  const judgement = judgeExit({ code, log, uncaught: findUncaught(log, code), ...facts });
+  expect(Object.values(judgement).join(' ')).toBe(expected);
+});

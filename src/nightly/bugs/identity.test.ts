@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { readStoredEnd } from '../../run/findings/stored-findings.ts';
+import type { Symptom } from '../../run/findings/symptom.ts';
+import { nameCrash } from '../../run/verdict/symptom/crash-symptom.ts';
+import {
+  bugLine,
+  makePromises,
+  nightOf,
+  PROMISE,
+  pageOf,
+  tallyOf,
+  VALID,
+} from '../testing/nights.ts';
+import { nameSymptom } from './identity.ts';
+
+const what = 'uncaught exception';
+const OLD = { kind: 'panic', detail: 'in OnWrite' };
+
+function panic(seed: number, message: string, stored?: Symptom) {
+  const stack =
+    'goroutine 1 [running]:\ngo.uber.org/zap/zapcore.CheckWriteAction.OnWrite(0x2)\nmain.apply()';
+  const sentence = `violation: ${what}: n1 ended with panic: ${message}\n${stack}`;
+  const symptom = stored ?? nameCrash(what, readStoredEnd(sentence), undefined, true);
+  return { ...bugLine(seed, { ...symptom, what }), sentence };
+}
+
+test.each([
+  ['lost entry 9', 'valid'],
+  ['bad term 9', 'violation'],
+])(
+  "the name that all panics of a logger once had covers only the stored one: '%s' is %s",
+  (message, verdict) => {
+    const knownBugs = new Map([[nameSymptom(OLD), 'https://example.com/1']]);
+    const nights = [
+      nightOf(1, {}, [panic(1, 'lost entry 3', OLD)]),
+      nightOf(2, { version: 'v2', tallies: [tallyOf(PROMISE, VALID)] }, [panic(2, message)]),
+    ];
+    expect(pageOf(nights, { ...makePromises(PROMISE), knownBugs }).verdict).toBe(verdict);
+  },
+);

@@ -1,0 +1,80 @@
+/** The saved logs of nodes: `nodes/<node>.log`. */
+
+import { appendFileSync, copyFileSync, existsSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { LifeEvent } from '../../base/exits/life-events.ts';
+import { formatTimestamp, parseTimestamp } from '../../base/time.ts';
+import { LOG_MARK } from '../../contract/node-files.ts';
+import { readLines } from '../../invariants/observed-events.ts';
+import { describeLifeEvent } from '../findings/life-wording.ts';
+import { RUN_FILES } from './folder.ts';
+
+const TIME = /^\d{4}-\d\d-\d\dT\S+ ?/;
+const BATCH_LINES = 1000;
+
+/** A saved line. One without a time continues the line before it. */
+interface LogLine {
+  readonly timeMs: number | undefined;
+  readonly text: string;
+  readonly isMark: boolean;
+}
+
+export function parseLogLine(line: string): LogLine {
+  const [prefix = ''] = TIME.exec(line) ?? [];
+  const text = line.slice(prefix.length);
+  return {
+    timeMs: parseTimestamp(prefix.trim()),
+    text,
+    isMark: text.startsWith(LOG_MARK),
+  };
+}
+
+export function readNodeLog(folder: string, node: number): Iterable<string> {
+  return readLines(getLogPath(folder, node));
+}
+
+/** Adds a line for each start and exit to the logs of a run, in place of earlier such lines. */
+export function markLogs(folder: string, lives: readonly LifeEvent[]): void {
+  const placed = lives.filter(({ logMs }) => logMs !== undefined);
+  for (const node of new Set(placed.map((one) => one.node))) {
+    const file = getLogPath(folder, node);
+    if (!existsSync(file)) continue;
+    const own = placed.filter((one) => one.node === node);
+    const temporary = `${file}.tmp`;
+    const batch: string[] = [];
+    writeFileSync(temporary, '');
+    for (const line of addMarks(readLines(file), own)) {
+      if (batch.push(`${line}\n`) >= BATCH_LINES)
+        appendFileSync(temporary, batch.splice(0).join(''));
+    }
+    appendFileSync(temporary, batch.join(''));
+    // Unlike a rename, this keeps the log's second name.
+    copyFileSync(temporary, file);
+    rmSync(temporary);
+  }
+}
+
+function* addMarks(lines: Iterable<string>, events: readonly LifeEvent[]): Generator<string> {
+  const due = [...events];
+  const takeMarks = function* (untilMs: number) {
+    for (let [next] = due; next !== undefined; [next] = due) {
+      const { event, logMs = 0 } = next;
+      // A process may print before its start is reported.
+      if (event !== 'start' && logMs >= untilMs) return;
+      const time = formatTimestamp(Math.min(logMs, untilMs));
+      yield `${time} ${LOG_MARK}the node ${describeLifeEvent(next)}`;
+      due.shift();
+    }
+  };
+  for (const line of lines) {
+    const { timeMs, isMark } = parseLogLine(line);
+    if (isMark) continue;
+    if (timeMs !== undefined) yield* takeMarks(timeMs);
+    yield line;
+  }
+  yield* takeMarks(Infinity);
+}
+
+function getLogPath(folder: string, node: number): string {
+  return join(folder, RUN_FILES.nodes, `${node}.log`);
+}

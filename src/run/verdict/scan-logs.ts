@@ -1,0 +1,63 @@
+import { stripVTControlCharacters } from 'node:util';
+import { compilePattern, isErrorLine, readMessage } from '../../base/exits/log-lines.ts';
+import { NS_PER_MS, parseTimestamp } from '../../base/time.ts';
+import { getTraits } from '../../contract/runtime.ts';
+import type { LoggedLine } from '../findings/finding.ts';
+import { parseLogLine } from '../records/node-logs.ts';
+import { findLast, type RunRecords } from '../records/records.ts';
+import { quoteMessage } from './symptom/quote.ts';
+
+/** The distinct error lines that are kept, and the distinct lines of each pattern. */
+const MAX_DISTINCT = 50;
+
+/** What the nodes' logs show. Lines that differ only in their values count as one. */
+export interface ScannedLogs {
+  /** Those that match `logFindings`, and the others that have the level of an error. The earliest first. */
+  readonly lines: readonly LoggedLine[];
+  /** How many more there were, of other kinds than these. */
+  readonly omitted: number;
+}
+
+/** Reads the saved logs of a run in real time. Most simulated runs save none, so they have no such lines. */
+export function scanLogs(records: RunRecords): ScannedLogs {
+  const { logFindings = [], nodeNames } = records.run.config.system;
+  const patterns = logFindings.map(compilePattern);
+  const byPattern = new Map<string | undefined, Map<string, LoggedLine>>();
+  let omitted = 0;
+  for (const { node, atNs, text: whole } of readPrintedLines(records)) {
+    const pattern = logFindings.find((_, i) => patterns[i]?.test(whole));
+    if (pattern === undefined && !isErrorLine(whole)) continue;
+    const distinct = byPattern.get(pattern) ?? new Map<string, LoggedLine>();
+    byPattern.set(pattern, distinct);
+    const text = readMessage(whole);
+    const key = quoteMessage(text, nodeNames);
+    const known = distinct.get(key);
+    if (known === undefined && distinct.size >= MAX_DISTINCT) omitted += 1;
+    else {
+      const first = known !== undefined && known.atNs <= atNs ? known : { node, atNs, text };
+      const nodes = [...new Set(known?.nodes).add(node)];
+      const count = (known?.count ?? 0) + 1;
+      distinct.set(key, { ...first, nodes, count, ...(pattern !== undefined && { pattern }) });
+    }
+  }
+  const lines = [...byPattern.values()].flatMap((distinct) => [...distinct.values()]);
+  return { lines: lines.sort((a, b) => a.atNs - b.atNs), omitted };
+}
+
+function* readPrintedLines({ run, observations, readLog }: RunRecords) {
+  const { hasVirtualTime, isShared } = getTraits(run.config);
+  const start = findLast(observations, 'start');
+  if (hasVirtualTime || readLog === undefined || start === undefined) return;
+  // The log of a pod begins before the run.
+  const sinceMs = isShared ? (parseTimestamp(run.startedAt) ?? 0) : -Infinity;
+  for (const node of run.config.nodes) {
+    let timeMs = start.traceNs / NS_PER_MS;
+    for (const saved of readLog(node)) {
+      const line = parseLogLine(saved);
+      timeMs = line.timeMs ?? timeMs;
+      if (line.isMark || timeMs < sinceMs) continue;
+      const atNs = Math.round(timeMs * NS_PER_MS - start.traceNs);
+      yield { node, atNs, text: stripVTControlCharacters(line.text) };
+    }
+  }
+}
