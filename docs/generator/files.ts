@@ -23,7 +23,7 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
   'nodes/<n>.jsonl':
     'The trace of a node of the bundled store: roles, votes, log entries, commits and state hashes, with the message that caused each (`cause`).',
   'nodes/<name>.log':
-    'What a node printed, if anything, such as `nodes/n0.log` or `nodes/etcd1.log`. Each line begins with its time. In the simulator, that time counts from the start of the run, as in the report: `1970-01-01T00:00:14.454000000Z` is 14.454 s. Lines from before the start are dated 1969.',
+    'What a node printed, if anything, such as `nodes/n0.log` or `nodes/etcd1.log`. Each line begins with its time. In containers and pods, lines with `--- splitbrain:` mark starts and exits. In the simulator, that time counts from the start of the run, as in the report: `1970-01-01T00:00:14.454000000Z` is 14.454 s. Lines from before the start are dated 1969.',
   'nodes/<n>.log':
     'The same file under the number of the node, from 1. A node has only this one if its name is a number, or is unfit for a file.',
   'nodes/kubernetes.json':

@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { leaderChanges } from './watch.ts';
+import type { Cluster } from '../contract/system.ts';
+import { Timeline } from '../runtimes/simulator/timeline.ts';
+import { ofType, type RunObservation } from './records/records.ts';
+import { leaderChanges, Watch } from './watch.ts';
 
 const at = (atNs: number, node: number | null, term: number) => ({ atNs, node, term });
 
@@ -11,4 +14,25 @@ describe('leader changes', () => {
     expect(leaderChanges([at(1, 5, 1), at(2, null, 1), at(3, 5, 1)], () => true)).toBe(0);
     expect(leaderChanges([], () => true)).toBe(0);
   });
+});
+
+it('an old leader is recorded as one until it says otherwise, also across a pause', async () => {
+  const roles = ['leader follower', 'paused leader', 'leader leader', 'follower leader'];
+  let look = 0;
+  const observe = async () =>
+    roles[look]?.split(' ').map((role, i) => {
+      const status = role === 'paused' ? null : { role, term: i, incarnation: 1 };
+      return { node: i + 1, atNs: look, status, wallOffsetMs: null };
+    });
+  const seen: RunObservation[] = [];
+  const cluster = { clock: new Timeline(), observe } as unknown as Cluster;
+  const stop = { stopped: false };
+  await new Watch(cluster, 0, (one) => seen.push(one)).run(stop, () => {
+    stop.stopped = ++look === roles.length;
+  });
+  expect(ofType(seen, 'leadership')).toMatchObject([
+    { atNs: 0, node: 1, leads: true },
+    { atNs: 1, node: 2, leads: true },
+    { atNs: 3, node: 1, leads: false },
+  ]);
 });

@@ -3,8 +3,9 @@ import { isNode, type Link, type NodeId, OTHER_SERVICES } from '../network.ts';
 import { NS_PER_MS } from '../time.ts';
 import type { ExitFacts } from './judge-exit.ts';
 
-/** A node needs time to reconnect after a fault, or to finish an exit that it began during it. */
-const AFTERMATH_NS = 2000 * NS_PER_MS;
+/** After a fault, a node needs time to find a leader, or to finish an exit that it has begun. */
+const AFTERMATH_ELECTIONS = 2;
+const MIN_AFTERMATH_MS = 2000;
 
 /** What can be wrong with one node. */
 type NodeProblem =
@@ -44,10 +45,13 @@ export interface Hindered extends Pick<ExitFacts, 'isKeptFromDisk' | 'isKeptFrom
 export class Hindrances {
   readonly #clock: Pick<Clock, 'nowNs'>;
   readonly #nodes: readonly NodeId[];
+  readonly #aftermathNs: number;
   readonly #all: Hindrance[] = [];
   readonly #inForce = new Map<string, Hindrance>();
 
-  constructor(clock: Pick<Clock, 'nowNs'>, nodes: readonly NodeId[]) {
+  constructor(clock: Pick<Clock, 'nowNs'>, nodes: readonly NodeId[], electionTimeoutMs = 0) {
+    this.#aftermathNs =
+      Math.max(MIN_AFTERMATH_MS, AFTERMATH_ELECTIONS * electionTimeoutMs) * NS_PER_MS;
     this.#clock = clock;
     this.#nodes = nodes;
   }
@@ -80,7 +84,7 @@ export class Hindrances {
    * @param voters if given, any majority of them is enough for it. Otherwise it may need each peer
    */
   find(node: NodeId, { startNs, exitNs, heardNs }: Lifetime, voters?: readonly NodeId[]): Hindered {
-    const sinceNs = Math.max(startNs, exitNs - AFTERMATH_NS);
+    const sinceNs = Math.max(startNs, exitNs - this.#aftermathNs);
     const recent = this.#all.filter((one) => one.startNs <= heardNs && one.endNs > sinceNs);
     const stalls = recent.filter((one) => one.problem === 'stalled disk' && one.nodes[0] === node);
     const cuts = recent.filter((one) => this.#listLost(node, one).length > 0);

@@ -31,6 +31,7 @@ test.each<[string, Partial<ExitFacts>, string]>([
   ['an old message', { ...LEASE, log: ['lost the lease', ...Array(20).fill('ok')] }, 'finding'],
   ['a lack of memory', { ...CUT, isOutOfMemory: true }, 'error memory'],
   ['a SIGKILL', { code: 137, isDamaged: true }, 'error outside'],
+  ["a watchdog's SIGKILL", { code: 137, isKeptFromDisk: true }, 'excused disk'],
   ['a stop from outside', { code: 0, isStoppedFromOutside: true }, 'error outside'],
   ['a full disk', { ...CUT, log: ['ENOSPC', 'fatal: bye'] }, 'error resources'],
   ['a lack of files', { log: ['fatal: too many open files'] }, 'error resources'],

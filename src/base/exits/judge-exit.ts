@@ -72,11 +72,13 @@ export function judgeExit(facts: ExitFacts): ExitJudgement {
   const mayBeOnPurpose = !isSegfault && (isStarting || (!uncaught && code !== ABORTED_CODE));
 
   if (facts.isOutOfMemory) return blameMachine('memory');
-  if (facts.isStoppedFromOutside || code === SIGKILL_EXIT_CODE) return blameMachine('outside');
-  if (facts.isDamaged) return excuse('damage');
+  if (facts.isStoppedFromOutside) return blameMachine('outside');
+  if (facts.isDamaged && code !== SIGKILL_EXIT_CODE) return excuse('damage');
   if (facts.isTraced) return excuse('trace');
   if (facts.isKeptFromDisk) return excuse('disk');
   if (allowedExits.map(compilePattern).some(says)) return excuse('allowed');
+  // Only now, because a watchdog may have no other way to end a program that waits for its disk.
+  if (code === SIGKILL_EXIT_CODE) return blameMachine('outside');
   if (!facts.hasSimulatedDisk && log.some(mentionsFullDisk)) return blameMachine('resources');
   // At a start, such words more likely come from what a crash has left on the disk.
   if (!isStarting && reason.some(mentionsMachineProblem)) return blameMachine('resources');

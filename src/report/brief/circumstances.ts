@@ -61,6 +61,10 @@ function describeRole(scene: Scene, { node, fromNs, toNs }: Deed): readonly stri
     .sort((a, b) => (b.term ?? 0) - (a.term ?? 0));
   const inTerm = ({ term }: RoleSpan) => (term === null ? '' : ` of term ${term}`);
   if (own === undefined || scene.data.records.roles.length === 0) {
+    if (own && rival)
+      return [
+        `${name} gave the answer, and both it and ${rival.name} had last said that they lead.`,
+      ];
     const isElected = scene
       .listRoles(node)
       .some((span) => span.role === 'leader' && span.fromNs <= toNs && span.toNs >= fromNs);

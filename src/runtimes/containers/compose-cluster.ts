@@ -99,7 +99,7 @@ export class ComposeCluster implements Cluster {
       containers,
       clients,
       clock: this.clock,
-      processes: new NodeProcesses(layout, containers, this.clock),
+      processes: new NodeProcesses(layout, containers, this.clock, definition.electionTimeoutMs),
       offered: new OfferedRequests(),
       obstacles: new Obstacles(config.areFaultsDrawn),
       workFolder: join(dirname(this.#nodesFolder), 'docker'),

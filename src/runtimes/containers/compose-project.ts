@@ -18,6 +18,7 @@ export interface ComposeProject {
   readonly roles?: Roles | undefined;
   /** As in `splitbrain.yaml`. */
   readonly allowedExits?: readonly string[] | undefined;
+  readonly electionTimeoutMs?: number;
   /** Whether any majority of the nodes must serve. */
   readonly servesWithMajority?: boolean | undefined;
   /** Missing for a store whose timeouts the user cannot set. */

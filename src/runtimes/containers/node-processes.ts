@@ -89,12 +89,13 @@ export class NodeProcesses {
     layout: ClusterLayout,
     containers: Pick<Containers, 'control' | 'states'>,
     clock: Pick<Clock, 'nowNs' | 'sleep'>,
+    electionTimeoutMs?: number,
   ) {
     this.#containers = containers;
     this.#clock = clock;
     this.#names = layout.services;
     this.#byContainer = new Map(layout.nodes.map((node) => [nodeContainer(layout, node), node]));
-    this.hindrances = new Hindrances(clock, layout.nodes);
+    this.hindrances = new Hindrances(clock, layout.nodes, electionTimeoutMs);
     for (const node of layout.nodes) {
       const life = this.#beginLife(0);
       this.#records.set(node, {

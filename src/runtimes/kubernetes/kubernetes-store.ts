@@ -18,6 +18,7 @@ export interface KubernetesStore extends WithRoles {
   readonly port: number;
   /** As in `splitbrain.yaml`. */
   readonly allowedExits?: readonly string[] | undefined;
+  readonly electionTimeoutMs?: number;
   /** Whether any majority of the nodes must serve. */
   readonly servesWithMajority?: boolean | undefined;
   readonly timeouts: Timeouts;

@@ -43,7 +43,7 @@ export class PodExits {
     const nodes = store.nodes.map((_, i) => i + 1);
     this.#options = options;
     this.#voters = store.servesWithMajority ? listReplicas(store, nodes) : undefined;
-    this.hindrances = new Hindrances(clock, nodes);
+    this.hindrances = new Hindrances(clock, nodes, store.electionTimeoutMs);
   }
 
   note(node: NodeId, pod: PodNode, change: PodChange): void {

@@ -1,10 +1,25 @@
 import type uPlot from 'uplot';
 import { nodeName } from '../../../base/network.ts';
 import type { PageData } from '../../data/page-data.ts';
+import { Scene } from '../../explorer/scene.ts';
 import { color, nodeColor } from '../theme.ts';
 import { type ChartPlan, clipped } from './chart.ts';
 
 const ROW_PX = 22;
+
+/** Where each node's own word is recorded, two of them may lead at a time. */
+function listReigns(data: PageData) {
+  const { leaders, leadership, nodes, endNs } = data;
+  if (leadership === undefined)
+    return leaders.map((one, i) => ({ ...one, endNs: leaders[i + 1]?.atNs ?? endNs }));
+  const scene = new Scene(data);
+  return nodes.flatMap((node) =>
+    scene
+      .listRoles(node)
+      .filter(({ role }) => role === 'leader')
+      .map(({ fromNs, toNs }) => ({ node, atNs: fromNs, endNs: toNs, term: null })),
+  );
+}
 
 function paintLeaderships(chart: uPlot, data: PageData): void {
   const scale = devicePixelRatio || 1;
@@ -12,12 +27,11 @@ function paintLeaderships(chart: uPlot, data: PageData): void {
     ctx.font = `${11 * scale}px system-ui, sans-serif`;
     ctx.textBaseline = 'middle';
     ctx.textAlign = 'left';
-    data.leaders.forEach((leader, i) => {
+    listReigns(data).forEach((leader) => {
       const row = leader.node === null ? -1 : data.nodes.indexOf(leader.node);
       if (row === -1) return;
       const from = chart.valToPos(leader.atNs / 1e9, 'x', true);
-      const endNs = data.leaders[i + 1]?.atNs ?? data.endNs;
-      const to = chart.valToPos(endNs / 1e9, 'x', true);
+      const to = chart.valToPos(leader.endNs / 1e9, 'x', true);
       const y = chart.valToPos(row, 'y', true);
       const height = 13 * scale;
       ctx.fillStyle = nodeColor(row);

@@ -32,7 +32,9 @@ export function renderNodes(scene: Scene, cursor: Cursor): Html {
   const note =
     lastIndex > 0
       ? 'As each node last showed it. Colour is the term. Dashed: not known to be committed there. Struck out: gone when it next shows its log.'
-      : records.roles.length === 0 && 'Nodes were asked every 0.25 s who leads.';
+      : records.roles.length === 0 &&
+        leaders.length > 0 &&
+        'Nodes were asked every 0.25 s who leads.';
   return h('div', { class: 'panel nodes' }, [
     h('h2', null, `The nodes ${isBefore ? 'just before' : 'at'} ${scene.formatTime(cursor.atNs)}`),
     h('ul', null, rows),
