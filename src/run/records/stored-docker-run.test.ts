@@ -83,3 +83,14 @@ test('a second verdict neither repeats the marks in a log, nor takes them for fi
     LOG.toSpliced(1, 0, mark).join(''),
   );
 });
+
+test('the first screen of a valid run says if it served nobody for most of its time', async () => {
+  const verdict = await concludeFolder(folder, findBundledStore);
+  const render = async (withoutServiceMs: number) => {
+    const ending = { ...verdict.ending, atNs: 179e9 };
+    writeJson(join(folder, 'verdict.json'), { ...verdict, ending, withoutServiceMs });
+    return readFileSync(await writeReport(folder), 'utf8');
+  };
+  expect(await render(153_000)).toContain('no operation succeeded for 153 s of 179 s');
+  expect(await render(20_000)).not.toContain('so this run has tested little');
+});

@@ -109,7 +109,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
     faults,
   );
 
-  const logged = scanLogs(records);
+  const logged = scanLogs(records, ending);
   const traffic = findLast(observations, 'client traffic');
   const impossibleErrors = { ...system.impossibleErrors, ...workload.impossibleErrors };
   const facts: RunFacts = {

@@ -5,6 +5,7 @@ import { getTraits } from '../../contract/runtime.ts';
 import type { LoggedLine } from '../findings/finding.ts';
 import { parseLogLine } from '../records/node-logs.ts';
 import { findLast, type RunRecords } from '../records/records.ts';
+import type { Ending } from '../records/results.ts';
 import { quoteMessage } from './symptom/quote.ts';
 
 /** The distinct error lines that are kept, and the distinct lines of each pattern. */
@@ -19,12 +20,14 @@ export interface ScannedLogs {
 }
 
 /** Reads the saved logs of a run in real time. Most simulated runs save none, so they have no such lines. */
-export function scanLogs(records: RunRecords): ScannedLogs {
+export function scanLogs(records: RunRecords, ending: Ending): ScannedLogs {
   const { logFindings = [], nodeNames } = records.run.config.system;
   const patterns = logFindings.map(compilePattern);
   const byPattern = new Map<string | undefined, Map<string, LoggedLine>>();
   let omitted = 0;
   for (const { node, atNs, text: whole } of readPrintedLines(records)) {
+    // The nodes of a killed run go on until somebody saves their logs.
+    if (ending.how === 'killed' && atNs > ending.atNs) continue;
     const pattern = logFindings.find((_, i) => patterns[i]?.test(whole));
     if (pattern === undefined && !isErrorLine(whole)) continue;
     const distinct = byPattern.get(pattern) ?? new Map<string, LoggedLine>();
