@@ -59,7 +59,7 @@ export const CRASH_SIGNALS: Readonly<Record<number, string>> = {
 /** Go, the JVM and shells report a segfault, and exit with another code. */
 const REPORTED_SEGFAULT = /\bSIG(SEGV|BUS)\b|segmentation fault/i;
 /** A signal can interrupt a call until the listener has received it. No real disk allows that. */
-const INTERRUPTED = /\bEINTR\b|interrupted system call/i;
+export const INTERRUPTED: RegExp = /\bEINTR\b|interrupted system call/i;
 
 /** Decides who is to blame for an exit, in every runtime. The first rule that applies counts. */
 export function judgeExit(facts: ExitFacts): ExitJudgement {

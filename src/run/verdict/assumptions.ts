@@ -1,14 +1,18 @@
+import { INTERRUPTED } from '../../base/exits/judge-exit.ts';
 import { nodeName } from '../../base/network.ts';
 import { formatSeconds } from '../../base/time.ts';
 import type { RepeatedRequest } from '../../contract/system.ts';
 import { endpointNames } from '../../nemesis/targets/links.ts';
 import type { RunConfig } from '../plan/config.ts';
+import { findLast, type RunRecords } from '../records/records.ts';
 import type { RunFacts } from './judge.ts';
 import { takesDown } from './restarts.ts';
 
 const MAX_FILES = 3;
 const CATCHING_UP = 'Nodes that serve reads must catch up with each other in that time.';
 const MORE_TIME = "If yours need longer, raise 'timeouts.operation' in splitbrain.yaml.";
+const NO_INTERRUPTION =
+  "The store reported EINTR, and the verdict takes that as harmless. splitbrain's listener for crash points can cause it: run again without ambushes and faults of disks.";
 const ANY_MAJORITY =
   "In a Raft, any majority of the nodes can serve. If yours needs more, or certain nodes, add 'quorum: other' to splitbrain.yaml.";
 
@@ -62,6 +66,23 @@ export function listAssumptions(
     );
   }
   return assumptions;
+}
+
+/** Says so if a store that has failed may have had its calls interrupted because of our listener. */
+export function describeInterruptions({
+  run,
+  history,
+  observations,
+  readLog,
+}: RunRecords): readonly string[] {
+  if (findLast(observations, 'crash points') === undefined) return [];
+  const hasLogged = (node: number) => {
+    for (const line of readLog?.(node) ?? []) if (INTERRUPTED.test(line)) return true;
+    return false;
+  };
+  const isMentioned =
+    history.some(({ error = '' }) => INTERRUPTED.test(error)) || run.config.nodes.some(hasLogged);
+  return isMentioned ? [NO_INTERRUPTION] : [];
 }
 
 /** What a run has made of several leaders before its first fault. */

@@ -8,7 +8,7 @@ import { describeOtherRestarts } from '../findings/wording.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
 import type { PhaseRecord, VerdictFile } from '../records/results.ts';
 import { countTakeovers } from '../watch.ts';
-import { describeShards, listAssumptions } from './assumptions.ts';
+import { describeInterruptions, describeShards, listAssumptions } from './assumptions.ts';
 import type { HistoryCheckOptions } from './check-history.ts';
 import { explain } from './explain.ts';
 import { type GatheredFacts, gatherFacts } from './gather-facts.ts';
@@ -73,6 +73,7 @@ function assembleVerdict(
   const assumptions = listAssumptions(facts, config, repeated).concat(
     sharing === undefined ? [] : describeSharing(sharing),
     shards === undefined ? [] : describeShards(shards.nodes, config),
+    judgement.verdict === 'valid' ? [] : describeInterruptions(records),
     listDiskAssumptions(judgement.verdict === 'violation' ? [] : uncut, config.system.nodeNames),
   );
   const messages = findLast(observations, 'messages')?.count;

@@ -288,9 +288,11 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
   });
 
   test('a node that exits unexpectedly is reported with the end of its log', async () => {
+    // Until then, the last fault would excuse it.
+    await cluster.clock.sleep(2100);
     await docker(['exec', `${PROJECT}-n3`, 'sh', '-c', 'kill -TERM 1']);
     expect((await cluster.failure).message).toMatch(
-      /^c exited unexpectedly with code 3\..*\nc started 1/,
+      /^c exited with code 3.*\nThe end of its log:\nc started 1/,
     );
   });
 

@@ -307,7 +307,7 @@ export class ComposeCluster implements Cluster {
 
   async heal(): Promise<void> {
     const { links, clocks, listeners } = this.#requireRunning();
-    // Nodes resume first: Toxiproxy hangs when it releases a lot of data to a paused node.
+    // Nodes resume first, because held data waits for a paused node.
     await Promise.all(this.nodes.map((node) => this.resume(node)));
     await Promise.all([
       links.healAll(),

@@ -243,7 +243,8 @@ export class ClusterNodes {
     const known = program.readExit(exit);
     const atNs = this.#runtime.clock.nowNs();
     const lifetime = { startNs: atNs - (servedMs ?? 0) * NS_PER_MS, exitNs: atNs, heardNs: atNs };
-    const hindered = this.hindrances.find(id, lifetime);
+    // Some peer is missing for most of a simulated run, so that would excuse almost any exit.
+    const hindered = this.hindrances.find(id, lifetime, this.#config.nodes);
     // A silent peer or disk gives a program no error to throw, and it needs no peer to answer `init`.
     const mayHaveGivenUp = exit.hasExited && known.uncaught === null && servedMs !== null;
     const hasFailedDisk = this.#disksFailed.has(id);

@@ -60,10 +60,6 @@ export class Links {
     this.#options = options;
   }
 
-  get hasFaults(): boolean {
-    return this.#inForce.size > 0 || this.#options.toxics.overdue.length > 0;
-  }
-
   /** Opens routes for which the nodes already have rules. */
   open(routes: readonly Route[]): Promise<void> {
     return this.#inTurn(() => this.#open(routes));
@@ -208,7 +204,7 @@ export class Links {
     for (const [stream, fault] of this.#inForce.values()) {
       await toxics.inject(findRouteStreams([stream], routes), fault);
     }
-    if (this.hasFaults) await this.#setCutRules();
+    if (this.#inForce.size > 0) await this.#setCutRules();
   }
 
   /** Lets each connection on these streams carry data only after a time of its own. */
