@@ -11,7 +11,7 @@ export interface MachineRecord {
 }
 
 const MAX_DELAY_MS = 500;
-const MAX_LOAD = 1;
+export const MAX_LOAD = 1;
 
 /** Watches the machine from now on. */
 export function watchMachine(): () => MachineRecord {
@@ -19,12 +19,17 @@ export function watchMachine(): () => MachineRecord {
   delays.enable();
   return () => {
     delays.disable();
-    const [lastMinute = 0] = loadavg();
     return {
       longestDelayMs: Math.round(delays.max / NS_PER_MS),
-      loadPerCore: lastMinute / availableParallelism(),
+      loadPerCore: measureLoad(),
     };
   };
+}
+
+/** As `MachineRecord.loadPerCore`. */
+export function measureLoad(): number {
+  const [lastMinute = 0] = loadavg();
+  return lastMinute / availableParallelism();
 }
 
 /** Whether a store that was slow cannot blame the machine. */

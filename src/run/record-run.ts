@@ -17,6 +17,7 @@ import { faultActions, type Scenario } from '../nemesis/scenario/scenario.ts';
 import { clockProfiles } from '../nemesis/targets/clock-profiles.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
 import { Recorder, type RecorderFiles } from './clients/recorder.ts';
+import { measureLoad } from './machine-watch.ts';
 import { PhaseRunner, type RunProgress } from './phase-runner.ts';
 import type { RunConfig } from './plan/config.ts';
 import type { RunObservation, RunRecords } from './records/records.ts';
@@ -122,7 +123,8 @@ export async function recordRun(
   const recordFinding = (error: unknown): boolean => {
     const finding = toFinding(error, nowNs());
     if (finding === null) return false;
-    if (mayRecordFinding) recorder.observe(finding);
+    const load = getTraits(config).usesContainers && { loadPerCore: measureLoad() };
+    if (mayRecordFinding) recorder.observe({ ...finding, ...load });
     mayRecordFinding = false;
     return true;
   };

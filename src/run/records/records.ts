@@ -122,6 +122,8 @@ export interface EndRecord {
   readonly node: number;
   readonly message: string;
   readonly end?: NodeEnd;
+  /** As in `MachineRecord`. Only for containers. */
+  readonly loadPerCore?: number;
   readonly atNs?: number;
 }
 

@@ -8,7 +8,12 @@ import { describeOtherRestarts } from '../findings/wording.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
 import type { PhaseRecord, VerdictFile } from '../records/results.ts';
 import { countTakeovers } from '../watch.ts';
-import { describeInterruptions, describeShards, listAssumptions } from './assumptions.ts';
+import {
+  describeInterruptions,
+  describeLoadAtExit,
+  describeShards,
+  listAssumptions,
+} from './assumptions.ts';
 import type { HistoryCheckOptions } from './check-history.ts';
 import { explain } from './explain.ts';
 import { type GatheredFacts, gatherFacts } from './gather-facts.ts';
@@ -74,6 +79,7 @@ function assembleVerdict(
     sharing === undefined ? [] : describeSharing(sharing),
     shards === undefined ? [] : describeShards(shards.nodes, config),
     judgement.verdict === 'valid' ? [] : describeInterruptions(records),
+    describeLoadAtExit(records),
     listDiskAssumptions(judgement.verdict === 'violation' ? [] : uncut, config.system.nodeNames),
   );
   const messages = findLast(observations, 'messages')?.count;
