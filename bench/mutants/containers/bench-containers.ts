@@ -6,11 +6,11 @@ import { type Page, Publisher, table } from '../../page.ts';
 import { runCommand } from '../../track-record/run-command.ts';
 import { listArguments, MISTAKES, STORE, TWINS, type Variant } from './catalogue.ts';
 
-/** A mistake gets as many runs as fit into a default night on two cores. */
-const SEEDS = { mistake: 12, twin: 3 };
+/** A mistake gets as many minutes under test as a default night has. */
+const SEEDS = { mistake: 10, twin: 2 };
 /** A run mostly waits, so several share a core. */
 const JOBS = 4;
-const VARIANTS: readonly Variant[] = [...TWINS, ...MISTAKES];
+const VARIANTS: readonly Variant[] = [...MISTAKES, ...TWINS];
 
 /** One run of a variant. */
 interface Trial {

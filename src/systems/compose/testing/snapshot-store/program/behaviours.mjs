@@ -16,7 +16,6 @@ const CORRECT = {
   read: (entry) => entry?.value,
   beforeSnapshot: () => {},
   onStart: () => {},
-  onCutOff: () => {},
 };
 
 const isOlder = (entry, seconds) => Date.now() - entry?.atMs > 1000 * seconds;

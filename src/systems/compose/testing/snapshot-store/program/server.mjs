@@ -6,6 +6,7 @@ import fs from 'node:fs';
 import { createServer, request } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Worker } from 'node:worker_threads';
 import { behaviour } from './behaviours.mjs';
 import { append, entries, lastIndex } from './disk.mjs';
 
@@ -64,8 +65,6 @@ createServer(async (incoming, response) => {
   response.writeHead(result === undefined ? 504 : 200).end(JSON.stringify(result));
 }).listen(PORT);
 
-for (let hadContact = false; PRIMARY !== undefined; await sleep(100)) {
-  const hasContact = await catchUp();
-  if (hadContact && !hasContact && !(await catchUp())) behaviour.onCutOff();
-  hadContact = hasContact;
-}
+if (behaviour.onCutOff !== undefined)
+  new Worker(new URL('heartbeat.mjs', import.meta.url)).on('message', behaviour.onCutOff);
+while (PRIMARY !== undefined) await Promise.all([catchUp(), sleep(100)]);
