@@ -126,9 +126,10 @@ describe.skipIf(isSkipped)('a store that lists the kinds that seeds may draw', (
 
   it('goes on without crash points if a node starts only without them', async () => {
     // As sudo does it.
-    const script = 'grep -q NoNewPrivs:.1 /proc/self/status && exit 1; exec node /server.mjs';
+    const script =
+      'grep -q NoNewPrivs:.1 /proc/self/status && exit 1; exec node /program/server.mjs';
     const store = copyStore('crash, ambush', (compose) =>
-      compose.replace('[node, /server.mjs]', `[sh, -c, '${script}']`),
+      compose.replace('[node, /program/server.mjs]', `[sh, -c, '${script}']`),
     );
     const { stdout } = await command('run', ...(await drawBothKinds(store)));
     expect(stdout).toMatch(/^valid: /m);

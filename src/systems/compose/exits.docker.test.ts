@@ -12,7 +12,7 @@ case $(wc -l </starts) in
   2) echo 'the lock is taken'; exit 1 ;;
   3) echo 'FATAL bad table'; exit 0 ;;
 esac
-exec node /server.mjs`;
+exec node /program/server.mjs`;
 
 test.skipIf(await skipsDocker('exits'))(
   'an allowed message excuses only the process that printed it',
@@ -24,7 +24,7 @@ test.skipIf(await skipsDocker('exits'))(
     const script = JSON.stringify(['sh', '-c', SCRIPT.split('$').join('$$')]);
     writeFileSync(
       compose,
-      readFileSync(compose, 'utf8').replace('[node, /server.mjs]', () => script),
+      readFileSync(compose, 'utf8').replace('[node, /program/server.mjs]', () => script),
     );
     writeFileSync(join(path, 'splitbrain.yaml'), 'allowedExits: [lock is taken]\n', { flag: 'a' });
     const [scenario, results] = [join(path, 'crash.yaml'), join(path, 'results')];
