@@ -42,6 +42,7 @@ test("README's results are the figures of the benchmarks", () => {
   for (const figure of [
     ...['14370', '14685', '13766'].map(inNights),
     `${find('mutants', /^(\d+ of \d+) bugs were found/m)} bugs`,
+    `${find('container-mutants', /^(\d+ of \d+) mistakes were found/m)} mistakes`,
     `no false alarm in ${find('false-alarms', /\*\*0 of (\d+) runs/)} runs`,
     `${find('program-mutants', /^(\d+ of \d+) mistakes from public/m)} bugs`,
     `${find('program-mutants', /^(\d+ of \d+) mistakes of our own/m)} of our own`,
