@@ -1,6 +1,12 @@
 import { describePromise } from '../../src/run/findings/promise.ts';
 import { readFindings } from '../../src/run/findings/stored-findings.ts';
-import { type Judged, OWN_BUGS } from '../../src/run/verdict/evidence.ts';
+import type { VerdictFile } from '../../src/run/records/results.ts';
+
+/** The parts of a verdict that say what was found. */
+type Judged = Pick<VerdictFile, 'verdict' | 'check' | 'invariants' | 'reasons' | 'findings'>;
+
+/** These come with a violation, but are about splitbrain and not about the store. */
+const OWN_BUGS = ['live check failed', 'live check missed', 'live check unconfirmed'];
 
 /**
  * What showed a violation, for tables: `linearizability`, the name of an invariant, `no service`.

@@ -8,7 +8,7 @@ import { onlyThisVersion } from '../nightly/repeat/subject.ts';
 import { fitMachine } from '../run/plan/fit-machine.ts';
 import { planRun } from '../run/plan/plan.ts';
 import { makeFolders, RUN_FILES, readRunFile } from '../run/records/folder.ts';
-import { readJobs } from './nightly/options.ts';
+import { countClusters, NIGHTLY_OPTIONS, readJobs } from './nightly/options.ts';
 import { repeatCommand as formatRunCommand, STORE_FLAGS } from './nightly/store.ts';
 import { Interrupt } from './process/interrupt.ts';
 import { openPage } from './process/open-page.ts';
@@ -20,7 +20,6 @@ import {
   describeOptions,
   type Flags,
   introduce,
-  JOBS_OPTION,
   JSON_OPTION,
   listing,
   OPEN_OPTION,
@@ -49,7 +48,7 @@ const OPTIONS = {
     describe: 'Real time for all runs together, at most',
   },
   ...STORE_FLAGS,
-  jobs: JOBS_OPTION,
+  jobs: NIGHTLY_OPTIONS.jobs,
   results: {
     ...RESULTS_OPTION,
     describe: 'Folder with the results of nightly, such as the artifact of a CI job',
@@ -156,6 +155,7 @@ async function repeat(
     source,
     results,
     jobs,
+    clusters: await countClusters(args, system, source),
     budgetMs,
     measureMs: args.bisect || args.debug ? 0 : args.budget === undefined ? MEASURE_MS : budgetMs,
     systems: [fitted],

@@ -1,21 +1,33 @@
 import { join } from 'node:path';
 import type { Argv, CommandModule } from 'yargs';
 import { forFile } from '../base/command-line.ts';
-import { UsageError } from '../base/errors.ts';
-import { readScenario } from '../nemesis/scenario/read-scenario.ts';
-import { RUN_FILES, readRunFile, readVerdictFile } from '../run/records/folder.ts';
+import { parseDurationMs } from '../base/duration.ts';
+import { getTraits } from '../contract/runtime.ts';
+import { PLAYED_BUDGET_MS } from '../nightly/runs/shrink-played.ts';
+import { RUN_FILES, readRunFile } from '../run/records/folder.ts';
 import { findRun } from '../run/records/list.ts';
 import type { RunFile } from '../run/records/results.ts';
+import { readFailure } from '../run/shrink/played/read-failure.ts';
+import { countClusters, NIGHTLY_OPTIONS } from './nightly/options.ts';
 import { openPage } from './process/open-page.ts';
-import { shrinkFailure } from './run/shrink-failure.ts';
+import { SIMULATED_LIMIT_S, shrinkFailure } from './run/shrink-failure.ts';
 import { announce, readStoredTarget } from './run/stored-target.ts';
-import { chooseTarget, TARGET_OPTIONS, type TargetArguments, targetWords } from './run/target.ts';
+import {
+  chooseTarget,
+  describeSource,
+  TARGET_OPTIONS,
+  type TargetArguments,
+  targetWords,
+} from './run/target.ts';
+import { shrinkAndShow } from './shrink/shrink-and-show.ts';
 import { describeOptions, introduce, OPEN_OPTION, RESULTS_OPTION } from './usage/help.ts';
 
 /** The arguments of `shrink`. */
 interface ShrinkArguments extends Pick<TargetArguments, 'node' | 'system' | 'set'> {
   readonly run: string | undefined;
   readonly results: string;
+  readonly budget: string | undefined;
+  readonly jobs: number | undefined;
   readonly open: boolean;
 }
 
@@ -24,7 +36,7 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
     introduce(yargs, {
       usage: 'shrink [run] [options]',
       about:
-        'Repeat a failed run with fewer faults, clients and operations, as long as it still fails in the same way, and write a report of the simplest one. This is also done after each run that fails in the simulator. With processes and containers, it takes up to 20 minutes. Unless you pass --node or --system, it starts the program or the store that the run names.',
+        'Find a few faults of a failed run that still fail in the same way, and write them as a short scenario, with a report. Outside the simulator, also measure how often they fail. A night does this for each new bug, and run does it in the simulator. Unless you pass --node or --system, it starts the program or the store that the run names.',
       example: ['shrink', '5'],
     })
       .positional('run', {
@@ -37,30 +49,47 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
           node: { ...TARGET_OPTIONS.node, defaultDescription: 'that of the run' },
           system: { ...TARGET_OPTIONS.system, defaultDescription: 'that of the run' },
           set: TARGET_OPTIONS.set,
+          budget: {
+            type: 'string',
+            defaultDescription: `${PLAYED_BUDGET_MS / 60_000}m; in the simulator ${SIMULATED_LIMIT_S}s of CPU time`,
+            describe: 'Real time for the whole search',
+          },
+          jobs: {
+            ...NIGHTLY_OPTIONS.jobs,
+            describe: 'How many runs of your own store in containers go on at the same time',
+          },
           results: RESULTS_OPTION,
           open: OPEN_OPTION,
         }),
       ) as unknown as Argv<ShrinkArguments>,
   handler: async (args) => {
     const folder = findRun(args.run, args.results);
-    const verdict = readVerdictFile(folder);
-    if (verdict?.verdict !== 'violation') {
-      throw new UsageError(`${folder} has no violation. Only runs that failed can be shrunk.`);
-    }
+    const budgetMs =
+      args.budget === undefined ? undefined : parseDurationMs(args.budget, '--budget');
+    const { scenario, verdict } = await readFailure(folder);
     const run = readRunFile(folder);
     const { config } = run;
     const isSame = args.node === undefined && args.system === undefined;
     const own = isSame ? readStoredTarget(run) : withLatency(args, run);
     if (isSame) announce(own);
-    const chosen = { ...own, workload: config.workload, nodes: undefined };
-    const isProgram = own.node !== undefined;
-    const { system } = await chooseTarget(
-      isProgram ? { ...chosen, nodes: config.nodes.length } : chosen,
-    );
-    const { scenario } = readScenario(join(folder, RUN_FILES.scenario), system.nodeNames);
+    const nodes = own.node === undefined ? undefined : config.nodes.length;
+    const chosen = { ...own, workload: config.workload, nodes };
+    const { system } = await chooseTarget(chosen);
+    const source = describeSource(chosen);
+    const clusters = await countClusters(args, system, source);
     const plan = { system, config, scenario };
     const target = targetWords(own, forFile.path);
-    const simplest = await shrinkFailure({ folder, plan, verdict, target, startedAt: new Date() });
+    const simplest = getTraits(system).isRepeatable
+      ? await shrinkFailure({ folder, plan, verdict, target, startedAt: new Date() }, budgetMs)
+      : (
+          await shrinkAndShow({
+            folder,
+            system,
+            source,
+            clusters,
+            budgetMs: budgetMs ?? PLAYED_BUDGET_MS,
+          })
+        ).simplest;
     if (args.open) await openPage(join(simplest?.folder ?? folder, RUN_FILES.report));
   },
 };

@@ -57,6 +57,15 @@ export interface FaultRecord {
   readonly leaderChanged: boolean | null;
 }
 
+/** The strike that killed a node of this fault while the fault was being injected. @internal */
+export function findInterruption(
+  { nodes, startNs, inForceNs }: FaultRecord,
+  strikes: readonly Strike[],
+): Strike | undefined {
+  const isMeanwhile = (atNs: number) => (startNs ?? Infinity) <= atNs && atNs <= (inForceNs ?? 0);
+  return strikes.find((one) => isMeanwhile(one.startNs) && nodes.includes(one.nodes[0] ?? 0));
+}
+
 /** An event of the nemesis in the history. `f` is the kind of fault. */
 export type NemesisNote = {
   readonly f: FaultKind;

@@ -284,7 +284,7 @@ class Night {
     const result = await this.#budget.measure(
       job.cluster,
       share,
-      () => this.#runner.run(job, claim, wanted),
+      () => this.#runner.run(job, claim, wanted, true),
       job.durationMs,
     );
     if (result === null) return null;

@@ -14,6 +14,14 @@ export function repeatCommand({ command }: Pick<RunFile, 'command'>): string {
   return command.replace(RESULTS, '');
 }
 
+export function hasScenario({ command }: Pick<RunFile, 'command'>): boolean {
+  return / --scenario[= ]/.test(command);
+}
+
+export function shrinkCommand(folder: string): string {
+  return forFile.command('shrink', folder);
+}
+
 /** The command that checks the records of a run again, without a cluster. */
 export function recheckCommand(folder: string): string {
   return forFile.command('check', folder);

@@ -9,7 +9,7 @@ import { requireRoomForPage } from '../base/page-file.ts';
 import { CULPRIT_PHRASES, SOURCE_FILE, type SourceLine } from '../contract/source-line.ts';
 import { upgradeVerdict } from '../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
-import type { ShrunkFile } from '../run/shrink/shrink-run.ts';
+import type { ShrunkFile } from '../run/shrink/shrunk-folder.ts';
 import { findLogName, readNodeRecords } from './records/read-records.ts';
 import { type ReportInput, renderRun } from './report.ts';
 import type { SimplestRun } from './sections/simplest.ts';

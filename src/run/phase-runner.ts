@@ -47,6 +47,8 @@ const RESTORE_MS = 20_000;
  * Healing may take this share of the time for recovery. If it takes more, the run is made longer.
  */
 const HEALING_SHARE = 0.25;
+/** The least time for recovery after a violation. It too goes on until it has enough operations. */
+const SHORT_RECOVERY_MS = 2000;
 /** The time for recovery is enough for operations that time out within this. */
 const USUAL_TIMEOUT_MS = 2000;
 
@@ -89,6 +91,9 @@ export class PhaseRunner {
   #delayMs = 0;
   /** By how much bare majorities make the faults longer. Infinite until they are over. */
   #majoritiesNs = 0;
+  /** When the faults were ended early, on the cluster's clock. */
+  #woundDownNs: number | null = null;
+  #faultsEnd = new Stop();
   #phase: PhaseName | null = null;
   #isComplete = false;
   readonly #onProgress: (progress: RunProgress) => void;
@@ -150,6 +155,13 @@ export class PhaseRunner {
     await sleepUntil(this.#cluster.clock, Infinity, done);
   }
 
+  /** Ends the faults now. A short recovery and the final reads follow. */
+  windDown(): void {
+    if (this.#phase !== 'warm-up' && this.#phase !== 'faults') return;
+    this.#woundDownNs ??= this.#cluster.clock.nowNs();
+    this.#faultsEnd.set();
+  }
+
   /** Runs all phases. A stop ends them early. */
   async run(startNs: number, stop: StopSignal): Promise<void> {
     this.#startNs = startNs;
@@ -183,6 +195,7 @@ export class PhaseRunner {
   }
 
   async #phases(stop: Stop): Promise<void> {
+    this.#faultsEnd = new Stop(stop);
     this.#begin('warm-up');
     const working = this.#clients.map((client) => this.#work(client, stop));
     let clients = Promise.all(working);
@@ -194,10 +207,10 @@ export class PhaseRunner {
     const faultsOver = new Stop(stop);
     const scouts = new Scouts(this.#clients, this.#context).run(faultsOver);
     scouts.catch(() => stop.set());
-    await this.#faults(stop).finally(() => faultsOver.set());
-    const { faults: healedNs, healed: finalNs } = this.#getEndsNs();
-    await sleepUntil(this.#cluster.clock, healedNs, stop);
+    await this.#faults(this.#faultsEnd).finally(() => faultsOver.set());
+    await sleepUntil(this.#cluster.clock, this.#getEndsNs().faults, this.#faultsEnd);
     await this.#cluster.heal();
+    const { faults: healedNs, healed: finalNs } = this.#getEndsNs();
     // The simulator's clock waits for the machine, and a run must be the same whenever it is
     // repeated.
     const lookBack = getTraits(this.#config).usesContainers ? watchMachine() : null;
@@ -208,7 +221,7 @@ export class PhaseRunner {
     // So can a long timeout of an operation that began during a fault.
     const stuckMs = Math.max(0, this.#config.operationTimeoutMs - USUAL_TIMEOUT_MS);
     const lateNs = this.#cluster.clock.nowNs() - healedNs + stuckMs * NS_PER_MS;
-    if (lateNs > HEALING_SHARE * this.#plan.healedMs * NS_PER_MS) {
+    if (lateNs > HEALING_SHARE * (finalNs - healedNs)) {
       const goOn = async (client: Client, i: number) => {
         await working[i];
         await client.work(() => finalNs + lateNs, stop);
@@ -283,6 +296,10 @@ export class PhaseRunner {
   #getEndsNs(): Readonly<Record<'warmUp' | 'faults' | 'healed', number>> {
     const { warmUpMs, faultsMs, healedMs } = this.#plan;
     const warmUp = this.#startNs + (warmUpMs + this.#delayMs) * NS_PER_MS;
+    if (this.#woundDownNs !== null) {
+      const faults = Math.max(warmUp, this.#woundDownNs);
+      return { warmUp, faults, healed: faults + SHORT_RECOVERY_MS * NS_PER_MS };
+    }
     const faults = warmUp + faultsMs * NS_PER_MS + this.#majoritiesNs;
     return { warmUp, faults, healed: faults + healedMs * NS_PER_MS };
   }

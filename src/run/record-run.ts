@@ -34,6 +34,8 @@ export interface RunOrders {
   /** Ends the run early. What was recorded is still checked. */
   readonly stop: StopSignal;
   readonly onProgress: (progress: RunProgress) => void;
+  /** Whether the first wrong answer ends the faults. The run still recovers and reads back. @internal */
+  readonly windsDown?: boolean | undefined;
   /** Called when a violation ends the run early, with the time since its start. */
   readonly onViolation?: (foundNs: number) => void;
 }
@@ -102,7 +104,11 @@ export async function recordRun(
     if (!stop.stopped) orders.onViolation?.(foundNs);
     stop.set();
   };
-  const streamCheck = streamCheckFor(orders, workload, end);
+  const streamCheck = streamCheckFor(
+    orders,
+    workload,
+    config.stopOnViolation ? end : () => phases?.windDown(),
+  );
   const checkSoFar = (context: TraceContext) => {
     cluster.flushTraces?.();
     return checkTraces(context);
@@ -263,7 +269,7 @@ function streamCheckFor(
 ): StreamCheck | TransactionWatch | null {
   const { config } = orders;
   const { durationMs, consistency } = config;
-  if (config.stopOnViolation !== true || guarantee !== undefined) return null;
+  if (!(config.stopOnViolation || orders.windsDown) || guarantee !== undefined) return null;
   return consistency === undefined
     ? new StreamCheck({
         model: findOwnOperations(orders)?.model ?? model,

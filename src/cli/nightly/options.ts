@@ -1,4 +1,7 @@
 import { RUN_OPTIONS } from '../../contract/run-options.ts';
+import type { System } from '../../contract/system.ts';
+import { countDefaultClusters } from '../../nightly/runs/cluster-threads.ts';
+import type { StoreSource } from '../../nightly/store-identity.ts';
 import { chooseJobs } from '../../run/simulate/jobs.ts';
 import { type Flags, JOBS_OPTION, JSON_OPTION, RESULTS_OPTION } from '../usage/help.ts';
 import { STORE_FLAGS } from './store.ts';
@@ -63,4 +66,19 @@ export const NIGHTLY_OPTIONS = {
 /** @throws UsageError if `--jobs` is out of range */
 export function readJobs({ jobs }: Pick<NightlyArguments, 'jobs'>): number {
   return chooseJobs('--jobs', jobs);
+}
+
+/**
+ * How many clusters of a store run at the same time. Only a user's own store in containers has several.
+ *
+ * @throws UsageError if `--jobs` is out of range
+ */
+export async function countClusters(
+  args: Pick<NightlyArguments, 'jobs'>,
+  { cluster }: System,
+  { definition }: StoreSource,
+): Promise<number> {
+  readJobs(args);
+  if (cluster !== 'docker' || definition === null) return 1;
+  return args.jobs ?? (await countDefaultClusters());
 }

@@ -4,7 +4,6 @@ import { parseDurationMs } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { fitClaims } from '../../nightly/claims/read-claims.ts';
 import { type NightOutcome, type NightRequest, runNight } from '../../nightly/night.ts';
-import { countDefaultClusters } from '../../nightly/runs/cluster-threads.ts';
 import type { Shard } from '../../nightly/shards/shard.ts';
 import { applyChecks, fitMachine } from '../../run/plan/fit-machine.ts';
 import { findMissing, summarizeCheck } from '../../runtimes/containers/machine/survey.ts';
@@ -15,7 +14,7 @@ import { Interrupt } from '../process/interrupt.ts';
 import { printJson } from '../terminal/print.ts';
 import { RESULTS_OPTION } from '../usage/help.ts';
 import { NightView } from './night-view.ts';
-import { NIGHT_DURATION, type NightlyArguments, readJobs } from './options.ts';
+import { countClusters, NIGHT_DURATION, type NightlyArguments, readJobs } from './options.ts';
 import { type ClaimedStore, isBundled, readStore, readVersion, repeatCommand } from './store.ts';
 
 /** Runs a night or a shard, and prints how it goes. `isStopped` says whether a signal ended it. */
@@ -35,8 +34,7 @@ export async function runAndShow(
   view.prepare(`Preparing ${store.name} ...`);
   const { systems, leftOut } = await chooseSystems(store, args.docker, (line) => view.say(line));
   const version = await readVersion(store);
-  const clusters =
-    store.system.cluster === 'docker' ? (args.jobs ?? (await countDefaultClusters())) : 1;
+  const clusters = await countClusters(args, store.system, store);
   const interrupt = new Interrupt(() => view.clear());
   const outcome = await runNight({
     results: args.results,

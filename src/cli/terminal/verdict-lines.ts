@@ -1,9 +1,10 @@
 import { plural } from '../../../checker/plural.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { describeCopies } from '../../run/findings/copy-wording.ts';
+import { describeLastStops } from '../../run/findings/last-stops.ts';
 import { describeExits, describeLongSilence } from '../../run/findings/life-wording.ts';
 import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
-import { describeLastStrike, describePoints } from '../../run/findings/point-wording.ts';
+import { describePoints } from '../../run/findings/point-wording.ts';
 import { describeBlindness } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import { describeLeftOut } from '../../run/findings/wording.ts';
@@ -16,7 +17,6 @@ import { quoteLines } from './text.ts';
  */
 export function verdictLines(verdict: VerdictFile): string[] {
   const { sentence, reasons, crashPoints } = verdict;
-  const strike = describeLastStrike(verdict) ?? (crashPoints && describePoints(crashPoints));
   const keys = readFindings(verdict).map(({ key }) => key);
   const others = reasons.filter((_, i) => i > 0 && keys.indexOf(keys[i] ?? '') === i);
   const hidden = reasons.length - 1 - others.length;
@@ -37,7 +37,10 @@ export function verdictLines(verdict: VerdictFile): string[] {
       ? []
       : quoteLines(`  restarts    ${verdict.disturbance}`)),
     ...lifeLines(verdict),
-    ...(strike === undefined ? [] : quoteLines(`  points      ${strike}`)),
+    ...describeLastStops(verdict).flatMap((one) => quoteLines(`  before      ${one}`)),
+    ...(crashPoints === undefined
+      ? []
+      : quoteLines(`  points      ${describePoints(crashPoints)}`)),
     ...(verdict.victim === undefined ? [] : quoteLines(`  damage      ${verdict.victim}`)),
     ...describeOutside(listOutside(verdict)).flatMap((one) => quoteLines(`  outside     ${one}`)),
     ...describeCopies(verdict.copies).flatMap((one) => quoteLines(`  files       ${one}`)),

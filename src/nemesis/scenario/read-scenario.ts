@@ -69,7 +69,7 @@ function withOwnFaults(parent: unknown, names: readonly string[]): unknown {
 }
 
 /** Keys whose values never name a node. */
-const WITHOUT_NODES = ['name', 'about', 'run', 'id', 'fault'];
+export const WITHOUT_NODES: readonly string[] = ['name', 'about', 'run', 'id', 'fault'];
 
 /**
  * Writes `kv1` as `n1`, and `kv1 leads` as `n1 leads`. Words of scenario files keep their meaning.
@@ -87,7 +87,8 @@ function withNodeNumbers(value: unknown, names: readonly string[], key = ''): un
   return index === -1 ? value : `n${index + 1}${rest}`;
 }
 
-function isWord(value: string): boolean {
+/** Whether a text has a meaning of its own in scenario files, so that it cannot name a node. */
+export function isWord(value: string): boolean {
   return linkEnd.safeParse(value).success || generalConditions.some((each) => each === value);
 }
 

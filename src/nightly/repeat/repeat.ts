@@ -82,29 +82,32 @@ class Repetition {
 
   async run(): Promise<RepeatOutcome> {
     try {
-      await Promise.all(this.#runner.lanes.map((cluster) => this.#work(cluster)));
+      await this.#runner.schedule(({ cluster }) => this.#begin(cluster));
     } finally {
       await this.#runner.close();
     }
     return this.#conclude();
   }
 
-  async #work(cluster: Job['cluster']): Promise<void> {
-    while (!this.#end.stopped && (this.#runs === 0 || this.#budget.hasTimeFor(cluster))) {
-      const job = this.#next();
-      const claim = job?.reproducer && restoreClaim(this.#request.claims, job.reproducer);
-      if (job === null || claim === undefined) return;
-      const shown = this.#example === null ? [] : [this.#example];
-      const wanted = {
-        verdicts: [],
-        known: [...shown, ...this.#others.values()].flatMap(listReportKeys),
-      };
-      const startMs = performance.now();
-      const result = await this.#budget.measure(cluster, 0, () =>
-        this.#runner.run(job, claim, wanted),
-      );
-      if (result !== null) this.#note(job, result, performance.now() - startMs);
-    }
+  #begin(cluster: Job['cluster']): Promise<void> | null {
+    const job = this.#runs === 0 || this.#budget.hasTimeFor(cluster) ? this.#next() : null;
+    const claim = job?.reproducer && restoreClaim(this.#request.claims, job.reproducer);
+    return job === null || claim === undefined ? null : this.#make(job, claim);
+  }
+
+  async #make(job: Job, claim: Claim): Promise<void> {
+    const shown = this.#example === null ? [] : [this.#example];
+    const wanted = {
+      verdicts: [],
+      known: [...shown, ...this.#others.values()].flatMap(listReportKeys),
+    };
+    // Another bug must not end each run before this one has had its chance.
+    const isHidden = [...this.#others.values()].some(({ verdict }) => verdict === 'violation');
+    const startMs = performance.now();
+    const result = await this.#budget.measure(job.cluster, 0, () =>
+      this.#runner.run(job, claim, wanted, !isHidden),
+    );
+    if (result !== null) this.#note(job, result, performance.now() - startMs);
   }
 
   #next(): Job | null {

@@ -23,7 +23,7 @@ import type { FailureFacts, RunResult } from '../records.ts';
 /** A run of a night that writes its records to a folder. */
 export interface FolderRequest
   extends PlannedRun,
-    Pick<RunRequest, 'command' | 'target' | 'stop' | 'onProgress' | 'onCluster'> {
+    Pick<RunRequest, 'command' | 'target' | 'stop' | 'onProgress' | 'onCluster' | 'windsDown'> {
   /** The folder of the night. */
   readonly night: string;
   readonly wanted: WantedRuns;

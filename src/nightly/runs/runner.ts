@@ -38,13 +38,28 @@ export interface RunnerRequest extends Pick<RunRequest, 'stop'> {
   /** How many runs in the simulator go on at the same time. Default: as many as fit. */
   readonly jobs?: number | undefined;
   /** The command that repeats a usual run of a claim. */
-  readonly commandOf: (claim: Claim, job: Job) => string;
+  readonly commandOf?: (claim: Claim, job: Job) => string;
 }
 
-/** Makes the runs of a night or of `repeat`: those that go on side by side in threads, the others here. */
+/** One of the runs that can go on at the same time. */
+export interface Lane {
+  readonly cluster: Job['cluster'];
+}
+
+/** Gives a free lane its next piece of work; null if there is none for it now. */
+export type Agenda = (lane: Lane) => Promise<void> | null;
+
+/** All that decides a run, wherever it takes place. */
+export type RunOrder = Lane &
+  Pick<SimTask, 'options' | 'command' | 'wanted' | 'hasPlantedBug' | 'windsDown'>;
+
+/**
+ * Schedules and makes the runs of a night, of `repeat` and of `shrink`: those that go on side by side in
+ * threads, the others here.
+ */
 export class Runner {
   readonly #request: RunnerRequest;
-  readonly #folder: string;
+  readonly folder: string;
   readonly #threads: number;
   readonly #pool: Workers | null;
   readonly #clusterThreads: ClusterThreads | null;
@@ -54,7 +69,7 @@ export class Runner {
   /** @param folder gets the runs that are kept, and the scenarios of bugs */
   constructor(request: RunnerRequest, folder: string) {
     this.#request = request;
-    this.#folder = folder;
+    this.folder = folder;
     const { systems, stop, jobs = countDefaultJobs(), clusters = 1 } = request;
     this.#clusterThreads = clusters > 1 ? new ClusterThreads(clusters, folder, stop) : null;
     if (this.#clusterThreads !== null) request.onCluster?.(this.#clusterThreads);
@@ -75,14 +90,56 @@ export class Runner {
   }
 
   /**
-   * Never rejects: a run that cannot be made is an error.
+   * Keeps the lanes busy. An idle one asks again whenever another has finished, because that result may
+   * lead to more work. Resolves when all are idle.
+   */
+  async schedule(agenda: Agenda, runtimes: readonly Job['cluster'][] = this.lanes): Promise<void> {
+    const lanes = runtimes.map((cluster) => ({ cluster }));
+    const busy = new Map<Lane, Promise<unknown>>();
+    try {
+      for (;;) {
+        for (const lane of lanes) {
+          const work = busy.has(lane) || this.#request.stop.stopped ? null : agenda(lane);
+          if (work !== null)
+            busy.set(
+              lane,
+              work.then(() => busy.delete(lane)),
+            );
+        }
+        if (busy.size === 0) return;
+        await Promise.race(busy.values());
+      }
+    } finally {
+      // After an error, the other runs must still remove their clusters.
+      await Promise.allSettled(busy.values());
+    }
+  }
+
+  /**
+   * Makes the run of a job, like `play`.
+   *
+   * @param windsDown whether it ends soon after its first wrong answer. Runs in the simulator never do
+   */
+  run(job: Job, claim: Claim, wanted: WantedRuns, windsDown: boolean): Promise<RunResult | null> {
+    return this.play(() => ({
+      cluster: job.cluster,
+      options: this.#chooseOptions(job, claim),
+      command: this.formatCommand(job, claim),
+      hasPlantedBug: claim.hasPlantedBug ?? false,
+      windsDown: windsDown && !getTraits(job).isRepeatable,
+      wanted,
+    }));
+  }
+
+  /**
+   * Never rejects: a run that cannot be ordered or made is an error.
    *
    * @returns null if it was interrupted, and has found nothing
    */
-  async run(job: Job, claim: Claim, wanted: WantedRuns): Promise<RunResult | null> {
+  async play(order: () => RunOrder): Promise<RunResult | null> {
     const { stop } = this.#request;
     try {
-      const result = await this.#start(job, claim, wanted);
+      const result = await this.#start(order());
       return stop.stopped && result.verdict !== 'violation' ? null : result;
     } catch (error) {
       return stop.stopped ? null : failedRun(error);
@@ -97,10 +154,10 @@ export class Runner {
    */
   async shrink(job: Job, claim: Claim, run: string, limitMs: number): Promise<Study['simplest']> {
     const task: ShrinkTask = {
-      folder: join(this.#folder, run),
+      folder: join(this.folder, run),
       options: this.#chooseOptions(job, claim),
       source: this.#request.source,
-      target: this.#formatTarget(job),
+      target: this.formatTarget(job),
       limitMs,
     };
     return await this.#pool
@@ -111,10 +168,10 @@ export class Runner {
   /** The command that repeats a run. */
   formatCommand(job: Job, claim: Claim): string {
     if (job.reproducer?.file === undefined)
-      return this.#request.commandOf(withOwnKinds(claim, this.#findStore(job), job), job);
+      return this.#request.commandOf?.(withOwnKinds(claim, this.#findStore(job), job), job) ?? '';
     const { scenario } = this.#chooseOptions(job, claim);
     const words = ['--seed', String(job.seed), '--scenario', forFile.path(String(scenario))];
-    return forFile.command('run', ...this.#formatTarget(job), ...words);
+    return forFile.command('run', ...this.formatTarget(job), ...words);
   }
 
   async close(): Promise<void> {
@@ -126,30 +183,27 @@ export class Runner {
   #chooseOptions(job: Job, claim: Claim): RunOptions {
     const { seed, durationMs, reproducer } = job;
     if (reproducer?.file !== undefined)
-      return { seed, scenario: saveScenario(this.#folder, reproducer) };
+      return { seed, scenario: saveScenario(this.folder, reproducer) };
     return { seed, durationMs, ...optionsOf(withOwnKinds(claim, this.#findStore(job), job)) };
   }
 
-  #findStore({ cluster }: Job): System {
+  #findStore({ cluster }: Lane): System {
     const { systems } = this.#request;
     return systems.find((one) => one.cluster === cluster) ?? systems[0];
   }
 
   /** The arguments that choose the store. */
-  #formatTarget({ cluster }: Job): readonly string[] {
+  formatTarget({ cluster }: Lane): readonly string[] {
     const { definition, node, program } = this.#request.source;
     const latency = program?.latencyMs === undefined ? [] : ['--latency', `${program.latencyMs}ms`];
     if (node !== undefined) return ['--node', node, ...latency];
     return definition === null ? ['--cluster', cluster] : ['--system', forFile.path(definition)];
   }
 
-  #start(job: Job, claim: Claim, wanted: WantedRuns): Promise<RunResult> {
+  #start({ cluster, options, hasPlantedBug, ...others }: RunOrder): Promise<RunResult> {
     const { source, stop, onCluster } = this.#request;
-    const { hasPlantedBug = false } = claim;
-    const options = this.#chooseOptions(job, claim);
-    const command = this.formatCommand(job, claim);
-    const target = this.#formatTarget(job);
-    const shared = { night: this.#folder, command, target, wanted };
+    const job = { cluster };
+    const shared = { ...others, night: this.folder, target: this.formatTarget(job) };
     if (getTraits(job).runsInWorker && this.#pool !== null) {
       return this.#simulate(this.#pool, { ...shared, options, hasPlantedBug, source });
     }

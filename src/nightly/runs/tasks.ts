@@ -19,7 +19,8 @@ import {
 } from './run-in-folder.ts';
 
 /** A run in the simulator, as it is sent to a thread. */
-export interface SimTask extends Pick<FolderRequest, 'command' | 'target' | 'night' | 'wanted'> {
+export interface SimTask
+  extends Pick<FolderRequest, 'command' | 'target' | 'night' | 'wanted' | 'windsDown'> {
   readonly options: RunOptions;
   readonly hasPlantedBug: boolean;
   readonly source: StoreSource;
@@ -78,7 +79,6 @@ export async function shrinkTask(task: ShrinkTask, system: System): Promise<Stud
     startedAt: new Date(),
     plan: planRun({ ...options, system }),
     target,
-    keepsSymptom: true,
     stop: {
       get stopped() {
         return performance.now() > endMs;

@@ -5,9 +5,9 @@ import { getTraits } from '../../contract/runtime.ts';
 import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
 import { CULPRIT_PHRASES, describeFrame, type SourceLine } from '../../contract/source-line.ts';
 import { isInvariant, UNCAUGHT, WRONG_ANSWER_KINDS } from '../../run/findings/finding.ts';
+import { describeLastStops } from '../../run/findings/last-stops.ts';
 import { describeExits, describeLongSilence } from '../../run/findings/life-wording.ts';
 import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
-import { describeLastStrike } from '../../run/findings/point-wording.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import { describeLeftOut, describeRefusals, omitVerdict } from '../../run/findings/wording.ts';
@@ -21,7 +21,7 @@ import { expectedIn } from '../sections/expected-violation.ts';
 import { countOtherFindings } from '../sections/findings.ts';
 import { ISOLATION_HINT, suggestNextStep } from '../sections/next-steps.ts';
 import { listBlindRules } from '../sections/rules.ts';
-import { repeatCommand } from '../shown-commands.ts';
+import { hasScenario, repeatCommand, shrinkCommand } from '../shown-commands.ts';
 import { type Block, type Brief, CAUSE, linkFindings, paragraph, RECORDS } from './brief.ts';
 import { findCitations, renderCause, renderRule } from './cause.ts';
 import { describeCircumstances } from './circumstances.ts';
@@ -32,6 +32,8 @@ import { wordCounterexample } from './wrong-answer.ts';
 
 /** What the brief of a run is made of. */
 export interface RunEvidence {
+  /** Where the run is, as commands name it. */
+  readonly folder: string;
   readonly run: RunFile;
   readonly verdict: VerdictFile;
   readonly scene: Scene;
@@ -74,7 +76,6 @@ export function briefRun(evidence: RunEvidence, name?: string): Brief {
     : verdict.verdict === 'valid'
       ? [[describeTried(run, verdict, rest)], [describeUntried(verdict)]]
       : explainDoubt(evidence, rest, excerpt);
-  const isUncertain = isViolation && !getTraits(run.config).isRepeatable;
   const isAboutAnswers = failure?.kind === 'answer';
   const { raft } = run.config.system;
   return {
@@ -82,9 +83,7 @@ export function briefRun(evidence: RunEvidence, name?: string): Brief {
     kind: failure?.name ?? verdict.verdict,
     headline,
     columns,
-    command: isUncertain
-      ? ['Repeat it (timing varies, so 10 times)', `${repeatCommand(run)} --seeds 10`]
-      : [isViolation ? 'Repeat it' : 'Run it again', repeatCommand(run)],
+    command: chooseCommand(evidence),
     remarks: [
       isAboutAnswers && scene.data.focus === null && NOT_RECORDED,
       // Rules that were checked would show where a wrong answer comes from.
@@ -97,6 +96,15 @@ export function briefRun(evidence: RunEvidence, name?: string): Brief {
       operations,
     ),
   };
+}
+
+/** Outside the simulator, a seed does not repeat the faults that it has drawn. */
+function chooseCommand({ run, verdict, folder }: RunEvidence): readonly [string, string] {
+  if (verdict.verdict !== 'violation') return ['Run it again', repeatCommand(run)];
+  if (getTraits(run.config).isRepeatable) return ['Repeat it', repeatCommand(run)];
+  return hasScenario(run) || expectedIn(run, verdict) !== undefined
+    ? ['Repeat it (timing varies, so 3 times)', `${repeatCommand(run)} --seeds 3`]
+    : ['Find the faults that repeat it (up to 5 minutes)', shrinkCommand(folder)];
 }
 
 /** The headline, the rest of the first reason, and the lines of a log or a stack that follow it. */
@@ -300,7 +308,7 @@ function listRemarks(verdict: VerdictFile, original?: VerdictFile): readonly Htm
   const { disturbance, victim } = verdict;
   const { assumptions = [], refusals } = original ?? verdict;
   const leftOut = verdict.verdict === 'violation' ? [] : describeLeftOut(verdict.leftOut);
-  const strike = describeLastStrike(verdict);
+  const stops = describeLastStops(verdict);
   const silence = describeLongSilence(verdict);
   const isViolation = verdict.verdict === 'violation';
   const exits = isViolation ? [] : describeExits(verdict);
@@ -310,7 +318,7 @@ function listRemarks(verdict: VerdictFile, original?: VerdictFile): readonly Htm
     exits.length > 0 && [h('strong', null, 'Exits: '), endSentence(exits.join('; '))],
     errors > 0 &&
       h('a', { href: '#exits' }, `The logs have ${countNoun(errors, 'distinct error line')}.`),
-    strike !== null && [h('strong', null, 'Crash point: '), strike],
+    stops.length > 0 && [h('strong', null, 'Before it went wrong: '), `${stops.join('; ')}.`],
     assumptions.length > 0 && [
       h('strong', null, original ? 'Assumed in the original run: ' : 'Assumed: '),
       assumptions.map(endSentence).join(' '),

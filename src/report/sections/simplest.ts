@@ -1,6 +1,6 @@
 import { inflect } from '../../../checker/plural.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
-import type { ShrunkFile } from '../../run/shrink/shrink-run.ts';
+import type { ShrunkFile } from '../../run/shrink/shrunk-folder.ts';
 import { countNoun } from '../format.ts';
 import { type Html, h } from '../html.ts';
 
@@ -32,12 +32,9 @@ export function describeSimplest(simplest: SimplestRun, isShown: boolean): Html 
 }
 
 /** How many faults it takes, and how many are not needed. */
-export function needText({
-  faults,
-  isMinimal,
-  repeated,
-  done: { length: done },
-}: SimplestRun): string {
+export function needText({ faults, isMinimal, repeated, done: injected }: SimplestRun): string {
+  // A run that no seed repeats plays its faults in rounds.
+  const done = repeated === undefined ? injected.length : faults.left;
   const others = faults.before - faults.left;
   const rest =
     others <= 0

@@ -14,3 +14,11 @@ export function accountsFor(known: Sign, found: Sign, isSameVersion: boolean): b
   const isWorse = found.isLasting === true && known.isLasting !== true;
   return isSameSymptom(known, found) || (isSameVersion && areAnswers && !isWorse);
 }
+
+/**
+ * Whether a run with these symptoms can stand for a failure on the same version: whoever knew that run
+ * would learn nothing new from the failure.
+ */
+export function standsFor(symptoms: readonly Sign[], failure: Sign): boolean {
+  return symptoms.some((one) => accountsFor(one, failure, true));
+}

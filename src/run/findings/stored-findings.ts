@@ -33,6 +33,14 @@ export function readSymptom(verdict: VerdictFile): Symptom {
   return verdict.symptom ?? { kind: readFindings(verdict)[0]?.key ?? '' };
 }
 
+/** The symptom of each finding of a violation, the likely cause of the others first. */
+export function readSymptoms(verdict: VerdictFile): readonly FoundSymptom[] {
+  if (verdict.verdict !== 'violation') return [];
+  return (
+    verdict.symptoms ?? [simplifySymptom(readSymptom(verdict), readFindings(verdict)[0]?.key ?? '')]
+  );
+}
+
 /** The plain symptom of a run of which an older version has stored only one with details. */
 export function simplifySymptom({ kind, detail }: Symptom, what: string): FoundSymptom {
   const frame = /^in [^, ]+/.exec(detail ?? '')?.[0];

@@ -157,6 +157,17 @@ export interface Propagation {
   > | null;
 }
 
+/** Where and when a run went wrong. @internal */
+export interface FailureSite {
+  /** The guilty nodes, such as the one that gave a wrong answer. Empty if the records name none. */
+  readonly nodes: readonly number[];
+  /** The node that gave the answer which the wrong one contradicts. It may be the broken one. */
+  readonly witness?: number;
+  /** Until when all was well, such as the call of a write that was lost. */
+  readonly sinceNs: number;
+  readonly atNs: number;
+}
+
 /** `results/<run-id>/verdict.json`: the verdict of a run, and the evidence for it. */
 export interface VerdictFile {
   readonly format: typeof RUN_FORMAT;
@@ -176,6 +187,8 @@ export interface VerdictFile {
   readonly symptom?: Symptom;
   /** The same for each of its findings, without details. @internal */
   readonly symptoms?: readonly FoundSymptom[];
+  /** Of its first failure, and of data that stayed wrong. Only if no seed repeats the run. @internal */
+  readonly sites?: readonly FailureSite[];
   /** Whether the run finished, or why and when it ended early. */
   readonly ending: Ending;
   /** Whether the error is a mistake in the user's files, so that other seeds would end alike. */
@@ -256,7 +269,7 @@ export interface VerdictFile {
    * The rule behind the first violation, and its likely cause if the records point at one.
    */
   readonly advice?: Advice;
-  /** The result of the check during the run. Only with `--stop-on-violation`. */
+  /** The result of the check during the run. Only with `--stop-on-violation`, and in nights outside the simulator. */
   readonly stream?: StreamRecord;
   /** The figures of the workloads `broadcast` and `g-set`. Missing if the run ended early. */
   readonly propagation?: Propagation;

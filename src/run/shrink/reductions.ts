@@ -7,10 +7,11 @@ import {
   type Step,
 } from '../../nemesis/scenario/scenario.ts';
 import { findFirstViolationNs } from '../findings/check-summary.ts';
+import { standsFor } from '../findings/same-failure.ts';
+import { readSymptoms } from '../findings/stored-findings.ts';
 import { findWarmUpMs, MIN_DURATION_MS, planPhases, shortestDurationMs } from '../plan/phases.ts';
 import { describeGuarantee, type PlannedRun, planRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
-import { failsLike } from '../verdict/evidence.ts';
 import { findCalmEndNs } from '../verdict/rule-watch.ts';
 
 /** A scenario that says everything about its run. */
@@ -45,7 +46,10 @@ export function withRun(scenario: WholeScenario, changes: Partial<Needs>): Whole
 export function canReplace(verdict: VerdictFile, original: VerdictFile): boolean {
   const countInjected = ({ faults }: VerdictFile) =>
     faults.filter(({ state }) => state === 'done').length;
-  return failsLike(verdict, original) && countInjected(verdict) <= countInjected(original);
+  const [failure] = readSymptoms(original);
+  // Both lead with it, so the simpler run has no other cause.
+  const isSame = failure !== undefined && standsFor(readSymptoms(verdict).slice(0, 1), failure);
+  return isSame && countInjected(verdict) <= countInjected(original);
 }
 
 /** Plans a run of a reduced scenario. It ends at its violation if the original run does. */

@@ -34,13 +34,10 @@ test('the simplest run has no more faults than the original, although its rounds
         return counts.some((count) => count > 2);
       },
     },
-    repeater: {
-      isExact: true,
-      run: async (planned) => {
-        const result = await run(planned);
-        counts.push(listInjected(result).length);
-        return result;
-      },
+    simulate: async (planned) => {
+      const result = await run(planned);
+      counts.push(listInjected(result).length);
+      return result;
     },
   });
   expect(listInjected(verdict)).toHaveLength(2);
@@ -60,7 +57,7 @@ test('if the original run ends at its violation, so do all trials', async () => 
     plan,
     verdict: { ...verdict, reasons: [] },
     stop: { stopped: false },
-    repeater: { isExact: true, run },
+    simulate: run,
   });
   expect(endings).toEqual([true]);
 });

@@ -2,8 +2,7 @@ import { UsageError } from '../../base/errors.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Settings, System } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
-import { readSymptom } from '../findings/stored-findings.ts';
-import { isSameSymptom, type Symptom } from '../findings/symptom.ts';
+import { readSymptoms } from '../findings/stored-findings.ts';
 import { pickOptions } from '../plan/config.ts';
 import { planPhases } from '../plan/phases.ts';
 import type { PlannedRun } from '../plan/plan.ts';
@@ -24,7 +23,6 @@ import {
   type WholeScenario,
   withRun,
 } from './reductions.ts';
-import type { Repeater } from './repeat.ts';
 
 /** A run that failed, as a scenario that repeats it. */
 export interface FailedRun {
@@ -39,9 +37,8 @@ export interface ShrinkRequest {
   readonly verdict: VerdictFile;
   /** Ends the search. What was found so far counts. */
   readonly stop: StopSignal;
-  readonly repeater: Repeater;
-  /** Whether a simpler run must have the same symptom too, and so belong to the same bug. */
-  readonly keepsSymptom?: boolean;
+  /** Makes a run, which may end early at `untilMs`. The same plan must always give the same run. */
+  readonly simulate: (plan: PlannedRun, stop: StopSignal, untilMs: number) => Promise<VerdictFile>;
   readonly onProgress?: (best: FailedRun) => void;
 }
 
@@ -52,10 +49,6 @@ const LAST_MOMENTS_MS = [2000, 4000, 8000];
 const SHORT_RUN_SEEDS = 8;
 /** A trial run goes on for so long after the moment at which the failure is expected. */
 const MARGIN_MS = 2000;
-/**
- * With real processes, the timing differs each time, so a run may need several tries to fail again.
- */
-const TRIES = 3;
 
 /** The simplest failure that was found. */
 export interface Simplest extends FailedRun {
@@ -66,22 +59,18 @@ export interface Simplest extends FailedRun {
 }
 
 /**
- * Looks for the simplest run that fails in the same way.
+ * Looks for the simplest run that fails like one in the simulator.
  *
  * @returns null if the run does not fail again
  */
 export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
-  const { plan, stop, repeater, onProgress = () => {} } = request;
+  const { plan, stop, onProgress = () => {} } = request;
   const { system } = plan;
-  const { isExact } = repeater;
   const attempts = new Attempts(request);
   const whole = { scenario: wholeScenario(plan), verdict: request.verdict };
-  // Many failures need no fault. Where each run takes its real time, finding that out first saves
-  // most of the search.
-  const first = isExact ? cut(whole) : [{ ...whole.scenario, steps: [] }];
-  let best = await findFirst([...first, whole.scenario], whole, 1);
+  let best = await findFirst([...cut(whole), whole.scenario], whole, 1);
   if (best === null) return null;
-  if (isExact) best = (await findShortRun(best)) ?? best;
+  best = (await findShortRun(best)) ?? best;
   const simpler = [
     fewerExtras,
     shorter,
@@ -90,7 +79,7 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
     lessLoad,
     plainer(system.plainSettings ?? {}),
   ];
-  for (const seeds of isExact ? [1, 1 + OTHER_SEEDS] : [1]) {
+  for (const seeds of [1, 1 + OTHER_SEEDS]) {
     for (let last: FailedRun | null = null; last !== best && !stop.stopped; ) {
       last = best;
       best = (await findFirst(cut(best), best, 1)) ?? best;
@@ -99,20 +88,15 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
   }
   return { ...best, isMinimal: !stop.stopped };
 
-  /** Only an exact repetition fails at the same moment. */
-  function findMomentMs({ verdict }: FailedRun): number | null {
-    return isExact ? findFailureMs(verdict) : null;
-  }
-
   function cut(failure: FailedRun): readonly WholeScenario[] {
-    const failedMs = findMomentMs(failure);
+    const failedMs = findFailureMs(failure.verdict);
     if (failedMs === null) return [];
     const enoughMs = (failure.verdict.phases[0]?.enoughNs ?? 0) / NS_PER_MS;
     return untilFailure(failure.scenario, failedMs, enoughMs);
   }
 
   async function findShortRun(failure: FailedRun): Promise<FailedRun | null> {
-    const failedMs = findMomentMs(failure) ?? 0;
+    const failedMs = findFailureMs(failure.verdict) ?? 0;
     for (const lengthMs of LAST_MOMENTS_MS) {
       const proposal = lastMoments(failure.scenario, failedMs, lengthMs);
       if (proposal === null) break;
@@ -135,7 +119,7 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
     seeds: number,
   ): Promise<FailedRun | null> {
     for (const proposal of proposals) {
-      const found = await attempts.fail(proposal, seeds, findMomentMs(like));
+      const found = await attempts.fail(proposal, seeds, findFailureMs(like.verdict));
       if (found !== null) return found;
     }
     return null;
@@ -158,16 +142,14 @@ class Attempts {
   readonly #plan: PlannedRun;
   readonly #original: VerdictFile;
   readonly #stop: StopSignal;
-  readonly #repeater: Repeater;
-  readonly #symptom: Symptom | null;
+  readonly #simulate: ShrinkRequest['simulate'];
   readonly #tried = new Set<string>();
 
-  constructor({ plan, verdict, stop, repeater, keepsSymptom }: ShrinkRequest) {
-    this.#symptom = keepsSymptom ? readSymptom(verdict) : null;
+  constructor({ plan, verdict, stop, simulate }: ShrinkRequest) {
     this.#plan = plan;
     this.#original = verdict;
     this.#stop = stop;
-    this.#repeater = repeater;
+    this.#simulate = simulate;
   }
 
   /**
@@ -194,14 +176,14 @@ class Attempts {
   async #try(scenario: WholeScenario, expectedMs: number | null): Promise<FailedRun | null> {
     try {
       const plan = planReduced(scenario, this.#plan);
-      const untilMs = (expectedMs ?? Number.POSITIVE_INFINITY) + MARGIN_MS;
-      for (let tries = this.#repeater.isExact ? 1 : TRIES; tries > 0; tries--) {
-        const verdict = await this.#repeater.run(plan, this.#stop, untilMs);
-        const isSame = this.#symptom === null || isSameSymptom(this.#symptom, readSymptom(verdict));
-        if (isSame && canReplace(verdict, this.#original)) return { scenario, verdict };
-        if (this.#stop.stopped) return null;
-      }
-      return null;
+      // Only the final reads show that data stay wrong.
+      const needsEnd = expectedMs === null || readSymptoms(this.#original)[0]?.isLasting;
+      const verdict = await this.#simulate(
+        plan,
+        this.#stop,
+        needsEnd ? Infinity : expectedMs + MARGIN_MS,
+      );
+      return canReplace(verdict, this.#original) ? { scenario, verdict } : null;
     } catch (error) {
       // Some steps need others, or nodes that are gone.
       if (error instanceof UsageError) return null;
@@ -211,7 +193,7 @@ class Attempts {
 }
 
 /** The run's scenario, with everything that the seed had decided. */
-function wholeScenario({ system, config, scenario }: PlannedRun): WholeScenario {
+export function wholeScenario({ system, config, scenario }: PlannedRun): WholeScenario {
   const settings = settingsOf(system, config.settings);
   return { ...scenario, run: { ...pickOptions(config), settings } };
 }

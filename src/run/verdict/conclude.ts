@@ -2,6 +2,7 @@ import type { HistoryEvent } from '../../../checker/index.ts';
 import { nodeName } from '../../base/network.ts';
 import { addPointCounts, type PointCounts } from '../../contract/crash-points.ts';
 import { describeSharing } from '../../contract/link-sharing.ts';
+import { getTraits } from '../../contract/runtime.ts';
 import type { Evidence } from '../../contract/system.ts';
 import { nameBadge, type Symptom } from '../findings/symptom.ts';
 import { describeOtherRestarts } from '../findings/wording.ts';
@@ -16,6 +17,7 @@ import {
 } from './assumptions.ts';
 import type { HistoryCheckOptions } from './check-history.ts';
 import { explain } from './explain.ts';
+import { locateFailure } from './failure-sites.ts';
 import { type GatheredFacts, gatherFacts } from './gather-facts.ts';
 import { type Judgement, judge } from './judge.ts';
 import { measurePropagation } from './propagation.ts';
@@ -46,7 +48,11 @@ export function conclude(records: RunRecords, options: HistoryCheckOptions = {})
     ...(symptom && { symptom, symptoms: listSymptoms(gathered.facts, anomalies, lasting) }),
     ...(failure && name && { failure: { ...failure, name } }),
   };
-  return assembleVerdict(records, gathered, { ...judgement, ...named }, anomaly);
+  const verdict = assembleVerdict(records, gathered, { ...judgement, ...named }, anomaly);
+  const { config } = records.run;
+  if (verdict.verdict !== 'violation' || getTraits(config).isRepeatable) return verdict;
+  const site = locateFailure(verdict, records.history, config);
+  return { ...verdict, sites: lasting === null ? [site] : [site, lasting.site] };
 }
 
 /** Adds to a judgement what explains it, and the figures that pages and nights show. */

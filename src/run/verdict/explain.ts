@@ -12,6 +12,7 @@ import {
   cite,
   ONCE_RULE,
 } from '../findings/answers/advice.ts';
+import { LOST_WRITE } from '../findings/answers/anomaly.ts';
 import { findKeyProblems } from '../findings/answers/misses.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import type { Symptom } from '../findings/symptom.ts';
@@ -121,14 +122,14 @@ export function explain(
     advice:
       adviseOnDamage(faults, last, records.run.config.system.nodeNames) ??
       traced.advice ??
-      adviseOnAnswers(records, contradiction, faults, anomaly),
+      adviseOnAnswers(records, contradiction, { faults, leaders }, anomaly),
   };
 }
 
 function adviseOnAnswers(
   records: RunRecords,
   contradiction: Contradiction,
-  faults: readonly FaultRecord[],
+  { faults, leaders }: Pick<VerdictFile, 'faults' | 'leaders'>,
   anomaly: Symptom | null,
 ): Advice | null {
   const {
@@ -153,7 +154,12 @@ function adviseOnAnswers(
     ),
   );
   return (
-    explainCutOffRead(history, answers, { faults, reads, nodeNames }) ??
+    explainCutOffRead(history, answers, {
+      faults,
+      reads,
+      nodeNames,
+      ...(anomaly?.kind !== LOST_WRITE.kind && { leaders }),
+    }) ??
     adviseOnRepeat(findExplainingRepeat(records, contradiction.answers, reads)) ??
     (anomaly && adviseOnAnswer(wrong, findKeyProblems(ofKey, reads), anomaly, { nodeNames }))
   );

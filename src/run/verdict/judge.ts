@@ -6,6 +6,7 @@ import type { UnfinishedFault } from '../../contract/own-faults.ts';
 import type { Evidence } from '../../contract/system.ts';
 import type { DiskFailure } from '../../contract/trace-check.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
+import { findInterruption } from '../../nemesis/fault-record.ts';
 import { getFaultType } from '../../nemesis/faults/list.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
@@ -393,7 +394,12 @@ function hasCounted({ hadEffect, standstillNs }: FaultRecord): boolean {
 function listUntestedKinds({ kinds, areKindsDrawn, faults }: RunFacts): readonly FaultKind[] {
   const counted = faults.filter(hasCounted);
   if (areKindsDrawn && counted.length > 0) return [];
-  return kinds.filter((kind) => !counted.some((fault) => fault.kind === kind));
+  // A request that an ambush has interrupted cannot show its effect, and was not meant to.
+  const strikes = faults.flatMap(({ strikes = [] }) => strikes);
+  const interrupted = faults.filter(
+    (one) => one.hadEffect === null && findInterruption(one, strikes),
+  );
+  return kinds.filter((kind) => ![...counted, ...interrupted].some((fault) => fault.kind === kind));
 }
 
 /** A standstill is a doubt if it leaves a kind of fault untested, or the scenario undone. */

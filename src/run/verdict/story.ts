@@ -8,6 +8,7 @@ import type { Advice, WrongRead } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { cite, findMissedWrite, READ_RULE } from '../findings/answers/advice.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
+import { isStop } from '../findings/last-stops.ts';
 import type { ClueLine, LeaderRecord, StoryLine } from '../records/results.ts';
 import type { LogOrderProblem } from './log-order.ts';
 
@@ -44,14 +45,14 @@ function findCut(
 
 /**
  * The advice if the node of a stale read was cut off ever since the others took the write that it
- * missed. That explains the answer, so nothing suggests that the write is lost. Null otherwise.
+ * missed, or has slept through it as the leader. That explains the answer, so nothing suggests that the write is lost. Null otherwise.
  *
  * @param answers those that contradict each other. The last one is wrong
  */
 export function explainCutOffRead(
   history: readonly HistoryEvent[],
   answers: readonly HistoryEvent[],
-  { faults, reads, nodeNames }: CutOffContext,
+  { faults, leaders = [], reads, nodeNames }: CutOffContext,
 ): Advice | null {
   const wrong = answers.at(-1);
   const write = findMissedWrite(answers, reads);
@@ -61,14 +62,38 @@ export function explainCutOffRead(
     ({ process, index }) => process === write.process && index < write.index,
   );
   const cut = findCut(faults, wrong.node, call?.time ?? 0, wrong.time ?? 0);
-  if (cut === undefined) return null;
+  const fault = cut ?? findLeaderPause(faults, leaders, wrong, write);
+  if (fault === undefined) return null;
   const [reader, writer] = [wrong.node, write.node].map((node) => nodeName(node, nodeNames));
-  const look = `${reader} was cut off from a majority from before ${writer} took the write until it answered the read. So ${reader} probably answered from an old copy.`;
-  return cite('cut-off node reads', READ_RULE, look, { time: cut.startNs ?? 0 });
+  const fact = cut
+    ? `${reader} was cut off from a majority from before ${writer} took the write until it answered the read.`
+    : `${reader} was paused as the leader. ${writer} took the write meanwhile, and ${reader} answered the read after it had woken up.`;
+  const look = `${fact} So ${reader} probably answered from an old copy.`;
+  return cite('cut-off node reads', READ_RULE, look, { time: fault.startNs ?? 0 });
+}
+
+/** The last stop of the reader, if that was a pause in which it was replaced and missed the write. */
+function findLeaderPause(
+  faults: readonly FaultRecord[],
+  leaders: readonly LeaderRecord[],
+  { node = 0, time: readNs = 0 }: HistoryEvent,
+  { time: writtenNs = 0 }: HistoryEvent,
+): FaultRecord | undefined {
+  const hasHit = (one: Pick<FaultRecord, 'nodes' | 'startNs'>) =>
+    one.nodes.includes(node) && (one.startNs ?? Infinity) < readNs;
+  const last = faults.findLast((one) => isStop(one) && one.kind !== 'ambush' && hasHit(one));
+  if (last?.kind !== 'pause' || !wasInForce(last, writtenNs, writtenNs)) return undefined;
+  const isStruckLater = faults.some(({ strikes = [] }) =>
+    strikes.some((one) => hasHit(one) && one.startNs > writtenNs),
+  );
+  const hasLed = leaders.findLast(({ atNs }) => atNs <= (last.startNs ?? 0))?.node === node;
+  return hasLed && !isStruckLater ? last : undefined;
 }
 
 /** What is needed to tell whether a node was cut off when it answered. */
 interface CutOffContext {
+  /** Without them, no pause explains a read. */
+  readonly leaders?: readonly LeaderRecord[];
   readonly faults: readonly FaultRecord[];
   readonly reads: readonly string[];
   readonly nodeNames: readonly string[] | undefined;

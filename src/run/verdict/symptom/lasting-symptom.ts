@@ -5,7 +5,9 @@ import { type EventPair, pairEvents } from '../../../../workloads/pair-events.ts
 import { LOST_WRITE, MISSED_WRITE, STALE_READ } from '../../findings/answers/anomaly.ts';
 import type { CounterexampleSummary } from '../../findings/check-summary.ts';
 import type { RunRecords } from '../../records/records.ts';
+import type { FailureSite } from '../../records/results.ts';
 import { checkHistory } from '../check-history.ts';
+import { locateAnswer } from '../failure-sites.ts';
 import type { GatheredFacts } from '../gather-facts.ts';
 import { nameAnomalies, SECOND_CHECK_MS } from './anomaly-symptom.ts';
 
@@ -14,6 +16,7 @@ export interface LastingAnomaly {
   /** Of its symptom. Never one that says only that a read was behind. */
   readonly kind: string;
   readonly counterexample: CounterexampleSummary;
+  readonly site: FailureSite;
 }
 
 /**
@@ -30,7 +33,9 @@ export function findLastingAnomaly(
   const all = facts.check?.counterexamples ?? [];
   if (workload.guarantee !== undefined) {
     const counterexample = all.find(({ atNs }) => atNs > finalNs);
-    return counterexample?.kind ? { kind: counterexample.kind, counterexample } : null;
+    if (!counterexample?.kind) return null;
+    const site = locateAnswer(counterexample, records.history, records.run.config);
+    return { kind: counterexample.kind, counterexample, site };
   }
   // A consistency spans all keys.
   const keys = facts.check?.consistency ? null : new Set(all.map(({ key }) => key));
@@ -42,7 +47,8 @@ export function findLastingAnomaly(
   if (counterexample === undefined) return null;
   const { kind } = nameAnomalies(reduced, { ...gathered, facts: { ...facts, check } }).whole;
   const isAboutReads = keys === null || kind === STALE_READ.kind || kind === MISSED_WRITE.kind;
-  return { kind: isAboutReads ? LOST_WRITE.kind : kind, counterexample };
+  const site = locateAnswer(counterexample, reduced.history, records.run.config);
+  return { kind: isAboutReads ? LOST_WRITE.kind : kind, counterexample, site };
 }
 
 /** The history of the writes, and of the last answer of each node to each final read. */

@@ -1,0 +1,209 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { plural } from '../../../checker/plural.ts';
+import { NS_PER_MS } from '../../base/time.ts';
+import type { System } from '../../contract/system.ts';
+import type { Scenario } from '../../nemesis/scenario/scenario.ts';
+import { writeReport } from '../../report/write.ts';
+import { accountsFor, type Sign, standsFor } from '../../run/findings/same-failure.ts';
+import { readSymptoms } from '../../run/findings/stored-findings.ts';
+import { planPhases } from '../../run/plan/phases.ts';
+import { readRunFile, readVerdictFile } from '../../run/records/folder.ts';
+import { listPlayed } from '../../run/shrink/played/played.ts';
+import { type RecordedFailure, readFailure } from '../../run/shrink/played/read-failure.ts';
+import { type Candidate, Search, type Trial } from '../../run/shrink/played/search.ts';
+import { wholeScenario } from '../../run/shrink/shrink.ts';
+import {
+  formatShrunkCommand,
+  type ShrunkOutcome,
+  saveShrunk,
+} from '../../run/shrink/shrunk-folder.ts';
+import type { Job, RunResult } from '../records.ts';
+import { listReportKeys } from './run-in-folder.ts';
+import type { Runner } from './runner.ts';
+
+/** How long the search takes, unless the user or a short night says otherwise. */
+export const PLAYED_BUDGET_MS = 300_000;
+/** After so many runs in a row that did not start, the next one would not either. */
+const MAX_OBSTACLES = 3;
+
+/** A failed run that no seed repeats, and the means to play its faults again. */
+export interface PlayedRequest {
+  readonly folder: string;
+  readonly system: System;
+  readonly runner: Runner;
+  readonly budgetMs: number;
+  /** Default: all of the runner. */
+  readonly lanes?: readonly Job['cluster'][];
+  /** Which of the run's findings to look for. Default: the one that leads. */
+  readonly failure?: Sign | undefined;
+  /** Runs are numbered from 1. */
+  readonly onBegin?: (number: number, scenario: Scenario) => void;
+  readonly onEnd?: (number: number, trial: PlayedTrial) => void;
+}
+
+/** A run of the search. */
+export interface PlayedTrial extends Trial {
+  readonly seed: number;
+  readonly result: RunResult;
+}
+
+/** What a search has found. The folders of the runs in its lists are in that of the runner. */
+export interface PlayedOutcome {
+  /** Null if no run has failed in the same way. */
+  readonly simplest: ShrunkOutcome | null;
+  /** The runs of the simplest scenario, without their folders. */
+  readonly trials: readonly PlayedTrial[];
+  /** The first run of each other violation. No seed repeats it, so it is kept. */
+  readonly others: readonly PlayedTrial[];
+  /** The last run, if the search has ended because none could start. */
+  readonly obstacle: RunResult | null;
+}
+
+/**
+ * Looks for a few faults of a run that often fail like it, measures how often, and saves them in the
+ * folder of that run. After a stop, the best so far counts.
+ *
+ * @throws UsageError if the run's records cannot be read
+ */
+export async function shrinkPlayed(request: PlayedRequest): Promise<PlayedOutcome> {
+  const recorded = await readFailure(request.folder);
+  const { run: needs, ...scenario } = wholeScenario({ ...recorded, system: request.system });
+  const { seed: _, nodes, settings, ...load } = needs;
+  const run = {
+    ...load,
+    ...(recorded.scenario.run?.nodes !== undefined && { nodes }),
+    ...(Object.keys(settings).length > 0 && { settings }),
+  };
+  return await new Shrinking(request, { ...recorded, scenario: { ...scenario, run } }).run();
+}
+
+/** One such search in progress: it makes the runs that `Search` asks for. */
+class Shrinking {
+  readonly #request: PlayedRequest;
+  readonly #original: RecordedFailure;
+  readonly #failure: Sign;
+  readonly #search: Search<PlayedTrial>;
+  readonly #trials: PlayedTrial[] = [];
+  readonly #endMs: number;
+  #begun = 0;
+  /** What the last whole run took besides its length. */
+  #overheadMs = 0;
+
+  constructor(request: PlayedRequest, original: RecordedFailure) {
+    this.#request = request;
+    this.#original = original;
+    this.#failure = request.failure ?? readSymptoms(original.verdict)[0] ?? { kind: '' };
+    this.#search = new Search(original, original.sites);
+    this.#endMs = performance.now() + request.budgetMs;
+  }
+
+  async run(): Promise<PlayedOutcome> {
+    const { runner, lanes } = this.#request;
+    await runner.schedule(() => this.#begin(), lanes);
+    const { best } = this.#search;
+    const simplest = best === undefined ? null : await this.#save(best);
+    const violations = this.#trials.filter(
+      ({ outcome, result }) => outcome === 'other' && result.verdict === 'violation',
+    );
+    const others = [
+      ...new Map(
+        violations.toReversed().map((one) => [listReportKeys(one.result)[0], one]),
+      ).values(),
+    ];
+    for (const { result } of this.#trials.filter((one) => !others.includes(one))) {
+      if (result.run !== null)
+        rmSync(join(runner.folder, result.run), { recursive: true, force: true });
+    }
+    const trials = (best?.trials ?? []).map((one) =>
+      others.includes(one) ? one : { ...one, result: { ...one.result, run: null } },
+    );
+    return { simplest, trials, others, obstacle: this.#findObstacle() };
+  }
+
+  #begin(): Promise<void> | null {
+    if (this.#findObstacle() !== null) return null;
+    // However small the budget is, one run is made.
+    const leftMs = this.#begun === 0 ? Infinity : this.#endMs - performance.now();
+    const candidate = this.#search.begin(leftMs, this.#overheadMs);
+    return candidate && this.#try(candidate, ++this.#begun);
+  }
+
+  async #try(candidate: Candidate<PlayedTrial>, number: number): Promise<void> {
+    const { folder, runner, onBegin, onEnd } = this.#request;
+    const { config } = this.#original;
+    const { scenario } = candidate;
+    const seed = (config.seed + number) >>> 0;
+    // Another wrong answer must not end each run before the failure has had its chance.
+    const isHidden = this.#trials.some(
+      ({ outcome, result }) => outcome !== 'same' && result.verdict === 'violation',
+    );
+    onBegin?.(number, scenario);
+    const startMs = performance.now();
+    const result = await runner.play(() => ({
+      cluster: config.cluster,
+      options: { seed, scenario },
+      command: formatShrunkCommand(folder, runner.formatTarget(config)),
+      hasPlantedBug: false,
+      windsDown: !isHidden,
+      wanted: { verdicts: ['violation'], known: [] },
+    }));
+    if (result === null) return;
+    const costMs = performance.now() - startMs;
+    const outcome = this.#judge(result);
+    const durationMs = scenario.run?.durationMs ?? config.durationMs;
+    const { warmUpMs, faultsMs } = planPhases(durationMs);
+    const verdict = result.run === null ? null : readVerdictFile(join(runner.folder, result.run));
+    const failedMs = (verdict?.sites?.[0]?.atNs ?? Infinity) / NS_PER_MS;
+    const exposureMs = Math.max(0, Math.min(faultsMs, failedMs - warmUpMs));
+    this.#overheadMs = Math.max(0, costMs - Math.min(durationMs, isHidden ? Infinity : failedMs));
+    const trial = { outcome, exposureMs, costMs, seed, result };
+    candidate.trials.push(trial);
+    this.#trials.push(trial);
+    onEnd?.(number, trial);
+  }
+
+  #judge({ facts, obstacle }: RunResult): Trial['outcome'] {
+    const symptoms = facts?.symptoms ?? [];
+    if (obstacle === 'mistake') return 'refused';
+    if (standsFor(symptoms, this.#failure)) return 'same';
+    return symptoms.some((one) => accountsFor(this.#failure, one, true)) ? 'milder' : 'other';
+  }
+
+  #findObstacle(): RunResult | null {
+    const last = this.#trials
+      .slice(-MAX_OBSTACLES)
+      .filter(({ result }) => result.verdict === 'error');
+    return last[MAX_OBSTACLES - 1]?.result ?? null;
+  }
+
+  async #save({
+    trials,
+    failed,
+    faults,
+    scenario,
+  }: Candidate<PlayedTrial>): Promise<ShrunkOutcome | null> {
+    const { folder: original, runner } = this.#request;
+    const [quickest] = trials
+      .filter(({ outcome }) => outcome === 'same')
+      .sort((a, b) => a.exposureMs - b.exposureMs);
+    const folder = join(runner.folder, quickest?.result.run ?? '');
+    const verdict = readVerdictFile(folder);
+    if (verdict === null) return null;
+    const about = `This has failed in ${failed} of ${plural(trials.length, 'run')}.`;
+    const simplest = saveShrunk(
+      original,
+      { folder, verdict, run: readRunFile(folder) },
+      { ...scenario, about },
+      {
+        faults: { before: listPlayed(this.#original).length, left: faults.length },
+        isMinimal: this.#search.isMinimal,
+        repeated: { failed, runs: trials.length },
+      },
+    );
+    // They link to each other.
+    await writeReport(simplest.folder);
+    await writeReport(original);
+    return simplest;
+  }
+}

@@ -1,0 +1,194 @@
+/** Reads from the records of a run which faults really happened. Its stored scenario is only the plan. */
+import { NS_PER_MS } from '../../../base/time.ts';
+
+import type { NodeId } from '../../../contract/system.ts';
+import { type FaultRecord, findInterruption } from '../../../nemesis/fault-record.ts';
+import type { Body } from '../../../nemesis/faults/list.ts';
+import {
+  type ClientsAction,
+  findEndMs,
+  type Scenario,
+  type Step,
+  withRepeated,
+} from '../../../nemesis/scenario/scenario.ts';
+import { getTarget } from '../../../nemesis/targets/fault-aim.ts';
+import type { Target } from '../../../nemesis/targets/target.ts';
+import { isStop } from '../../findings/last-stops.ts';
+import type { RunConfig } from '../../plan/config.ts';
+import type { VerdictFile } from '../../records/results.ts';
+
+/** What the folder of a run says about its faults. */
+export interface RecordedRun {
+  readonly config: RunConfig;
+  readonly scenario: Scenario;
+  readonly verdict: Pick<VerdictFile, 'faults' | 'leaders' | 'ending' | 'failure'>;
+}
+
+/** A fault as it happened. Times are in ms on the run's clock. */
+export interface PlayedFault {
+  /** Aimed at the nodes that it hit. */
+  readonly fault: Body;
+  readonly nodes: readonly NodeId[];
+  /** Who led when it began; null if that is not known. */
+  readonly leader: NodeId | null;
+  readonly startMs: number;
+  /** When its healing began, or when it struck. */
+  readonly endMs: number;
+  /** How much of the time until then it took to inject. */
+  readonly injectionMs: number;
+  /** How long it took after that until its nodes were back. */
+  readonly healingMs: number;
+  /** Set if an ambush struck its node while it was being injected. */
+  readonly isInterrupted?: true;
+  /** What clients did during a stop and after it, if the scenario has steered them. */
+  readonly clients?: readonly [during: ClientsAction, after: ClientsAction];
+}
+
+/** A node waits at its point for a moment before the strike, so the trap must be there earlier. */
+const TRAP_LEAD_MS = 500;
+/** How long it may take to set a trap. */
+const ARMING_MS = 200;
+
+export const USUAL_CLIENTS: ClientsAction = { type: 'clients' };
+
+/**
+ * The faults that had begun by some time, in order. An ambush at crash points counts as its strikes, and a
+ * fault that was measured to do nothing is left out.
+ */
+export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly PlayedFault[] {
+  const { config, scenario, verdict } = run;
+  const steps = withRepeated(scenario.steps);
+  const byId = new Map(
+    steps.flatMap((step) => (step.action?.type === 'fault' ? [[step.action.id, step]] : [])),
+  );
+  const strikes = verdict.faults.flatMap(({ strikes = [] }) => strikes);
+  const played = verdict.faults.flatMap((record): PlayedFault | readonly PlayedFault[] => {
+    const { id, kind, startNs, hadEffect, leaderChangeRequired } = record;
+    if (startNs === null || startNs > untilNs) return [];
+    if (kind === 'ambush' && config.system.abilities.includes('crash-points'))
+      return readStrikes(record, run, untilNs);
+    const interruption = findInterruption(record, strikes);
+    if (hadEffect === false && !leaderChangeRequired && !interruption) return [];
+    // Later rounds add `.2` to the id of their step, and repetitions `-2`.
+    const step = [id, id.replace(/-\d+$/, ''), id.replace(/\.\d+(-\d+)?$/, '')].flatMap(
+      (one) => byId.get(one) ?? [],
+    )[0];
+    const planned = step?.action?.type === 'fault' ? step.action.fault : findMinority(record, run);
+    if (planned === null) return [];
+    const clients = step && isStop(record) && { clients: findClients(step, steps) };
+    const one = { ...readFault(record, planned, run, untilNs), ...clients };
+    if (interruption === undefined) return one;
+    const armedMs = interruption.startNs / NS_PER_MS - TRAP_LEAD_MS + ARMING_MS;
+    return { ...one, startMs: Math.max(one.startMs, armedMs), isInterrupted: true };
+  });
+  return played.sort((a, b) => a.startMs - b.startMs);
+}
+
+function readFault(
+  record: FaultRecord,
+  planned: Body,
+  run: RecordedRun,
+  untilNs: number,
+): PlayedFault {
+  const { nodes, withoutMajority = [], cutClients, aimedAtLeader } = record;
+  const startNs = record.startNs ?? 0;
+  const inForceNs = record.inForceNs ?? startNs;
+  const healingNs = record.healingNs ?? record.endNs ?? run.verdict.ending.atNs;
+  const isSplit = planned.kind === 'partition' && (planned.split ?? planned.groups) !== undefined;
+  const isolates = isSplit && withoutMajority.length === 1 && cutClients === undefined;
+  const hasTarget = getTarget(planned) !== null && nodes.length > 0;
+  const fault = isolates
+    ? {
+        kind: planned.kind,
+        target: aimAt(withoutMajority),
+        lag: planned.lag,
+        jitter: planned.jitter,
+      }
+    : { ...planned, ...(hasTarget && { target: aimAt(nodes) }) };
+  // A run may end at its failure. Another one needs some time to spare, as its elections differ.
+  const endNs =
+    healingNs > untilNs ? untilNs + run.config.electionTimeoutMs * NS_PER_MS : healingNs;
+  return {
+    fault: fault as Body,
+    nodes: isolates ? withoutMajority : nodes,
+    leader: aimedAtLeader && nodes.length === 1 ? (nodes[0] ?? null) : findLeader(run, startNs),
+    startMs: startNs / NS_PER_MS,
+    endMs: (planned.kind === 'transfer' ? inForceNs : endNs) / NS_PER_MS,
+    injectionMs: (inForceNs - startNs) / NS_PER_MS,
+    healingMs: ((record.endNs ?? healingNs) - healingNs) / NS_PER_MS,
+  };
+}
+
+function readStrikes(
+  { strikes = [], startNs: armedNs }: FaultRecord,
+  run: RecordedRun,
+  untilNs: number,
+): readonly PlayedFault[] {
+  const early = strikes.filter(({ startNs }) => startNs <= untilNs);
+  return early.flatMap(({ nodes, point, how, hold, startNs, isInRecovery }, at) => {
+    const before = early[at - 1];
+    const trapNs =
+      isInRecovery && before
+        ? before.startNs
+        : Math.max(armedNs ?? 0, startNs - TRAP_LEAD_MS * NS_PER_MS);
+    const caught = nodes.slice(0, 1);
+    const strike: PlayedFault = {
+      fault: {
+        kind: 'ambush',
+        target: aimAt(caught),
+        point,
+        how,
+        ...(hold !== 'disk' && { hold }),
+      },
+      nodes: caught,
+      leader: findLeader(run, trapNs),
+      startMs: trapNs / NS_PER_MS,
+      endMs: startNs / NS_PER_MS,
+      injectionMs: 0,
+      healingMs: run.config.electionTimeoutMs,
+    };
+    const plain = dropPoint({ ...strike, nodes });
+    // A node has one trap, and the one for its recovery must be set before it starts.
+    if (early[at + 1]?.isInRecovery) return plain;
+    return nodes.length > 1 ? [strike, plain] : strike;
+  });
+}
+
+/** The crash or power cut of a strike, at its moment but at no particular point. Other faults stay. */
+export function dropPoint(played: PlayedFault): PlayedFault {
+  const { fault, nodes, endMs } = played;
+  if (fault.kind !== 'ambush' || fault.point === undefined) return played;
+  const plain = { kind: fault.how ?? 'crash', target: aimAt(nodes) };
+  return { ...played, fault: plain, startMs: endMs, endMs: endMs + ARMING_MS };
+}
+
+/** Bare majorities have no steps. An outage needs their patience, so its scenarios keep them as they are. */
+function findMinority(
+  { kind, nodes }: FaultRecord,
+  { scenario, verdict }: RecordedRun,
+): Body | null {
+  const by = scenario.majorities?.by;
+  return by !== undefined && by === kind && verdict.failure?.kind !== 'outage'
+    ? { kind: by, target: { nodes } }
+    : null;
+}
+
+function findClients(step: Step, steps: readonly Step[]): NonNullable<PlayedFault['clients']> {
+  const place = steps.indexOf(step);
+  const findAt = (ms: number) => {
+    const isEarlier = ({ atMs }: Step, at: number) =>
+      atMs === undefined ? at < place : atMs <= ms;
+    const last = steps.findLast((one, at) => one.action?.type === 'clients' && isEarlier(one, at));
+    return (last?.action as ClientsAction | undefined) ?? USUAL_CLIENTS;
+  };
+  return [findAt(step.atMs ?? 0), findAt(findEndMs(step))];
+}
+
+function findLeader({ verdict }: RecordedRun, timeNs: number): NodeId | null {
+  return verdict.leaders.findLast(({ atNs }) => atNs <= timeNs)?.node ?? null;
+}
+
+function aimAt(nodes: readonly NodeId[]): Target {
+  const [node] = nodes;
+  return node !== undefined && nodes.length === 1 ? { node } : { nodes };
+}

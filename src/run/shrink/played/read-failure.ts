@@ -1,0 +1,38 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { readHistory } from '../../../../checker/formats/history-file.ts';
+import { UsageError } from '../../../base/errors.ts';
+import { readScenario } from '../../../nemesis/scenario/read-scenario.ts';
+import { upgradeVerdict } from '../../findings/stored-findings.ts';
+import { RUN_FILES, readRunFile, readVerdictFile } from '../../records/folder.ts';
+import type { FailureSite, VerdictFile } from '../../records/results.ts';
+import { locateFailure } from '../../verdict/failure-sites.ts';
+import type { RecordedRun } from './played.ts';
+
+/** A run with a violation, as its folder has it. */
+export interface RecordedFailure extends RecordedRun {
+  readonly verdict: VerdictFile;
+  readonly sites: readonly FailureSite[];
+}
+
+/**
+ * Reads a failed run, whichever version wrote it.
+ *
+ * @throws UsageError if it has no violation, or one of its files is missing
+ */
+export async function readFailure(folder: string): Promise<RecordedFailure> {
+  const stored = readVerdictFile(folder);
+  if (stored?.verdict !== 'violation') {
+    throw new UsageError(`${folder} has no violation. Only runs that failed can be shrunk.`);
+  }
+  const { config } = readRunFile(folder);
+  const verdict = upgradeVerdict(stored, config);
+  const { scenario } = readScenario(join(folder, RUN_FILES.scenario));
+  if (verdict.sites !== undefined) return { config, scenario, verdict, sites: verdict.sites };
+  const file = join(folder, RUN_FILES.history);
+  const history =
+    verdict.check !== null && existsSync(file)
+      ? (await readHistory(file, { allowTruncated: true })).events
+      : [];
+  return { config, scenario, verdict, sites: [locateFailure(verdict, history, config)] };
+}

@@ -1,0 +1,97 @@
+/** Says which faults of a run are worth a try, and in which order. Only the tries decide. */
+import { NS_PER_MS } from '../../../base/time.ts';
+import { isStop } from '../../findings/last-stops.ts';
+import type { FailureSite } from '../../records/results.ts';
+import { dropPoint, type PlayedFault } from './played.ts';
+
+/** Some faults of a run, in the order in which they began. */
+export type Suspects = readonly PlayedFault[];
+
+/** A scenario with so few faults is easy to read. */
+const FEW = 3;
+
+/**
+ * The likely causes of a failure first: the guilty node's last stops, then the faults from the lost write
+ * on, then ever longer windows up to all of them. The list may have duplicates.
+ *
+ * @param played the faults before that failure
+ */
+export function listSuspects(
+  played: Suspects,
+  { nodes, witness, sinceNs }: FailureSite,
+): readonly Suspects[] {
+  const isLate = ({ endMs }: PlayedFault) => endMs >= sinceNs / NS_PER_MS;
+  const listLastStops = (among: Suspects) => {
+    const stops = among.filter(({ fault }) => isStop(fault));
+    // Of several stops since the write, the first one had the best chance to lose it.
+    const last = new Set([...stops.filter(isLate).slice(0, 1), ...stops.slice(-FEW).reverse()]);
+    return [...last].map((stop) => listOverlapping(stop, among));
+  };
+  const own = listAt(nodes, played);
+  const [last = [], ...earlier] = listLastStops(own);
+  const interrupted = played
+    .filter(({ isInterrupted }) => isInterrupted)
+    .slice(-FEW)
+    .reverse();
+  const likely = [
+    last,
+    ...listLastStops(witness === undefined ? [] : listAt([witness], played)).slice(0, 1),
+    ...interrupted.map((one) => listOverlapping(one, listAt(one.nodes, played))),
+    // The node that has answered may only have passed the request on.
+    ...listLastStops(played).slice(0, 1),
+    ...earlier,
+  ];
+  const windows = [];
+  for (let size = FEW; size < 2 * played.length; size *= 2) {
+    windows.push(played.filter(isLate).slice(0, size), own.slice(-size), played.slice(-size));
+  }
+  const all = [...likely.map((some) => keepLikeliest(some, FEW)), last, ...windows];
+  return [...all.filter(({ length }) => length > 0), played, []];
+}
+
+/** @param nodes none stands for all */
+function listAt(nodes: readonly number[], faults: Suspects): Suspects {
+  return faults.filter(
+    (one) => nodes.length === 0 || one.nodes.some((node) => nodes.includes(node)),
+  );
+}
+
+function listOverlapping({ startMs, endMs }: PlayedFault, faults: Suspects): Suspects {
+  return faults.filter((one) => one.startMs <= endMs && startMs <= one.endMs);
+}
+
+/** Simpler forms of faults that have failed, the most promising first. */
+export function listSimpler(faults: Suspects): readonly Suspects[] {
+  const unlikely = rank(faults).toReversed();
+  const simpler: Suspects[] =
+    faults.length > FEW
+      ? [keepLikeliest(faults, FEW), faults.filter(({ fault }) => isStop(fault))]
+      : [];
+  for (let size = Math.floor(faults.length / 2); size > 1; size = Math.floor(size / 2)) {
+    for (let from = 0; from < faults.length; from += size)
+      simpler.push(faults.toSpliced(from, size));
+  }
+  return [
+    ...simpler,
+    ...unlikely.map((dropped) => faults.filter((one) => one !== dropped)),
+    faults.map(dropPoint),
+  ].filter((some) => weigh(some) < weigh(faults));
+}
+
+/** How much a reader has to understand: a crash point counts as half a fault. */
+export function weigh(faults: Suspects): number {
+  return faults.length + faults.filter((one) => dropPoint(one) !== one).length / 2;
+}
+
+function keepLikeliest(faults: Suspects, count: number): Suspects {
+  const kept = rank(faults).slice(0, count);
+  return faults.filter((one) => kept.includes(one));
+}
+
+/** Stops first. The longer a fault lasts, the more likely it was there by chance. */
+function rank(faults: Suspects): Suspects {
+  const measureMs = ({ startMs, endMs }: PlayedFault) => endMs - startMs;
+  return faults.toSorted(
+    (a, b) => Number(isStop(b.fault)) - Number(isStop(a.fault)) || measureMs(a) - measureMs(b),
+  );
+}

@@ -1,0 +1,91 @@
+/** The folder `shrunk`, beside the records of a failed run: the simplest run that fails like it. */
+import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { forFile } from '../../base/command-line.ts';
+import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
+import type { Scenario } from '../../nemesis/scenario/scenario.ts';
+import { formatScenario } from '../../nemesis/scenario/write-scenario.ts';
+import { RUN_FILES, writeJson } from '../records/folder.ts';
+import type { RunOutcome } from '../run.ts';
+
+const FOLDER = 'shrunk';
+/** Has the runs of a search until it has a result. */
+const WORK_FOLDER = 'shrinking';
+const FILE = 'shrunk.json';
+const YAML_FILE = 'scenario.yaml';
+
+/** `shrunk/shrunk.json` @internal */
+export interface ShrunkFile {
+  /** The folder of the simplest run, relative to that of the original run. */
+  readonly run: string;
+  /** How many faults the original run had, and how many of them are left. */
+  readonly faults: { readonly before: number; readonly left: number };
+  /** Whether it was tried without each of the remaining faults, and did not fail. */
+  readonly isMinimal: boolean;
+  /** How often it failed, if the same run does not always end in the same way. */
+  readonly repeated?: { readonly failed: number; readonly runs: number };
+}
+
+/** The simplest run, and what is known about it. */
+export interface ShrunkOutcome extends RunOutcome {
+  readonly shrunk: ShrunkFile;
+  readonly scenario: Scenario;
+}
+
+/** The file with the scenario of the simplest run, for people. */
+export function locateShrunkScenario(original: string): string {
+  return join(original, FOLDER, YAML_FILE);
+}
+
+/** The command that repeats the simplest run. */
+export function formatShrunkCommand(
+  original: string,
+  target: readonly string[],
+  stopsOnViolation = false,
+): string {
+  return forFile.command(
+    'run',
+    ...target,
+    ...['--scenario', forFile.path(locateShrunkScenario(original))],
+    ...['--results', forFile.path(join(original, FOLDER))],
+    ...(stopsOnViolation ? ['--stop-on-violation'] : []),
+  );
+}
+
+/** Gives a search an empty folder in that of the original run, and removes it afterwards. */
+export async function withWorkFolder<T>(
+  original: string,
+  search: (work: string) => Promise<T>,
+): Promise<T> {
+  const work = join(original, WORK_FOLDER);
+  rmSync(work, { recursive: true, force: true });
+  try {
+    return await search(work);
+  } finally {
+    rmSync(work, { recursive: true, force: true });
+  }
+}
+
+/** Moves the simplest run into the folder of the original one. It replaces that of an earlier search. */
+export function saveShrunk(
+  original: string,
+  simplest: RunOutcome,
+  scenario: Scenario,
+  facts: Omit<ShrunkFile, 'run'>,
+): ShrunkOutcome {
+  const name = basename(simplest.folder);
+  const shrunk = { run: join(FOLDER, name), ...facts };
+  const { seed, system } = simplest.run.config;
+  const folder = join(original, FOLDER);
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder);
+  renameSync(simplest.folder, join(folder, name));
+  writeJson(
+    join(folder, RUN_FILES.scenario),
+    toScenarioFile({ ...scenario, run: { ...scenario.run, seed } }),
+  );
+  writeFileSync(join(folder, YAML_FILE), formatScenario(scenario, system.nodeNames));
+  // Last, because readers take the folder for whole once it has this file.
+  writeJson(join(folder, FILE), shrunk);
+  return { ...simplest, folder: join(folder, name), shrunk, scenario };
+}
