@@ -18,6 +18,7 @@ import { benchRaft } from './raft/bench-raft.ts';
 import { benchRecorder } from './recorder/bench-recorder.ts';
 import { benchReport } from './report/bench-report.ts';
 import { makePictures } from './report/pictures.ts';
+import { benchShrink } from './shrink/bench-shrink.ts';
 import { benchSim } from './sim/bench-sim.ts';
 import { benchTrackRecord } from './track-record/bench-track-record.ts';
 import { benchTransactions } from './transactions/bench-transactions.ts';
@@ -66,6 +67,7 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   nodes: { usage: ['[--quick]'], run: (folder, { quick }) => benchNodes(ROOT, folder, quick) },
   pace: { usage: ['[--quick]'], run: (folder, { quick }) => benchPace(ROOT, folder, quick) },
   nights: { usage: ['[--quick]'], run: (folder, { quick }) => benchNights(ROOT, folder, quick) },
+  shrink: { usage: ['[--jobs N]'], run: (folder, { jobs }) => benchShrink(ROOT, folder, jobs) },
   sim: { usage: ['[--quick]'], run: (_, { quick }) => benchSim(ROOT, quick) },
   report: { usage: ['[--quick]'], run: (folder, { quick }) => benchReport(ROOT, folder, quick) },
   pictures: { usage: [''], run: (folder) => makePictures(ROOT, folder) },

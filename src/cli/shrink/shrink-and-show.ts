@@ -107,9 +107,9 @@ function describeScenario(scenario: Scenario): string {
   return `${faults}${rounds}, for ${(scenario.run?.durationMs ?? 0) / 1000} s`;
 }
 
-function describeTrial({ outcome, result: { verdict, what } }: PlayedTrial): string {
+function describeTrial({ outcome, result: { verdict, what, sentence } }: PlayedTrial): string {
   if (outcome === 'same') return 'failed in the same way';
   if (outcome === 'milder') return 'had wrong answers, but the data did not stay wrong';
   if (verdict === 'violation') return `failed in another way: ${what}`;
-  return verdict === 'valid' ? 'passed' : `${verdict}: ${what}`;
+  return verdict === 'valid' ? 'passed' : (sentence.split('\n')[0] ?? '');
 }

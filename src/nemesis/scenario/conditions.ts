@@ -5,16 +5,25 @@ import type { Cluster, Evidence, NodeId, NodeStatus } from '../../contract/syste
 import { stableConfiguration } from '../changes/roster.ts';
 import { leaderChanged, Snapshot } from '../cluster-snapshot.ts';
 import type { StopSignal } from '../wait.ts';
+import type { Clients } from './clients.ts';
 
 /** A state of the cluster that a scenario can wait for or expect. */
 interface Condition {
   /** What a system must report. */
   readonly evidence: readonly Evidence[];
+  /** For one that stays true once it is. */
+  readonly pollMs?: number;
   /**
    * @param oldLeader the leader that the last fault hit
    * @param first when the wait began
+   * @param countWrites how many writes have succeeded since then
    */
-  holds(snapshot: Snapshot, oldLeader: NodeId | null, first?: Snapshot): boolean;
+  holds(
+    snapshot: Snapshot,
+    oldLeader: NodeId | null,
+    first?: Snapshot,
+    countWrites?: () => number,
+  ): boolean;
 }
 
 /** What a scenario can wait for or expect. @internal */
@@ -30,7 +39,8 @@ type GeneralCondition =
   | 'a snapshot is being sent'
   | 'leadership is being transferred'
   | 'the members are changing'
-  | 'all nodes have the same state';
+  | 'all nodes have the same state'
+  | 'a write succeeds';
 
 const LEADER: readonly Evidence[] = ['leader'];
 
@@ -80,6 +90,11 @@ const CONDITIONS: Readonly<Record<GeneralCondition, Condition>> = {
     holds: ({ statuses, size }) =>
       statuses.length === size && haveSameState(statuses.filter(({ role }) => role !== PROXY)),
   },
+  'a write succeeds': {
+    evidence: [],
+    holds: (_now, _oldLeader, _first, countWrites) => (countWrites?.() ?? 0) > 0,
+    pollMs: 100,
+  },
 };
 
 /** All conditions except those that name a node. */
@@ -124,7 +139,7 @@ const POLL_MS = 2;
  */
 export async function waitForCondition(
   name: ConditionName,
-  cluster: Cluster,
+  { cluster, measureService }: Pick<Clients, 'measureService'> & { readonly cluster: Cluster },
   oldLeader: () => NodeId | null,
   untilNs: number,
   stop: StopSignal,
@@ -132,14 +147,16 @@ export async function waitForCondition(
   const { clock } = cluster;
   const condition = getCondition(name);
   const needsState = condition.evidence.includes('state');
+  const sinceNs = clock.nowNs();
+  const countWrites = () => measureService(sinceNs).written;
   let first: Snapshot | undefined;
   while (!stop.stopped) {
     const askedNs = clock.nowNs();
     const now = await Snapshot.of(cluster, false, needsState);
     first ??= now;
-    if (condition.holds(now, oldLeader(), first)) return true;
+    if (condition.holds(now, oldLeader(), first, countWrites)) return true;
     // Without a pause, frequent observations would slow real nodes down.
-    const pauseMs = Math.max(POLL_MS, (clock.nowNs() - askedNs) / NS_PER_MS);
+    const pauseMs = Math.max(condition.pollMs ?? POLL_MS, (clock.nowNs() - askedNs) / NS_PER_MS);
     if (clock.nowNs() + pauseMs * NS_PER_MS >= untilNs) return false;
     await clock.sleep(pauseMs);
   }

@@ -102,21 +102,21 @@ export class Round {
     const { cluster, stop, endNs } = this.#context;
     const first = await Snapshot.of(cluster);
     if (first.leader === null && first.knowsRoles && mayWait) {
-      await waitForCondition('a node leads', cluster, () => null, endNs, stop);
+      await waitForCondition('a node leads', this.#context, () => null, endNs, stop);
       return (await Snapshot.of(cluster)).leader?.node ?? null;
     }
     return first.leader?.node ?? null;
   }
 
   async #expectation(name: Scenario['expect'][number]): Promise<string | null> {
-    const { cluster, nodeNames, endNs } = this.#context;
+    const { nodeNames, endNs } = this.#context;
     const isOver = () => this.#isOver || this.#context.stop.stopped;
     const stop: StopSignal = {
       get stopped() {
         return isOver();
       },
     };
-    const wasObserved = await waitForCondition(name, cluster, this.#oldLeader, endNs, stop);
+    const wasObserved = await waitForCondition(name, this.#context, this.#oldLeader, endNs, stop);
     return wasObserved
       ? null
       : `expected, but never observed: ${describeCondition(name, nodeNames)}`;
@@ -201,7 +201,13 @@ export class Round {
     const { clock } = cluster;
     if (waitUntil !== undefined) {
       const untilNs = Math.min(clock.nowNs() + (limitMs ?? PATIENCE_MS) * NS_PER_MS, endNs);
-      const holds = await waitForCondition(waitUntil, cluster, this.#oldLeader, untilNs, stop);
+      const holds = await waitForCondition(
+        waitUntil,
+        this.#context,
+        this.#oldLeader,
+        untilNs,
+        stop,
+      );
       if (!holds && limitMs === undefined)
         return `never observed: ${describeCondition(waitUntil, nodeNames)}`;
     }

@@ -124,15 +124,15 @@ class Shrinking {
   #begin(): Promise<void> | null {
     if (this.#findObstacle() !== null) return null;
     // However small the budget is, one run is made.
-    const leftMs = this.#begun === 0 ? Infinity : this.#endMs - performance.now();
-    const candidate = this.#search.begin(leftMs, this.#overheadMs);
-    return candidate && this.#try(candidate, ++this.#begun);
+    const limitMs =
+      this.#begun === 0 ? Infinity : this.#endMs - performance.now() - this.#overheadMs;
+    const candidate = this.#search.begin(limitMs);
+    return candidate && this.#try(candidate, candidate.makeScenario(limitMs), ++this.#begun);
   }
 
-  async #try(candidate: Candidate<PlayedTrial>, number: number): Promise<void> {
+  async #try(candidate: Candidate<PlayedTrial>, scenario: Scenario, number: number): Promise<void> {
     const { folder, runner, onBegin, onEnd } = this.#request;
     const { config } = this.#original;
-    const { scenario } = candidate;
     const seed = (config.seed + number) >>> 0;
     // Another wrong answer must not end each run before the failure has had its chance.
     const isHidden = this.#trials.some(
@@ -155,10 +155,15 @@ class Shrinking {
     const { warmUpMs, faultsMs } = planPhases(durationMs);
     const verdict = result.run === null ? null : readVerdictFile(join(runner.folder, result.run));
     const failedMs = (verdict?.sites?.[0]?.atNs ?? Infinity) / NS_PER_MS;
-    const exposureMs = Math.max(0, Math.min(faultsMs, failedMs - warmUpMs));
+    // A round is one chance, however early in it the failure comes.
+    const { everyMs = 1 } = scenario;
+    const exposureMs =
+      everyMs * Math.ceil(Math.max(0, Math.min(faultsMs, failedMs - warmUpMs)) / everyMs);
     this.#overheadMs = Math.max(0, costMs - Math.min(durationMs, isHidden ? Infinity : failedMs));
     const trial = { outcome, exposureMs, costMs, seed, result };
-    candidate.trials.push(trial);
+    // A cluster that did not start says nothing about its scenario.
+    if (result.obstacle === 'failed start') candidate.begun -= 1;
+    else candidate.trials.push(trial);
     this.#trials.push(trial);
     onEnd?.(number, trial);
   }
@@ -173,16 +178,12 @@ class Shrinking {
   #findObstacle(): RunResult | null {
     const last = this.#trials
       .slice(-MAX_OBSTACLES)
-      .filter(({ result }) => result.verdict === 'error');
+      .filter(({ result }) => result.obstacle !== undefined);
     return last[MAX_OBSTACLES - 1]?.result ?? null;
   }
 
-  async #save({
-    trials,
-    failed,
-    faults,
-    scenario,
-  }: Candidate<PlayedTrial>): Promise<ShrunkOutcome | null> {
+  async #save(best: Candidate<PlayedTrial>): Promise<ShrunkOutcome | null> {
+    const { trials, failed, faults } = best;
     const { folder: original, runner } = this.#request;
     const [quickest] = trials
       .filter(({ outcome }) => outcome === 'same')
@@ -194,7 +195,7 @@ class Shrinking {
     const simplest = saveShrunk(
       original,
       { folder, verdict, run: readRunFile(folder) },
-      { ...scenario, about },
+      { ...best.makeScenario(), about },
       {
         faults: { before: listPlayed(this.#original).length, left: faults.length },
         isMinimal: this.#search.isMinimal,

@@ -61,6 +61,7 @@ test('a stopped search counts, and a run that does not fail again has no simples
     ...verdict,
     invariants: null,
     findings: [{ kind: 'no service', key: 'no service' }],
+    symptoms: [{ kind: 'outage', what: 'no service' }],
   } as const;
   expect(await shrinkRun({ ...request, verdict: other, stop })).toBeNull();
 });

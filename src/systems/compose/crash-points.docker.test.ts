@@ -43,8 +43,8 @@ describe.skipIf(isSkipped)('a store that replaces its log by snapshots', () => {
     expect(verdict.sentence).toMatch(/^violation: not linearizable/);
     const struck = verdict.faults.flatMap(({ strikes = [] }) => strikes.map(({ point }) => point));
     expect(struck).toContainEqual(expect.stringMatching(points));
-    expect(stdout).toMatch(/^ {2}points .* the last ambush .* db at (sync|rename|remove):/m);
-    expect(page).toContain('Crash point: ');
+    expect(stdout).toMatch(/^ {2}before .* db at (sync|rename|remove):/m);
+    expect(page).toContain('Before it went wrong: ');
   });
 
   it("is valid if it is correct, also with failing disks and its client's faults", async () => {

@@ -3,7 +3,7 @@ import { NS_PER_MS } from '../../../base/time.ts';
 
 import type { NodeId } from '../../../contract/system.ts';
 import { type FaultRecord, findInterruption } from '../../../nemesis/fault-record.ts';
-import type { Body } from '../../../nemesis/faults/list.ts';
+import { type Body, getFaultType } from '../../../nemesis/faults/list.ts';
 import {
   type ClientsAction,
   findEndMs,
@@ -94,6 +94,9 @@ function readFault(
   const startNs = record.startNs ?? 0;
   const inForceNs = record.inForceNs ?? startNs;
   const healingNs = record.healingNs ?? record.endNs ?? run.verdict.ending.atNs;
+  // The store works on a request from its start. Any other fault begins when it is in force.
+  const isRequest = planned.kind === 'own' || getFaultType(planned).drawing.schedule === 'orders';
+  const beganNs = isRequest ? startNs : Math.min(inForceNs, untilNs);
   const isSplit = planned.kind === 'partition' && (planned.split ?? planned.groups) !== undefined;
   const isolates = isSplit && withoutMajority.length === 1 && cutClients === undefined;
   const hasTarget = getTarget(planned) !== null && nodes.length > 0;
@@ -112,9 +115,9 @@ function readFault(
     fault: fault as Body,
     nodes: isolates ? withoutMajority : nodes,
     leader: aimedAtLeader && nodes.length === 1 ? (nodes[0] ?? null) : findLeader(run, startNs),
-    startMs: startNs / NS_PER_MS,
+    startMs: beganNs / NS_PER_MS,
     endMs: (planned.kind === 'transfer' ? inForceNs : endNs) / NS_PER_MS,
-    injectionMs: (inForceNs - startNs) / NS_PER_MS,
+    injectionMs: (inForceNs - beganNs) / NS_PER_MS,
     healingMs: ((record.endNs ?? healingNs) - healingNs) / NS_PER_MS,
   };
 }

@@ -13,6 +13,8 @@ import { type PlayedFault, type RecordedRun, USUAL_CLIENTS } from './played.ts';
 const REST_ELECTIONS = 2;
 /** A process needs some time to start, however quick its elections are. */
 const MIN_REST_MS = 1000;
+/** A store that does not recover gets its next round anyway. */
+const MAX_RECOVERY_MS = 10_000;
 /** Real faults are no more precise than this. */
 const GRAIN_MS = 100;
 
@@ -45,7 +47,16 @@ export function replayInRounds(
   // A second damage could take more copies than the store can lose.
   const isOnce = faults.some(({ fault }) => getFaultType(fault).drawing.schedule === 'last');
   const rounds = isOnce ? 1 : Math.ceil(faultsMs / everyMs);
-  return { ...toScenario(close, run, rounds * everyMs - restMs), ...(!isOnce && { everyMs }) };
+  const scenario = toScenario(close, run, rounds * everyMs - restMs);
+  if (isOnce) return scenario;
+  // On a slower machine, the next round would otherwise hit a store that has nothing new to lose.
+  const recovery: Step = {
+    atMs: round(findBackMs(close)),
+    waitUntil: 'a write succeeds',
+    limitMs: MAX_RECOVERY_MS,
+    waitMs: round(restMs / 2),
+  };
+  return { ...scenario, everyMs, steps: [...scenario.steps, recovery] };
 }
 
 function findRestMs({ config }: RecordedRun): number {
@@ -87,7 +98,7 @@ function shift(one: PlayedFault, byMs: number): PlayedFault {
 function toScenario(faults: readonly PlayedFault[], run: RecordedRun, faultsMs: number): Scenario {
   const { config, scenario, verdict } = run;
   const hasRoles = listReplicas(config.system, config.nodes).length > 1;
-  const cast = hasRoles ? aimByRoles(faults) : faults;
+  const cast = hasRoles ? aimByRoles(separate(faults)) : separate(faults);
   const steps = [
     ...listClientSteps(cast),
     ...cast.map((one, at) => toStep(one, `f${at + 1}`, run)),
@@ -102,6 +113,25 @@ function toScenario(faults: readonly PlayedFault[], run: RecordedRun, faultsMs: 
     ...(verdict.failure?.kind === 'outage' && { majorities: scenario.majorities }),
     expect: [],
   };
+}
+
+/** A scenario refuses faults that need the same part of a node at once, so each ends before the next. */
+function separate(faults: readonly PlayedFault[]): readonly PlayedFault[] {
+  return faults.flatMap((one, at) => {
+    const next = faults.find(
+      (other, place) =>
+        place > at && areRivals(one, other) && other.nodes.some((node) => one.nodes.includes(node)),
+    );
+    if (next === undefined) return one;
+    return round(next.startMs) > round(one.startMs)
+      ? { ...one, endMs: Math.min(one.endMs, next.startMs) }
+      : [];
+  });
+}
+
+function areRivals(a: PlayedFault, b: PlayedFault): boolean {
+  const { takes } = getFaultType(a.fault);
+  return takes !== null && takes === getFaultType(b.fault).takes;
 }
 
 function toStep(
@@ -171,11 +201,10 @@ function recast(
   findRole: (node: NodeId) => Target | null,
 ): PlayedFault {
   const { takes } = getFaultType(one.fault);
+  const isMeanwhile = ({ startMs, endMs }: PlayedFault) =>
+    startMs <= one.endMs && one.startMs <= endMs;
   const rivals = all.filter(
-    ({ fault, startMs, endMs }) =>
-      takes !== null &&
-      getFaultType(fault).takes === takes &&
-      (takes === 'clock' || (startMs <= one.endMs && one.startMs <= endMs)),
+    (other) => areRivals(one, other) && (takes === 'clock' || isMeanwhile(other)),
   );
   const fields = Object.entries(one.fault).map(([field, value]) => {
     const node = TARGET_FIELDS.some((name) => name === field) ? Object(value).node : undefined;

@@ -48,8 +48,8 @@ export class Candidate<T extends Trial> {
     return Math.log2(this.failed / (1 + this.sum('costMs'))) - weigh(this.faults);
   }
 
-  /** As long as its runs so far say that it needs to fail. */
-  get scenario(): Scenario {
+  /** Its scenario, as long as its runs so far say that it needs to fail. If time is short, it has fewer rounds. */
+  makeScenario(limitMs = Infinity): Scenario {
     const exposureMs = this.sum('exposureMs');
     const neededMs =
       this.failed === 0
@@ -59,8 +59,12 @@ export class Candidate<T extends Trial> {
     const latestMs = Math.max(
       ...this.trials.map((one) => (one.outcome === 'other' ? 0 : one.exposureMs)),
     );
-    const faultsMs = Math.min(FAULTS_MS.most, Math.max(FAULTS_MS.first, neededMs, latestMs));
-    return replayInRounds(this.faults, this.#run, faultsMs);
+    let faultsMs = Math.min(FAULTS_MS.most, Math.max(FAULTS_MS.first, neededMs, latestMs));
+    for (; ; faultsMs -= 1000) {
+      const scenario = replayInRounds(this.faults, this.#run, faultsMs);
+      if (faultsMs <= FAULTS_MS.first || (scenario.run?.durationMs ?? 0) <= limitMs)
+        return scenario;
+    }
   }
 
   count(outcome: Trial['outcome']): number {
@@ -110,12 +114,10 @@ export class Search<T extends Trial> {
   /**
    * The candidate for the next run, whose result belongs in its `trials`. Null if more runs would tell little.
    *
-   * @param leftMs the real time that is left
-   * @param overheadMs what a run takes besides its length
+   * @param limitMs the length of a run that would take all the time that is left
    */
-  begin(leftMs: number, overheadMs: number): Candidate<T> | null {
-    const findSpareMs = ({ scenario }: Candidate<T>) =>
-      leftMs - overheadMs - (scenario.run?.durationMs ?? 0);
+  begin(limitMs: number): Candidate<T> | null {
+    const findSpareMs = (one: Candidate<T>) => limitMs - (one.makeScenario(0).run?.durationMs ?? 0);
     const next = this.#choose(findSpareMs) ?? null;
     if (next !== null) next.begun += 1;
     return next;
@@ -150,7 +152,7 @@ export class Search<T extends Trial> {
   /** Faults that give the same steps are one candidate. */
   #find(faults: Suspects): Candidate<T> {
     const fresh = new Candidate<T>(faults, this.#run);
-    const key = JSON.stringify(fresh.scenario.steps);
+    const key = JSON.stringify(fresh.makeScenario().steps);
     const candidate = this.#candidates.get(key) ?? fresh;
     this.#candidates.set(key, candidate);
     return candidate;

@@ -21,31 +21,34 @@ export function listSuspects(
   { nodes, witness, sinceNs }: FailureSite,
 ): readonly Suspects[] {
   const isLate = ({ endMs }: PlayedFault) => endMs >= sinceNs / NS_PER_MS;
-  const listLastStops = (among: Suspects) => {
-    const stops = among.filter(({ fault }) => isStop(fault));
-    // Of several stops since the write, the first one had the best chance to lose it.
-    const last = new Set([...stops.filter(isLate).slice(0, 1), ...stops.slice(-FEW).reverse()]);
-    return [...last].map((stop) => listOverlapping(stop, among));
-  };
   const own = listAt(nodes, played);
-  const [last = [], ...earlier] = listLastStops(own);
+  const listStops = (among: Suspects) => among.filter(({ fault }) => isStop(fault));
+  // Of several stops since the write, the first one had the best chance to lose it.
+  const listLastStops = (among: Suspects) =>
+    [listStops(among).find(isLate), listStops(among).at(-1)].flatMap((stop) =>
+      stop ? [listOverlapping(stop, among)] : [],
+    );
+  const last = listLastStops(own);
+  const earlier = listStops(own)
+    .slice(-FEW)
+    .map((stop) => listOverlapping(stop, own));
   const interrupted = played
     .filter(({ isInterrupted }) => isInterrupted)
     .slice(-FEW)
     .reverse();
   const likely = [
-    last,
+    ...last,
     ...listLastStops(witness === undefined ? [] : listAt([witness], played)).slice(0, 1),
     ...interrupted.map((one) => listOverlapping(one, listAt(one.nodes, played))),
     // The node that has answered may only have passed the request on.
     ...listLastStops(played).slice(0, 1),
-    ...earlier,
+    ...earlier.reverse(),
   ];
   const windows = [];
   for (let size = FEW; size < 2 * played.length; size *= 2) {
     windows.push(played.filter(isLate).slice(0, size), own.slice(-size), played.slice(-size));
   }
-  const all = [...likely.map((some) => keepLikeliest(some, FEW)), last, ...windows];
+  const all = [...likely.map((some) => keepLikeliest(some, FEW)), ...last, ...windows];
   return [...all.filter(({ length }) => length > 0), played, []];
 }
 

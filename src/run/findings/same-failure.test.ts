@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { accountsFor, standsFor } from './same-failure.ts';
+
+const STALE = { kind: 'stale read', group: 'answer' } as const;
+const MISSED = { kind: 'missed write', group: 'answer' } as const;
+const LOST = { kind: 'lost write', group: 'answer', isLasting: true } as const;
+const OUTAGE = { kind: 'outage' };
+
+test('wrong answers of one version are one failure, whatever timing calls them', () => {
+  expect(accountsFor(STALE, MISSED, true)).toBe(true);
+  expect(accountsFor(STALE, MISSED, false)).toBe(false);
+  expect(accountsFor(STALE, STALE, false)).toBe(true);
+});
+
+test('a stale read never stands for data that stay wrong', () => {
+  expect(standsFor([STALE], LOST)).toBe(false);
+  expect(standsFor([LOST], STALE)).toBe(true);
+});
+
+test('other failures are the same only if their symptoms are equal', () => {
+  expect(standsFor([STALE, OUTAGE], OUTAGE)).toBe(true);
+  expect(standsFor([OUTAGE], STALE)).toBe(false);
+  expect(standsFor([{ kind: 'panic', detail: 'in a' }], { kind: 'panic', detail: 'in b' })).toBe(
+    false,
+  );
+  expect(
+    standsFor([{ kind: 'log matching', group: 'rule' }], {
+      kind: 'election safety',
+      group: 'rule',
+    }),
+  ).toBe(false);
+  expect(standsFor([], OUTAGE)).toBe(false);
+});

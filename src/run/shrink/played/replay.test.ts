@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { formatScenario } from '../../../nemesis/scenario/write-scenario.ts';
+import { describeLastStops } from '../../findings/last-stops.ts';
+import type { VerdictFile } from '../../records/results.ts';
+import { makeRecordedRun, strikeAt } from '../../testing/recorded-run.ts';
+import { listPlayed } from './played.ts';
+import { replayInRounds, replayOnce } from './replay.ts';
+import { listSuspects } from './suspects.ts';
+
+const run = makeRecordedRun(
+  [{ kind: 'partition', split: 'halves', order: [1, 2, 3] }, [1], 6, 9, { withoutMajority: [1] }],
+  [{ kind: 'pause', target: { node: 3 } }, [], 0, 0, { state: 'skipped', startNs: null }],
+  [{ kind: 'slow-disk', target: { node: 3 }, latency: 5 }, [3], 10, 12, { hadEffect: false }],
+  [{ kind: 'crash', target: { node: 1 } }, [1], 14, 15.5, { id: 'f3.2' }],
+  [
+    { kind: 'ambush', target: 'all' },
+    [1, 2, 3],
+    20,
+    40,
+    { strikes: [strikeAt('sync:db.tmp', 30.3, 2), strikeAt('sync:wal', 35, 3)] },
+  ],
+  [
+    { kind: 'own', name: 'defragment', target: 'follower' },
+    [2],
+    30,
+    30.4,
+    { inForceNs: 30.4e9, hadEffect: null },
+  ],
+  [{ kind: 'crash', target: { node: 2 } }, [2], 50, 52],
+);
+const site = { nodes: [2], sinceNs: 36e9, atNs: 37e9 };
+
+test('the scenario that was played has real times, roles and points, and nothing that did not happen', () => {
+  expect(formatScenario(replayOnce(listPlayed(run, site.atNs), run))).toMatchInlineSnapshot(`
+    "name: drawn
+    run: { duration: 45s }
+    steps:
+      - { at: 1s, partition: leader, for: 3s }
+      - { at: 9s, crash: old-leader, for: 1.5s }
+      - { at: 24.8s, ambush: { target: n2, point: sync:db.tmp, how: power-cut }, for: 2.5s, until: reaction }
+      - { at: 25s, defragment: n2 }
+      - { at: 29.5s, ambush: { target: n3, point: sync:wal, how: power-cut }, for: 2.5s, until: reaction }
+    "
+  `);
+});
+
+test("the first suspect is the guilty node's last stop, although another node was struck later", () => {
+  const [first = []] = listSuspects(listPlayed(run, site.atNs), site);
+  expect(formatScenario(replayInRounds(first, run, 20_000))).toMatchInlineSnapshot(`
+    "name: drawn
+    run: { duration: 25s }
+    every: 4s
+    steps:
+      - { at: 0s, ambush: { target: n2, point: sync:db.tmp, how: power-cut }, for: 2.5s, until: reaction }
+      - { at: 0.2s, defragment: n2 }
+      - { at: 1.5s, wait-until: a write succeeds, limit: 10s, wait: 1s }
+    "
+  `);
+  expect(describeLastStops({ ...run.verdict, sites: [site] } as VerdictFile)).toEqual([
+    'at 30.3 s, struck n2 at sync:db.tmp',
+  ]);
+});
+
+test('a damage is played once', () => {
+  const damaged = makeRecordedRun([{ kind: 'damage', target: { node: 2 } }, [2], 6, 9]);
+  expect(replayInRounds(listPlayed(damaged), damaged, 60_000).everyMs).toBeUndefined();
+});
