@@ -21,7 +21,7 @@ import type { VerdictFile } from '../../records/results.ts';
 export interface RecordedRun {
   readonly config: RunConfig;
   readonly scenario: Scenario;
-  readonly verdict: Pick<VerdictFile, 'faults' | 'leaders' | 'ending' | 'failure'>;
+  readonly verdict: Pick<VerdictFile, 'faults' | 'leaders' | 'ending' | 'failure' | 'crashPoints'>;
 }
 
 /** A fault as it happened. Times are in ms on the run's clock. */
@@ -38,8 +38,8 @@ export interface PlayedFault {
   readonly injectionMs: number;
   /** How long it took after that until its nodes were back. */
   readonly healingMs: number;
-  /** Set if an ambush struck its node while it was being injected. */
-  readonly isInterrupted?: true;
+  /** Set if an ambush struck its node while it was being injected: how often nodes came to that point. */
+  readonly interruption?: { readonly calls: number };
   /** What clients did during a stop and after it, if the scenario has steered them. */
   readonly clients?: readonly [during: ClientsAction, after: ClientsAction];
 }
@@ -78,8 +78,9 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
     const clients = step && isStop(record) && { clients: findClients(step, steps) };
     const one = { ...readFault(record, planned, run, untilNs), ...clients };
     if (interruption === undefined) return one;
+    const calls = verdict.crashPoints?.[interruption.point]?.calls ?? 0;
     const armedMs = interruption.startNs / NS_PER_MS - TRAP_LEAD_MS + ARMING_MS;
-    return { ...one, startMs: Math.max(one.startMs, armedMs), isInterrupted: true };
+    return { ...one, startMs: Math.max(one.startMs, armedMs), interruption: { calls } };
   });
   return played.sort((a, b) => a.startMs - b.startMs);
 }

@@ -15,6 +15,9 @@ const GOOD_RATE = 2 / 3;
 /** A pass moves a candidate back by so many places. It proves little, so it never rules one out. */
 const PLACES_PER_PASS = 4;
 
+/** More clients have more under way at a fault, and see more of what it leaves. */
+const BUSY = { concurrency: 8, rate: 200 };
+
 /** How one run of a candidate went. */
 export interface Trial {
   /** `milder`: answers were wrong, but the data did not stay so. `refused`: the scenario cannot run. */
@@ -31,11 +34,12 @@ export class Candidate<T extends Trial> {
   readonly trials: T[] = [];
   /** With the runs that are still going on. */
   begun = 0;
-  readonly #run: RecordedRun;
+  /** With the load that it gets. */
+  readonly run: RecordedRun;
 
   constructor(faults: Suspects, run: RecordedRun) {
     this.faults = faults;
-    this.#run = run;
+    this.run = run;
   }
 
   /** Milder failures count once it has shown the failure itself, as they do in a night. */
@@ -61,7 +65,7 @@ export class Candidate<T extends Trial> {
     );
     let faultsMs = Math.min(FAULTS_MS.most, Math.max(FAULTS_MS.first, neededMs, latestMs));
     for (; ; faultsMs -= 1000) {
-      const scenario = replayInRounds(this.faults, this.#run, faultsMs);
+      const scenario = replayInRounds(this.faults, this.run, faultsMs);
       if (faultsMs <= FAULTS_MS.first || (scenario.run?.durationMs ?? 0) <= limitMs)
         return scenario;
     }
@@ -81,22 +85,25 @@ export class Candidate<T extends Trial> {
  * repeats. It makes no runs itself, and has a result whenever it is stopped.
  */
 export class Search<T extends Trial> {
-  readonly #run: RecordedRun;
   readonly #candidates = new Map<string, Candidate<T>>();
   readonly #suspects: readonly Candidate<T>[];
 
   /** @param sites the suspects of several take turns */
   constructor(run: RecordedRun, sites: readonly FailureSite[]) {
-    this.#run = run;
-    const suspects = sites
-      .flatMap((site) => {
-        const own = new Set(
-          listSuspects(listPlayed(run, site.atNs), site).map((faults) => this.#find(faults)),
-        );
-        return [...own].map((one, place) => ({ one, place }));
-      })
-      .sort((a, b) => a.place - b.place);
-    this.#suspects = [...new Set(suspects.map(({ one }) => one))];
+    const busy = addLoad(run);
+    const suspects = sites.flatMap((site) => {
+      const own = new Set(
+        listSuspects(listPlayed(run, site.atNs), site).map((faults) => this.#find(faults, busy)),
+      );
+      return [...own].map((one, place) => ({ one, place }));
+    });
+    // Some failures need a quiet store, so each also gets a try with the load of the failed run.
+    const quiet = suspects.map(({ one, place }) => ({
+      one: this.#find(one.faults, run),
+      place: place + PLACES_PER_PASS,
+    }));
+    const all = [...suspects, ...quiet].sort((a, b) => a.place - b.place);
+    this.#suspects = [...new Set(all.map(({ one }) => one))];
   }
 
   /** Undefined as long as none has failed. */
@@ -146,15 +153,28 @@ export class Search<T extends Trial> {
   }
 
   #listSimpler(): readonly Candidate<T>[] {
-    return listSimpler(this.best?.faults ?? []).map((faults) => this.#find(faults));
+    const { best } = this;
+    return best ? listSimpler(best.faults).map((faults) => this.#find(faults, best.run)) : [];
   }
 
-  /** Faults that give the same steps are one candidate. */
-  #find(faults: Suspects): Candidate<T> {
-    const fresh = new Candidate<T>(faults, this.#run);
-    const key = JSON.stringify(fresh.makeScenario().steps);
+  /** Faults that give the same scenario are one candidate. */
+  #find(faults: Suspects, run: RecordedRun): Candidate<T> {
+    const fresh = new Candidate<T>(faults, run);
+    const key = JSON.stringify(fresh.makeScenario());
     const candidate = this.#candidates.get(key) ?? fresh;
     this.#candidates.set(key, candidate);
     return candidate;
   }
+}
+
+/** Raises a light load, unless the user has chosen it. */
+function addLoad(run: RecordedRun): RecordedRun {
+  const { config, scenario } = run;
+  const raised = (['concurrency', 'rate'] as const)
+    .filter((option) => config.drawn?.includes(option))
+    .map((option) => [option, Math.max(config[option], BUSY[option])]);
+  return {
+    ...run,
+    scenario: { ...scenario, run: { ...scenario.run, ...Object.fromEntries(raised) } },
+  };
 }

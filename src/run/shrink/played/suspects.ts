@@ -32,14 +32,23 @@ export function listSuspects(
   const earlier = listStops(own)
     .slice(-FEW)
     .map((stop) => listOverlapping(stop, own));
-  const interrupted = played
-    .filter(({ isInterrupted }) => isInterrupted)
-    .slice(-FEW)
-    .reverse();
+  // A strike in the middle of a request, at a rare point, may do damage that shows much later.
+  const [rarest = [], ...interrupted] = played
+    .filter(({ interruption }) => interruption)
+    .reverse()
+    .sort((a, b) => (a.interruption?.calls ?? 0) - (b.interruption?.calls ?? 0))
+    .slice(0, FEW)
+    .map((one) =>
+      listOverlapping(one, listAt(one.nodes, played)).filter(
+        (other) => other === one || hasPoint(other),
+      ),
+    );
   const likely = [
     ...last,
+    rarest,
     ...listLastStops(witness === undefined ? [] : listAt([witness], played)).slice(0, 1),
-    ...interrupted.map((one) => listOverlapping(one, listAt(one.nodes, played))),
+    ...interrupted,
+    ...last.map(listStops),
     // The node that has answered may only have passed the request on.
     ...listLastStops(played).slice(0, 1),
     ...earlier.reverse(),
@@ -83,7 +92,11 @@ export function listSimpler(faults: Suspects): readonly Suspects[] {
 
 /** How much a reader has to understand: a crash point counts as half a fault. */
 export function weigh(faults: Suspects): number {
-  return faults.length + faults.filter((one) => dropPoint(one) !== one).length / 2;
+  return faults.length + faults.filter(hasPoint).length / 2;
+}
+
+function hasPoint(one: PlayedFault): boolean {
+  return dropPoint(one) !== one;
 }
 
 function keepLikeliest(faults: Suspects, count: number): Suspects {
