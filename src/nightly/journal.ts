@@ -1,5 +1,6 @@
 import { thisProcess } from '../base/process-identity.ts';
 import { getTraits } from '../contract/runtime.ts';
+import { countRun } from './bugs/exposure.ts';
 import { addTrials, makeClaimReproducer } from './bugs/reproducers.ts';
 import { type Claim, conditionsOf } from './claims/claim.ts';
 import { tallyIn } from './claims/status.ts';
@@ -16,9 +17,10 @@ import {
   type Study,
   seedKey,
 } from './records.ts';
+import { chooseSeed, type SeedRequest } from './runs/choose-seed.ts';
 import { listReportKeys } from './runs/run-in-folder.ts';
 import { seedAt } from './shards/shard.ts';
-import { emptyTally, hasCheckedRule, refutesClaim, withRun } from './tally.ts';
+import { emptyTally, refutesClaim, withRun } from './tally.ts';
 
 /** The trials of each night have so many seeds to themselves, even if all nights have one `--seed`. */
 const TRIAL_SEEDS = 1_000_000;
@@ -86,8 +88,8 @@ export class Journal {
     saveNight(this.folder, this.#night);
   }
 
-  /** Notes that a run begins, and gives it a seed if it has none. */
-  begin(next: Omit<Job, 'seed'> & Partial<Pick<Job, 'seed'>>): Job {
+  /** Notes that a run begins, and gives it a seed if it has none: the next one that suits `request`. */
+  begin(next: Omit<Job, 'seed'> & Partial<Pick<Job, 'seed'>>, request?: SeedRequest): Job {
     const { number, firstSeed, running, shard } = this.#night;
     const series = next.why === 'trial' ? 'trialSeeds' : 'seeds';
     const start = next.why === 'trial' ? firstSeed + number * TRIAL_SEEDS : firstSeed;
@@ -97,6 +99,7 @@ export class Journal {
       this.#usedSeeds.some(([from, to]) => from <= seed && seed < to);
     const isFresh = next.seed === undefined && series === 'seeds' && getTraits(next).isRepeatable;
     while (isFresh && isUsed(seedAt(start, used, shard))) used++;
+    if (request) used += chooseSeed(request, (position) => seedAt(start, used + position, shard));
     const job = { ...next, seed: next.seed ?? seedAt(start, used, shard) };
     const others = running.filter((one) => seedKey(one) !== seedKey(job));
     this.update({ running: [...others, job], [series]: next.seed === undefined ? used + 1 : used });
@@ -142,7 +145,15 @@ export class Journal {
     const unexpected = claim.expect === 'violation' ? keepRecoveryProblems(result) : result;
     const { verdict, what, sentence, summary, facts, run } = unexpected ?? result;
     const conditions = job.reproducer?.conditions ?? conditionsOf(claim);
-    const origin = { claim: job.claim, conditions, cluster, durationMs };
+    const { durationMs: usualMs = durationMs } = claim;
+    const isStretched = usualMs < durationMs && !getTraits(job).hasVirtualTime;
+    const origin = {
+      claim: job.claim,
+      conditions,
+      cluster,
+      durationMs,
+      ...(isStretched && { usualMs }),
+    };
     const scenario = findScenarioId(job);
     const isRepeated = why === 'failed before' || why === 'study';
     const isExpected = unexpected === null;
@@ -171,16 +182,8 @@ export class Journal {
     const { tallies, running, trials } = this.#night;
     const tally = tallyIn(tallies, claim) ?? emptyTally(claim);
     const others = tallies.filter((one) => one !== tally);
-    const unchecked = this.#keeper
-      .listBrokenRules()
-      .filter((rule) => verdict === 'valid' && !hasCheckedRule(result, rule));
-    const trial = {
-      reproducer: scenario ?? makeClaimReproducer(origin).id,
-      runs: 1,
-      passed: Number(verdict === 'valid'),
-      withoutRule: Object.fromEntries(unchecked.map((rule) => [rule, 1])),
-      costMs: Math.round(costMs),
-    };
+    const reproducer = (scenario && job.reproducer) || makeClaimReproducer(origin);
+    const trial = countRun(reproducer, result, costMs, this.#keeper.listPrerequisites());
     const isEvidence = scenario === undefined && !isRepeated;
     this.update({
       ...spent,

@@ -171,7 +171,10 @@ class Night {
     const lengths = request.claims.map(({ durationMs = request.durationMs }) => durationMs);
     this.#budget = new Budget(current.night, Math.max(request.durationMs, ...lengths));
     this.#coverage = planCoverage(request, (cluster) => this.#budget.estimateMs(cluster));
-    this.#journal.update({ leftOut: { ...request.leftOut, ...this.#coverage.leftOut } });
+    this.#journal.update({
+      leftOut: { ...request.leftOut, ...this.#coverage.leftOut },
+      obstacles: request.systems[0].obstacles,
+    });
     this.#runner = new Runner(request, current.folder);
     this.#obstacles = new Obstacles(current.folder);
   }
@@ -235,10 +238,12 @@ class Night {
       hasTimeForBugs: bugMs <= BUG_SHARE * allMs,
     });
     if (next === null) return null;
-    const job = { durationMs: this.#chooseLengthMs(next), ...next };
+    const { wanted, ...job } = { durationMs: this.#chooseLengthMs(next), ...next };
     const isRepeated = next.durationMs !== undefined;
     if (isRepeated && !this.#budget.hasTimeFor(cluster, job.durationMs)) return null;
-    return this.#journal.begin(job);
+    const claim = this.#claimOf(job);
+    const system = this.#request.systems.find((one) => one.cluster === cluster);
+    return this.#journal.begin(job, wanted && claim && system && { ...job, wanted, claim, system });
   }
 
   #chooseLengthMs(next: NextJob): number {

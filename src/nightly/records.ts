@@ -63,6 +63,8 @@ export interface NightRecord {
   readonly seedRanges?: readonly SeedRange[];
   /** What it could not use, such as containers or a kind of fault, each with the reason. */
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
+  /** The kinds of fault that its main runtime cannot inject on this machine, each with the reason. */
+  readonly obstacles?: Readonly<Record<string, string>> | undefined;
   readonly firstSeed: number;
   /** How many seeds were assigned to runs of claims. */
   readonly seeds: number;
@@ -158,6 +160,10 @@ export interface Bug {
   /** The start of the night that found it first, and of the last one that did; ISO 8601. */
   readonly since: string;
   readonly lastSeen: string;
+  /** The kinds of fault that all its failures had. Missing if none has recorded them. */
+  readonly faults?: readonly FaultKind[];
+  /** No shorter run is known to show it. */
+  readonly minDurationMs?: number;
   readonly reproducers: readonly Reproducer[];
   /** Its failures with fresh seeds, and the runs of `repeat`. The runs of nights are in `trials`. */
   readonly samples: readonly Sample[];
@@ -174,6 +180,8 @@ export interface Sample extends Omit<Trials, 'withoutRule'> {
   readonly version: string;
   /** How many showed the bug. */
   readonly failed: number;
+  /** The time that those had left when they went wrong. It does not count as time under test. */
+  readonly unusedMs?: number;
 }
 
 /** What the runs of one claim on one version add up to. */
@@ -222,7 +230,11 @@ export interface Job {
 }
 
 /** A run; without seed and length if it is a new one. */
-export type NextJob = Pick<Job, 'claim' | 'cluster' | 'why'> & Partial<Job>;
+export type NextJob = Pick<Job, 'claim' | 'cluster' | 'why'> &
+  Partial<Job> & {
+    /** How many faults of each kind its seed should draw. */
+    readonly wanted?: ByKind<number>;
+  };
 
 /** The id of the scenario that a job runs; undefined for a usual run of its claim. */
 export function findScenarioId({ reproducer }: Pick<Job, 'reproducer'>): string | undefined {
@@ -242,7 +254,7 @@ export function seedKey(
  * @internal
  */
 export interface Reproducer
-  extends Pick<FailureLine, 'claim' | 'conditions' | 'cluster' | 'durationMs'> {
+  extends Pick<FailureLine, 'claim' | 'conditions' | 'cluster' | 'durationMs' | 'usualMs'> {
   /** A hash of all that decides its runs. */
   readonly id: string;
   /** `borrowed`: the scenario of another bug. */
@@ -255,9 +267,18 @@ export interface Reproducer
 export interface Trials {
   /** Its id. */
   readonly reproducer: string;
+  /** For the usual runs of a claim: the id that they share with those of other lengths. */
+  readonly claimId?: string;
+  /** The length of each run. Missing in nights of older versions, like `claimId` and `withFaults`. */
+  readonly durationMs?: number;
   readonly runs: number;
   /** How many were valid. */
   readonly passed: number;
+  /**
+   * In how many of those each kind of fault had an effect, and each combination that a known bug
+   * needs, such as `ambush+power-cut`. The empty key counts all whose faults were recorded.
+   */
+  readonly withFaults?: Readonly<Record<string, number>>;
   /** For each rule of Raft that a known bug breaks: how many of those did not check it. */
   readonly withoutRule?: Readonly<Record<string, number>>;
   /** The real time of all of them. */
@@ -340,6 +361,8 @@ export interface RunResult {
   readonly operations: number;
   readonly timeMs: number;
   readonly faults: Tally['faults'];
+  /** The kinds that had an effect, also as a part of another fault. Default: those of `faults` */
+  readonly kinds?: readonly FaultKind[];
   readonly situations?: Tally['situations'];
   readonly crashPoints?: Tally['crashPoints'];
   readonly rules?: Tally['rules'];
@@ -361,8 +384,10 @@ export interface FailureFacts {
   readonly symptoms?: readonly FoundSymptom[] | undefined;
   /** The keys of all its findings. */
   readonly findings: readonly string[];
-  /** The kinds of fault that had begun before it. */
+  /** The kinds of fault that had begun before it, except those without an effect. */
   readonly faults: readonly FaultKind[];
+  /** When it went wrong, and its planned length. Missing in nights of older versions. */
+  readonly time?: { readonly atMs: number; readonly ofMs: number };
 }
 
 /**
@@ -377,6 +402,8 @@ export interface FailureLine
   readonly cluster: RuntimeName;
   readonly seed: number;
   readonly durationMs: number;
+  /** The usual length of the claim's runs, if the night has made this one longer. */
+  readonly usualMs?: number;
   /** The id of the scenario that it ran. Missing for a usual run of the claim. */
   readonly scenario?: string | undefined;
   /** Set if its seed had run before, so that it says nothing about a rate. */

@@ -140,7 +140,7 @@ function joinReasons(groups: readonly InconclusiveRuns[]): readonly Inconclusive
   return [...joined.values()];
 }
 
-function addCounts<K extends string>(
+export function addCounts<K extends string>(
   a: Readonly<Partial<Record<K, number>>>,
   b: Readonly<Partial<Record<K, number>>>,
 ): Record<K, number> {

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';
 import type { RepeatOutcome } from '../../nightly/repeat/repeat.ts';
-import { describeProgress, describeRate } from '../../report/night/briefing.ts';
+import { describeObstacles, describeProgress, describeRate } from '../../report/night/briefing.ts';
 import { omitVerdict } from '../../run/findings/wording.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { clearLiveLine, print, printLine, showLiveLine } from '../terminal/print.ts';
@@ -72,6 +72,10 @@ export function wordOutcome(name: string, outcome: RepeatOutcome): string {
   const { result, proof, runs, isUnchanged, isBlocked } = outcome;
   const rate = proof && describeRate({ ...proof.rate, source: proof.reproducer.source });
   if (result === 'reproduced') return `reproduced: ${name}${rate ? `, so far in ${rate}` : ''}`;
+  const obstacles = describeObstacles(outcome.obstacles);
+  if (result !== 'fixed' && obstacles.length > 0) {
+    return `cannot tell yet: all failures of ${name} had a fault that is missing here: ${obstacles.join('; ')}. Repeat it on a machine that can`;
+  }
   if (isUnchanged) {
     return `cannot tell yet: ${name} did not show in ${plural(runs, 'run')}, but the store is not known to have changed since it did`;
   }

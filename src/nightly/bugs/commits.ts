@@ -1,6 +1,6 @@
 import type { BugRow } from '../../report/night/night-page-data.ts';
 import type { Lineage, Visit } from '../ledger/lineage.ts';
-import { count } from './measure.ts';
+import { count, countExposure } from './measure.ts';
 import { addRates, countRunsToRuleOut } from './rate.ts';
 import type { Standing } from './standing.ts';
 
@@ -23,10 +23,11 @@ export function findCommits(
   // A night before the first sighting has not listed the bug either.
   const [first] = bad.filter((one) => one.at > goneAt && lineage.nameCommit(one) !== null);
   if (first === undefined) return { firstBad: null, lastGood: null };
-  const usual = bug.reproducers.filter(({ source }) => source === 'claim');
-  const countOn = (versions: readonly string[]) =>
-    usual.map((one) => count(evidence, one, versions));
-  const needed = countRunsToRuleOut(addRates(countOn([first.version])), CERTAINTY);
+  const usual = evidence.reproducers.filter(({ source }) => source === 'claim');
+  const rate = addRates(usual.map((one) => count(evidence, one, [first.version])));
+  const needed = countRunsToRuleOut(rate, CERTAINTY);
+  // Nights that did not know the bug have counted each kind of fault by itself.
+  const needs = [[], ...(bug.faults ?? []).map((kind) => [kind])];
   const counted = new Set<string>();
   let lastGood: BugRow['lastGood'] = null;
   let runs = 0;
@@ -35,7 +36,7 @@ export function findCommits(
     if (commit === null || counted.has(visit.version)) continue;
     if (runs >= needed || evidence.badVersions.includes(visit.version)) break;
     counted.add(visit.version);
-    for (const { passed } of countOn([visit.version])) runs += passed;
+    for (const one of usual) runs += countExposure(evidence, one, [visit.version], needs).runs;
     lastGood = { commit, runs, isCertain: runs >= needed };
   }
   return { firstBad: lineage.nameCommit(first), lastGood };

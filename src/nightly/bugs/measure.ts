@@ -3,8 +3,17 @@
  * `repeat` share these rules.
  */
 import { getTraits } from '../../contract/runtime.ts';
+import type { ByKind } from '../../nemesis/fault-record.ts';
 import type { Reproducer, Sample } from '../records.ts';
-import { countRunsToRuleOut, countRunsToShow, findLowestRate, type Rate } from './rate.ts';
+import { countPassesWith, listNeeds, type Need, type Prerequisites } from './exposure.ts';
+import {
+  countRunsToDiffer,
+  countRunsToRuleOut,
+  countRunsToShow,
+  findLongestGapMs,
+  findLowestRate,
+  type Rate,
+} from './rate.ts';
 
 /** A fix is verified when the old bug would have shown with this probability. */
 const CERTAINTY = 0.99;
@@ -12,21 +21,23 @@ const CERTAINTY = 0.99;
 const AGREEMENT = 0.95;
 
 /**
- * Runs in the simulator are cheap, so it demands more of them. `maxRate`: a change can make even a
- * certain failure rare, so no rate is trusted above this. `failures`: so many measure a rate.
+ * Runs in the simulator are cheap, so it demands more of them. `passes`: a change can make even a
+ * certain failure rare, so no fix takes fewer. `failures`: so many measure a rate.
  * `tries`: each scenario gets so many runs. `patience`: one that has not failed by then is dropped.
  * `usual`: at most so many usual runs must agree with a scenario.
  */
 const EFFORT = {
-  simulated: { maxRate: 0.1, failures: 10, tries: 5, patience: 500, usual: 200 },
-  real: { maxRate: 0.25, failures: 5, tries: 2, patience: 10, usual: 10 },
+  simulated: { passes: 44, failures: 10, tries: 5, patience: 500, usual: 200 },
+  real: { passes: 5, failures: 5, tries: 2, patience: 10, usual: 10 },
 } as const;
 
 /** A reproducer is useless on a version if so many runs neither passed nor showed the bug. */
 const MAX_UNCLEAR = 10;
 
 /** All that was counted for one bug. */
-export interface BugEvidence {
+export interface BugEvidence extends Pick<Prerequisites, 'faults'> {
+  /** Usual runs that are shorter could not have shown it. */
+  readonly minDurationMs?: number | undefined;
   readonly reproducers: readonly Reproducer[];
   readonly samples: readonly Sample[];
   /** The versions of the store that have the bug, oldest first. */
@@ -49,6 +60,8 @@ export interface Proof {
   readonly passed: number;
   /** The runs on later versions that count for nothing, such as those with another violation. */
   readonly unclear: number;
+  /** Of those, the valid ones that were too short, or lacked these faults. */
+  readonly unexposed: { readonly short: number; readonly runs: number; readonly faults: Need };
   /** The reproducers whose runs are still missing. */
   readonly missing: readonly Reproducer[];
 }
@@ -72,9 +85,27 @@ export function chooseTrial(evidence: BugEvidence): Reproducer | null {
   const { state, proof } = judgeBug(evidence);
   if (state === 'fixed') return null;
   const usable = evidence.reproducers.filter((one) => !isUseless(evidence, one));
-  if (state === 'open' || proof === null) return chooseToMeasure(evidence, usable);
+  if (state === 'open' || proof === null)
+    return chooseToMeasure(evidence, omitLong(evidence, usable));
   const isPossible = ({ missing }: Proof) => missing.every((one) => usable.includes(one));
   return listProofs(evidence).find(isPossible)?.missing[0] ?? null;
+}
+
+/** The faults that the next usual run should draw to verify a fix: those that have had fewest passes. */
+export function chooseFaults(evidence: BugEvidence, reproducer: Reproducer): ByKind<number> {
+  if (reproducer.source !== 'claim' || evidence.badVersions.includes(evidence.version)) return {};
+  const { lacking } = countExposure(evidence, reproducer, evidence.laterVersions);
+  return Object.fromEntries(lacking.map((kind) => [kind, 1]));
+}
+
+/** In real time, the scenario of a whole run is not worth its minutes once it was shrunk. */
+function omitLong(evidence: BugEvidence, all: readonly Reproducer[]): readonly Reproducer[] {
+  const isShrunk = all.some((one) => isShortcut(one) && !isUseless(evidence, one));
+  return all.filter(({ source }) => !isShrunk || source !== 'original');
+}
+
+function isShortcut(reproducer: Reproducer): boolean {
+  return reproducer.source === 'simplest' && !getTraits(reproducer).hasVirtualTime;
 }
 
 /** The proofs that are possible, the one that takes least time first. */
@@ -84,13 +115,11 @@ function listProofs(evidence: BugEvidence): readonly Proof[] {
     count(evidence, one, versions).failed > 0;
   // A change of timing can spoil a scenario, so only those count that failed on the latest version.
   const latest = badVersions.findLast((version) => reproducers.some(hasFailed([version])));
-  const proofs = reproducers.filter(hasFailed(latest === undefined ? [] : [latest])).map((one) => {
-    const own = {
-      reproducer: one,
-      needed: countRunsToShow(estimateRate(evidence, one), CERTAINTY),
-    };
-    const parts = [own, ...findAgreement(evidence, one)].map((part) => measurePart(evidence, part));
-    const sum = (field: 'needed' | 'passed' | 'unclear' | 'leftMs') =>
+  const failing = reproducers.filter(hasFailed(latest === undefined ? [] : [latest]));
+  const proofs = omitLong(evidence, failing).map((one) => {
+    const demands = [findDemand(evidence, one), ...findAgreement(evidence, one)];
+    const parts = demands.map((demand) => measurePart(evidence, demand));
+    const sum = (field: 'needed' | 'passed' | 'unclear' | 'short' | 'unexposed' | 'leftMs') =>
       parts.reduce((total, part) => total + part[field], 0);
     const { failed, runs } = count(evidence, one, badVersions);
     const proof: Proof = {
@@ -99,6 +128,11 @@ function listProofs(evidence: BugEvidence): readonly Proof[] {
       needed: sum('needed'),
       passed: sum('passed'),
       unclear: sum('unclear'),
+      unexposed: {
+        short: sum('short'),
+        runs: sum('unexposed'),
+        faults: [...new Set(parts.flatMap((part) => (part.unexposed > 0 ? part.lacking : [])))],
+      },
       missing: parts.filter(({ passed, needed }) => passed < needed).map((part) => part.reproducer),
     };
     return { proof, leftMs: sum('leftMs') };
@@ -106,18 +140,45 @@ function listProofs(evidence: BugEvidence): readonly Proof[] {
   return proofs.sort((a, b) => a.leftMs - b.leftMs).map(({ proof }) => proof);
 }
 
-/** So many runs of a reproducer must pass. */
+/** So many runs of a reproducer must pass, and together they must last so long. */
 interface Demand {
   readonly reproducer: Reproducer;
-  readonly needed: number;
+  readonly runs: number;
+  readonly timeMs: number;
 }
 
-function measurePart(evidence: BugEvidence, { reproducer, needed }: Demand) {
+/** How far a demand is met, in runs of the length that further trials will have. */
+function measurePart(evidence: BugEvidence, demand: Demand) {
+  const { reproducer } = demand;
   const before = count(evidence, reproducer, evidence.badVersions);
-  const { runs, passed, costMs } = count(evidence, reproducer, evidence.laterVersions);
-  const runMs = (before.costMs + costMs + 1) / (before.runs + runs);
-  const leftMs = (Math.max(0, needed - passed) * runMs * (runs + 1)) / (passed + 1);
-  return { reproducer, needed, passed: Math.min(passed, needed), unclear: runs - passed, leftMs };
+  const after = count(evidence, reproducer, evidence.laterVersions);
+  const { lacking, short, ...exposed } = countExposure(
+    evidence,
+    reproducer,
+    evidence.laterVersions,
+  );
+  const lengthMs = findLengthMs(evidence, reproducer);
+  const countLeft = (runs: number, timeMs: number) =>
+    Math.max(0, demand.runs - runs, Math.ceil((demand.timeMs - timeMs) / lengthMs));
+  const left = countLeft(exposed.runs, exposed.timeMs);
+  const passed = Math.min(exposed.runs, countLeft(0, 0));
+  const runMs = (before.costMs + after.costMs + 1) / (before.runs + after.runs);
+  return {
+    reproducer,
+    needed: passed + left,
+    passed,
+    unclear: after.runs - exposed.runs,
+    short,
+    unexposed: after.passed - short - exposed.runs,
+    lacking,
+    leftMs: (left * runMs * (after.runs + 1)) / (exposed.runs + 1),
+  };
+}
+
+/** A scenario has a length of its own, which its runs have recorded. */
+function findLengthMs({ samples }: BugEvidence, { id, source, durationMs }: Reproducer): number {
+  if (source === 'claim') return durationMs;
+  return samples.find((one) => one.reproducer === id && one.durationMs)?.durationMs ?? durationMs;
 }
 
 /**
@@ -130,26 +191,51 @@ function findAgreement(evidence: BugEvidence, scenario: Reproducer): readonly De
     source === 'claim' && cluster === scenario.cluster && !('scenario' in JSON.parse(conditions));
   const demands = evidence.reproducers.filter(hasDrawnFaults).flatMap((reproducer) => {
     const rate = count(evidence, reproducer, evidence.badVersions);
-    const needed = Math.min(getEffort(reproducer).usual, countRunsToRuleOut(rate, AGREEMENT));
-    return rate.failed === 0 ? [] : { reproducer, needed };
+    if (rate.failed === 0) return [];
+    const { usual, tries } = getEffort(reproducer);
+    if (getTraits(reproducer).hasVirtualTime)
+      return demandRuns(reproducer, rate, Math.min(usual, countRunsToRuleOut(rate, AGREEMENT)));
+    const timeMs = findTimeToShowMs(doubleGapMs(rate), AGREEMENT);
+    return { reproducer, runs: tries, timeMs: Math.min(usual * reproducer.durationMs, timeMs) };
   });
-  return demands.sort((a, b) => a.needed - b.needed).slice(0, 1);
+  return demands.sort((a, b) => a.timeMs - b.timeMs).slice(0, 1);
 }
 
 /**
- * A cautious estimate. It is at most half of the rate on the first and on the latest version: a
- * second bug that looks alike may have raised the rate in between.
+ * Follows from a cautious rate. That is at most half of the rate on the first and on the latest
+ * version: a second bug that looks alike may have raised it in between.
  */
-function estimateRate(evidence: BugEvidence, reproducer: Reproducer): number {
+function findDemand(evidence: BugEvidence, reproducer: Reproducer): Demand {
   const { badVersions } = evidence;
   const countOn = (version: string) => count(evidence, reproducer, [version]);
   const hasFailed = (version: string) => countOn(version).failed > 0;
-  const ends = [badVersions.find(hasFailed), badVersions.findLast(hasFailed)];
-  const halves = ends
-    .flatMap((one) => (one === undefined ? [] : countOn(one)))
-    .map((one) => one.failed / one.runs / 2);
-  const lowest = findLowestRate(count(evidence, reproducer, badVersions));
-  return Math.min(getEffort(reproducer).maxRate, lowest, ...halves);
+  const ends = [badVersions.find(hasFailed), badVersions.findLast(hasFailed)].flatMap((one) =>
+    one === undefined ? [] : countOn(one),
+  );
+  const all = count(evidence, reproducer, badVersions);
+  const { passes } = getEffort(reproducer);
+  if (getTraits(reproducer).hasVirtualTime) {
+    const rate = Math.min(findLowestRate(all), ...ends.map((one) => one.failed / one.runs / 2));
+    return demandRuns(reproducer, all, Math.max(passes, countRunsToShow(rate, CERTAINTY)));
+  }
+  // Real runs differ in length, so failures count per minute. But some bugs get one chance per cluster.
+  const gapMs = Math.max(findLongestGapMs(all.failed, all.testedMs), ...ends.map(doubleGapMs));
+  const runs = Math.max(passes, countRunsToDiffer(all, CERTAINTY));
+  return { reproducer, runs, timeMs: findTimeToShowMs(gapMs, CERTAINTY) };
+}
+
+/** So many runs, as long as those that have measured the rate. */
+function demandRuns(reproducer: Reproducer, measured: Counts, runs: number): Demand {
+  return { reproducer, runs, timeMs: runs * (measured.plannedMs / measured.runs) };
+}
+
+/** The mean time between failures at half of the measured rate. */
+function doubleGapMs({ failed, testedMs }: Counts): number {
+  return (2 * testedMs) / failed;
+}
+
+function findTimeToShowMs(gapMs: number, probability: number): number {
+  return -Math.log1p(-probability) * gapMs;
 }
 
 /** Prefers what fails most often for its cost, and gives the others the benefit of the doubt. */
@@ -168,9 +254,10 @@ function chooseToMeasure(evidence: BugEvidence, usable: readonly Reproducer[]): 
   if (arms.some(({ now, ever, effort }) => now.failed > 0 && ever.failed >= effort.failures)) {
     return null;
   }
-  const hope = ({ failed, costMs }: Sample) => (failed + Math.sqrt(failed) + 1) / (costMs + 1);
+  const hope = ({ failed, costMs }: Counts) => (failed + Math.sqrt(failed) + 1) / (costMs + 1);
   const open = arms.filter(({ now, effort }) => now.failed > 0 || now.runs < effort.patience);
-  return open.sort((a, b) => hope(b.now) - hope(a.now))[0]?.one ?? null;
+  const ranked = open.sort((a, b) => hope(b.now) - hope(a.now)).map(({ one }) => one);
+  return ranked.find(isShortcut) ?? ranked[0] ?? null;
 }
 
 function isUseless(evidence: BugEvidence, reproducer: Reproducer): boolean {
@@ -178,20 +265,70 @@ function isUseless(evidence: BugEvidence, reproducer: Reproducer): boolean {
   return runs >= MAX_UNCLEAR && passed + failed === 0;
 }
 
+/** A sum of samples. */
+interface Counts extends Pick<Sample, 'runs' | 'passed' | 'failed' | 'costMs'> {
+  readonly plannedMs: number;
+  /** Without the time after a failure. */
+  readonly testedMs: number;
+}
+
 /** The sum of a reproducer's runs on these versions. */
 export function count(
-  { samples, version }: BugEvidence,
-  { id }: Reproducer,
+  evidence: BugEvidence,
+  reproducer: Reproducer,
   versions: readonly string[],
-): Sample {
-  const sum = { reproducer: id, version, runs: 0, passed: 0, failed: 0, costMs: 0 };
-  const wanted = new Set(versions);
-  for (const sample of samples) {
-    if (sample.reproducer !== id || !wanted.has(sample.version)) continue;
+): Counts {
+  const sum = { runs: 0, passed: 0, failed: 0, costMs: 0, plannedMs: 0, testedMs: 0 };
+  for (const sample of selectSamples(evidence, reproducer, versions)) {
     for (const field of ['runs', 'passed', 'failed', 'costMs'] as const)
       sum[field] += sample[field];
+    sum.plannedMs += sample.runs * sample.durationMs;
+    sum.testedMs += sample.runs * sample.durationMs - (sample.unusedMs ?? 0);
   }
   return sum;
+}
+
+/** The passes that could have shown a bug. */
+interface Exposure extends Pick<Demand, 'runs' | 'timeMs'> {
+  /** The kinds of fault that limit them. */
+  readonly lacking: Need;
+  /** How many other passes were too short. */
+  readonly short: number;
+}
+
+/** Counts a reproducer's passes on these versions, for the need that has had least. */
+export function countExposure(
+  evidence: BugEvidence,
+  reproducer: Reproducer,
+  versions: readonly string[],
+  needs: readonly Need[] = listNeeds(evidence),
+): Exposure {
+  const minMs = reproducer.source === 'claim' ? (evidence.minDurationMs ?? 0) : 0;
+  const sums = needs.map((need) => ({ need, runs: 0, timeMs: 0 }));
+  let short = 0;
+  for (const sample of selectSamples(evidence, reproducer, versions)) {
+    if (sample.durationMs < minMs) {
+      short += sample.passed;
+      continue;
+    }
+    for (const sum of sums) {
+      const passes = countPassesWith(sample, sum.need);
+      sum.runs += passes;
+      sum.timeMs += passes * sample.durationMs;
+    }
+  }
+  const runs = Math.min(...sums.map((sum) => sum.runs));
+  const timeMs = Math.min(...sums.map((sum) => sum.timeMs));
+  const least = sums.filter((sum) => sum.runs === runs || sum.timeMs === timeMs);
+  return { runs, timeMs, short, lacking: least.flatMap(({ need }) => need) };
+}
+
+function selectSamples(evidence: BugEvidence, reproducer: Reproducer, versions: readonly string[]) {
+  const wanted = new Set(versions);
+  const durationMs = findLengthMs(evidence, reproducer);
+  return evidence.samples
+    .filter((one) => one.reproducer === reproducer.id && wanted.has(one.version))
+    .map((one) => ({ durationMs, ...one }));
 }
 
 function getEffort(reproducer: Reproducer): (typeof EFFORT)[keyof typeof EFFORT] {

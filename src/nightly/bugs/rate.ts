@@ -52,6 +52,23 @@ export function countRunsToRuleOut({ failed, runs }: Rate, probability: number):
   return failed === 0 ? Infinity : countRunsToShow(failed / (runs + 2), probability);
 }
 
+/** The longest mean time between failures that explains so many of them in this time, at 95 %. */
+export function findLongestGapMs(failed: number, timeMs: number): number {
+  // Each millisecond is a try.
+  return 1 / findLowestRate({ failed, runs: Math.max(failed, timeMs) });
+}
+
+/**
+ * After so many passes, luck does not explain why all failures fell on the earlier runs: Fisher's
+ * exact test. It assumes nothing about when in a run a bug can show.
+ */
+export function countRunsToDiffer({ failed, runs }: Rate, probability: number): number {
+  if (failed === 0) return Infinity;
+  let passes = 0;
+  for (let luck = 1; luck > 1 - probability; luck *= 1 - failed / (runs + passes)) passes++;
+  return passes;
+}
+
 export function addRates(rates: readonly Rate[]): Rate {
   return rates.reduce(
     (sum, { failed, runs }) => ({ failed: sum.failed + failed, runs: sum.runs + runs }),

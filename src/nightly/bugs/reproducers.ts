@@ -3,10 +3,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { RUN_FILES, writeJson } from '../../run/records/folder.ts';
 import { type Claim, conditionsOf, DEFAULT_CLAIM } from '../claims/claim.ts';
-import type { FailureLine, Reproducer, Trials } from '../records.ts';
+import type { FailureLine, Reproducer, Sample, Trials } from '../records.ts';
+import { addCounts } from '../tally.ts';
 
 /** The claim of a run, and how the run was made. */
-type Origin = Pick<Reproducer, 'claim' | 'conditions' | 'cluster' | 'durationMs'>;
+type Origin = Pick<Reproducer, 'claim' | 'conditions' | 'cluster' | 'durationMs' | 'usualMs'>;
 
 export function makeShortHash(value: unknown, digits: number): string {
   return createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, digits);
@@ -15,13 +16,30 @@ export function makeShortHash(value: unknown, digits: number): string {
 /** A night may have thousands of failures, which all need the id of their claim. */
 const claimIds = new Map<string, string>();
 
-/** The usual runs of a claim. Nights store its id, so that must never change. */
+/** The usual runs of a claim that have one length. Nights store its id, so that must never change. */
 export function makeClaimReproducer(origin: Origin): Reproducer {
-  const { claim, conditions, cluster, durationMs } = origin;
-  const key = `${cluster} ${durationMs} ${conditions}`;
+  const { claim, conditions, cluster, durationMs, usualMs } = origin;
+  const id = hashOnce(`${cluster} ${durationMs} ${conditions}`);
+  return {
+    id,
+    source: 'claim',
+    claim,
+    conditions,
+    cluster,
+    durationMs,
+    ...(usualMs && { usualMs }),
+  };
+}
+
+/** What the usual runs of a claim share, whatever their length. Nights store this too. */
+export function findClaimId({ cluster, conditions }: Origin): string {
+  return hashOnce(`${cluster} ${conditions}`);
+}
+
+function hashOnce(key: string): string {
   const id = claimIds.get(key) ?? makeShortHash(key, 8);
   claimIds.set(key, id);
-  return { id, source: 'claim', claim, conditions, cluster, durationMs };
+  return id;
 }
 
 /** The scenario of a run that failed, and that of its simplest run if there is one. */
@@ -75,18 +93,36 @@ export function restoreClaim(claims: readonly Claim[], reproducer: Reproducer): 
 /** Adds up the trials of each reproducer. */
 export function addTrials(all: readonly Trials[]): readonly Trials[] {
   const sums = new Map<string, Trials>();
-  for (const { reproducer, runs, passed, costMs, withoutRule = {} } of all) {
-    const sum = sums.get(reproducer) ?? { reproducer, runs: 0, passed: 0, costMs: 0 };
-    const without = { ...sum.withoutRule };
-    for (const [rule, count] of Object.entries(withoutRule))
-      without[rule] = (without[rule] ?? 0) + count;
-    sums.set(reproducer, {
-      reproducer,
-      runs: sum.runs + runs,
-      passed: sum.passed + passed,
-      ...(Object.keys(without).length > 0 && { withoutRule: without }),
-      costMs: sum.costMs + costMs,
-    });
+  for (const one of all) {
+    const sum = sums.get(one.reproducer);
+    sums.set(one.reproducer, sum === undefined ? one : addRuns(sum, one));
   }
   return [...sums.values()];
+}
+
+/** Adds up the samples of each reproducer and version. */
+export function addSamples(all: readonly Sample[]): readonly Sample[] {
+  const sums = new Map<string, Sample>();
+  for (const one of all) {
+    const key = `${one.reproducer} ${one.version}`;
+    const sum = sums.get(key);
+    const failed = (sum?.failed ?? 0) + one.failed;
+    const unusedMs = (sum?.unusedMs ?? 0) + (one.unusedMs ?? 0);
+    sums.set(key, sum === undefined ? one : { ...addRuns(sum, one), failed, unusedMs });
+  }
+  return [...sums.values()];
+}
+
+function addRuns<T extends Trials>(a: T, b: T): T {
+  const add = (field: 'withFaults' | 'withoutRule') =>
+    a[field] && b[field] && { [field]: addCounts<string>(a[field], b[field]) };
+  return {
+    ...a,
+    ...b,
+    runs: a.runs + b.runs,
+    passed: a.passed + b.passed,
+    costMs: a.costMs + b.costMs,
+    ...add('withFaults'),
+    ...add('withoutRule'),
+  };
 }

@@ -1,4 +1,5 @@
 /** What pages, logs and JSON show about the bugs of a store. */
+
 import { dirname, relative } from 'node:path';
 import { forFile, shellWord } from '../../base/command-line.ts';
 import type { FindAncestry } from '../../base/commit.ts';
@@ -11,6 +12,7 @@ import type { Lineage } from '../ledger/lineage.ts';
 import { linkFrom, type StoredNight } from '../night-folder.ts';
 import type { Bug, Ledger } from '../records.ts';
 import { findCommits, findFix } from './commits.ts';
+import { findObstacles } from './exposure.ts';
 import { isExcusedBy } from './identity.ts';
 import type { KnownBugs } from './known-bugs.ts';
 import { count } from './measure.ts';
@@ -96,6 +98,8 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
       needed: proof.needed,
       passed: proof.passed,
       unclear: proof.unclear,
+      unexposed: proof.unexposed,
+      obstacles: findObstacles(bug, last.night.obstacles),
     },
     simplest: bug.simplest
       ? {
@@ -119,8 +123,8 @@ function wasReported({ id }: Bug, { ledger, lineage }: RowContext): boolean {
 }
 
 /** In usual runs. A rate that has jumped may be a second mistake with the same symptom. */
-function measureRates({ bug, evidence }: Standing): Pick<BugRow, 'rate' | 'rateHere'> {
-  const usual = bug.reproducers.filter(({ source }) => source === 'claim');
+function measureRates({ evidence }: Standing): Pick<BugRow, 'rate' | 'rateHere'> {
+  const usual = evidence.reproducers.filter(({ source }) => source === 'claim');
   const measure = (versions: readonly string[]) =>
     addRates(usual.map((one) => count(evidence, one, versions)));
   const { badVersions, version } = evidence;

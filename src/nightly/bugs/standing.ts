@@ -1,10 +1,13 @@
 /** Derives the state of a bug on one version from the counts of the ledger. */
+
 import type { Claim } from '../claims/claim.ts';
 import { getCleanCommit, type Lineage, type Visit } from '../ledger/lineage.ts';
-import type { Bug, Ledger, Sample } from '../records.ts';
+import type { Bug, Ledger, Reproducer, Sample } from '../records.ts';
 import { refutesClaim } from '../tally.ts';
+import { toSample } from './exposure.ts';
 import { findRuleOf } from './identity.ts';
 import { type BugEvidence, type BugState, judgeBug, type Proof } from './measure.ts';
+import { addSamples, findClaimId, makeClaimReproducer } from './reproducers.ts';
 
 /** A bug on the current version of a lineage. */
 export interface Standing {
@@ -39,9 +42,14 @@ export function assessBug(bug: Bug, ledger: Ledger, lineage: Lineage): Standing 
   const versions = new Set(
     [...(bad.length === 0 ? [] : later), current].map(({ version }) => version),
   );
+  const { faults, minDurationMs = 0 } = bug;
+  // A version that has the bug can show whether the usual length is enough.
+  const reproducers = joinLengths(bug, badVersions.has(current.version) ? 0 : minDurationMs);
   const evidence: BugEvidence = {
-    reproducers: bug.reproducers,
-    samples: listSamples(bug, ledger),
+    faults,
+    minDurationMs,
+    reproducers,
+    samples: listSamples(bug, reproducers, ledger),
     badVersions: [...badVersions],
     laterVersions: [...versions].filter((version) => !badVersions.has(version)),
     version: current.version,
@@ -63,30 +71,49 @@ function listBadVersions(bug: Bug, { visits, current }: Lineage): ReadonlySet<st
   return versions;
 }
 
-/** The runs that could have shown a bug, and those that did. */
-function listSamples(bug: Bug, { trials }: Ledger): readonly Sample[] {
-  const ids = new Set(bug.reproducers.map(({ id }) => id));
-  const rule = findRuleOf(bug);
-  const samples = new Map(bug.samples.map((one) => [`${one.reproducer} ${one.version}`, one]));
-  for (const [version, ofVersion] of Object.entries(trials)) {
-    for (const { reproducer, runs, passed, costMs, withoutRule } of ofVersion) {
-      if (!ids.has(reproducer)) continue;
-      const own = samples.get(`${reproducer} ${version}`);
-      samples.set(`${reproducer} ${version}`, {
-        reproducer,
-        version,
-        runs: runs + (own?.runs ?? 0),
-        passed: passed - (rule === undefined ? 0 : (withoutRule?.[rule] ?? 0)) + (own?.passed ?? 0),
-        failed: own?.failed ?? 0,
-        costMs: costMs + (own?.costMs ?? 0),
-      });
-    }
+/** The reproducers of a bug, with one for each claim. That has the claim's usual length, or `minMs`. */
+function joinLengths({ reproducers }: Bug, minMs: number): readonly Reproducer[] {
+  const joined = new Map<string, Reproducer>();
+  for (const one of reproducers) {
+    const key = findSharedId(one);
+    const usualMs = Math.min(
+      one.usualMs ?? one.durationMs,
+      joined.get(key)?.durationMs ?? Infinity,
+    );
+    const durationMs = Math.max(minMs, usualMs);
+    joined.set(key, one.source === 'claim' ? makeClaimReproducer({ ...one, durationMs }) : one);
   }
-  // A night may have been killed between the record of a failure and its count.
-  return [...samples.values()].map((one) => ({
-    ...one,
-    runs: Math.max(one.runs, one.passed + one.failed),
-  }));
+  return [...joined.values()];
+}
+
+function findSharedId(reproducer: Reproducer): string {
+  return reproducer.source === 'claim' ? findClaimId(reproducer) : reproducer.id;
+}
+
+/** All runs of a bug's reproducers, under the ids of the joined ones. */
+function listSamples(
+  bug: Bug,
+  joined: readonly Reproducer[],
+  { trials }: Ledger,
+): readonly Sample[] {
+  const stored = new Map(bug.reproducers.map((one) => [one.id, one]));
+  const ids = new Map(joined.map((one) => [findSharedId(one), one.id]));
+  const rule = findRuleOf(bug);
+  const ofNights = Object.entries(trials).flatMap(([version, all]) =>
+    all
+      .filter(({ reproducer, claimId = '' }) => stored.has(reproducer) || ids.has(claimId))
+      .map((one) => toSample(one, version, { rule })),
+  );
+  return addSamples([...bug.samples, ...ofNights]).map((one) => {
+    const own = stored.get(one.reproducer);
+    return {
+      ...(own?.source === 'claim' && { durationMs: own.durationMs }),
+      ...one,
+      reproducer: ids.get(own ? findSharedId(own) : (one.claimId ?? '')) ?? one.reproducer,
+      // A night may have been killed between the record of a failure and its count.
+      runs: Math.max(one.runs, one.passed + one.failed),
+    };
+  });
 }
 
 /**

@@ -5,7 +5,7 @@ import type { Claim } from '../claims/claim.ts';
 import type { StoredNight } from '../night-folder.ts';
 import { type Bug, type Job, type NextJob, type Reproducer, seedKey } from '../records.ts';
 import { ownsSeed } from '../shards/shard.ts';
-import { chooseTrial, count } from './measure.ts';
+import { chooseFaults, chooseTrial, count } from './measure.ts';
 import { findReproducerId, restoreClaim } from './reproducers.ts';
 import { findAffectedClaims, type Standing } from './standing.ts';
 
@@ -79,14 +79,16 @@ function nextTrial(situation: BugSituation): NextJob | null {
       (one) => one.cluster === cluster && restoreClaim(claims, one) !== undefined,
     );
     const reproducer = chooseTrial({ ...evidence, reproducers });
-    return reproducer === null
+    const isHopeless = evidence.faults?.some((kind) => situation.current.night.obstacles?.[kind]);
+    return reproducer === null || isHopeless
       ? []
-      : { reproducer, spent: count(evidence, reproducer, [evidence.version]) };
+      : { evidence, reproducer, spent: count(evidence, reproducer, [evidence.version]) };
   });
   const [least] = choices.sort((a, b) => a.spent.costMs - b.spent.costMs);
   if (least === undefined) return null;
   const { claim, durationMs } = least.reproducer;
-  return { claim, cluster, durationMs, reproducer: least.reproducer, why: 'trial' };
+  const wanted = chooseFaults(least.evidence, least.reproducer);
+  return { claim, cluster, durationMs, wanted, reproducer: least.reproducer, why: 'trial' };
 }
 
 function listOpen({ bugs, claims }: BugSituation): readonly Standing[] {

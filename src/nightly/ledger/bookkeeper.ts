@@ -1,5 +1,8 @@
 import { basename } from 'node:path';
+import { getTraits } from '../../contract/runtime.ts';
+import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { type FoundSymptom, formatSymptom, isSameSymptom } from '../../run/findings/symptom.ts';
+import { countFailure, type Prerequisites } from '../bugs/exposure.ts';
 import {
   findBug,
   findDetailed,
@@ -12,7 +15,12 @@ import {
   listSymptoms,
   nameSymptom,
 } from '../bugs/identity.ts';
-import { addTrials, findReproducerId, makeClaimReproducer } from '../bugs/reproducers.ts';
+import {
+  addSamples,
+  addTrials,
+  findReproducerId,
+  makeClaimReproducer,
+} from '../bugs/reproducers.ts';
 import { assessBug } from '../bugs/standing.ts';
 import { addEvidence } from '../claims/status.ts';
 import { addErrors } from '../errors.ts';
@@ -45,6 +53,8 @@ export const EMPTY_LEDGER: Ledger = {
 const MAX_EXAMPLES = 5;
 /** An exception may have a new message in each run. */
 const MAX_ALIASES = 50;
+/** A run needs time to recover, so it must be so much longer than the time until a failure. */
+const LENGTH_MARGIN = 1.5;
 
 type OpenBug = { -readonly [Field in keyof Bug]: Bug[Field] };
 
@@ -109,9 +119,9 @@ export class Bookkeeper {
     return this.#shown.get(seedKey(run)) ?? [];
   }
 
-  /** The rules of Raft that known bugs break. */
-  listBrokenRules(): readonly string[] {
-    return this.#bugs.flatMap((bug) => findRuleOf(bug) ?? []);
+  /** What a run must have to show each of the known bugs. */
+  listPrerequisites(): readonly Prerequisites[] {
+    return this.#bugs.map((bug) => ({ rule: findRuleOf(bug), faults: bug.faults }));
   }
 
   /** The ledger with all of tonight so far. Later runs change its bugs. */
@@ -181,8 +191,19 @@ export class Bookkeeper {
     }
     // A new bug has a rate even if a repeated seed has found it.
     if (!line.isRepeated || bug.showedOn.length === 0) {
-      addSample(bug, { reproducer: id, version, failed: 1, runs: 0, passed: 0, costMs: 0 });
+      addSample(bug, {
+        reproducer: id,
+        version,
+        runs: 0,
+        passed: 0,
+        costMs: 0,
+        ...countFailure(line.facts),
+      });
     }
+    if (line.facts !== undefined) narrowFaults(bug, line.facts.faults);
+    const { atMs = Infinity, ofMs = line.durationMs } = line.facts?.time ?? {};
+    const enoughMs = 1000 * Math.ceil((LENGTH_MARGIN * atMs) / 1000);
+    bug.minDurationMs = Math.min(bug.minDurationMs ?? Infinity, ofMs, enoughMs);
     bug.showedOn = addOnce(bug.showedOn, version);
     bug.lastSeen = night.startedAt;
   }
@@ -201,26 +222,29 @@ export class Bookkeeper {
       .slice(0, MAX_EXAMPLES);
   }
 
-  /** A bug keeps the scenarios of its first study, so that their runs add up. */
+  /** A bug keeps its first scenario of each source, so that their runs add up. */
   #enterStudy(study: Study, { version }: NightRecord): void {
     for (const [at, bug] of (this.#shown.get(seedKey(study)) ?? []).entries()) {
       bug.studiedOn = version;
       // The simplest run is one for the first finding.
       const { simplest, reproducers } = at === 0 ? study : { ...study, simplest: undefined };
       if (simplest) bug.simplest = { ...simplest, run: `${this.#name}/${simplest.run}` };
-      if (bug.reproducers.some(({ source }) => source === 'original')) continue;
-      const own = reproducers.slice(0, at === 0 ? undefined : 1);
+      // Elsewhere, the runs of the simplest scenario are entered like all others.
+      if (simplest && getTraits(study).isRepeatable) narrowFaults(bug, simplest.faults);
+      const own = reproducers
+        .slice(0, at === 0 ? undefined : 1)
+        .filter(({ source }) => !bug.reproducers.some((one) => one.source === source));
       const isOwn = ({ id }: { readonly id: string }) => own.some((one) => one.id === id);
       bug.reproducers = [...bug.reproducers.filter((one) => !isOwn(one)), ...own];
     }
   }
 
   #enterRepeat(line: RepeatLine): void {
-    const { bug: name, isReproduced, reproducer, version, runs, passed, failed, costMs } = line;
+    const { bug: name, isReproduced, code: _code, commit: _commit, ...sample } = line;
     const bug = findNamedBug(this.#bugs, name);
     if (bug === undefined) return;
-    addSample(bug, { reproducer, version, runs, passed, failed, costMs });
-    if (isReproduced) bug.showedOn = addOnce(bug.showedOn, version);
+    addSample(bug, sample);
+    if (isReproduced) bug.showedOn = addOnce(bug.showedOn, sample.version);
   }
 
   #makeEntry({ night, repeats }: StoredNight): NightEntry {
@@ -289,21 +313,15 @@ function learnSymptom(
   }
 }
 
+/** A kind of fault that one failure did without is not needed. */
+function narrowFaults(bug: OpenBug, faults: readonly FaultKind[]): void {
+  bug.faults = (bug.faults ?? faults).filter((kind) => faults.includes(kind));
+}
+
 function addSample(bug: OpenBug, more: Sample): void {
-  const at = bug.samples.findLastIndex(
-    ({ version, reproducer }) => version === more.version && reproducer === more.reproducer,
-  );
-  const old = bug.samples[at];
-  bug.samples =
-    old === undefined
-      ? [...bug.samples, more]
-      : bug.samples.with(at, {
-          ...old,
-          runs: old.runs + more.runs,
-          passed: old.passed + more.passed,
-          failed: old.failed + more.failed,
-          costMs: old.costMs + more.costMs,
-        });
+  const isBeside = ({ version }: Sample) => version === more.version;
+  const sums = addSamples([...bug.samples.filter(isBeside), more]);
+  bug.samples = [...bug.samples.filter((one) => !isBeside(one)), ...sums];
 }
 
 function addOnce(list: readonly string[], one: string): readonly string[] {

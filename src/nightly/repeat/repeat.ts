@@ -1,13 +1,20 @@
 import { randomInt } from 'node:crypto';
 import { Stop } from '../../run/stop.ts';
 import { Budget } from '../budget.ts';
-import { type BugEvidence, chooseTrial, count, judgeBug, type Proof } from '../bugs/measure.ts';
-import { restoreClaim } from '../bugs/reproducers.ts';
+import { countFailure, countRun, findObstacles, toSample } from '../bugs/exposure.ts';
+import {
+  type BugEvidence,
+  chooseFaults,
+  chooseTrial,
+  judgeBug,
+  type Proof,
+} from '../bugs/measure.ts';
+import { addSamples, restoreClaim } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { Job, RepeatLine, Reproducer, RunResult, Sample } from '../records.ts';
+import { chooseSeed } from '../runs/choose-seed.ts';
 import { listReportKeys } from '../runs/run-in-folder.ts';
 import { Runner, type RunnerRequest } from '../runs/runner.ts';
-import { hasCheckedRule } from '../tally.ts';
 import type { Subject } from './subject.ts';
 
 /** Without a rate, no number of runs verifies a fix. So many look whether the failure is still there. */
@@ -32,6 +39,8 @@ export interface RepeatOutcome {
   readonly isUnchanged: boolean;
   /** Whether more runs would prove nothing, because another failure stops them all, or is a new one. */
   readonly isBlocked: boolean;
+  /** The kinds of fault that the bug needs and this machine cannot inject, each with the reason. */
+  readonly obstacles: Readonly<Record<string, string>>;
   /** With earlier measurements. Null if no rate is known. */
   readonly proof: Proof | null;
   /** All runs, also those of old seeds. */
@@ -60,7 +69,7 @@ class Repetition {
   readonly #budget: Budget;
   readonly #replays: Job[];
   readonly #reproducers: readonly Reproducer[];
-  readonly #samples: Sample[] = [];
+  #samples: readonly Sample[] = [];
   readonly #others = new Map<string, RepeatOutcome['others'][number]>();
   #example: RepeatOutcome['example'] = null;
   #measuredUntilMs = Number.POSITIVE_INFINITY;
@@ -116,7 +125,29 @@ class Repetition {
     const reproducer = this.#chooseReproducer();
     if (reproducer === null) return null;
     const { claim, cluster, durationMs } = reproducer;
-    return { claim, cluster, durationMs, reproducer, seed: randomInt(2 ** 32), why: 'trial' };
+    return {
+      claim,
+      cluster,
+      durationMs,
+      reproducer,
+      seed: this.#drawSeed(reproducer),
+      why: 'trial',
+    };
+  }
+
+  #drawSeed(reproducer: Reproducer): number {
+    const { claims, systems } = this.#request;
+    const first = randomInt(2 ** 31);
+    const claim = restoreClaim(claims, reproducer);
+    if (claim === undefined) return first;
+    const wanted = chooseFaults(this.#gatherEvidence(), reproducer);
+    const request = { system: systems[0], claim, durationMs: reproducer.durationMs, wanted };
+    return first + chooseSeed(request, (position) => first + position);
+  }
+
+  #findObstacles(): RepeatOutcome['obstacles'] {
+    const { subject, systems } = this.#request;
+    return findObstacles(subject.evidence, systems[0].obstacles);
   }
 
   #chooseReproducer(): Reproducer | null {
@@ -124,6 +155,7 @@ class Repetition {
     const { state, proof } = judgeBug(evidence);
     const trial = chooseTrial(evidence);
     if (this.#example !== null) return performance.now() < this.#measuredUntilMs ? trial : null;
+    if (Object.keys(this.#findObstacles()).length > 0) return null;
     if (proof === null) return this.#runs < RUNS_WITHOUT_RATE ? trial : null;
     if (state !== 'open') return trial;
     // The store is the same, so the bug will show. A fix is out of the question.
@@ -134,20 +166,16 @@ class Repetition {
     const { subject, measureMs, onProgress } = this.#request;
     const identity = result.verdict === 'violation' ? subject.identify(result) : null;
     const isShown = identity === 'subject';
-    const isPassed =
-      result.verdict === 'valid' &&
-      (subject.rule === undefined || hasCheckedRule(result, subject.rule));
+    const { version, faults } = subject.evidence;
+    const bug = { rule: subject.rule, faults };
+    const sample =
+      reproducer && toSample(countRun(reproducer, result, costMs, [bug]), version, bug);
+    const isPassed = sample?.passed === 1;
     this.#hasUnknownFailure ||= identity === 'unknown';
     this.#runs++;
-    if (why === 'trial' && reproducer !== undefined) {
-      const counts = { runs: 1, passed: Number(isPassed), failed: Number(isShown) };
-      const { version } = subject.evidence;
-      this.#samples.push({
-        reproducer: reproducer.id,
-        version,
-        ...counts,
-        costMs: Math.round(costMs),
-      });
+    if (why === 'trial' && sample !== undefined) {
+      const counted = { ...sample, ...(isShown && countFailure(result.facts)) };
+      this.#samples = addSamples([...this.#samples, counted]);
     }
     if (isShown && this.#example === null) {
       this.#example = { ...result, seed };
@@ -182,17 +210,22 @@ class Repetition {
     const isReproduced = this.#example !== null;
     // A stop may have come before the old seeds had run.
     const isFixed = state === 'fixed' && !this.#hasUnknownFailure && !this.#end.stopped;
-    const own = { ...before, samples: this.#samples };
     const lines = this.#reproducers.map((one) => ({
       bug: name,
       ...subject.version,
-      ...count(own, one, [before.version]),
+      reproducer: one.id,
+      runs: 0,
+      passed: 0,
+      failed: 0,
+      costMs: 0,
+      ...this.#samples.find(({ reproducer }) => reproducer === one.id),
       isReproduced,
     }));
     return {
       result: isReproduced ? 'reproduced' : isFixed ? 'fixed' : 'cannot tell yet',
       isUnchanged: before.badVersions.includes(before.version),
       isBlocked: state === 'fixed' ? this.#hasUnknownFailure : chooseTrial(evidence) === null,
+      obstacles: this.#findObstacles(),
       proof,
       runs: this.#runs,
       example: this.#example,

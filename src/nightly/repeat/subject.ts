@@ -1,6 +1,9 @@
 /** What `repeat` looks for: a bug that nights have found, or the violation of a single run. */
+import { join } from 'node:path';
+import { getTraits } from '../../contract/runtime.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import { isSameSymptom } from '../../run/findings/symptom.ts';
+import { readVerdictFile } from '../../run/records/folder.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { findBug, findRuleOf, listSymptoms } from '../bugs/identity.ts';
 import type { BugEvidence } from '../bugs/measure.ts';
@@ -11,6 +14,7 @@ import { conditionsOf, DEFAULT_CLAIM } from '../claims/claim.ts';
 import type { Lineage } from '../ledger/lineage.ts';
 import { readRepeats } from '../night-folder.ts';
 import type { Bug, Job, Ledger, RunResult, Version } from '../records.ts';
+import { summarizeRun } from '../runs/run-in-folder.ts';
 
 /** A failure, with all that was measured about it. */
 export interface Subject {
@@ -31,7 +35,6 @@ export interface Subject {
 export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): Subject {
   const { state, evidence } = assessBug(bug, ledger, lineage);
   const { version, code, commit } = lineage.current;
-  const isSimplest = ({ reproducer }: Job) => Number(reproducer?.source === 'simplest');
   return {
     name: bug.name,
     version: { version, code, commit },
@@ -41,7 +44,7 @@ export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): Subject
       const shown = listSymptoms(result).map((found) => findBug(ledger.bugs, result, found));
       return shown.includes(bug) ? 'subject' : shown.includes(undefined) ? 'unknown' : 'other bug';
     },
-    replays: listReplays(bug).toSorted((a, b) => isSimplest(b) - isSimplest(a)),
+    replays: chooseReplays(listReplays(bug)),
     // A fixed bug may have come back, so the runs of other versions do not count again.
     evidence: state === 'fixed' ? onlyThisVersion(evidence) : evidence,
   };
@@ -50,10 +53,11 @@ export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): Subject
 /** A run does not record the version of its store, so only `repeat` knows which ones fail. */
 export function describeRun(
   folder: string,
-  { runId, config: { cluster, durationMs } }: RunFile,
+  { runId, config }: RunFile,
   verdict: VerdictFile,
   now: Version,
 ): Subject {
+  const { cluster, durationMs } = config;
   const origin = { claim: DEFAULT_CLAIM.name, conditions: conditionsOf(DEFAULT_CLAIM) };
   const reproducers = readReproducers(folder, { ...origin, cluster, durationMs });
   const samples = readRepeats(folder);
@@ -68,6 +72,9 @@ export function describeRun(
     what,
     facts: symptom && { symptom, symptoms, findings: [], faults: [] },
   });
+  const listFaults = (file: VerdictFile) =>
+    summarizeRun(file, { config }, null).facts?.faults ?? [];
+  const enough = listFaults(readVerdictFile(join(folder, 'shrunk')) ?? verdict);
   const isShownBy = (result: RunResult) =>
     listSymptoms(result).some((one) =>
       symptom && own ? isSameSymptom(one, own) : one.what === what,
@@ -78,8 +85,9 @@ export function describeRun(
     isVague: symptom === undefined,
     rule: own?.group === 'rule' ? own.kind : undefined,
     identify: (result) => (isShownBy(result) ? 'subject' : 'unknown'),
-    replays: reproducers.toReversed().map(replayScenario),
+    replays: chooseReplays(reproducers.map(replayScenario)),
     evidence: onlyThisVersion({
+      faults: listFaults(verdict).filter((kind) => enough.includes(kind)),
       reproducers,
       samples,
       badVersions: [...new Set(badVersions)],
@@ -87,6 +95,13 @@ export function describeRun(
       version: now.version,
     }),
   };
+}
+
+/** The simplest run comes first. Where no seed repeats a run, the longer ones add nothing to it. */
+function chooseReplays(jobs: readonly Job[]): readonly Job[] {
+  const simplest = jobs.find(({ reproducer }) => reproducer?.source === 'simplest');
+  if (simplest === undefined) return jobs;
+  return [simplest, ...jobs.filter((job) => job !== simplest && getTraits(job).isRepeatable)];
 }
 
 export function onlyThisVersion(evidence: BugEvidence): BugEvidence {

@@ -1,6 +1,7 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { isStrayError } from '../../base/stray-error.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { countSituations } from '../../contract/situations.ts';
@@ -92,6 +93,9 @@ export function summarizeRun(
 ): RunResult {
   const { verdict, sentence, summary, check, effects, withoutServiceMs = 0 } = file;
   const faults = Object.entries(effects).map(([kind, { effective }]) => [kind, effective]);
+  const ofMs = config.durationMs;
+  // Several symptoms may be several bugs, and only the first one has a time.
+  const failedNs = (file.symptoms?.length ?? 1) > 1 ? Infinity : findFailedNs(file);
   return {
     verdict,
     sentence,
@@ -104,7 +108,11 @@ export function summarizeRun(
         symptom: readSymptom(file),
         symptoms: file.symptoms,
         findings: [...new Set(readFindings(file).map(({ key }) => key))],
-        faults: listFaultsBefore(file, scenario),
+        faults: listEffectiveKinds(file, scenario, failedNs),
+        time: {
+          atMs: Math.min(ofMs, Math.ceil(Math.min(failedNs, file.ending.atNs) / NS_PER_MS)),
+          ofMs,
+        },
       },
     }),
     ...(verdict === 'error' && file.phases.length === 0 && { obstacle: 'failed start' }),
@@ -112,6 +120,7 @@ export function summarizeRun(
     operations: check?.operations ?? 0,
     timeMs: config.durationMs,
     faults: Object.fromEntries(faults),
+    kinds: listEffectiveKinds(file, scenario, Infinity),
     situations: countSituations([file.situations]),
     ...(file.crashPoints && { crashPoints: file.crashPoints }),
     ...(file.invariants?.cases && { rules: addCases(Object.values(file.invariants.cases)) }),
@@ -120,10 +129,31 @@ export function summarizeRun(
 
 /** The kinds of fault that had begun when a run first went wrong. */
 export function listFaultsBefore(file: VerdictFile, scenario?: Scenario): readonly FaultKind[] {
-  const { check, invariants, faults, phases } = file;
-  const times = [findFirstViolationNs(check), invariants?.findings[0]?.atNs];
-  const failedNs = Math.min(...times.map((atNs) => atNs ?? Infinity));
-  const kinds = faults.flatMap(({ kind, startNs }) =>
+  return listKinds(file, scenario, findFailedNs(file));
+}
+
+/** Infinity if the run passed, or if only its end shows the failure. */
+function findFailedNs({ check, invariants, failure }: VerdictFile): number {
+  const exitNs = failure?.kind === 'exit' || failure?.kind === 'log' ? failure.atNs : undefined;
+  const times = [findFirstViolationNs(check), invariants?.findings[0]?.atNs, exitNs];
+  return Math.min(...times.map((atNs) => atNs ?? Infinity));
+}
+
+/** A fault whose effect was not measured may have caused a failure, but adds nothing to a pass. */
+function listEffectiveKinds(file: VerdictFile, scenario: Scenario | undefined, failedNs: number) {
+  const faults = file.faults.filter(({ hadEffect }) => hadEffect ?? file.verdict !== 'valid');
+  return listKinds({ ...file, faults }, scenario, failedNs);
+}
+
+function listKinds(
+  { faults, phases }: VerdictFile,
+  scenario: Scenario | undefined,
+  failedNs: number,
+): readonly FaultKind[] {
+  const cuts = faults
+    .flatMap(({ strikes = [] }) => strikes)
+    .flatMap(({ how, startNs }) => (how === 'power-cut' ? { kind: how, startNs } : []));
+  const kinds = [...faults, ...cuts].flatMap(({ kind, startNs }) =>
     (startNs ?? Infinity) < failedNs ? kind : [],
   );
   // Bare majorities come after the last fault, and have no record among the faults.

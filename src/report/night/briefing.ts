@@ -62,15 +62,32 @@ export function briefBug(bug: BugRow): BugBrief {
   };
 }
 
+type Progress = Pick<NonNullable<BugRow['proof']>, 'passed' | 'needed' | 'unexposed' | 'obstacles'>;
+
 /** `not verified as fixed: 40 runs have passed, and 180 must`. */
-export function describeProgress({
-  proof,
-}: {
-  readonly proof: { readonly passed: number; readonly needed: number } | null;
-}): string {
+export function describeProgress({ proof }: { readonly proof: Progress | null }): string {
   if (proof === null) return 'not reproduced, but its rate was never measured';
   if (proof.passed >= proof.needed) return 'not reproduced, but it has shown at this very commit';
-  return `not verified as fixed: ${countNoun(proof.passed, 'run has', 'runs have')} passed, and ${count(proof.needed)} must`;
+  const progress = `not verified as fixed: ${countNoun(proof.passed, 'run has', 'runs have')} passed, and ${count(proof.needed)} must`;
+  return [progress, ...explainUncounted(proof)].join('; ');
+}
+
+/** Why passes did not count, each reason in a phrase. */
+function explainUncounted({ unexposed, obstacles = {} }: Progress): readonly string[] {
+  const { short = 0, runs = 0, faults = [] } = unexposed ?? {};
+  const phrases = [
+    runs > 0 &&
+      `${countNoun(runs, 'other run')} lacked a fault that all its failures had (${faults.join(', ')})`,
+    short > 0 && `${countNoun(short, 'other run was', 'other runs were')} too short to show it`,
+  ];
+  return [...phrases.filter((one) => one !== false), ...describeObstacles(obstacles)];
+}
+
+/** `this machine cannot inject power-cut (the engine has no loop devices)`, for each kind. */
+export function describeObstacles(obstacles: Readonly<Record<string, string>>): readonly string[] {
+  return Object.entries(obstacles).map(
+    ([kind, why]) => `this machine cannot inject ${kind} (${why})`,
+  );
 }
 
 function describeState(bug: BugRow): string {
@@ -83,7 +100,8 @@ function describeState(bug: BugRow): string {
     const where = commit && after ? ` in ${after}..${commit}` : '';
     return `fixed${where}: ${count(proof.passed)} fresh runs have passed, as its rate demands${order}`;
   }
-  const unclear = proof?.unclear ?? 0;
+  const { short = 0, runs = 0 } = proof?.unexposed ?? {};
+  const unclear = (proof?.unclear ?? 0) - short - runs;
   const others =
     unclear === 0
       ? ''

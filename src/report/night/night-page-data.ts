@@ -115,6 +115,14 @@ export interface BugRow {
         readonly passed: number;
         /** The runs since then that count for nothing, such as those with another violation. */
         readonly unclear: number;
+        /** Of those, the valid ones that were too short, and those that lacked some of these faults. */
+        readonly unexposed?: {
+          readonly short: number;
+          readonly runs: number;
+          readonly faults: readonly string[];
+        };
+        /** The kinds of fault that it needs and the last night could not inject, each with the reason. */
+        readonly obstacles?: Readonly<Record<string, string>>;
       })
     | null;
   /** Its simplest run; null if none was looked for. `href` is null if the report is gone. */
