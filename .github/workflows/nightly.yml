@@ -11,6 +11,9 @@ on:
         default: 90m
 permissions:
   contents: read
+  actions: read
+concurrency:
+  group: splitbrain-nightly
 env:
   BUDGET: ${{ inputs.budget || '90m' }}
 jobs:
@@ -20,6 +23,8 @@ jobs:
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0
+          submodules: recursive
+          lfs: true
       - uses: actions/setup-node@v6
         with:
           node-version: 24
@@ -35,11 +40,21 @@ jobs:
           key: nights-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: nights-
       - name: Warn if earlier nights are missing
+        id: missing
         if: steps.earlier.outputs.cache-matched-key == ''
-        run: echo '::warning::No earlier night was found, so this one starts without their bugs and evidence. That is normal for the first night. GitHub also deletes a cache that was not used for 7 days.'
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          caches=$(gh cache list --key nights- --ref "$GITHUB_REF" --json key --jq length) || caches=unknown
+          if [ "$caches" = 0 ]; then
+            echo 'first=true' >> "$GITHUB_OUTPUT"
+            echo '::warning::No earlier night was found, so this one starts without their bugs and evidence. That is normal for the first night. GitHub also deletes a cache that was not used for 7 days.'
+          else
+            echo '::warning::The earlier nights could not be restored. This one runs without their bugs and evidence, and is not remembered, so that it does not replace them.'
+          fi
       - run: npx splitbrain nightly --budget "$BUDGET" --docker always
       - name: Remember this night
-        if: always()
+        if: always() && (steps.earlier.outputs.cache-matched-key != '' || steps.missing.outputs.first == 'true')
         uses: actions/cache/save@v5
         with:
           path: |

@@ -1,5 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
+import { findHeir } from './rewritten-commit.ts';
 
 /** With more changes than this, the result is null, because hashing them would take too long. */
 const MAX_OUTPUT_BYTES = 100_000_000;
@@ -24,6 +25,13 @@ export function commitOf(folder: string): string | null {
   }
 }
 
+/** What Git says if it refuses the repository around a folder, such as one of another user. Otherwise null. */
+export function findGitRefusal(folder: string): string | null {
+  const options = { encoding: 'utf8', env: { ...process.env, LC_ALL: 'C' } } as const;
+  const { status, stderr } = spawnSync('git', ['-C', folder, 'rev-parse', '--git-dir'], options);
+  return !status || stderr.includes('not a git repository (or any') ? null : stderr.trim();
+}
+
 /** The path from the root of a repository to a folder in it, such as `test/`. Otherwise empty. */
 export function findPathInRepository(folder: string): string {
   const { stdout } = spawnSync('git', ['-C', folder, 'rev-parse', '--show-prefix']);
@@ -34,12 +42,18 @@ export function findPathInRepository(folder: string): string {
 export interface Ancestry {
   /** Whether the repository has this commit. */
   has(commit: string): boolean;
+  /** Whether an ancestor of the head has taken over its code. That one then stands for it. */
+  isRewritten(commit: string): boolean;
   /** A commit is its own ancestor. False unless `later` is the head or one of its ancestors. */
   isAncestor(earlier: string, later: string): boolean;
 }
 
-/** Null if the history of the head is not there, as in a shallow clone. */
-export type FindAncestry = (head: string, commits: readonly string[]) => Ancestry | null;
+/**
+ * Null if the history of the head is not there, as in a shallow clone.
+ *
+ * @param followed those of the commits whose code is followed if they were rewritten
+ */
+export type FindAncestry = (head: string, commits: readonly string[], followed?: readonly string[]) => Ancestry | null;
 
 /** Asks the repository around a folder. It remembers its last answer. */
 export function makeAncestryFinder(folder: string): FindAncestry {
@@ -48,7 +62,7 @@ export function makeAncestryFinder(folder: string): FindAncestry {
     const { status, stdout } = spawnSync('git', ['-C', folder, ...args], options);
     return status === 0 ? stdout.trim().split('\n') : [];
   };
-  const read: FindAncestry = (head, commits) => {
+  const read: FindAncestry = (head, commits, followed = []) => {
     if (git('', 'rev-parse', '--is-shallow-repository')[0] !== 'false') return null;
     // They come from stored nights, so they are not trusted to be hashes.
     const hashes = commits.filter((commit) => /^[\da-f]{4,64}$/.test(commit));
@@ -63,29 +77,36 @@ export function makeAncestryFinder(folder: string): FindAncestry {
     const id = ids.get(head);
     const lines =
       id === undefined ? [] : git('', 'rev-list', '--parents', '--topo-order', '--reverse', id);
-    return lines.length === 0
-      ? null
-      : makeAncestry(
-          lines.map((line) => line.split(' ')),
-          ids,
-        );
+    if (id === undefined || lines.length === 0) return null;
+    const history = lines.map((line) => line.split(' '));
+    const ancestors = new Set(history.map(([one]) => one));
+    const heirs = new Map<string, string>();
+    for (const [name, own] of ids) {
+      if (!followed.includes(name) || ancestors.has(own)) continue;
+      const heir = findHeir((...args) => git('', ...args), own, id);
+      if (heir !== null) heirs.set(name, heir);
+    }
+    return makeAncestry(history, ids, heirs);
   };
   let last: { readonly key: string; readonly ancestry: Ancestry | null } | undefined;
-  return (head, commits) => {
-    const key = [head, ...commits].join();
-    if (last?.key !== key) last = { key, ancestry: read(head, commits) };
+  return (head, commits, followed) => {
+    const key = JSON.stringify([head, commits, followed]);
+    if (last?.key !== key) last = { key, ancestry: read(head, commits, followed) };
     return last.ancestry;
   };
 }
 
 /**
  * @param history each commit followed by its parents, which come before it
- * @param ids of the commits that will be asked about, by the names that are used for them
+ * @param known the ids of the commits that will be asked about, by the names that are used for them
+ * @param heirs for those that were rewritten, the ids that stand for them
  */
 export function makeAncestry(
   history: readonly (readonly string[])[],
-  ids: ReadonlyMap<string, string>,
+  known: ReadonlyMap<string, string>,
+  heirs: ReadonlyMap<string, string> = new Map(),
 ): Ancestry {
+  const ids = new Map([...known, ...heirs]);
   const bits = new Map([...ids.values()].map((id, at) => [id, 1n << BigInt(at)]));
   const ancestors = new Map<string, bigint>();
   for (const [id = '', ...parents] of history) {
@@ -97,6 +118,7 @@ export function makeAncestry(
   const find = (map: typeof bits, commit: string) => map.get(ids.get(commit) ?? '') ?? 0n;
   return {
     has: (commit) => ids.has(commit),
+    isRewritten: (commit) => heirs.has(commit),
     isAncestor: (earlier, later) => (find(bits, earlier) & find(ancestors, later)) !== 0n,
   };
 }

@@ -1,3 +1,4 @@
+import { execa } from 'execa';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -48,6 +49,21 @@ describe('init --github', () => {
       expect.stringContaining('::warning::No earlier night was found'),
       `npx splitbrain nightly --budget "$BUDGET" --system 'my store'`,
     ]);
+  });
+
+  it.each([
+    ['there is no cache', 'echo 0', 'first=true\n'],
+    ['a cache was not restored', 'echo 3', ''],
+    ['GitHub does not answer', 'false', ''],
+  ])('lets a night start a new ledger only if there is none: %s', async (_, answer, output) => {
+    install('^1.0.0');
+    write('splitbrain.yaml', '');
+    write('output', '');
+    initGitHub(project, 1);
+    const { run } = parse(workflow()).jobs.night.steps.at(-4);
+    const env = { GITHUB_OUTPUT: join(project, 'output') };
+    await execa('sh', ['-ec', `gh() { ${answer}; }\n${run}`], { env });
+    expect(readFileSync(env.GITHUB_OUTPUT, 'utf8')).toBe(output);
   });
 
   it('works in a project that is a part of the repository', () => {

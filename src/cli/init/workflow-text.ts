@@ -21,7 +21,7 @@ const RETENTION_DAYS = { night: 7, shard: 1 };
 
 /** A GitHub workflow that tests a store every night. */
 export function workflowText(parts: WorkflowParts): string {
-  const { folder, machines, context, manager } = parts;
+  const { folder, machines, manager } = parts;
   const budget = `${GITHUB_BUDGET_MINUTES}m`;
   const workflow = {
     name: 'nightly',
@@ -31,9 +31,9 @@ export function workflowText(parts: WorkflowParts): string {
         inputs: { budget: { description: 'Time for all runs together', default: budget } },
       },
     },
-    permissions: { contents: 'read' },
-    // Two nights must not inject faults into the same pods.
-    ...(context !== undefined && { concurrency: { group: 'splitbrain-nightly' } }),
+    permissions: { contents: 'read', actions: 'read' },
+    // Of two nights at once, the cache would forget one. They might also inject faults into the same pods.
+    concurrency: { group: 'splitbrain-nightly' },
     ...(folder === '' ? {} : { defaults: { run: { 'working-directory': folder } } }),
     env: {
       BUDGET: expression(`inputs.budget || '${budget}'`),
@@ -62,10 +62,20 @@ echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
 `,
 };
 
+/** A download that fails looks like a missing cache, so this asks whether there is one. */
 const WARN_WITHOUT_CACHE: Part = {
   name: 'Warn if earlier nights are missing',
+  id: 'missing',
   if: "steps.earlier.outputs.cache-matched-key == ''",
-  run: "echo '::warning::No earlier night was found, so this one starts without their bugs and evidence. That is normal for the first night. GitHub also deletes a cache that was not used for 7 days.'",
+  env: { GH_TOKEN: expression('github.token') },
+  run: `caches=$(gh cache list --key nights- --ref "$GITHUB_REF" --json key --jq length) || caches=unknown
+if [ "$caches" = 0 ]; then
+  echo 'first=true' >> "$GITHUB_OUTPUT"
+  echo '::warning::No earlier night was found, so this one starts without their bugs and evidence. That is normal for the first night. GitHub also deletes a cache that was not used for 7 days.'
+else
+  echo '::warning::The earlier nights could not be restored. This one runs without their bugs and evidence, and is not remembered, so that it does not replace them.'
+fi
+`,
 };
 
 /** One machine does the whole night. */
@@ -110,7 +120,7 @@ function prepare(parts: WorkflowParts): readonly Part[] {
   const { folder, build, context } = parts;
   return [
     // The state of a bug follows the history of the code.
-    { uses: 'actions/checkout@v6', with: { 'fetch-depth': 0 } },
+    { uses: 'actions/checkout@v6', with: { 'fetch-depth': 0, submodules: 'recursive', lfs: true } },
     ...makeInstallSteps(parts),
     ...(build ? makeBuildSteps(build) : []),
     ...(context === undefined ? [] : [WRITE_KUBECONFIG]),
@@ -153,7 +163,8 @@ function nightly({ manager, target }: WorkflowParts, words: string): Part {
 function keep(parts: WorkflowParts): readonly Part[] {
   const save = {
     name: 'Remember this night',
-    if: 'always()',
+    // The newest cache wins, so it must have all that the earlier ones had.
+    if: "always() && (steps.earlier.outputs.cache-matched-key != '' || steps.missing.outputs.first == 'true')",
     uses: 'actions/cache/save@v5',
     with: memory(parts.folder),
   };

@@ -45,7 +45,7 @@ export function listReplays(bug: Bug): readonly Job[] {
 export function nextReplay(situation: BugSituation): NextJob | null {
   const { current } = situation;
   const repeated = new Set(current.failures.filter((line) => line.isRepeated).map(seedKey));
-  const jobs = listOpen(situation)
+  const jobs = [...listOpen(situation), ...listElsewhere(situation)]
     .filter(({ bug }) => !listTonight(bug, current).some(({ run }) => run !== null))
     .flatMap(({ bug }) => listReplays(bug));
   return jobs.find((job) => canRun(job, situation) && !repeated.has(seedKey(job))) ?? null;
@@ -97,6 +97,12 @@ function listOpen({ bugs, claims }: BugSituation): readonly Standing[] {
       (state === 'open' || state === 'not reproduced') &&
       findAffectedClaims(bug, claims).length > 0,
   );
+}
+
+/** A bug of another branch may be older than that branch. Where seeds repeat, it is cheap to look. */
+function listElsewhere({ bugs, claims, cluster }: BugSituation): readonly Standing[] {
+  if (!getTraits({ cluster }).isRepeatable) return [];
+  return bugs.filter(({ bug, state }) => state === 'other branch' && findAffectedClaims(bug, claims).length > 0);
 }
 
 function listTonight({ examples }: Bug, { folder }: StoredNight): Bug['examples'] {

@@ -34,11 +34,15 @@ export class Lineage {
     const head = getBase(current);
     const commits = [...new Set([current, ...all].flatMap((one) => getBase(one) ?? []))];
     const isNeeded = head !== null && ledger.bugs.length > 0;
-    const ancestry = (isNeeded && findAncestry?.(head, commits)) || null;
+    const badVersions = new Set(ledger.bugs.flatMap(({ showedOn }) => showedOn));
+    const bad = all.flatMap((one) => (badVersions.has(one.version) && getBase(one)) || []);
+    const ancestry = (isNeeded && findAncestry?.(head, commits, bad)) || null;
     const place = (one: Version & Pick<Visit, 'night'>, at: number): Visit => {
-      const { version, code, commit, night } = one;
+      const { version, code, night } = one;
       const base = getBase(one);
       const isKnown = base !== null && ancestry?.has(base) === true;
+      // Like a tree with changes, a rewritten commit is only close to the one that stands for it.
+      const commit = isKnown && ancestry?.isRewritten(base) ? `${base}+` : one.commit;
       return { version, code, commit, at, base: isKnown ? base : null, ...(night && { night }) };
     };
     this.#ancestry = ancestry;
