@@ -19,7 +19,7 @@ settings:
 claims:
   - name: Reads are linearizable by default
     set: { reads: linearizable }
-    evidence: { operations: 20000, time: 10m, faults: { partition: 10, crash: 5, pause: 5 } }
+    evidence: { operations: 5000, time: 5m, faults: { partition: 5, crash: 3, pause: 3 } }
   - name: Serializable reads are linearizable too
     set: { reads: serializable }
     faults: [partition]

@@ -9,7 +9,7 @@ outside: []
 claims:
   - name: Without faults, Redis is linearizable
     faults: []
-    evidence: { operations: 10000, time: 5m }
+    evidence: { operations: 10000, time: 3m }
   - name: Redis is linearizable although links are cut
     faults: [partition]
     expect: violation

@@ -9,7 +9,7 @@ import { Budget } from './budget.ts';
 import { readReproducers, restoreClaim } from './bugs/reproducers.ts';
 import { assessBug } from './bugs/standing.ts';
 import { type Claim, conditionsOf } from './claims/claim.ts';
-import { type Coverage, planCoverage } from './claims/coverage.ts';
+import { type Coverage, listDrawnKinds, planCoverage } from './claims/coverage.ts';
 import { Journal } from './journal.ts';
 import { handOver, readBooks } from './ledger/books.ts';
 import { Lineage } from './ledger/lineage.ts';
@@ -174,6 +174,7 @@ class Night {
     this.#journal.update({
       leftOut: { ...request.leftOut, ...this.#coverage.leftOut },
       obstacles: request.systems[0].obstacles,
+      kinds: listDrawnKinds(request.systems[0], request.claims),
     });
     this.#runner = new Runner(request, current.folder);
     this.#obstacles = new Obstacles(current.folder);

@@ -129,12 +129,20 @@ export function makePage(
     gaps: books.gaps,
     failures,
     leftOut: night.leftOut,
+    undrawn: listUndrawn(night, promises),
     inconclusive: night.tallies.flatMap(inconclusiveRows),
     nights: [
       ...points.slice(0, -1),
       { ...(points.at(-1) as TrendPoint), verdict: verdict.verdict, href: NIGHT_PAGE },
     ],
   };
+}
+
+/** The kinds of fault that seeds could have drawn for the claims that should hold, and have not. */
+function listUndrawn({ kinds = [], tallies }: NightRecord, { claims }: Promises): readonly string[] {
+  const promises = claims.filter(({ expect }) => expect === 'linearizable');
+  const drawn = promises.flatMap((claim) => tallyIn(tallies, claim)?.drawn ?? []);
+  return kinds.filter((kind) => !drawn.includes(kind));
 }
 
 /** How many runs of claims a night has made, and how many of those with a promise had a violation. */

@@ -1,10 +1,11 @@
+import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
 import { getTraits } from '../contract/runtime.ts';
 import { makeClaimReproducer, restoreClaim } from './bugs/reproducers.ts';
 import { type BugSituation, nextBugWork, nextReplay } from './bugs/work.ts';
 import type { Claim } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
 import type { StoredNight } from './night-folder.ts';
-import { type Job, type Ledger, type NextJob, seedKey } from './records.ts';
+import { type Job, type Ledger, type NextJob, seedKey, type Tally } from './records.ts';
 import { ownsSeed } from './shards/shard.ts';
 import { emptyTally, runsIn } from './tally.ts';
 
@@ -54,13 +55,23 @@ function nextNewSeed({ claims, evidence, current, cluster, isMain }: Situation):
       const tally = tallyIn(tallies, claim) ?? emptyTally(claim);
       const made = getTraits({ cluster }).hasVirtualTime ? runsIn(tally) : tally.containerRuns;
       const begun = running.filter((job) => job.claim === claim.name && job.cluster === cluster);
-      const isWeak = isMain && statusOf(claim, evidence, current).progress < 1;
-      return { claim, isWeak, turn: (made + begun.length) / (isWeak ? 2 : 1) };
+      const { progress, total } = statusOf(claim, evidence, current);
+      const isWeak = isMain && progress < 1;
+      return { claim, isWeak, total, turn: (made + begun.length) / (isWeak ? 2 : 1) };
     });
   const [next] = turns.sort((a, b) => a.turn - b.turn || Number(b.isWeak) - Number(a.isWeak));
-  return next === undefined
-    ? null
-    : newSeed(next.claim, cluster, next.isWeak ? 'evidence' : 'new seed');
+  if (next === undefined) return null;
+  const job = newSeed(next.claim, cluster, next.isWeak ? 'evidence' : 'new seed');
+  // The simulator makes so many runs that chance is enough.
+  if (!next.isWeak || getTraits(job).hasVirtualTime) return job;
+  return { ...job, wanted: listLackingFaults(next.claim, next.total, current.night.kinds) };
+}
+
+/** What its evidence lacks, and one of each kind that it has not had, so that no kind is crowded out. */
+function listLackingFaults({ evidence }: Claim, { faults }: Tally, kinds: readonly FaultKind[] = []): ByKind<number> {
+  const needed = { ...Object.fromEntries(kinds.map((kind) => [kind, 1])), ...evidence.faults };
+  const lacking = Object.entries(needed).map(([kind, count]) => [kind, count - (faults[kind] ?? 0)] as const);
+  return Object.fromEntries(lacking.filter(([, count]) => count > 0));
 }
 
 /** Whether a violation is expected that was not found tonight, and is still looked for. */

@@ -65,6 +65,8 @@ export interface NightRecord {
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
   /** The kinds of fault that its main runtime cannot inject on this machine, each with the reason. */
   readonly obstacles?: Readonly<Record<string, string>> | undefined;
+  /** The kinds of fault that its seeds draw from. Missing in nights of older versions. */
+  readonly kinds?: readonly FaultKind[];
   readonly firstSeed: number;
   /** How many seeds were assigned to runs of claims. */
   readonly seeds: number;
@@ -324,6 +326,10 @@ export interface Tally {
    * How many runs it took until the first violation that refutes the claim; null if there was none.
    */
   readonly foundAfter: number | null;
+  /** The operations that got an answer, in all runs. Missing in nights of older versions, like `drawn`. */
+  readonly answered?: number;
+  /** The kinds of fault that any run has drawn. */
+  readonly drawn?: readonly FaultKind[];
   /** Only valid runs count for these. */
   readonly operations: number;
   readonly timeMs: number;
@@ -358,6 +364,7 @@ export interface RunResult {
   readonly what: string;
   /** Only for a violation. Missing in nights of format 2. */
   readonly facts?: FailureFacts | undefined;
+  /** Those that were checked and got an answer. */
   readonly operations: number;
   readonly timeMs: number;
   readonly faults: Tally['faults'];

@@ -31,6 +31,11 @@ export function runsIn({ runs }: Tally): number {
   return runs.valid + runs.violation + runs.inconclusive + runs.error;
 }
 
+/** The operations of all runs, whatever their verdict. */
+export function countAnswered({ answered, operations }: Tally): number {
+  return answered ?? operations;
+}
+
 /**
  * Whether a run shows that the store is not what a claim says. An outage or a failed restart does
  * not.
@@ -94,6 +99,8 @@ export function withRun(
         : [],
     containerRuns: getTraits({ cluster }).hasVirtualTime ? 0 : 1,
     foundAfter: refutesClaim(result) ? 1 : null,
+    answered: result.operations,
+    drawn: Object.keys(result.faults),
     ...(verdict === 'valid'
       ? counts
       : { operations: 0, timeMs: 0, faults: {}, withoutServiceMs: 0 }),
@@ -115,6 +122,8 @@ export function sumOf(tallies: readonly [Tally, ...Tally[]]): Tally {
     containerRuns: sum.containerRuns + tally.containerRuns,
     foundAfter:
       sum.foundAfter ?? (tally.foundAfter === null ? null : runsIn(sum) + tally.foundAfter),
+    answered: countAnswered(sum) + countAnswered(tally),
+    drawn: [...new Set([...(sum.drawn ?? []), ...(tally.drawn ?? [])])],
     operations: sum.operations + tally.operations,
     timeMs: sum.timeMs + tally.timeMs,
     faults: addCounts(sum.faults, tally.faults),

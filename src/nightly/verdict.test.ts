@@ -37,7 +37,7 @@ describe('a night', () => {
   it('is inconclusive if a claim lacks evidence, or if the night is not over', () => {
     const { sentence } = page([1, { tallies: tallies.slice(1) }]);
     expect(sentence).toBe(
-      "inconclusive: 1 of 2 claims as expected: 1 known to be broken; 'promise' lacks evidence (operations: 0 of 100 required)",
+      "inconclusive: 2 claims: 1 known to be broken, 1 not decided yet; 'promise' lacks evidence (operations: 0 of 100 required)",
     );
     expect(page([1, { tallies, endedAt: null }]).verdict).toBe('inconclusive');
   });

@@ -11,4 +11,4 @@ settings:
 
 claims:
   - name: A single member loses no write that it has acknowledged
-    evidence: { operations: 20000, time: 10m, faults: { power-cut: 5, ambush: 10 } }
+    evidence: { operations: 5000, time: 5m, faults: { power-cut: 5, ambush: 5 } }

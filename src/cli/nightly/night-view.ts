@@ -4,7 +4,7 @@ import type { Claim } from '../../nightly/claims/claim.ts';
 import type { NightOutcome } from '../../nightly/night.ts';
 import type { Job, NightRecord, RunResult } from '../../nightly/records.ts';
 import { listReportKeys } from '../../nightly/runs/run-in-folder.ts';
-import { refutesClaim, runsIn } from '../../nightly/tally.ts';
+import { countAnswered, refutesClaim, runsIn } from '../../nightly/tally.ts';
 import { listErrors, listNotices, listUnchecked } from '../../report/night/briefing.ts';
 import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
 import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
@@ -44,7 +44,7 @@ export class NightView {
 
   begin(folder: string, { tallies, running, spentMs, budgetMs }: NightRecord, store: string): void {
     this.#runs = tallies.reduce((sum, tally) => sum + runsIn(tally), 0);
-    this.#operations = tallies.reduce((sum, { operations }) => sum + operations, 0);
+    this.#operations = tallies.reduce((sum, tally) => sum + countAnswered(tally), 0);
     this.#startMs = performance.now() - spentMs;
     this.#budgetMs = budgetMs;
     const again =
@@ -70,7 +70,7 @@ export class NightView {
   show(job: Job, claim: Claim, result: RunResult): void {
     const { verdict, sentence, operations } = result;
     this.#runs++;
-    if (verdict === 'valid') this.#operations += operations;
+    this.#operations += operations;
     const isExpected = claim.expect === 'violation' && refutesClaim(result);
     const [failure = ''] = isExpected ? [claim.name] : listReportKeys(result);
     const isFailed = verdict === 'violation' || verdict === 'error';

@@ -42,7 +42,7 @@ export const NIGHTLY_OPTIONS = {
   seed: {
     ...RUN_OPTIONS.seed,
     describe:
-      'Seed of the first new run; each further one takes the next number. Seeds that failed in earlier nights come first',
+      'Seed of the first new run; each further one takes a higher number. Seeds that failed in earlier nights come first',
   },
   shard: {
     type: 'string',

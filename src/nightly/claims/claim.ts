@@ -52,11 +52,18 @@ export interface RequiredEvidence {
   readonly rules?: { readonly [R in RuleName]?: number };
 }
 
-/** For claims that name none, and for stores without claims. Each store supports these faults. */
+/** For claims that name none, and for stores without claims, in the simulator. Each store supports these faults. */
 export const DEFAULT_EVIDENCE: RequiredEvidence = {
   operations: 10_000,
   timeMs: 600_000,
   faults: { partition: 5, crash: 5, pause: 5 },
+};
+
+/** The same elsewhere. One cluster reaches this in a night of the default length, also for two claims. */
+export const REAL_TIME_EVIDENCE: RequiredEvidence = {
+  operations: 2000,
+  timeMs: 120_000,
+  faults: { partition: 3, crash: 3, pause: 3 },
 };
 
 export const DEFAULT_CLAIM: Claim = {

@@ -1,3 +1,4 @@
+import { getTraits } from '../../contract/runtime.ts';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -30,6 +31,7 @@ import {
   DEFAULT_EVIDENCE,
   nameOnOneLine,
   PLANTED_BUG,
+  REAL_TIME_EVIDENCE,
   type RequiredEvidence,
 } from './claim.ts';
 
@@ -266,12 +268,13 @@ function evidenceOf(
     throw new UsageError(`the runs of this claim never have the fault '${impossible}'. ${fix}`);
   }
   const drawn = chosen === undefined ? drawableFaults(system) : possible;
-  const byDefault = Object.entries(DEFAULT_EVIDENCE.faults).filter(
+  const usual = getTraits(system).hasVirtualTime ? DEFAULT_EVIDENCE : REAL_TIME_EVIDENCE;
+  const byDefault = Object.entries(usual.faults).filter(
     ([kind]) => scenario === undefined && possible.includes(kind) && drawn.includes(kind),
   );
   return {
-    operations: operations ?? DEFAULT_EVIDENCE.operations,
-    timeMs: time === undefined ? DEFAULT_EVIDENCE.timeMs : parseDurationMs(time, 'time'),
+    operations: operations ?? usual.operations,
+    timeMs: time === undefined ? usual.timeMs : parseDurationMs(time, 'time'),
     faults: faults ?? Object.fromEntries(byDefault),
     ...(situations && { situations }),
     ...(rules && { rules }),

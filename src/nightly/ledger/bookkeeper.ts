@@ -37,7 +37,7 @@ import {
   seedKey,
 } from '../records.ts';
 import { listSeedRanges } from '../shards/shard.ts';
-import { runsIn } from '../tally.ts';
+import { countAnswered, runsIn } from '../tally.ts';
 import { Lineage } from './lineage.ts';
 
 export const EMPTY_LEDGER: Ledger = {
@@ -263,7 +263,7 @@ export class Bookkeeper {
       code,
       commit,
       runs: sum(runsIn),
-      operations: sum(({ operations }) => operations),
+      operations: sum(countAnswered),
       timeMs: sum(({ timeMs }) => timeMs),
       withoutServiceMs: sum(({ withoutServiceMs }) => withoutServiceMs),
       foundAfter: Object.fromEntries(

@@ -91,7 +91,7 @@ export function summarizeRun(
   { config, scenario }: Pick<PlannedRun, 'config'> & { readonly scenario?: Scenario },
   run: string | null,
 ): RunResult {
-  const { verdict, sentence, summary, check, effects, withoutServiceMs = 0 } = file;
+  const { verdict, sentence, summary, effects, withoutServiceMs = 0 } = file;
   const faults = Object.entries(effects).map(([kind, { effective }]) => [kind, effective]);
   const ofMs = config.durationMs;
   // Several symptoms may be several bugs, and only the first one has a time.
@@ -117,7 +117,7 @@ export function summarizeRun(
     }),
     ...(verdict === 'error' && file.phases.length === 0 && { obstacle: 'failed start' }),
     ...(file.isMistake && { obstacle: 'mistake' }),
-    operations: check?.operations ?? 0,
+    operations: countAnswered(file),
     timeMs: config.durationMs,
     faults: Object.fromEntries(faults),
     kinds: listEffectiveKinds(file, scenario, Infinity),
@@ -125,6 +125,12 @@ export function summarizeRun(
     ...(file.crashPoints && { crashPoints: file.crashPoints }),
     ...(file.invariants?.cases && { rules: addCases(Object.values(file.invariants.cases)) }),
   };
+}
+
+/** The checked operations without those of unknown outcome. Of these, the checker may have dropped some. */
+function countAnswered({ check, operations: { ok, info } }: VerdictFile): number {
+  const checked = check?.operations ?? 0;
+  return Math.min(checked, Math.max(ok, checked - info));
 }
 
 /** The kinds of fault that had begun when a run first went wrong. */

@@ -237,6 +237,8 @@ export interface NightPage {
   readonly failures: readonly FailureRow[];
   /** What it could not use, such as containers or a kind of fault, each with the reason. */
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
+  /** The kinds of fault that its seeds could have drawn, and have not. */
+  readonly undrawn?: readonly string[];
   /** The inconclusive runs of this night. */
   readonly inconclusive: readonly InconclusiveRow[];
   /** Oldest first, this night last. */

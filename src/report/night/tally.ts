@@ -26,7 +26,7 @@ export function isAsExpected({
   return state === (isViolationExpected || isRefutedByKnownBugs ? 'refuted' : 'upheld');
 }
 
-/** `5 of 5 claims as expected: 3 upheld, 2 known to be broken`. */
+/** `5 of 5 claims as expected: 3 upheld, 2 known to be broken`, or `1 claim not decided yet`. */
 export function tallyText(claims: readonly ClaimRow[]): string {
   const { upheld, broken } = countExpected(claims);
   const parts = [
@@ -34,6 +34,13 @@ export function tallyText(claims: readonly ClaimRow[]): string {
     ...(broken === 0 ? [] : [`${broken} known to be broken`]),
   ];
   const noun = inflect(claims.length, 'claim');
+  const undecided = claims.filter(({ state }) => state === 'not shown').length;
+  if (undecided > 0 && undecided === claims.length) return `${undecided} ${noun} not decided yet`;
+  if (undecided > 0) {
+    const refuted = claims.length - upheld - broken - undecided;
+    const rest = [...(refuted === 0 ? [] : [`${refuted} refuted`]), `${undecided} not decided yet`];
+    return `${claims.length} ${noun}: ${[...parts, ...rest].join(', ')}`;
+  }
   const detail = parts.length === 0 ? '' : `: ${parts.join(', ')}`;
   return `${upheld + broken} of ${claims.length} ${noun} as expected${detail}`;
 }

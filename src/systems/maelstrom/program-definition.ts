@@ -182,7 +182,7 @@ node: ${inline(command)}
 # claims:
 #   - name: Quorum reads
 #     set: { reads: quorum }
-#     evidence: { operations: 20000, time: 10m, faults: { partition: 10 } }
+#     evidence: { operations: 2000, time: 2m, faults: { partition: 3 } }
 `;
 }
 

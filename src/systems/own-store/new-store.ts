@@ -67,7 +67,7 @@ outside: []
 # claims:
 #   - name: Quorum reads
 #     set: { reads: quorum }
-#     evidence: { operations: 20000, time: 10m, faults: { partition: 10, crash: 5 } }
+#     evidence: { operations: 2000, time: 2m, faults: { partition: 3, crash: 3 } }
 #   - name: Local reads
 #     set: { reads: local }
 #     expect: violation
