@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { thisProcess } from '../base/process-identity.ts';
 import { temporaryFolder } from '../cli/testing/command.ts';
 import {
+  hasRoomForFailure,
   listNights,
   pruneValidRuns,
   readNightFolder,
@@ -58,4 +59,13 @@ it('knows claims again whose names had line breaks when they were recorded', () 
   expect(stored?.night.tallies[0]?.claim).toBe('Reads by lease');
   expect(stored?.failures[0]?.claim).toBe('Reads by lease');
   rmSync(folder, { recursive: true });
+});
+
+it('has room for failures until those that were kept reach the limit', () => {
+  const { path, remove } = temporaryFolder();
+  mkdirSync(join(path, 'bad'));
+  writeFileSync(join(path, 'bad', 'history.jsonl'), 'x'.repeat(100));
+  const kept = [{ run: 'bad' }, { run: null }, { run: 'gone' }];
+  expect([101, 100].map((bytes) => hasRoomForFailure(path, kept, bytes))).toEqual([true, false]);
+  remove();
 });

@@ -207,6 +207,23 @@ export function pruneValidRuns(
   }
 }
 
+/** How much space the failed runs of one night, or of one call of `repeat`, may take. */
+const MAX_FAILED_BYTES = 500_000_000;
+
+/**
+ * Whether another failure may be kept although its symptom has a report.
+ *
+ * @param kept the runs so far, with their folders in `folder`
+ */
+export function hasRoomForFailure(
+  folder: string,
+  kept: readonly Pick<FailureLine, 'run'>[],
+  maxBytes: number = MAX_FAILED_BYTES,
+): boolean {
+  const sizes = kept.map(({ run }) => (run === null ? 0 : measureFolder(join(folder, run))));
+  return sizes.reduce((sum, bytes) => sum + bytes, 0) < maxBytes;
+}
+
 /** The bytes in a folder; 0 if it is gone. */
 function measureFolder(folder: string): number {
   try {

@@ -15,6 +15,7 @@ import { handOver, readBooks } from './ledger/books.ts';
 import { Lineage } from './ledger/lineage.ts';
 import {
   findUnfinished,
+  hasRoomForFailure,
   makeNightFolder,
   NIGHT_PAGE,
   pruneValidRuns,
@@ -338,12 +339,14 @@ class Night {
    * exactly.
    */
   #wantedOf({ cluster, why, reproducer }: Job, claim: Claim): readonly Verdict[] {
-    if (why === 'trial') return [];
-    if (reproducer !== undefined) return ['violation'];
-    const failures = ['violation', 'error', 'inconclusive'] as const;
+    const { isRepeatable } = getTraits({ cluster });
+    const { folder, stored } = this.#journal;
+    const isKept = isRepeatable ? why !== 'trial' : hasRoomForFailure(folder, stored.failures);
+    if (reproducer !== undefined) return isKept ? ['violation'] : [];
+    const failures = isKept ? (['violation', 'error', 'inconclusive'] as const) : [];
     const example = this.#journal.needsExample(claim) ? (['valid'] as const) : [];
     if (why === 'failed before') return failures;
-    if (!getTraits({ cluster }).isRepeatable) return [...failures, ...example];
+    if (!isRepeatable) return [...failures, ...example];
     return claim.expect === 'violation' ? ['violation'] : example;
   }
 

@@ -58,6 +58,8 @@ export class RepeatView {
       print(`  ${plural(other.runs, 'run')} ${what}`);
       this.#printReport(other.run);
     }
+    if (outcome.passedRun !== null) print('  a run that did not show it:');
+    this.#printReport(outcome.passedRun);
     print(wordOutcome(this.#name, outcome));
   }
 

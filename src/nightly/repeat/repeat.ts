@@ -1,3 +1,5 @@
+import { getTraits } from '../../contract/runtime.ts';
+import { hasRoomForFailure } from '../night-folder.ts';
 import { randomInt } from 'node:crypto';
 import { Stop } from '../../run/stop.ts';
 import { Budget } from '../budget.ts';
@@ -24,7 +26,7 @@ const RUNS_WITHOUT_RATE = 20;
 export interface RepeatRequest extends RunnerRequest {
   readonly subject: Subject;
   readonly claims: readonly Claim[];
-  /** Gets the run that reproduces it, and the first that fails in each other way. */
+  /** Gets the run that reproduces it, and the first that fails in each other way. Outside the simulator, it gets more. */
   readonly results: string;
   readonly budgetMs: number;
   /** For how long its rate may be measured once it has shown. */
@@ -47,6 +49,8 @@ export interface RepeatOutcome {
   readonly runs: number;
   /** The first run that showed it. */
   readonly example: (RunResult & { readonly seed: number }) | null;
+  /** The folder of a run that passed; null if none was kept. */
+  readonly passedRun: string | null;
   /** The first run of each kind that neither passed nor showed it, with their number. */
   readonly others: readonly (RunResult & { readonly runs: number })[];
   /** What was measured, for the ledger. */
@@ -71,6 +75,8 @@ class Repetition {
   readonly #reproducers: readonly Reproducer[];
   #samples: readonly Sample[] = [];
   readonly #others = new Map<string, RepeatOutcome['others'][number]>();
+  /** The runs that have a folder. */
+  readonly #kept: RunResult[] = [];
   #example: RepeatOutcome['example'] = null;
   #measuredUntilMs = Number.POSITIVE_INFINITY;
   #runs = 0;
@@ -107,7 +113,7 @@ class Repetition {
   async #make(job: Job, claim: Claim): Promise<void> {
     const shown = this.#example === null ? [] : [this.#example];
     const wanted = {
-      verdicts: [],
+      verdicts: this.#listKeptVerdicts(job),
       known: [...shown, ...this.#others.values()].flatMap(listReportKeys),
     };
     // Another bug must not end each run before this one has had its chance.
@@ -145,6 +151,16 @@ class Repetition {
     return first + chooseSeed(request, (position) => first + position);
   }
 
+  /** A run that no seed repeats is evidence: each failure, and one pass to compare them with. */
+  #listKeptVerdicts(job: Job): readonly RunResult['verdict'][] {
+    if (getTraits(job).isRepeatable || !hasRoomForFailure(this.#request.results, this.#kept)) return [];
+    return this.#findPassedRun() === null ? ['violation', 'valid'] : ['violation'];
+  }
+
+  #findPassedRun(): string | null {
+    return this.#kept.find(({ verdict }) => verdict === 'valid')?.run ?? null;
+  }
+
   #findObstacles(): RepeatOutcome['obstacles'] {
     const { subject, systems } = this.#request;
     return findObstacles(subject.evidence, systems[0].obstacles);
@@ -173,6 +189,7 @@ class Repetition {
     const isPassed = sample?.passed === 1;
     this.#hasUnknownFailure ||= identity === 'unknown';
     this.#runs++;
+    if (result.run !== null) this.#kept.push(result);
     if (why === 'trial' && sample !== undefined) {
       const counted = { ...sample, ...(isShown && countFailure(result.facts)) };
       this.#samples = addSamples([...this.#samples, counted]);
@@ -229,6 +246,7 @@ class Repetition {
       proof,
       runs: this.#runs,
       example: this.#example,
+      passedRun: this.#findPassedRun(),
       others,
       lines: lines.filter(({ runs }, i) => runs > 0 || (isReproduced && i === 0)),
     };
