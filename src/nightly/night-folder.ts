@@ -13,7 +13,7 @@ import {
 import { readJsonLines } from '../run/records/json-lines.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { nameOnOneLine } from './claims/claim.ts';
-import { migrateNight } from './migrate-night.ts';
+import { migrateNight } from './migration/migrate-night.ts';
 import type { FailureLine, NightEntry, NightRecord, RepeatLine } from './records.ts';
 import { locateStore } from './store-identity.ts';
 import { countRecoveryProblems } from './tally.ts';

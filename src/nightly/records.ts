@@ -91,6 +91,11 @@ export interface NightRecord {
 /** What was tested. */
 export type Version = Pick<NightRecord, 'version' | 'code' | 'commit'>;
 
+/** Whether two versions differ at most in the settings of the checker. */
+export function isSameStore(a: Omit<Version, 'commit'>, b: Omit<Version, 'commit'>): boolean {
+  return a.version === b.version || (a.code !== undefined && a.code === b.code);
+}
+
 /** The first seed, and the one after the last. */
 export type SeedRange = readonly [from: number, to: number];
 
@@ -176,6 +181,9 @@ export interface Bug {
   /** Its `run` begins with the folder of the night. */
   readonly simplest?: NonNullable<Study['simplest']>;
 }
+
+/** A bug while a night is added to the ledger. */
+export type OpenBug = { -readonly [Field in keyof Bug]: Bug[Field] };
 
 /** The runs of one reproducer on one version of the store. */
 export interface Sample extends Omit<Trials, 'withoutRule'> {

@@ -11,7 +11,7 @@ import {
   tallyOf,
   VALID,
 } from '../testing/nights.ts';
-import { nameSymptom } from './identity.ts';
+import { nameSymptom } from './names.ts';
 
 const what = 'uncaught exception';
 const OLD = { kind: 'panic', detail: 'in OnWrite' };

@@ -1,20 +1,11 @@
 import { basename } from 'node:path';
 import { getTraits } from '../../contract/runtime.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
-import { type FoundSymptom, formatSymptom, isSameSymptom } from '../../run/findings/symptom.ts';
+import { type FoundSymptom, isSameSymptom } from '../../run/findings/symptom.ts';
 import { countFailure, type Prerequisites } from '../bugs/exposure.ts';
-import {
-  findBug,
-  findDetailed,
-  findGroupOf,
-  findNamedBug,
-  findOlderName,
-  findRuleOf,
-  isCalled,
-  isSameStore,
-  listSymptoms,
-  nameSymptom,
-} from '../bugs/identity.ts';
+import { nameSymptom } from '../bugs/names.ts';
+import { addPending, carryBugsOver, describeOlderBug, findDetailed, findOlderHost, isOlder, isUpgradedOn, learnOlderSymptom, orderFailures, wasClosed } from '../migration/migrate-bugs.ts';
+import { findBug, findGroupOf, findNamedBug, findRuleOf, listSymptoms } from '../bugs/identity.ts';
 import {
   addSamples,
   addTrials,
@@ -31,6 +22,7 @@ import {
   type Ledger,
   type NightEntry,
   type NightRecord,
+  type OpenBug,
   type RepeatLine,
   type Sample,
   type Study,
@@ -56,8 +48,6 @@ const MAX_ALIASES = 50;
 /** A run needs time to recover, so it must be so much longer than the time until a failure. */
 const LENGTH_MARGIN = 1.5;
 
-type OpenBug = { -readonly [Field in keyof Bug]: Bug[Field] };
-
 /** The ledger after a night, also with what `repeat` has added to it. */
 export function enterNight(before: Ledger, stored: StoredNight): Ledger {
   return new Bookkeeper(before, stored).read(stored);
@@ -77,19 +67,9 @@ export class Bookkeeper {
   constructor(before: Ledger, { folder, night, failures, repeats }: StoredNight) {
     this.#before = before;
     this.#name = basename(folder);
-    this.#bugs = before.bugs.map((bug) => ({ ...bug }));
-    const last = before.nights.at(-1);
-    // Versions of format 2 cannot be compared with later ones, so the store counts as unchanged.
-    if (last?.format === 2 && night.format !== 2) {
-      for (const bug of this.#bugs) bug.showedOn = addOnce(bug.showedOn, night.version);
-    }
-    // In a night of an older version, the runs of bugs with a name come first. Others may join those.
-    const isNamed = (line: FailureLine) =>
-      line.facts?.symptoms !== undefined || findOlderName(line, night) !== undefined;
-    for (const line of failures.filter(isNamed)) this.enter(line, night);
-    for (const line of failures.filter((one) => !isNamed(one))) this.enter(line, night);
-    if (night.format === 2)
-      this.#bugs = this.#bugs.filter((bug) => !wasClosed(bug, night, failures));
+    this.#bugs = carryBugsOver(before, night).map((bug) => ({ ...bug }));
+    for (const line of orderFailures(failures, night)) this.enter(line, night);
+    this.#bugs = this.#bugs.filter((bug) => !wasClosed(bug, night, failures));
     for (const line of repeats) this.#enterRepeat(line);
   }
 
@@ -100,9 +80,9 @@ export class Bookkeeper {
     for (const found of listSymptoms(line)) {
       const bug =
         findBug(this.#bugs, line, found) ??
-        findGroupOf(found, line, { bugs: this.#bugs, beside: [...shown.keys()], night }) ??
+        (isOlder(line) ? findOlderHost(line, this.#bugs, night) : findGroupOf(found, { bugs: this.#bugs, beside: [...shown.keys()], version: night })) ??
         this.#addBug(line, found, night);
-      learnSymptom(bug, line, found, night);
+      (isOlder(line) ? learnOlderSymptom : learnSymptom)(bug, line, found, night);
       if (!shown.has(bug)) shown.set(bug, found);
     }
     const earlier = this.#shown.get(seedKey(line)) ?? [];
@@ -142,26 +122,18 @@ export class Bookkeeper {
       seeds: [...before.seeds, ...listSeedRanges(night)],
       claims: night.claims && Object.fromEntries(night.claims.map((one) => [one.name, one.state])),
     };
-    if (night.bugs !== undefined || night.endedAt === null) return ledger;
-    // An older version has not recorded what its night said.
-    const lineage = new Lineage(ledger, night);
-    const pending = this.#bugs.filter((bug) => assessBug(bug, ledger, lineage).state !== 'fixed');
-    return {
-      ...ledger,
-      nights: [...before.nights, { ...entry, pending: pending.map(({ id }) => id) }],
-    };
+    const isPending = (bug: Bug) => assessBug(bug, ledger, new Lineage(ledger, night)).state !== 'fixed';
+    return addPending(ledger, night, isPending);
   }
 
   #addBug(line: FailureLine, found: FoundSymptom, night: NightRecord): OpenBug {
     const { version, code, startedAt } = night;
-    const isOlder = line.facts?.symptoms === undefined;
     const bug: OpenBug = {
       id: (this.#bugs.at(-1)?.id ?? 0) + 1,
-      name: nameSymptom((isOlder && line.facts?.symptom) || found),
+      name: nameSymptom(found),
       aliases: [],
       symptoms: [],
       ...(found.group && { group: found.group }),
-      ...(isOlder && { olderSymptoms: [] }),
       claim: line.claim,
       what: found.what,
       firstOn: { version, code },
@@ -171,6 +143,7 @@ export class Bookkeeper {
       reproducers: [],
       samples: [],
       examples: [],
+      ...describeOlderBug(line, found),
     };
     this.#bugs.push(bug);
     return bug;
@@ -286,25 +259,11 @@ function learnSymptom(
   found: FoundSymptom,
   night: NightRecord,
 ): void {
-  const { facts } = line;
-  if (facts === undefined) return;
   const { kind, detail } = found;
   if (!bug.symptoms.some((one) => isSameSymptom(one, found))) {
     bug.symptoms = [...bug.symptoms, { kind, ...(detail !== undefined && { detail }) }];
   }
-  if (facts.symptoms === undefined) {
-    const all = [...(bug.olderSymptoms ?? []), facts.symptom];
-    bug.olderSymptoms = [...new Map(all.map((one) => [formatSymptom(one), one])).values()];
-    const name = findOlderName(line, night);
-    if (name === undefined || name === bug.name) return;
-    // Such a night has given a symptom that came back a name with a number.
-    const isRenamed = !bug.aliases.includes(name) && isCalled(bug, name);
-    bug.aliases = addOnce(bug.aliases, isRenamed ? bug.name : name);
-    if (isRenamed) bug.name = name;
-    return;
-  }
-  if (bug.olderSymptoms !== undefined && !isSameStore(bug.firstOn, night))
-    bug.upgradedOn ??= night.version;
+  if (isUpgradedOn(bug, night)) bug.upgradedOn = night.version;
   for (const symptom of [found, findDetailed(line, found) ?? found]) {
     const name = nameSymptom(symptom);
     if (bug.aliases.length < MAX_ALIASES) bug.aliases = addOnce(bug.aliases, name);
@@ -328,13 +287,3 @@ function addOnce(list: readonly string[], one: string): readonly string[] {
   return list.includes(one) ? list : [...list, one];
 }
 
-/** A night of format 2 closed a failure when one of its seeds passed with another version. */
-function wasClosed(bug: Bug, { version }: NightRecord, lines: readonly FailureLine[]): boolean {
-  const seeds = new Set(bug.examples.map(seedKey));
-  const hasPassed = (line: FailureLine) =>
-    line.verdict === 'valid' || line.verdict === 'inconclusive';
-  return (
-    bug.showedOn.at(-1) !== version &&
-    lines.some((line) => hasPassed(line) && seeds.has(seedKey(line)))
-  );
-}

@@ -2,10 +2,10 @@
 import { join } from 'node:path';
 import { getTraits } from '../../contract/runtime.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
-import { isSameSymptom } from '../../run/findings/symptom.ts';
+import { accountsFor } from '../../run/findings/same-failure.ts';
 import { readVerdictFile } from '../../run/records/folder.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
-import { findBug, findRuleOf, listSymptoms } from '../bugs/identity.ts';
+import { findRuleOf, identifyFindings, listSymptoms } from '../bugs/identity.ts';
 import type { BugEvidence } from '../bugs/measure.ts';
 import { readReproducers } from '../bugs/reproducers.ts';
 import { assessBug } from '../bugs/standing.ts';
@@ -41,7 +41,7 @@ export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): Subject
     isVague: bug.symptoms.length === 0,
     rule: findRuleOf(bug),
     identify: (result) => {
-      const shown = listSymptoms(result).map((found) => findBug(ledger.bugs, result, found));
+      const shown = identifyFindings(ledger.bugs, result, lineage.current);
       return shown.includes(bug) ? 'subject' : shown.includes(undefined) ? 'unknown' : 'other bug';
     },
     replays: chooseReplays(listReplays(bug)),
@@ -68,16 +68,20 @@ export function describeRun(
     );
   const { symptom, symptoms } = verdict;
   const what = readFindings(verdict)[0]?.key ?? '';
-  const [own] = listSymptoms({
+  const all = listSymptoms({
     what,
     facts: symptom && { symptom, symptoms, findings: [], faults: [] },
   });
   const listFaults = (file: VerdictFile) =>
     summarizeRun(file, { config }, null).facts?.faults ?? [];
   const enough = listFaults(readVerdictFile(join(folder, 'shrunk')) ?? verdict);
+  const [own] = all;
+  const known = all.filter((one) => own && accountsFor(own, one, true));
+  // Until `repeat` has seen it fail, the run's version is unknown.
+  const isSameVersion = badVersions.includes(now.version);
   const isShownBy = (result: RunResult) =>
-    listSymptoms(result).some((one) =>
-      symptom && own ? isSameSymptom(one, own) : one.what === what,
+    listSymptoms(result).some((found) =>
+      symptom ? known.some((one) => accountsFor(one, found, isSameVersion)) : found.what === what,
     );
   return {
     name: runId,

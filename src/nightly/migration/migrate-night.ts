@@ -1,6 +1,6 @@
-import { addTrials, makeClaimReproducer } from './bugs/reproducers.ts';
-import { type FailureLine, type NightRecord, seedKey, type Trials } from './records.ts';
-import { runsIn } from './tally.ts';
+import { addTrials, makeClaimReproducer } from '../bugs/reproducers.ts';
+import { type FailureLine, type NightRecord, seedKey, type Trials } from '../records.ts';
+import { runsIn } from '../tally.ts';
 
 /**
  * Completes a night of format 2, in memory. Its tallies also count the repetitions of failed seeds,

@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { ClaimRow } from '../report/night/night-page-data.ts';
-import type { Symptom } from '../run/findings/symptom.ts';
-import { readNightFolder, type StoredNight, saveFailures } from './night-folder.ts';
-import type { FailureLine, NightRecord } from './records.ts';
+import type { ClaimRow } from '../../report/night/night-page-data.ts';
+import type { Symptom } from '../../run/findings/symptom.ts';
+import { readNightFolder, type StoredNight, saveFailures } from '../night-folder.ts';
+import type { FailureLine, NightRecord } from '../records.ts';
 import {
   bugLine,
   lineOf,
@@ -18,7 +18,7 @@ import {
   thrownIn,
   VALID,
   VIOLATION,
-} from './testing/nights.ts';
+} from '../testing/nights.ts';
 
 const results = mkdtempSync(join(tmpdir(), 'splitbrain-migrate-'));
 afterAll(() => rmSync(results, { recursive: true }));

@@ -1,0 +1,25 @@
+/** What bugs are called. Users list these names, so they never change. */
+import type { Symptom } from '../../run/findings/symptom.ts';
+import type { Bug } from '../records.ts';
+import { makeShortHash } from './reproducers.ts';
+
+const MAX_NAME = 32;
+const NUMBER = /-\d{1,2}$/;
+
+/** Such as `stale-read`, or `typeerror-3f2a`. */
+export function nameSymptom({ kind, detail }: Symptom): string {
+  const words = kind.toLowerCase().match(/[a-z\d]+/g) ?? ['bug'];
+  const start = words.join('-').slice(0, MAX_NAME).replace(/-$/, '');
+  return detail === undefined ? start : `${start}-${makeShortHash(detail, 4)}`;
+}
+
+/** Whether users may know a bug by this name. */
+export function isCalled(bug: Bug, name: string): boolean {
+  const names = [bug.name, ...bug.aliases];
+  return names.includes(name) || names.includes(omitNumber(name));
+}
+
+/** Older versions added a number to the name if a symptom came back. */
+export function omitNumber(name: string): string {
+  return name.replace(NUMBER, '');
+}
