@@ -53,7 +53,11 @@ export interface Ancestry {
  *
  * @param followed those of the commits whose code is followed if they were rewritten
  */
-export type FindAncestry = (head: string, commits: readonly string[], followed?: readonly string[]) => Ancestry | null;
+export type FindAncestry = (
+  head: string,
+  commits: readonly string[],
+  followed?: readonly string[],
+) => Ancestry | null;
 
 /** Asks the repository around a folder. It remembers its last answer. */
 export function makeAncestryFinder(folder: string): FindAncestry {

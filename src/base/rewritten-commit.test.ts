@@ -26,7 +26,8 @@ test.each([
       await execa('git', `-c user.name=a -c user.email=a@a.test ${line}`.split(' '), { cwd });
     return commitOf(cwd) ?? '';
   };
-  const write = (first: string, last: string) => writeFileSync(join(cwd, 'my store'), `${first}\n1\n2\n3\n${last}\n`);
+  const write = (first: string, last: string) =>
+    writeFileSync(join(cwd, 'my store'), `${first}\n1\n2\n3\n${last}\n`);
   write('first', 'last');
   await git('init -b main', 'add .', 'commit -m start', 'branch feature');
   write('other', 'last');

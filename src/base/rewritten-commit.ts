@@ -6,14 +6,23 @@ type Git = (...args: string[]) => readonly string[];
 /** Begins each commit with what all of these but a squash keep: author, date and subject. */
 const HEADER = '--format=%x00%H %ae %at %s';
 /** Only the changed lines, however the user has configured Git. */
-const PATCH = ['--patch', '--unified=0', '--no-prefix', '--no-color', '--no-renames', '--no-ext-diff', '--no-relative'];
+const PATCH = [
+  '--patch',
+  '--unified=0',
+  '--no-prefix',
+  '--no-color',
+  '--no-renames',
+  '--no-ext-diff',
+  '--no-relative',
+];
 
 /**
  * The ancestor of `head` that has taken over the code of a commit that is no ancestor. That is its
  * copy, or the last of the commits that repeat most of the changes of its branch. Null if there is none.
  */
 export function findHeir(git: Git, commit: string, head: string): string | null {
-  const log = (...args: string[]) => readCommits(git('log', '--topo-order', '--reverse', HEADER, ...args));
+  const log = (...args: string[]) =>
+    readCommits(git('log', '--topo-order', '--reverse', HEADER, ...args));
   const range = `${commit}..${head}`;
   const [own] = log('--max-count=1', commit);
   const copy = log(range).findLast(({ stamp }) => stamp === own?.stamp);
@@ -22,7 +31,9 @@ export function findHeir(git: Git, commit: string, head: string): string | null 
   const missing = new Set(listChanges(git('diff', ...PATCH, branch)));
   const total = missing.size;
   if (total === 0) return null;
-  const names = git('diff', '--name-only', '-z', '--no-renames', '--no-relative', branch).join('\n').split('\0');
+  const names = git('diff', '--name-only', '-z', '--no-renames', '--no-relative', branch)
+    .join('\n')
+    .split('\0');
   const files = names.filter((name) => name !== '').map((name) => `:(top,literal)${name}`);
   let heir: string | null = null;
   for (const { id, changes } of log(...PATCH, range, '--', ...files)) {

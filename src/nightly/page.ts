@@ -139,7 +139,10 @@ export function makePage(
 }
 
 /** The kinds of fault that seeds could have drawn for the claims that should hold, and have not. */
-function listUndrawn({ kinds = [], tallies }: NightRecord, { claims }: Promises): readonly string[] {
+function listUndrawn(
+  { kinds = [], tallies }: NightRecord,
+  { claims }: Promises,
+): readonly string[] {
   const promises = claims.filter(({ expect }) => expect === 'linearizable');
   const drawn = promises.flatMap((claim) => tallyIn(tallies, claim)?.drawn ?? []);
   return kinds.filter((kind) => !drawn.includes(kind));

@@ -1,5 +1,5 @@
-import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
 import { getTraits } from '../contract/runtime.ts';
+import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
 import { makeClaimReproducer, restoreClaim } from './bugs/reproducers.ts';
 import { type BugSituation, nextBugWork, nextReplay } from './bugs/work.ts';
 import type { Claim } from './claims/claim.ts';
@@ -13,6 +13,8 @@ import { emptyTally, runsIn } from './tally.ts';
 const REPETITIONS = 3;
 /** After so many runs without the expected violation, the night is an error. */
 const MAX_EXPECTED_RUNS = { virtualTime: 30, realTime: 10 } as const;
+/** What a kind of fault that a claim has not had is worth, beside one fault that its evidence lacks. */
+const UNTRIED_WEIGHT = 0.25;
 
 /** Everything that decides what runs next. */
 export interface Situation extends BugSituation, Pick<Ledger, 'evidence' | 'errors'> {
@@ -68,9 +70,18 @@ function nextNewSeed({ claims, evidence, current, cluster, isMain }: Situation):
 }
 
 /** What its evidence lacks, and one of each kind that it has not had, so that no kind is crowded out. */
-function listLackingFaults({ evidence }: Claim, { faults }: Tally, kinds: readonly FaultKind[] = []): ByKind<number> {
-  const needed = { ...Object.fromEntries(kinds.map((kind) => [kind, 1])), ...evidence.faults };
-  const lacking = Object.entries(needed).map(([kind, count]) => [kind, count - (faults[kind] ?? 0)] as const);
+function listLackingFaults(
+  { evidence }: Claim,
+  { faults }: Tally,
+  kinds: readonly FaultKind[] = [],
+): ByKind<number> {
+  const needed = {
+    ...Object.fromEntries(kinds.map((kind) => [kind, UNTRIED_WEIGHT])),
+    ...evidence.faults,
+  };
+  const lacking = Object.entries(needed).map(
+    ([kind, count]) => [kind, count - (faults[kind] ?? 0)] as const,
+  );
   return Object.fromEntries(lacking.filter(([, count]) => count > 0));
 }
 

@@ -2,14 +2,23 @@
 
 import { accountsFor, type Sign } from '../../run/findings/same-failure.ts';
 import type { FoundSymptom } from '../../run/findings/symptom.ts';
-import { type Failure, isUpgradedOn, listSymptoms, matchOlderBug } from '../migration/migrate-bugs.ts';
+import {
+  type Failure,
+  isUpgradedOn,
+  listSymptoms,
+  matchOlderBug,
+} from '../migration/migrate-bugs.ts';
 import { type Bug, isSameStore } from '../records.ts';
 import { isCalled, omitNumber } from './names.ts';
 
 export { listSymptoms };
 
 /** The bug that has shown this symptom before. */
-export function findBug<B extends Bug>(all: readonly B[], failure: Failure, found: FoundSymptom): B | undefined {
+export function findBug<B extends Bug>(
+  all: readonly B[],
+  failure: Failure,
+  found: FoundSymptom,
+): B | undefined {
   const bugs = all.filter((bug) => mayCover(bug, found));
   const usual = bugs.find((bug) => bug.symptoms.some((one) => accountsFor(one, found, false)));
   return matchOlderBug(bugs, failure, found, usual);
@@ -17,7 +26,11 @@ export function findBug<B extends Bug>(all: readonly B[], failure: Failure, foun
 
 /** A bug as the rule for the same failure sees it: by the symptom that it is named after. */
 function toSign({ symptoms, what, group, lastingNames }: Bug): Sign {
-  return { ...(symptoms[0] ?? { kind: what }), ...(group && { group }), ...(lastingNames && { isLasting: true }) };
+  return {
+    ...(symptoms[0] ?? { kind: what }),
+    ...(group && { group }),
+    ...(lastingNames && { isLasting: true }),
+  };
 }
 
 /** Data that stay wrong never join a bug of passing wrong answers, unless it is named after them. */
@@ -38,12 +51,17 @@ interface Surroundings<B> {
  * The bug that a new symptom joins. Kinds of wrong answer that first show on the same version are one
  * bug. So are broken rules, with the wrong answers that follow them.
  */
-export function findGroupOf<B extends Bug>(found: FoundSymptom, { bugs, beside, version }: Surroundings<B>): B | undefined {
+export function findGroupOf<B extends Bug>(
+  found: FoundSymptom,
+  { bugs, beside, version }: Surroundings<B>,
+): B | undefined {
   if (found.group === undefined) return undefined;
   const isBornHere = (bug: Bug) => isSameStore(bug.firstOn, version);
   const takesFollowers = (bug: Bug) => isBornHere(bug) || isUpgradedOn(bug, version);
   const isAlike = (bug: Bug) =>
-    found.group === 'rule' ? bug.group === 'rule' && isBornHere(bug) : accountsFor(toSign(bug), found, isBornHere(bug));
+    found.group === 'rule'
+      ? bug.group === 'rule' && isBornHere(bug)
+      : accountsFor(toSign(bug), found, isBornHere(bug));
   return (
     beside.find((bug) => bug.group !== undefined && takesFollowers(bug) && mayCover(bug, found)) ??
     bugs.find(isAlike)
@@ -51,7 +69,11 @@ export function findGroupOf<B extends Bug>(found: FoundSymptom, { bugs, beside, 
 }
 
 /** The bug under which a night would file each finding of a run; undefined for a new one. */
-export function identifyFindings(bugs: readonly Bug[], failure: Failure, version: Bug['firstOn']): readonly (Bug | undefined)[] {
+export function identifyFindings(
+  bugs: readonly Bug[],
+  failure: Failure,
+  version: Bug['firstOn'],
+): readonly (Bug | undefined)[] {
   const shown: (Bug | undefined)[] = [];
   for (const found of listSymptoms(failure)) {
     const beside = shown.filter((bug) => bug !== undefined);

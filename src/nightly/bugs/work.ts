@@ -102,7 +102,9 @@ function listOpen({ bugs, claims }: BugSituation): readonly Standing[] {
 /** A bug of another branch may be older than that branch. Where seeds repeat, it is cheap to look. */
 function listElsewhere({ bugs, claims, cluster }: BugSituation): readonly Standing[] {
   if (!getTraits({ cluster }).isRepeatable) return [];
-  return bugs.filter(({ bug, state }) => state === 'other branch' && findAffectedClaims(bug, claims).length > 0);
+  return bugs.filter(
+    ({ bug, state }) => state === 'other branch' && findAffectedClaims(bug, claims).length > 0,
+  );
 }
 
 function listTonight({ examples }: Bug, { folder }: StoredNight): Bug['examples'] {

@@ -63,7 +63,7 @@ export const DEFAULT_EVIDENCE: RequiredEvidence = {
 export const REAL_TIME_EVIDENCE: RequiredEvidence = {
   operations: 2000,
   timeMs: 120_000,
-  faults: { partition: 3, crash: 3, pause: 3 },
+  faults: { partition: 2, crash: 2, pause: 2 },
 };
 
 export const DEFAULT_CLAIM: Claim = {

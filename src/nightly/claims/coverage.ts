@@ -1,8 +1,8 @@
-import { type FaultKind, getFaultType } from '../../nemesis/faults/list.ts';
-import { drawableFaults } from '../../nemesis/needs.ts';
 import { UsageError } from '../../base/errors.ts';
 import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import type { RuntimeName, System } from '../../contract/system.ts';
+import { type FaultKind, getFaultType } from '../../nemesis/faults/list.ts';
+import { drawableFaults } from '../../nemesis/needs.ts';
 import { type PlanOptions, planRun } from '../../run/plan/plan.ts';
 import type { Claim } from './claim.ts';
 import { optionsOf } from './read-claims.ts';
@@ -61,9 +61,12 @@ export function planCoverage(
 
 /** The kinds of fault that seeds draw from, for the claims that should hold and name none. */
 export function listDrawnKinds(system: System, claims: readonly Claim[]): readonly FaultKind[] {
-  if (!claims.some((one) => one.expect === 'linearizable' && !one.faults && !one.scenario)) return [];
+  if (!claims.some((one) => one.expect === 'linearizable' && !one.faults && !one.scenario))
+    return [];
   const { nodeCount = Infinity } = system;
-  return drawableFaults(system).filter((kind) => (getFaultType({ kind }).drawing.nodesMin ?? 1) <= nodeCount);
+  return drawableFaults(system).filter(
+    (kind) => (getFaultType({ kind }).drawing.nodesMin ?? 1) <= nodeCount,
+  );
 }
 
 function tryPlan(options: PlanOptions) {

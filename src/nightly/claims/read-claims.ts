@@ -1,4 +1,3 @@
-import { getTraits } from '../../contract/runtime.ts';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -16,6 +15,7 @@ import { asWritten } from '../../base/yaml/as-written.ts';
 import { parseWithSchema } from '../../base/yaml/parse-with-schema.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { RULE_NAMES } from '../../contract/rule-cases.ts';
+import { getTraits } from '../../contract/runtime.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
 import type { System } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';

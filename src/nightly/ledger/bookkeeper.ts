@@ -3,9 +3,8 @@ import { getTraits } from '../../contract/runtime.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { type FoundSymptom, isSameSymptom } from '../../run/findings/symptom.ts';
 import { countFailure, type Prerequisites } from '../bugs/exposure.ts';
-import { nameSymptom } from '../bugs/names.ts';
-import { addPending, carryBugsOver, describeOlderBug, findDetailed, findOlderHost, isOlder, isUpgradedOn, learnOlderSymptom, orderFailures, wasClosed } from '../migration/migrate-bugs.ts';
 import { findBug, findGroupOf, findNamedBug, findRuleOf, listSymptoms } from '../bugs/identity.ts';
+import { nameSymptom } from '../bugs/names.ts';
 import {
   addSamples,
   addTrials,
@@ -15,6 +14,18 @@ import {
 import { assessBug } from '../bugs/standing.ts';
 import { addEvidence } from '../claims/status.ts';
 import { addErrors } from '../errors.ts';
+import {
+  addPending,
+  carryBugsOver,
+  describeOlderBug,
+  findDetailed,
+  findOlderHost,
+  isOlder,
+  isUpgradedOn,
+  learnOlderSymptom,
+  orderFailures,
+  wasClosed,
+} from '../migration/migrate-bugs.ts';
 import type { StoredNight } from '../night-folder.ts';
 import {
   type Bug,
@@ -80,7 +91,9 @@ export class Bookkeeper {
     for (const found of listSymptoms(line)) {
       const bug =
         findBug(this.#bugs, line, found) ??
-        (isOlder(line) ? findOlderHost(line, this.#bugs, night) : findGroupOf(found, { bugs: this.#bugs, beside: [...shown.keys()], version: night })) ??
+        (isOlder(line)
+          ? findOlderHost(line, this.#bugs, night)
+          : findGroupOf(found, { bugs: this.#bugs, beside: [...shown.keys()], version: night })) ??
         this.#addBug(line, found, night);
       (isOlder(line) ? learnOlderSymptom : learnSymptom)(bug, line, found, night);
       if (!shown.has(bug)) shown.set(bug, found);
@@ -122,7 +135,8 @@ export class Bookkeeper {
       seeds: [...before.seeds, ...listSeedRanges(night)],
       claims: night.claims && Object.fromEntries(night.claims.map((one) => [one.name, one.state])),
     };
-    const isPending = (bug: Bug) => assessBug(bug, ledger, new Lineage(ledger, night)).state !== 'fixed';
+    const isPending = (bug: Bug) =>
+      assessBug(bug, ledger, new Lineage(ledger, night)).state !== 'fixed';
     return addPending(ledger, night, isPending);
   }
 
@@ -286,4 +300,3 @@ function addSample(bug: OpenBug, more: Sample): void {
 function addOnce(list: readonly string[], one: string): readonly string[] {
   return list.includes(one) ? list : [...list, one];
 }
-

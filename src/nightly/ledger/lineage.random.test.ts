@@ -1,32 +1,36 @@
 import { expect, test } from 'vitest';
 import { randomCases } from '../../../checker/testing/random-cases.ts';
-import { makeAncestry } from '../../base/commit.ts';
+import { type FindAncestry, makeAncestry } from '../../base/commit.ts';
 import { Random } from '../../base/random.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
-import { makePage, recordResult } from '../page.ts';
-import type { Ledger } from '../records.ts';
+import { countRun } from '../bugs/exposure.ts';
+import { addTrials, makeClaimReproducer } from '../bugs/reproducers.ts';
+import { describeStore, makePage, recordResult } from '../page.ts';
+import type { FailureLine, Ledger } from '../records.ts';
 import {
   bugLine,
+  lineOf,
   makePromises,
-  makeTrials,
   nightOf,
   PROMISE,
   tallyOf,
   thrownIn,
   VALID,
+  VIOLATION,
 } from '../testing/nights.ts';
 import { EMPTY_LEDGER, enterNight } from './bookkeeper.ts';
 
 const CASES = randomCases(150, 1);
 const STEPS = 60;
 
-/** The symptom of each mistake, and how many of 100 runs show it. */
+/** The symptom of each mistake, how many of 100 runs of a minute show it, and the faults that it needs. */
 const MISTAKES = [
-  ['stale read', 50],
-  ['lost write', 4],
-  [thrownIn('vote'), 20],
-  [thrownIn('commit'), 2],
+  ['stale read', 50, []],
+  ['lost write', 8, ['power-cut']],
+  [thrownIn('vote'), 40, ['crash', 'power-cut']],
+  [thrownIn('commit'), 2, []],
 ] as const;
+const KINDS = ['partition', 'crash', 'pause', 'power-cut'];
 const TITLES = MISTAKES.map(([one]) => (typeof one === 'string' ? one : formatSymptom(one)));
 
 /** The code of a store: a bit for each mistake that it has, and a number for all else. */
@@ -39,11 +43,13 @@ interface Commit extends Code {
   readonly parents: readonly number[];
 }
 
-/** A team that commits, reverts, branches and merges at random. */
+/** A team that commits, reverts, branches, merges, amends and squashes at random. */
 class Repository {
   readonly commits: Commit[] = [{ mistakes: 0, rest: 0, parents: [] }];
   readonly #random: Random;
   readonly #branches = [0, 0, 0];
+  /** The commits that have taken over the code of each commit, oldest first. */
+  readonly #heirs = new Map<number, readonly number[]>();
   #branch = 0;
 
   constructor(random: Random) {
@@ -77,10 +83,20 @@ class Repository {
       'switch',
       'branch',
       'merge',
+      'amend',
+      'squash',
     ]);
     if (action === 'edit') commit(this.edit(), head);
     else if (action === 'revert') commit(this.get(this.get(head).parents[0]), head);
-    else if (action === 'merge' && other !== head) {
+    else if (action === 'amend' || action === 'squash') {
+      const source = action === 'amend' ? head : other;
+      const parents = action === 'amend' ? this.get(head).parents : [head];
+      commit({ ...this.get(source), rest: this.#random.int(1e9) }, ...parents);
+      const kept = this.listSources(this.head);
+      for (const one of this.listSources(source)) {
+        if (!kept.has(one)) this.#heirs.set(one, [...(this.#heirs.get(one) ?? []), this.head]);
+      }
+    } else if (action === 'merge' && other !== head) {
       commit(
         { ...this.get(this.#random.pick([head, other])), rest: this.#random.int(1e9) },
         head,
@@ -90,10 +106,66 @@ class Repository {
     if (action === 'branch') this.#branches[this.#branch] = head;
   }
 
-  readonly findAncestry = () => {
+  /** The commits whose code has gone into this one, also those that were rewritten. */
+  listSources(commit: number): ReadonlySet<number> {
+    return new Set([...this.#listAncestors(commit), ...this.#findHeirs(commit).keys()]);
+  }
+
+  #listAncestors(commit: number): ReadonlySet<number> {
+    const all = new Set([commit]);
+    for (const one of all) for (const parent of this.get(one).parents) all.add(parent);
+    return all;
+  }
+
+  #findHeirs(commit: number): ReadonlyMap<number, number> {
+    const ancestors = this.#listAncestors(commit);
+    const pairs = [...this.#heirs].flatMap(([old, heirs]) =>
+      heirs
+        .filter((heir) => ancestors.has(heir) && !ancestors.has(old))
+        .map((heir) => [old, heir] as const),
+    );
+    return new Map(pairs);
+  }
+
+  readonly findAncestry: FindAncestry = (_head, _commits, followed = []) => {
+    const heirs = [...this.#findHeirs(this.head)]
+      .map(([old, heir]) => [`${old}`, `${heir}`] as const)
+      .filter(([old]) => followed.includes(old));
     const history = this.commits.map(({ parents }, id) => [id, ...parents].map(String));
-    return makeAncestry(history, new Map(history.map(([id = '']) => [id, id])));
+    return makeAncestry(history, new Map(history.map(([id = '']) => [id, id])), new Map(heirs));
   };
+}
+
+/** The runs of one night, on a machine that may lack power cuts. */
+function makeRuns(
+  random: Random,
+  mistakes: number,
+  cluster: FailureLine['cluster'],
+  before: Ledger,
+) {
+  const possible = random.chance(30) ? KINDS.slice(0, -1) : KINDS;
+  const lengths = random.pick([[20_000], [60_000], [40_000, 93_000, 120_000]]);
+  return Array.from({ length: random.pick([5, 40, 300]) }, (_, run) => {
+    const durationMs = random.pick(lengths);
+    const kinds = possible.filter(() => random.chance(75));
+    const shown = MISTAKES.flatMap(([, percent, needs], at) => {
+      const canShow = mistakes & (1 << at) && needs.every((kind) => kinds.includes(kind));
+      return canShow && random.int(100 * 60_000) < percent * durationMs ? at : [];
+    });
+    const [first, ...others] = shown.map((one) => MISTAKES[one]?.[0] ?? '');
+    const time = { atMs: random.between(1, durationMs), ofMs: durationMs };
+    const failed =
+      first === undefined ? [] : [bugLine(1000 * before.number + run, first, ...others)];
+    const lines = failed.map(({ facts, ...line }) => ({
+      ...line,
+      cluster,
+      durationMs,
+      facts: facts && { ...facts, faults: kinds, time },
+    }));
+    const result = { ...(first === undefined ? VALID : VIOLATION), timeMs: durationMs, kinds };
+    const usual = makeClaimReproducer(lineOf(0, { cluster, durationMs }));
+    return { shown, lines, trial: countRun(usual, result, durationMs, before.bugs) };
+  });
 }
 
 /** Plays one history, and checks each morning. Returns how often a fix was verified, and how often wrongly. */
@@ -103,6 +175,8 @@ function play(seed: number) {
   const knownBugs = new Map<string, string>();
   const promises = { ...makePromises(PROMISE), knownBugs, findAncestry: repository.findAncestry };
   const firstOn = new Map<number, string>();
+  const cluster = random.pick(['sim', 'docker'] as const);
+  const sightings: { readonly name: string; readonly commit: number }[] = [];
   const fixes = { verified: 0, wrong: 0, news: 0 };
   let before: Ledger = EMPTY_LEDGER;
   for (let step = 0; step < STEPS; step++) {
@@ -111,29 +185,23 @@ function play(seed: number) {
     const [isDirty, isKilled] = [random.chance(15), random.chance(15)];
     const { mistakes, rest } = isDirty ? repository.edit() : repository.get(repository.head);
     const version = `${mistakes} ${rest}`;
-    const runs = Array.from({ length: random.pick([5, 40, 300]) }, () =>
-      MISTAKES.flatMap(([, percent], at) =>
-        mistakes & (1 << at) && random.chance(percent) ? at : [],
-      ),
-    );
-    const lines = runs.flatMap((shown, at) => {
-      const [first, ...others] = shown.map((one) => MISTAKES[one]?.[0] ?? '');
-      return first === undefined ? [] : bugLine(1000 * step + at, first, ...others);
-    });
+    const runs = makeRuns(random, mistakes, cluster, before);
+    const lines = runs.flatMap((run) => run.lines);
     const changes = {
       version,
       commit: `${repository.head}${isDirty ? '+123456' : ''}`,
-      trials: [makeTrials(runs.length, runs.length - lines.length)],
+      trials: addTrials(runs.map(({ trial }) => trial)),
       tallies: [tallyOf(PROMISE, VALID)],
       bugs: {},
       ...(isKilled && { endedAt: null }),
     };
     const last = nightOf(before.number + 1, changes, lines);
-    const page = makePage({ last, before, ledger: enterNight(before, last), gaps: [] }, promises);
+    const books = { last, before, ledger: enterNight(before, last), gaps: [] };
+    const page = makePage(books, promises);
     const where = `seed ${seed}, step ${step}`;
 
     if (mistakes === 0) expect(page.verdict, where).not.toBe('violation');
-    for (const shown of new Set(runs.flat())) {
+    for (const shown of new Set(runs.flatMap((run) => run.shown))) {
       const bug = page.bugs.find(({ title, variants }) =>
         [title, ...variants].includes(TITLES[shown] ?? ''),
       );
@@ -144,7 +212,16 @@ function play(seed: number) {
         fixes.news++;
       }
       firstOn.set(shown, version);
+      sightings.push({ name: bug?.name ?? '', commit: repository.head });
     }
+    const sources = repository.listSources(repository.head);
+    const elsewhere = describeStore(books, promises, '').bugs.filter(
+      ({ state }) => state === 'other branch',
+    );
+    const vanished = sightings.filter(
+      ({ name, commit }) => sources.has(commit) && elsewhere.some((bug) => bug.name === name),
+    );
+    expect(vanished, where).toEqual([]);
     for (const { state, name, title } of page.bugs) {
       if (state === 'open' && random.chance(10)) knownBugs.set(name, 'https://a.example');
       if (state !== 'fixed' || isKilled) continue;

@@ -4,10 +4,23 @@
  */
 import { FAILED_RESTART, findRecoveryProblem, UNCAUGHT } from '../../run/findings/finding.ts';
 import { readStoredEnd, simplifySymptom } from '../../run/findings/stored-findings.ts';
-import { type FoundSymptom, formatSymptom, isSameSymptom, type Symptom } from '../../run/findings/symptom.ts';
+import {
+  type FoundSymptom,
+  formatSymptom,
+  isSameSymptom,
+  type Symptom,
+} from '../../run/findings/symptom.ts';
 import { nameCrash } from '../../run/verdict/symptom/crash-symptom.ts';
 import { isCalled, nameSymptom, omitNumber } from '../bugs/names.ts';
-import { type Bug, type FailureLine, isSameStore, type Ledger, type NightRecord, type OpenBug, seedKey } from '../records.ts';
+import {
+  type Bug,
+  type FailureLine,
+  isSameStore,
+  type Ledger,
+  type NightRecord,
+  type OpenBug,
+  seedKey,
+} from '../records.ts';
 
 /** What the records of any version have of a failed run. */
 export type Failure = Pick<FailureLine, 'what' | 'facts'> & Partial<Pick<FailureLine, 'claim'>>;
@@ -35,14 +48,26 @@ export function isOlder({ facts }: Failure): boolean {
  *
  * @param usual the one that today's rule gives
  */
-export function matchOlderBug<B extends Bug>(bugs: readonly B[], failure: Failure, found: FoundSymptom, usual: B | undefined): B | undefined {
-  const hasLabel = (bug: Bug) => bug.what === found.what && (failure.claim ?? bug.claim) === bug.claim;
+export function matchOlderBug<B extends Bug>(
+  bugs: readonly B[],
+  failure: Failure,
+  found: FoundSymptom,
+  usual: B | undefined,
+): B | undefined {
+  const hasLabel = (bug: Bug) =>
+    bug.what === found.what && (failure.claim ?? bug.claim) === bug.claim;
   if (failure.facts === undefined) return bugs.find(hasLabel);
   const detailed = findDetailed(failure, found);
-  const byDetails = detailed && bugs.find((bug) => bug.olderSymptoms?.some((one) => isSameSymptom(one, detailed)));
+  const byDetails =
+    detailed && bugs.find((bug) => bug.olderSymptoms?.some((one) => isSameSymptom(one, detailed)));
   const byLabel = bugs.find((bug) => bug.symptoms.length === 0 && hasLabel(bug));
   if (isOlder(failure)) return byDetails ?? byLabel;
-  return byDetails ?? usual ?? byLabel ?? bugs.find((bug) => renameCrashes(bug).some((one) => isSameSymptom(one, found)));
+  return (
+    byDetails ??
+    usual ??
+    byLabel ??
+    bugs.find((bug) => renameCrashes(bug).some((one) => isSameSymptom(one, found)))
+  );
 }
 
 /**
@@ -62,20 +87,32 @@ export function carryBugsOver({ bugs, nights }: Ledger, night: NightRecord): rea
 }
 
 /** In an older night, the runs of bugs with a name come first. Others may join those. */
-export function orderFailures(lines: readonly FailureLine[], night: NightRecord): readonly FailureLine[] {
+export function orderFailures(
+  lines: readonly FailureLine[],
+  night: NightRecord,
+): readonly FailureLine[] {
   const isNamed = (line: FailureLine) => !isOlder(line) || findOlderName(line, night) !== undefined;
   return [...lines.filter(isNamed), ...lines.filter((line) => !isNamed(line))];
 }
 
 /** How a new bug differs if an older night has found it. */
 export function describeOlderBug(line: FailureLine, found: FoundSymptom): Partial<Bug> {
-  return isOlder(line) ? { name: nameSymptom(line.facts?.symptom ?? found), olderSymptoms: [] } : {};
+  return isOlder(line)
+    ? { name: nameSymptom(line.facts?.symptom ?? found), olderSymptoms: [] }
+    : {};
 }
 
 /** Notes the symptom of an older run, and what its night called the bug. */
-export function learnOlderSymptom(bug: OpenBug, line: FailureLine, { kind, detail }: FoundSymptom, night: NightRecord): void {
+export function learnOlderSymptom(
+  bug: OpenBug,
+  line: FailureLine,
+  { kind, detail }: FoundSymptom,
+  night: NightRecord,
+): void {
   if (line.facts === undefined) return;
-  const unique = (all: readonly Symptom[]) => [...new Map(all.map((one) => [formatSymptom(one), one])).values()];
+  const unique = (all: readonly Symptom[]) => [
+    ...new Map(all.map((one) => [formatSymptom(one), one])).values(),
+  ];
   bug.symptoms = unique([...bug.symptoms, { kind, ...(detail !== undefined && { detail }) }]);
   bug.olderSymptoms = unique([...(bug.olderSymptoms ?? []), line.facts.symptom]);
   const name = findOlderName(line, night);
@@ -93,7 +130,11 @@ export function isUpgradedOn(bug: Bug, version: Bug['firstOn']): boolean {
 }
 
 /** Adds which bugs the last night has left pending, if an older version has not recorded that. */
-export function addPending(ledger: Ledger, night: NightRecord, isPending: (bug: Bug) => boolean): Ledger {
+export function addPending(
+  ledger: Ledger,
+  night: NightRecord,
+  isPending: (bug: Bug) => boolean,
+): Ledger {
   const entry = ledger.nights.at(-1);
   if (night.bugs !== undefined || night.endedAt === null || entry === undefined) return ledger;
   const pending = ledger.bugs.filter(isPending).map(({ id }) => id);
@@ -113,7 +154,11 @@ function findOlderName({ facts, what }: Failure, night: NightRecord): string | u
 }
 
 /** Such a night listed no bug for a wrong answer that it took for a rare form of another one. */
-export function findOlderHost<B extends Bug>(line: FailureLine, bugs: readonly B[], night: NightRecord): B | undefined {
+export function findOlderHost<B extends Bug>(
+  line: FailureLine,
+  bugs: readonly B[],
+  night: NightRecord,
+): B | undefined {
   const listed = listOlderNames(night);
   const isRefuting = line.facts !== undefined && findRecoveryProblem(line.what) === null;
   if (!isRefuting || night.endedAt === null || findOlderName(line, night)) return undefined;
@@ -121,7 +166,11 @@ export function findOlderHost<B extends Bug>(line: FailureLine, bugs: readonly B
 }
 
 /** A night of format 2 closed a failure when one of its seeds passed with another version. */
-export function wasClosed(bug: Bug, { format, version }: NightRecord, lines: readonly FailureLine[]): boolean {
+export function wasClosed(
+  bug: Bug,
+  { format, version }: NightRecord,
+  lines: readonly FailureLine[],
+): boolean {
   if (format !== 2) return false;
   const seeds = new Set(bug.examples.map(seedKey));
   const hasPassed = (line: FailureLine) =>

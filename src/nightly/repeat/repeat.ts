@@ -1,6 +1,5 @@
-import { getTraits } from '../../contract/runtime.ts';
-import { hasRoomForFailure } from '../night-folder.ts';
 import { randomInt } from 'node:crypto';
+import { getTraits } from '../../contract/runtime.ts';
 import { Stop } from '../../run/stop.ts';
 import { Budget } from '../budget.ts';
 import { countFailure, countRun, findObstacles, toSample } from '../bugs/exposure.ts';
@@ -13,6 +12,7 @@ import {
 } from '../bugs/measure.ts';
 import { addSamples, restoreClaim } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
+import { hasRoomForFailure } from '../night-folder.ts';
 import type { Job, RepeatLine, Reproducer, RunResult, Sample } from '../records.ts';
 import { chooseSeed } from '../runs/choose-seed.ts';
 import { listReportKeys } from '../runs/run-in-folder.ts';
@@ -153,7 +153,8 @@ class Repetition {
 
   /** A run that no seed repeats is evidence: each failure, and one pass to compare them with. */
   #listKeptVerdicts(job: Job): readonly RunResult['verdict'][] {
-    if (getTraits(job).isRepeatable || !hasRoomForFailure(this.#request.results, this.#kept)) return [];
+    if (getTraits(job).isRepeatable || !hasRoomForFailure(this.#request.results, this.#kept))
+      return [];
     return this.#findPassedRun() === null ? ['violation', 'valid'] : ['violation'];
   }
 

@@ -1,8 +1,8 @@
 /** What `repeat` looks for: a bug that nights have found, or the violation of a single run. */
 import { join } from 'node:path';
 import { getTraits } from '../../contract/runtime.ts';
-import { readFindings } from '../../run/findings/stored-findings.ts';
 import { accountsFor } from '../../run/findings/same-failure.ts';
+import { readFindings } from '../../run/findings/stored-findings.ts';
 import { readVerdictFile } from '../../run/records/folder.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { findRuleOf, identifyFindings, listSymptoms } from '../bugs/identity.ts';

@@ -15,7 +15,7 @@ export interface SeedRequest {
   readonly system: System;
   readonly claim: Claim;
   readonly durationMs: number;
-  /** How many faults of each kind it should have. */
+  /** How many faults of each kind it should have. A fraction asks for one, with less weight. */
   readonly wanted: ByKind<number>;
 }
 
@@ -27,11 +27,12 @@ export interface SeedRequest {
  */
 export function chooseSeed(request: SeedRequest, seedAt: (position: number) => number): number {
   const wanted = Object.entries(request.wanted);
+  const total = wanted.reduce((sum, [, count]) => sum + count, 0);
   let best = { position: 0, score: 0 };
-  for (let position = 0; position < MAX_SEEDS && best.score < wanted.length; position++) {
+  for (let position = 0; position < MAX_SEEDS && best.score < total; position++) {
     const kinds = listPlannedFaults(request, seedAt(position));
     const score = wanted.reduce(
-      (sum, [kind, count]) => sum + Math.min(1, kinds.filter((one) => one === kind).length / count),
+      (sum, [kind, count]) => sum + Math.min(count, kinds.filter((one) => one === kind).length),
       0,
     );
     if (score > best.score) best = { position, score };

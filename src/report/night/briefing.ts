@@ -184,8 +184,12 @@ export function listUnchecked(page: NightPage): readonly string[] {
   const unstruck = describeUnstruck(addPointCounts(promises.map(({ crashPoints }) => crashPoints)));
   return [
     ...describeLeftOut(page.leftOut),
-    ...(page.undrawn?.length ? [`faults that this night never drew: ${page.undrawn.join(', ')}`] : []),
-    ...(unstruck === null ? [] : [`crash points that no ambush has hit in a valid run: ${unstruck}`]),
+    ...(page.undrawn?.length
+      ? [`faults that this night never drew: ${page.undrawn.join(', ')}`]
+      : []),
+    ...(unstruck === null
+      ? []
+      : [`crash points that no ambush has hit in a valid run: ${unstruck}`]),
     ...weak.map(({ name }) => `'${name}' lacks evidence`),
     ...stopped.flatMap(({ name, violations = 0, runs }) =>
       violations === 0

@@ -47,7 +47,9 @@ function top(page: NightPage): Html {
   const { upheld, broken } = countExpected(claims);
   const undecided = claims.filter(({ state }) => state === 'not shown').length;
   const numbers: readonly (readonly [string, string])[] = [
-    undecided > 0 ? [`${undecided} of ${claims.length}`, 'claims not decided yet'] : [`${upheld + broken} of ${claims.length}`, 'claims as expected'],
+    undecided > 0
+      ? [`${undecided} of ${claims.length}`, 'claims not decided yet']
+      : [`${upheld + broken} of ${claims.length}`, 'claims as expected'],
     ...(errors === 0 ? [] : [[count(errors), inflect(errors, 'test error')] as const]),
     [count(night?.runs ?? 0), 'runs of claims this night'],
     ...(inconclusive === 0 ? [] : [[count(inconclusive), 'of them inconclusive'] as const]),

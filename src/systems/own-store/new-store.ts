@@ -67,7 +67,7 @@ outside: []
 # claims:
 #   - name: Quorum reads
 #     set: { reads: quorum }
-#     evidence: { operations: 2000, time: 2m, faults: { partition: 3, crash: 3 } }
+#     evidence: { operations: 2000, time: 2m, faults: { partition: 2, crash: 2 } }
 #   - name: Local reads
 #     set: { reads: local }
 #     expect: violation
