@@ -53,6 +53,18 @@ const folders = {
     'src/report',
     contract,
   ],
+  'src/share': [
+    'src/base',
+    'checker',
+    'workloads',
+    contract,
+    'src/runtimes/containers',
+    'src/systems',
+    'src/nemesis',
+    'src/run',
+    'src/report',
+    'src/nightly',
+  ],
   'src/cli/serve': ['src/base', 'src/run', 'src/report', 'src/nightly'],
 };
 

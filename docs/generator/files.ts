@@ -68,6 +68,22 @@ const NIGHT_FOLDER = {
     'The folder of a run, with its report. A night keeps some for each bug, one for each error, for each reason of inconclusive runs, and for one valid run of each claim.',
 };
 
+const SHARED_FOLDER = {
+  'issue.md':
+    'The text for an issue on GitHub, of at most 60,000 characters. Its first line is the title.',
+  'README.md': 'What the folder has and lacks, and what the receiver must supply.',
+  'share.json': 'The same as data: {ShareFile}',
+  'repeat.sh': 'Installs the packages, and repeats the run. It passes its arguments on to `run`.',
+  'scenario.yaml':
+    'The [scenario](scenario-files.md). It is `scenario.json` unless `shrink` has written YAML.',
+  'run/':
+    'The page, the logs and the other records of the run, or of the simplest run if it was shrunk. The data files of nodes are left out.',
+  'store/':
+    '`splitbrain.yaml`, compose files, the client or program with its imports, mounted files and build contexts, as they are now. A file or folder that would bring the sum above 20 MB is left out. What an absolute path names elsewhere is in `store-2/` and so on.',
+  'package.json': 'The packages that the client imports, with their installed versions.',
+  'splitbrain.tgz': 'The splitbrain that made the folder, as a package.',
+};
+
 const JSON_OUTPUT = {
   run: 'One line for each run: its {VerdictFile} without `leaders` and `clocks`, with [more fields](#run---json).',
   check: 'An [object](#check---json) for the file. With several files, an array of these.',
@@ -78,6 +94,8 @@ const JSON_OUTPUT = {
   bugs: 'An object with the name of the store (`system`), the `version` of the last night or null, and `bugs`: an array of {BugRow}.',
   repeat:
     'An object with the `bug`, the `result` (`reproduced`, `fixed` or `cannot tell yet`), its `sentence`, the number of `runs`, and the `folder` of the run that showed it or null. `rate` is a {BugRate}, and `passed` of the `needed` runs prove a fix; all three are null without a rate.',
+  share:
+    'A {ShareFile}, with the path of the `folder`, and `advice`: sentences on how to get a better report.',
   list: 'An array with an object for each run: `runId`, `folder`, `startedAt`, `config` (a {RunConfig}), `verdict` (a {Verdict}, or null if it has none), and `problem` if its files cannot be read.',
   doctor:
     'An array of {Check detail}. One with `isOptional` can fail although the exit code is 0. With `--system`, an array of {ClientFinding}.',
@@ -122,7 +140,7 @@ const CHECK_RESULT = [
 
 /** The types that the page links to. */
 export function listStoredTypes(source: Source): Declared[] {
-  const texts = [RUN_FOLDER, NIGHT_FOLDER, JSON_OUTPUT, CHECK_FIELDS, CHECK_RESULT];
+  const texts = [RUN_FOLDER, NIGHT_FOLDER, SHARED_FOLDER, JSON_OUTPUT, CHECK_FIELDS, CHECK_RESULT];
   const matches = [...JSON.stringify(texts).matchAll(TYPE)];
   return matches.map(([, name = '', word]) => source.findType(name, word));
 }
@@ -152,6 +170,9 @@ export function renderFiles(
     '## The folder of a night',
     'Each [night](../run-nightly.md) has a folder `results/night-<time>/`. The next night needs only `night.json` and `failures.jsonl` of the latest one.',
     table('file', NIGHT_FOLDER),
+    '## The folder of a bug report',
+    '`splitbrain share` writes `results/share/<bug or run>/`, or the folder that `--out` names.',
+    table('file', SHARED_FOLDER),
     '## Output of `--json`',
     'JSON goes to standard output, and messages go to standard error. The exit code is the same as without `--json`.',
     table('command', JSON_OUTPUT),

@@ -63,6 +63,11 @@ const COMMANDS: readonly ListedCommand[] = [
     load: async () => (await import('./shrink.ts')).shrinkCommand,
   },
   {
+    command: 'share <bug>',
+    describe: "Make a bug report for a store's maintainers, with all files that repeat it",
+    load: async () => (await import('./share.ts')).shareCommand,
+  },
+  {
     command: 'serve',
     describe: 'Show all reports in your browser',
     load: async () => (await import('./serve.ts')).serveCommand,

@@ -120,7 +120,7 @@ export function renderRun(input: ReportInput, simpler?: ReportInput): string {
   const sections: readonly (readonly [id: string, link: string, Html])[] = [
     ['original', 'Original run', leading !== shown && originalSection(shown)],
     ['findings', 'Findings', findingsSection(verdict)],
-    ['next', 'Next steps', nextSteps(run, verdict, { folder, simplest, nodeFiles })],
+    ['next', 'Next steps', nextSteps(run, verdict, { folder, nodeFiles })],
     ['situations', 'Situations', situationsSection(verdict)],
     ['rules', 'Rules', rulesSection(verdict)],
     ['faults', 'Faults', faultsSection(run, verdict)],

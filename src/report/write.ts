@@ -50,14 +50,19 @@ export async function renderFolder(folder: string, verdict: VerdictFile): Promis
   const isWhole = ['run.json', 'scenario.json', 'history.jsonl'].every((name) =>
     existsSync(join(simpler, name)),
   );
-  return renderRun(input, isWhole ? await readRun(simpler, readVerdict(simpler)) : undefined);
+  return renderRun(input, isWhole ? await readRun(simpler) : undefined);
 }
 
 function readVerdict(folder: string): VerdictFile {
   return readJson(join(folder, 'verdict.json')) as VerdictFile;
 }
 
-async function readRun(folder: string, stored: VerdictFile): Promise<ReportInput> {
+/**
+ * Reads all that a report shows from the folder of a run.
+ *
+ * @throws UsageError if one of its files is missing
+ */
+export async function readRun(folder: string, stored = readVerdict(folder)): Promise<ReportInput> {
   const run = readJson(join(folder, 'run.json')) as RunFile;
   const verdict = upgradeVerdict(stored, run.config);
   const scenario = readJson(join(folder, 'scenario.json'));
@@ -90,7 +95,7 @@ async function readRun(folder: string, stored: VerdictFile): Promise<ReportInput
 }
 
 /** When the failure in the headline happened; the end of the run if it has none. */
-function findFailureNs(verdict: VerdictFile): number {
+export function findFailureNs(verdict: VerdictFile): number {
   const { check, clues = [], invariants, ending, failure } = verdict;
   if (failure?.kind === 'exit' || failure?.kind === 'log') return failure.atNs ?? ending.atNs;
   const answeredNs = failure?.kind === 'answer' ? check?.counterexamples[0]?.atNs : undefined;

@@ -149,7 +149,8 @@ function describeProgram(folder: string, run: RunFile): NonNullable<StoreSource[
   };
 }
 
-function findNamedRun(name: string, results: string, bugs: readonly string[]): string {
+/** @throws NoSuchFailure that suggests one of these bugs */
+export function findNamedRun(name: string, results: string, bugs: readonly string[]): string {
   try {
     return findRun(name, results);
   } catch (error) {
@@ -164,7 +165,8 @@ function findNamedRun(name: string, results: string, bugs: readonly string[]): s
   }
 }
 
-function groupByStore(all: readonly StoredNight[]): readonly (readonly StoredNight[])[] {
+/** The nights of each store, without shards. */
+export function groupByStore(all: readonly StoredNight[]): readonly (readonly StoredNight[])[] {
   const groups = new Map<string, StoredNight[]>();
   for (const stored of all.filter(({ night }) => night.shard === undefined)) {
     const key = `${stored.night.system} ${stored.night.node ?? locateStore(stored)}`;

@@ -1,22 +1,17 @@
-import { nodeName } from '../../base/network.ts';
+import { forFile } from '../../base/command-line.ts';
 import type { FindingLabel } from '../../run/findings/finding.ts';
 import { adviseOnDoubt } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
-import { moment } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { doctorCommand, recheckCommand, repeatCommand } from '../shown-commands.ts';
+import { doctorCommand, recheckCommand } from '../shown-commands.ts';
 import { properTest } from './expected-violation.ts';
-import { systemPhrase } from './frame.ts';
-import { headline } from './headline.ts';
-import { command, longText, section } from './parts.ts';
-import { needText, type SimplestRun } from './simplest.ts';
+import { command, section } from './parts.ts';
 
 /** What the page of a run knows besides its options and its verdict. */
 interface RunExtras {
   /** Where the run is, as commands name it. */
   readonly folder: string;
-  readonly simplest: SimplestRun | null;
   /** The files in `nodes/` that a reader may want to open. */
   readonly nodeFiles: readonly string[];
 }
@@ -25,7 +20,7 @@ interface RunExtras {
 export function nextSteps(
   run: RunFile,
   verdict: VerdictFile,
-  { simplest, folder, nodeFiles }: RunExtras,
+  { folder, nodeFiles }: RunExtras,
 ): Html {
   const isViolation = verdict.verdict === 'violation';
   const doctor =
@@ -41,6 +36,11 @@ export function nextSteps(
     doctor !== null &&
       command('Look for mistakes in your client, which can cause wrong answers', doctor),
     recheck(folder, verdict),
+    isViolation &&
+      command(
+        'Make a bug report, with all files that repeat the run',
+        forFile.command('share', folder),
+      ),
   ].filter(Boolean);
   const parts = [
     files.length > 0 && h('p', null, files),
@@ -48,8 +48,6 @@ export function nextSteps(
     ...commands,
     commands.length > 0 &&
       h('p', { class: 'note' }, 'Run commands in the folder where splitbrain is installed.'),
-    isViolation &&
-      longText('Copy a bug report', 'Show it', formatBugReport(run, verdict, simplest)),
   ];
   return parts.some(Boolean) && section('next', 'Next steps', ...parts);
 }
@@ -105,50 +103,4 @@ function recheck(folder: string, { check }: VerdictFile): Html | null {
         'Check the recorded history with higher limits',
         `${again}/history.jsonl --time-limit 10m --memory-limit 4096`,
       );
-}
-
-/**
- * What an issue about a violation needs, as plain text: what went wrong, how it came about, and how
- * to see it again.
- */
-function formatBugReport(run: RunFile, verdict: VerdictFile, simplest: SimplestRun | null): string {
-  const { config, versions } = run;
-  const { advice } = verdict;
-  const parts = [
-    [headline(verdict)],
-    simplest?.isThisRun === true
-      ? [
-          needText(simplest),
-          ...simplest.done.map(({ what, startNs }) => `* ${moment(startNs ?? 0)}  ${what}`),
-        ]
-      : [],
-    formatStory(verdict, config.system.nodeNames),
-    advice === undefined
-      ? []
-      : [
-          `The rule: ${advice.rule}`,
-          ...(advice.loop === undefined ? [] : [advice.loop]),
-          ...(advice.cause === undefined ? [] : [advice.look]),
-        ],
-    ['To repeat it:', `    ${repeatCommand(run)}`],
-    [
-      `${systemPhrase(run)}, workload ${config.workload}, seed ${config.seed}. splitbrain ${versions.splitbrain}, Node ${versions.node}.`,
-    ],
-  ];
-  return parts
-    .filter((lines) => lines.length > 0)
-    .map((lines) => lines.join('\n'))
-    .join('\n\n');
-}
-
-function formatStory(
-  { story = [] }: Pick<VerdictFile, 'story'>,
-  nodeNames: readonly string[] | undefined,
-): readonly string[] {
-  if (story.length === 0) return [];
-  const lines = story.map(({ atNs, node, text, isWrong }) => {
-    const mark = isWrong === true ? '   <- must not happen' : '';
-    return `    ${moment(atNs).padStart(10)}  ${nodeName(node, nodeNames)} ${text}${mark}`;
-  });
-  return ['What happened before:', ...lines];
 }

@@ -69,14 +69,6 @@ export function command(label: string, text: string): Html {
   ]);
 }
 
-/** A button that copies a long text, which the reader can open. */
-export function longText(label: string, summary: string, text: string): Html {
-  return h('div', { class: 'long-text' }, [
-    h('button', { type: 'button', class: 'copy' }, label),
-    details(summary, h('pre', { tabIndex: 0 }, h('code', null, text))),
-  ]);
-}
-
 /** Something that the reader opens if needed. */
 export function details(summary: string, ...children: Html[]): Html {
   return h('details', null, [h('summary', null, summary), ...children]);

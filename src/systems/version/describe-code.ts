@@ -6,7 +6,7 @@ import { findDefinitionIn } from '../find-definition.ts';
 import { hashFile, hashTexts, hashValue } from './hash.ts';
 import { findRepository, isFile, listSourceFiles } from './source-files.ts';
 
-const JAVASCRIPT = /\.[cm]?[jt]sx?$/;
+export const JAVASCRIPT = /\.[cm]?[jt]sx?$/;
 /** The imports of these languages are not followed, so all sources near the script count. */
 const OTHER_SCRIPT = /\.(py|rb|pl|php|lua|clj|exs|sh)$/;
 const MAX_DEPTH = 3;
@@ -93,7 +93,8 @@ function findProject(words: readonly string[], folder: string, namesFile: boolea
   return !namesFile || words.some(isAbove) ? repository : folder;
 }
 
-async function listSources(file: string): Promise<readonly string[]> {
+/** The files that a script may load. None for a compiled program. */
+export async function listSources(file: string): Promise<readonly string[]> {
   if (JAVASCRIPT.test(file)) return await listImports(file);
   if (!OTHER_SCRIPT.test(file)) return [];
   const near = listNear(dirname(file), MAX_DEPTH);

@@ -70,7 +70,7 @@ function listNamedFiles(value: unknown, isPath: boolean): readonly string[] {
 }
 
 /** Files such as `/etc/localtime` belong to the machine, and not to the store. */
-function isOfMachine(path: string, folder: string): boolean {
+export function isOfMachine(path: string, folder: string): boolean {
   return MACHINE_FOLDER.test(path) && !path.startsWith(folder + sep);
 }
 
@@ -81,10 +81,7 @@ function hashBuild(
 ): string {
   const root = resolve(folder, String(context));
   const recipe = resolve(root, String(dockerfile));
-  const ignored = listDockerIgnored(root);
-  const files = [root, ...listCopied(recipe, root)]
-    .flatMap(list)
-    .filter((file) => !ignored.some((path) => file === path || file.startsWith(path + sep)));
+  const files = listBuildFiles(root, recipe, list);
   // An argument that the Dockerfile does not declare has no effect.
   const declared = readLines(recipe)
     .filter((line) => /^\s*ARG\s/i.test(line))
@@ -96,6 +93,14 @@ function hashBuild(
     hashFile(recipe),
     hashFiles(root, files),
   ]);
+}
+
+/** The files of a build context that may go into its image. */
+export function listBuildFiles(root: string, recipe: string, list = listPath): readonly string[] {
+  const ignored = listDockerIgnored(root);
+  return [root, ...listCopied(recipe, root)]
+    .flatMap(list)
+    .filter((file) => !ignored.some((path) => file === path || file.startsWith(path + sep)));
 }
 
 /** What a Dockerfile copies by name counts even if Git ignores it, such as a compiled program. */

@@ -60,7 +60,8 @@ function readServiceKeys(file: string, variables: Variables): Keys {
   return JSON.parse(JSON.stringify(asMap(services), replace));
 }
 
-function interpolate(text: string, variables: Variables): string {
+/** Replaces variables as the compose tool does. */
+export function interpolate(text: string, variables: Variables): string {
   return text.replaceAll(VARIABLE, (all, bare, braced, operator = '', other = '') => {
     if (all === '$$') return all;
     const value = variables[bare ?? braced];
@@ -146,12 +147,13 @@ function toMount(mount: unknown, folder: string): Mount {
 }
 
 /** From a map, or from a list of `name` or `name=value`. */
-function toMap(value: unknown): Keys {
+export function toMap(value: unknown): Keys {
   const entries = asTexts(value)?.map((text) => /^([^=]*)=?(.*)$/s.exec(text)?.slice(1) ?? []);
   return entries === undefined ? asMap(value) : Object.fromEntries(entries);
 }
 
-function asMap(value: unknown): Keys {
+/** Empty if the value is no map. */
+export function asMap(value: unknown): Keys {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
     ? (value as Keys)
     : {};

@@ -1,0 +1,108 @@
+import { basename, join, relative, resolve } from 'node:path';
+import type { CommandModule } from 'yargs';
+import { forReader } from '../base/command-line.ts';
+import { YamlFile } from '../base/yaml/yaml-file.ts';
+import { formatFlags } from '../contract/run-options.ts';
+import { getTraits } from '../contract/runtime.ts';
+import { RUN_FILES } from '../run/records/folder.ts';
+import type { ShareEntry } from '../share/contents.ts';
+import { shareRun } from '../share/share.ts';
+import { MAX_STORE_MB } from '../share/store/read-store.ts';
+import { TARGET_OPTIONS } from './run/target.ts';
+import { findOrigin, findStore, type NamedOrigin } from './share/find-origin.ts';
+import { print, printJson, printLine } from './terminal/print.ts';
+import { alignColumns } from './terminal/table.ts';
+import { columnsOf } from './terminal/text.ts';
+import {
+  describeOptions,
+  type Flags,
+  introduce,
+  JSON_OPTION,
+  RESULTS_OPTION,
+} from './usage/help.ts';
+
+const MAX_ROWS = 30;
+
+const OPTIONS = {
+  out: {
+    type: 'string',
+    defaultDescription: 'share/<bug or run> in the results folder',
+    describe: 'Folder to write. It replaces only an earlier folder of this command',
+  },
+  system: { ...TARGET_OPTIONS.system, defaultDescription: 'that of the run' },
+  node: {
+    type: 'string',
+    defaultDescription: 'that of the run',
+    describe: 'The command that starts a node, instead of --system',
+  },
+  results: RESULTS_OPTION,
+  json: JSON_OPTION,
+} as const;
+
+type ShareArguments = Flags<typeof OPTIONS> & { readonly bug: string };
+
+export const shareCommand: CommandModule<object, ShareArguments> = {
+  builder: (yargs) =>
+    introduce(yargs, {
+      usage: 'share <bug> [options]',
+      about: `Make a folder for a store's maintainers: the text of an issue, the report, the logs, and up to ${MAX_STORE_MB} MB of the store's files, which repeat the failure with one command. If the run was shrunk, the folder has the simplest run. Local paths and known secrets are removed. Nothing is sent.`,
+      example: ['share', 'stale-read'],
+    })
+      .positional('bug', {
+        type: 'string',
+        demandOption: true,
+        describe: 'Its name, as nightly prints it; or the folder or seed of a run that failed',
+      })
+      .options(describeOptions(OPTIONS)) as never,
+  handler: async (args) => {
+    const origin = findOrigin(args.bug, args, args.results);
+    const folder = args.out ?? join(args.results, 'share', basename(origin.bug ?? origin.original));
+    const { contents, warnings } = await shareRun(origin, findStore(origin, args), resolve(folder));
+    const advice = [...warnings, ...advise(origin, args)];
+    if (args.json) return printJson({ folder, ...contents, advice });
+    printLine(`Wrote ${forReader.path(folder)}`);
+    printEntries('Included', contents.included);
+    printEntries('Changed', contents.changed);
+    printEntries('Left out', contents.leftOut);
+    printEntries('The receiver must supply', contents.needed);
+    for (const line of ['', ...advice]) printLine(line);
+    print(
+      'Nothing was sent. Read the files first: a secret under an ordinary name is not recognized. Then paste issue.md into an issue, and attach the folder as an archive.',
+    );
+  },
+};
+
+function printEntries(title: string, entries: readonly ShareEntry[]): void {
+  if (entries.length === 0) return;
+  const rows = entries.slice(0, MAX_ROWS).map(({ name, note }) => [`  ${name}`, note]);
+  for (const line of ['', `${title}:`, ...alignColumns(rows, columnsOf(process.stdout))])
+    printLine(line);
+  if (entries.length > MAX_ROWS)
+    printLine(`  and ${entries.length - MAX_ROWS} more, which README.md lists`);
+}
+
+/** What would make the report better. */
+function advise(
+  { run, folder, original, rates, release }: NamedOrigin,
+  { system, node }: ShareArguments,
+): readonly string[] {
+  const path = relative('', original) || '.';
+  const words = [
+    forReader.path(path.startsWith('..') ? original : path),
+    ...formatFlags(TARGET_OPTIONS, { system, node }),
+  ];
+  const isDrawn =
+    folder === original &&
+    run.config.faults.length > 0 &&
+    Object(new YamlFile(join(folder, RUN_FILES.scenario)).value).name === 'drawn';
+  const hasRelease =
+    release.commit || release.images.some((image) => !/^splitbrain|\$\{/.test(image));
+  return [
+    isDrawn &&
+      `This run has random faults. For a far better report, first run: ${forReader.command('shrink', ...words)}`,
+    rates.length === 0 &&
+      !getTraits(run.config).isRepeatable &&
+      `No rate was measured. To measure it, run: ${forReader.command('repeat', ...words, '--budget', '10m')}`,
+    !hasRelease && 'The run recorded no release or commit of the store. Add it to issue.md.',
+  ].filter((line) => line !== false);
+}

@@ -1,0 +1,67 @@
+import { appendFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { OLDER_SUFFIX } from '../contract/node-files.ts';
+import { parseObject, readLines } from '../report/records/run-folder.ts';
+import { RUN_FILES } from '../run/records/folder.ts';
+import { REPEAT_COMMAND, type ShareEntry } from './contents.ts';
+import type { Origin } from './origin.ts';
+import type { Redactor } from './privacy/redactor.ts';
+
+const RECORD =
+  /^((scenario|verdict|words|states|source)\.json|(history|observations)\.jsonl|operations\.mjs|nodes\/(senders\.json|.*\.(log|jsonl)))$/;
+const CHUNK_LENGTH = 1_000_000;
+
+/**
+ * Copies the records of a run without secrets and local paths.
+ *
+ * @param target the options that choose the copy of its store
+ * @returns what it has left out
+ */
+export async function copyRun(
+  out: string,
+  { folder, run }: Origin,
+  target: readonly string[],
+  redactor: Redactor,
+): Promise<readonly ShareEntry[]> {
+  const leftOut: ShareEntry[] = [];
+  mkdirSync(join(out, RUN_FILES.nodes), { recursive: true });
+  for (const prefix of ['', 'nodes/'].filter((one) => existsSync(join(folder, one)))) {
+    for (const entry of readdirSync(join(folder, prefix), { withFileTypes: true })) {
+      const name = prefix + entry.name;
+      const kind = name.replace(OLDER_SUFFIX, '');
+      if (entry.isFile() && RECORD.test(kind)) {
+        const isJson = /\.jsonl?$/.test(kind);
+        await copyLines(join(folder, name), join(out, name), (line) =>
+          isJson ? redactor.cleanJson(line) : redactor.cleanRecord(line),
+        );
+      } else if (prefix !== '' || name === 'docker') {
+        leftOut.push({
+          name: `run/${name}`,
+          note: 'it may hold secrets, or details of the machine',
+        });
+      }
+    }
+  }
+  const portable = { ...run, command: REPEAT_COMMAND, target, harness: undefined };
+  writeFileSync(
+    join(out, RUN_FILES.run),
+    `${redactor.cleanJson(JSON.stringify(portable, null, 2))}\n`,
+  );
+  return leftOut;
+}
+
+async function copyLines(from: string, to: string, clean: (line: string) => string): Promise<void> {
+  let chunk = '';
+  let separator = '';
+  await readLines(from, (line) => {
+    chunk += separator + clean(line);
+    separator = '\n';
+    if (chunk.length < CHUNK_LENGTH) return;
+    appendFileSync(to, chunk);
+    chunk = '';
+  });
+  // Readers forgive the last line of a killed run only if it has no end.
+  const isCut =
+    from.endsWith('.jsonl') && parseObject(chunk.slice(chunk.lastIndexOf('\n') + 1)) === null;
+  appendFileSync(to, isCut ? chunk : chunk + separator);
+}

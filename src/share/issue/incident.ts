@@ -1,0 +1,48 @@
+import type { NodeId } from '../../base/network.ts';
+import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import { nameLeaders } from '../../report/data/fault-targets.ts';
+import {
+  addModelWords,
+  operationsOf,
+  type ReportedOperation,
+} from '../../report/data/operations.ts';
+import type { ReportInput } from '../../report/report.ts';
+import { findFailureNs } from '../../report/write.ts';
+
+const MAX_OPERATIONS = 12;
+
+/** A fault that was really injected. */
+export type PlayedFault = FaultRecord & { readonly startNs: number };
+
+/** The records of a run, with when and where it failed. */
+export interface Incident extends ReportInput {
+  readonly atNs: number;
+  /** The node that gave the wrong answer, or failed. Null if the records name none. */
+  readonly node: NodeId | null;
+  /** The operations that contradict each other, in the order of their calls. */
+  readonly operations: readonly ReportedOperation[];
+  readonly wrong: ReportedOperation | undefined;
+  /** The faults that began before the failure, in that order. */
+  readonly faults: readonly PlayedFault[];
+}
+
+/** Finds the failure that a verdict leads with in the records of its run. */
+export function findIncident(input: ReportInput): Incident {
+  const { run, verdict, events, words = new Map() } = input;
+  const { failure, check, clues } = verdict;
+  const atNs = findFailureNs(verdict);
+  const example = failure?.kind === 'answer' ? check?.counterexamples[0] : undefined;
+  const { violatingOperation, namedOperations = [], conflictingOperations = [] } = example ?? {};
+  const all = new Set([violatingOperation, ...namedOperations, ...conflictingOperations]);
+  const shown = [...all].slice(0, MAX_OPERATIONS);
+  const operations = addModelWords(
+    operationsOf(events).filter(({ index }) => shown.includes(index)),
+    words,
+  );
+  const wrong = operations.find(({ index }) => index === violatingOperation);
+  const node = failure && 'node' in failure ? failure.node : (wrong ?? clues?.at(-1))?.node;
+  const faults = nameLeaders(verdict, run.config.system.nodeNames)
+    .filter((one): one is PlayedFault => one.startNs !== null && one.startNs <= atNs)
+    .sort((a, b) => a.startNs - b.startNs);
+  return { ...input, atNs, node: node ?? null, operations, wrong, faults };
+}

@@ -1,0 +1,226 @@
+import { nodeName } from '../../base/network.ts';
+import { getTraits } from '../../contract/runtime.ts';
+import { CULPRIT_PHRASES, describeFrame } from '../../contract/source-line.ts';
+import type { Scenario } from '../../nemesis/scenario/scenario.ts';
+import { keepOwnFrames } from '../../report/brief/own-frames.ts';
+import {
+  countNoun,
+  date,
+  endSentence,
+  joinWords,
+  moment,
+  operationText,
+  shorten,
+} from '../../report/format.ts';
+import type { ReportInput } from '../../report/report.ts';
+import { expectedIn } from '../../report/sections/expected-violation.ts';
+import { systemPhrase } from '../../report/sections/frame.ts';
+import { headline } from '../../report/sections/headline.ts';
+import { describePromise } from '../../run/findings/promise.ts';
+import { REPEAT_COMMAND } from '../contents.ts';
+import type { Rate, Release } from '../origin.ts';
+import { findIncident, type Incident } from './incident.ts';
+import { bullets, code, fence, joinBlocks, prose, section } from './markdown.ts';
+import { describeSteps } from './steps.ts';
+import { mergeTimeline } from './timeline.ts';
+
+/** GitHub takes 65,536 characters. The rest is for what the sender adds. */
+const MAX_LENGTH = 60_000;
+const MAX_TITLE_LENGTH = 150;
+const MAX_QUOTED_LINES = 30;
+
+const RATE_SUBJECTS: Readonly<Record<Rate['of'], string>> = {
+  attached: 'with the attached scenario',
+  other: 'with other scenarios',
+  usual: 'of the usual nightly test',
+};
+
+const PREREQUISITES = {
+  sim: '',
+  processes: ', and what the program itself needs',
+  docker: ', and Docker with Compose on Linux',
+  kubernetes: ', kubectl, and a cluster in which the store runs',
+};
+
+/** What an issue says besides the records of its run. */
+export interface IssueFacts {
+  readonly scenario: Scenario;
+  readonly release: Release;
+  readonly rates: readonly Rate[];
+  readonly isShrunk: boolean;
+  /** Whether the folder lacks something that the receiver must supply. */
+  readonly isIncomplete: boolean;
+}
+
+/** Writes a failed run as the Markdown of an issue on GitHub. The first line is its title. */
+export function formatIssue(input: ReportInput, facts: IssueFacts): string {
+  const incident = findIncident(input);
+  const { run, verdict } = input;
+  const blocks = [
+    `# ${prose(formatTitle(incident, facts))}`,
+    prose(
+      `Found by splitbrain ${run.versions.splitbrain}, which injects faults into a cluster and checks the answers that its clients get.`,
+    ),
+    ...section('Release and settings', bullets(describeRelease(incident, facts.release))),
+    ...section('Expected', prose(describeExpected(incident))),
+    ...section('Seen', ...describeSeen(incident)),
+    ...section(
+      'Steps',
+      ...describeSteps(incident, facts.scenario),
+      facts.isShrunk || incident.faults.length < 2
+        ? ''
+        : 'The failure may need only some of these faults.',
+    ),
+    ...section('How often', bullets(describeRates(incident, facts.rates))),
+    ...section(
+      'Repeat it',
+      `You need Node.js 20.19 or later${PREREQUISITES[run.config.cluster]}. In the attached folder, run:`,
+      fence([REPEAT_COMMAND], 'sh'),
+      facts.isIncomplete
+        ? 'First supply what its `README.md` lists under "What you must supply".'
+        : '',
+      'A run that fails prints `violation`. The folder also has a page that shows this failure (`run/report.html`), all operations, and the full logs.',
+    ),
+    ...section(
+      'What the verdict assumes',
+      bullets((verdict.assumptions ?? []).map(endSentence).map(prose)),
+    ),
+    ...section(
+      'Logs',
+      'Times count from the start of the clients. Lines with `>>>` say what the test did or saw.',
+      '<details><summary>Around the last faults and the failure</summary>',
+      fence(mergeTimeline(incident)),
+      '</details>',
+    ),
+  ];
+  return joinBlocks(blocks, MAX_LENGTH);
+}
+
+function formatTitle({ run, verdict, faults }: Incident, { release }: IssueFacts): string {
+  const [image = '', ...others] = release.images;
+  const isNamed = others.length === 0 && image !== '' && !image.startsWith('splitbrain');
+  const store = isNamed
+    ? image.replaceAll(/^.*\/|@.*/g, '').replace(':', ' ')
+    : run.config.system.name;
+  const kinds = [
+    ...new Set(faults.flatMap(({ kind, strikes }) => strikes?.map(({ how }) => how) ?? kind)),
+  ];
+  const named = kinds.length > 3 ? 'several faults' : joinWords(kinds, 'and').replaceAll('-', ' ');
+  const when = kinds.length === 0 ? 'without any fault' : `after ${named}`;
+  return shorten(`${store}: ${verdict.failure?.name ?? 'violation'} ${when}`, MAX_TITLE_LENGTH);
+}
+
+function describeRelease(
+  { run }: Incident,
+  { images, commit, version }: Release,
+): readonly string[] {
+  const settings = Object.entries(run.config.settings).map(([name, value]) =>
+    code(`${name}=${value}`),
+  );
+  const known = [
+    ...images.map((image) => `Image: ${code(image)}`),
+    ...(commit ? [`Commit of the tested repository: ${code(commit)}`] : []),
+    ...(version ? [`Version, as the nightly test recorded it: ${code(version)}`] : []),
+  ];
+  return [
+    `Store: ${prose(systemPhrase(run))}`,
+    ...(known.length > 0 ? known : ['Release: the run did not record it']),
+    ...(settings.length > 0 ? [`Settings: ${settings.join(', ')}`] : []),
+    prose(`Run: seed ${run.config.seed}, ${date(run.startedAt)}`),
+  ];
+}
+
+function describeExpected({ verdict: { failure, check, advice } }: Incident): string {
+  switch (failure?.kind) {
+    case 'answer': {
+      const { name, unit, isOrder, isLinearizability } = describePromise(check);
+      if (!isOrder) return endSentence(name);
+      const meaning =
+        ' Each takes effect at one moment between its call and its answer, so it sees all that were acknowledged before its call.';
+      return `All ${unit}s are ${name}.${isLinearizability ? meaning : ''}`;
+    }
+    case 'exit':
+      return failure.isAtStart
+        ? 'A node starts again after a fault.'
+        : 'A node keeps running until it is stopped.';
+    case 'outage':
+      return 'The store serves clients while enough nodes run and can reach each other.';
+    case 'log':
+      return 'No node logs a line that reports a broken promise.';
+    default:
+      return (
+        advice?.rule ?? 'The nodes agree with each other, and keep the rules of their protocol.'
+      );
+  }
+}
+
+function describeSeen(incident: Incident): readonly string[] {
+  const { run, verdict, source } = incident;
+  const { failure, story = [], advice } = verdict;
+  const { claim = headline(verdict), proof = '' } = failure?.statement ?? {};
+  const expected = expectedIn(run, verdict);
+  const told = story
+    .slice(-MAX_QUOTED_LINES)
+    .map(
+      ({ atNs, node, text, isWrong }) =>
+        `${moment(atNs).padStart(9)}  ${nodeName(node, run.config.system.nodeNames)} ${text}${isWrong ? '  <- must not happen' : ''}`,
+    );
+  return [
+    prose([claim, proof].filter(Boolean).map(endSentence).join(' ')),
+    fence(tabulateOperations(incident)),
+    fence(failure?.kind === 'exit' ? keepOwnFrames(failure.output).slice(-MAX_QUOTED_LINES) : []),
+    ...(told.length === 0 ? [] : ['What the nodes did before:', fence(told)]),
+    source
+      ? `${prose(`${source.node} ${CULPRIT_PHRASES[source.kind]}`)} at ${code(describeFrame(source))}.`
+      : '',
+    prose(advice?.loop ?? ''),
+    advice?.cause === undefined ? '' : `Probable cause: ${prose(advice.look)}`,
+    expected ? prose(`This is expected with ${expected.option}. ${expected.reason}`) : '',
+  ];
+}
+
+function tabulateOperations({ run, operations, wrong }: Incident): readonly string[] {
+  if (operations.length === 0) return [];
+  const rows = [
+    ['called', 'answered', 'client', 'node', 'key', 'operation'],
+    ...operations.map((one) => {
+      const outcome = {
+        ok: '',
+        fail: ` (failed: ${one.error ?? 'refused'})`,
+        info: ' (outcome unknown)',
+      }[one.outcome];
+      return [
+        moment(one.startNs),
+        one.endNs === null || one.outcome === 'info' ? 'never' : moment(one.endNs),
+        `process ${one.process}`,
+        one.node === null ? 'unknown' : nodeName(one.node, run.config.system.nodeNames),
+        shorten(one.key ?? '-', 40),
+        `${operationText(one)}${outcome}${one === wrong ? '  <- wrong' : ''}`,
+      ];
+    }),
+  ];
+  const measure = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
+  return rows.map((row) =>
+    row
+      .map((cell, column) => cell.padEnd(measure(column)))
+      .join('  ')
+      .trimEnd(),
+  );
+}
+
+function describeRates({ run }: Incident, rates: readonly Rate[]): readonly string[] {
+  const hasVersions = new Set(rates.flatMap(({ version }) => version ?? [])).size > 1;
+  const measured = rates.map(
+    ({ failed, runs, of, version }) =>
+      prose(`It showed in ${failed} of ${countNoun(runs, 'run')} ${RATE_SUBJECTS[of]}`) +
+      (hasVersions && version ? `, on ${code(version)}.` : '.'),
+  );
+  return [
+    getTraits(run.config).isRepeatable
+      ? 'The run is simulated, so it always fails with the same seed, code and version of splitbrain.'
+      : 'Timing varies, so a run can miss it.',
+    ...(measured.length > 0
+      ? measured
+      : [`No rate was measured. ${code(`${REPEAT_COMMAND} --seeds 10`)} tries ten seeds.`]),
+  ];
+}

@@ -1,0 +1,173 @@
+/** Tells what a run did, for a reader who does not know splitbrain. */
+import { workloads } from '../../../workloads/index.ts';
+import { type NodeNames, nodeName } from '../../base/network.ts';
+import { FAULT_TYPES, getFaultType } from '../../nemesis/faults/list.ts';
+import {
+  type ClientsAction,
+  faultActions,
+  type Scenario,
+  type Step,
+} from '../../nemesis/scenario/scenario.ts';
+import type { Target } from '../../nemesis/targets/target.ts';
+import {
+  countNoun,
+  duration,
+  durationOfMs,
+  endSentence,
+  joinWords,
+  moment,
+} from '../../report/format.ts';
+import type { Incident, PlayedFault } from './incident.ts';
+import { bullets, prose } from './markdown.ts';
+
+const MAX_STEPS = 12;
+const TARGETS = {
+  leader: 'the leader',
+  'old-leader': 'the former leader',
+  follower: 'a follower',
+  all: 'all nodes',
+};
+
+/** The blocks of Markdown with the steps: those of a short scenario, or else the last faults. */
+export function describeSteps(incident: Incident, scenario: Scenario): readonly string[] {
+  const isShort =
+    scenario.steps.length <= MAX_STEPS &&
+    !scenario.followsCluster &&
+    !scenario.majorities &&
+    scenario.steps.every(({ action }) => action?.type !== 'repeat');
+  const steps = [
+    ...describeStart(incident),
+    ...(isShort ? describeScenario(incident, scenario) : describePlayed(incident)),
+    `found the failure ${moment(incident.atNs)} after the clients had started`,
+  ];
+  const terms = explainTerms(incident.faults.slice(-MAX_STEPS));
+  return [
+    'The test did this:',
+    steps.map((step, i) => `${i + 1}. ${prose(endSentence(step))}`).join('\n'),
+    ...(terms.length === 0 ? [] : ['What these faults mean:', bullets(terms.map(prose))]),
+  ];
+}
+
+function describeStart({ run: { config } }: Incident): readonly string[] {
+  const { nodes, system, concurrency, rate, keys, workload, cluster } = config;
+  const names = nodes.map((node) => nodeName(node, system.nodeNames));
+  const work = workloads.find(({ name }) => name === workload)?.describe ?? workload;
+  return [
+    `${cluster === 'kubernetes' ? 'connected to' : 'started'} ${countNoun(nodes.length, 'node')}: ${joinWords(names, 'and')}`,
+    `started ${countNoun(concurrency, 'client')}, with up to ${countNoun(rate, 'operation')} per second in total, on ${countNoun(keys, 'key')} at a time. Their workload: ${work}`,
+  ];
+}
+
+function describeScenario(incident: Incident, scenario: Scenario): readonly string[] {
+  const { everyMs, steps } = scenario;
+  const told = steps.flatMap((step) => {
+    const action = describeAction(incident, scenario, step);
+    if (step.action !== undefined && action === null) return [];
+    const parts = [
+      step.waitUntil && `waited until ${step.waitUntil}`,
+      step.waitMs && `waited ${durationOfMs(step.waitMs)}`,
+      action,
+    ].filter(Boolean);
+    const when = step.atMs
+      ? `${durationOfMs(step.atMs)} into the ${everyMs ? 'round' : 'faults'}, `
+      : '';
+    return parts.length === 0 ? [] : when + parts.join(', then ');
+  });
+  if (everyMs === undefined || told.length === 0) return told;
+  return [...told, `began a new round from step 3 every ${durationOfMs(everyMs)}`];
+}
+
+/** Null for a fault that did not happen before the failure. */
+function describeAction(
+  { run, faults }: Incident,
+  scenario: Scenario,
+  { action }: Step,
+): string | null {
+  switch (action?.type) {
+    case 'clients':
+      return describeClients(action, run.config.system.nodeNames);
+    case 'heal': {
+      const kind =
+        faultActions(scenario).find(({ id }) => id === action.what)?.fault.kind ?? action.what;
+      return `ended ${kind === 'all' ? 'all faults' : `the ${kind}`}${action.links ? ' on some links' : ''}`;
+    }
+    case 'fault': {
+      // The id of a record ends with the number of its round.
+      const fault = faults.findLast(({ id }) => [id, id.replace(/\.\d+$/, '')].includes(action.id));
+      if (fault === undefined) return null;
+      return describeFault(
+        fault,
+        action.forMs ? `${action.until ? 'at most ' : ''}${durationOfMs(action.forMs)}` : null,
+      );
+    }
+    default:
+      return null;
+  }
+}
+
+function describeClients(
+  { avoid, only, rate, writers, readers, scouts }: ClientsAction,
+  names: NodeNames,
+): string {
+  const name = (target: Target) =>
+    typeof target === 'string'
+      ? TARGETS[target]
+      : joinWords(
+          ('node' in target ? [target.node] : target.nodes).map((node) => nodeName(node, names)),
+          'and',
+        );
+  const share = (percent: number) => (percent === 100 ? 'all' : `${percent}% of the`);
+  const nodes = `${only ? name(only) : 'all nodes'}${avoid ? ` except ${name(avoid)}` : ''}`;
+  const parts = [
+    `sent requests to ${nodes} from then on`,
+    rate !== undefined && `The rate was ${rate} per second`,
+    writers && `Meanwhile, ${share(writers)} clients only wrote`,
+    readers && `Meanwhile, ${share(readers)} clients only read`,
+    scouts && `Up to ${countNoun(scouts, 'client')} asked only the old and the new leader`,
+  ];
+  return parts.filter(Boolean).join('. ');
+}
+
+function describePlayed({ faults }: Incident): readonly string[] {
+  const earlier = faults.length - MAX_STEPS;
+  return [
+    ...(earlier > 0
+      ? [`injected ${countNoun(earlier, 'earlier fault')}, which the attached page lists`]
+      : []),
+    ...faults.slice(-MAX_STEPS).map((fault) => {
+      const endNs = fault.healingNs ?? fault.endNs;
+      return `at ${moment(fault.startNs)}, ${describeFault(fault, endNs === null ? null : duration(endNs - fault.startNs))}`;
+    }),
+  ];
+}
+
+function describeFault(fault: PlayedFault, length: string | null): string {
+  const { what, strikes = [], hadEffect } = fault;
+  if (strikes.length > 0) return strikes.map((strike) => strike.what).join(', then ');
+  const end = getFaultType(fault).leavesNodes === 'down' ? 'The restart came' : 'That ended';
+  const parts = [
+    what,
+    length && `${end} after ${length}`,
+    hadEffect === false && 'No effect was seen',
+  ];
+  return parts.filter(Boolean).join('. ');
+}
+
+function explainTerms(faults: readonly PlayedFault[]): readonly string[] {
+  const strikes = faults.flatMap(({ strikes = [] }) => strikes);
+  const kinds = [
+    ...faults.filter((one) => !one.strikes).map(({ kind }) => kind),
+    ...strikes.map(({ how }) => how),
+  ];
+  const terms = [...new Set(kinds)].map((kind) => {
+    const type = getFaultType({ kind });
+    return `${kind}: ${type === FAULT_TYPES.own ? 'The attached client has the code of this action.' : type.describe}`;
+  });
+  const points = strikes
+    .slice(-1)
+    .map(
+      ({ point }) =>
+        `at ${point} means that the node was killed when it made this call on this file.`,
+    );
+  return [...terms, ...points];
+}

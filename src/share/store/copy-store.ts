@@ -1,0 +1,139 @@
+/** Writes the cleaned files of a store into the shared folder. */
+import { isUtf8 } from 'node:buffer';
+import { mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { type Document, isPair, parseAllDocuments, visit } from 'yaml';
+import { countNoun } from '../../report/format.ts';
+import type { ShareEntry, ShareFile } from '../contents.ts';
+import type { Redactor } from '../privacy/redactor.ts';
+import { shortenTool } from './add-code.ts';
+import type { Inventory } from './inventory.ts';
+import { type StoreFile, withhold } from './read-store.ts';
+
+const ROLE_NOTES = {
+  plain: 'a file of the store or its client',
+  definition: 'describes the store',
+  compose: 'a compose file',
+  variables: 'the names of its variables, without values',
+  secret: '',
+};
+/** Under other keys of a compose file, the same path is one inside a container. */
+const PATH_KEYS =
+  /^(x-.*|volumes|source|build|context|dockerfile|file|path|include|env_file|label_file)$/;
+
+/**
+ * Copies the files, and notes in the inventory what the receiver must fill in.
+ *
+ * @param startedAt the start of the run, in ISO 8601
+ */
+export function copyStore(
+  out: string,
+  inventory: Inventory,
+  files: readonly StoreFile[],
+  redactor: Redactor,
+  startedAt: string,
+): Pick<ShareFile, 'included' | 'changed'> {
+  const included: ShareEntry[] = [];
+  const changed: ShareEntry[] = [];
+  const copied = new Set<string>();
+  const write = (path: string, content: string | Buffer, mode = 0o644) => {
+    const copy = join(out, inventory.locate(path));
+    mkdirSync(dirname(copy), { recursive: true });
+    writeFileSync(copy, content, { mode });
+    copied.add(path);
+  };
+  for (const file of files) {
+    const { path, role, content } = file;
+    const name = inventory.locate(path);
+    const isText = isUtf8(content) && !content.includes(0);
+    const clean = isText
+      ? Buffer.from(cleanText(file, inventory, redactor))
+      : redactor.cleanBinary(content);
+    if (clean === null) {
+      withhold(inventory, path, 'it holds a secret');
+      continue;
+    }
+    const { mode, mtimeMs } = statSync(path);
+    write(path, clean, mode & 0o100 ? 0o755 : 0o644);
+    if (inventory.files.has(path)) included.push({ name, note: ROLE_NOTES[role] });
+    if (role !== 'definition' && !clean.equals(content))
+      changed.push({ name, note: 'secrets or local paths were replaced' });
+    if (mtimeMs > Date.parse(startedAt)) changed.push({ name, note: 'it is newer than the run' });
+  }
+  for (const [path, text] of inventory.generated) {
+    if (copied.has(path)) continue;
+    write(path, text);
+    included.push({ name: inventory.locate(path), note: 'tells Node how to load the modules' });
+  }
+  for (const [path, own] of inventory.folders) {
+    const name = `${inventory.locate(path)}/`;
+    mkdirSync(join(out, name), { recursive: true });
+    const count = countNoun(own.filter((file) => copied.has(file)).length, 'file');
+    included.push({
+      name,
+      note: `${count}; no hidden files, documents, logs, or files that Git ignores`,
+    });
+  }
+  return { included, changed };
+}
+
+function cleanText(file: StoreFile, inventory: Inventory, redactor: Redactor): string {
+  const { path, role, content } = file;
+  const text = content.toString();
+  const isYaml = role === 'compose' || role === 'definition';
+  // The second pass over YAML is for its comments.
+  const clean = redactor.cleanSource(
+    isYaml ? cleanYaml(file, inventory, redactor) : inventory.relocate(path, text),
+  );
+  for (const name of redactor.listMasked(text, clean)) {
+    if (role === 'compose') inventory.variables.add(name);
+    else
+      inventory.needed.push({
+        name,
+        note: `write its value in place of \${${name}} in ${inventory.locate(path)}`,
+      });
+  }
+  return clean;
+}
+
+/** Changes values one by one, because a placeholder may need quotes. */
+function cleanYaml(
+  { path, role, content }: StoreFile,
+  inventory: Inventory,
+  redactor: Redactor,
+): string {
+  const documents = parseAllDocuments(content.toString(), {
+    schema: 'failsafe',
+    uniqueKeys: false,
+  });
+  const print = () =>
+    documents.map((one) => one.toString({ lineWidth: 0, flowCollectionPadding: false })).join('');
+  const before = print();
+  for (const document of documents) {
+    if (role === 'definition') dropPrivateKeys(document);
+    visit(document, {
+      Scalar: (position, node, parents) => {
+        if (position === 'key' || typeof node.value !== 'string') return;
+        const keys = parents.filter(isPair).map(({ key }) => String(key));
+        const isPath =
+          role === 'definition' ||
+          PATH_KEYS.test(keys.at(-1) ?? '') ||
+          keys.includes('additional_contexts');
+        const text = role === 'definition' ? shortenTool(node.value) : node.value;
+        // The older compose tool cannot read a variable as the default of another one.
+        const clean = redactor.cleanSource(isPath ? inventory.relocate(path, text) : text);
+        if (clean !== node.value) node.value = clean.replaceAll(/\$\{\w+:?-(\$\{\w+\})\}/g, '$1');
+      },
+    });
+  }
+  return print() === before ? content.toString() : print();
+}
+
+/** A run needs no claims, and the receiver has another cluster. */
+function dropPrivateKeys(document: Document): void {
+  document.delete('claims');
+  document.delete('knownBugs');
+  if (!document.has('kubernetes')) return;
+  for (const key of ['context', 'namespace', 'image'])
+    document.setIn(['kubernetes', key], `your-${key}`);
+}

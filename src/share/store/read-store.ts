@@ -1,0 +1,108 @@
+/** Reads the files of a store that may be shared, and learns its secrets from all of them. */
+import { isUtf8 } from 'node:buffer';
+import { readFileSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
+import { parseEnv } from 'node:util';
+import { looksSecret, type Secret } from '../../base/secrets.ts';
+import { findLiteralSecrets, isSecretFile, toVariable } from '../privacy/find-secrets.ts';
+import type { FileRole, Inventory } from './inventory.ts';
+
+/** GitHub takes attachments of up to 25 MB. */
+export const MAX_STORE_MB = 20;
+/** A shorter value of a variable that the store does not use would match by chance. */
+const MIN_UNUSED_LENGTH = 8;
+
+/** A file of the store before it is cleaned. */
+export interface StoreFile {
+  readonly path: string;
+  readonly role: FileRole;
+  readonly content: Buffer;
+}
+
+/** Reads files up to the size limit. It notes in the inventory what it leaves out, and the secrets that it finds. */
+export function readStoreFiles(inventory: Inventory): readonly StoreFile[] {
+  return chooseWithinLimit(inventory).flatMap((path): StoreFile[] => {
+    const role = inventory.files.get(path) ?? 'plain';
+    const content = tryRead(path);
+    if (content === null) {
+      withhold(inventory, path, 'it cannot be read');
+      return [];
+    }
+    const text = isUtf8(content) ? content.toString() : '';
+    const name = basename(path);
+    const hasVariables = role === 'variables' || /^\.env|\.env$/.test(name);
+    const variables = (hasVariables ? Object.entries(parseEnv(text)) : []) as Secret[];
+    inventory.secrets.push(...variables, ...findLiteralSecrets(path, text));
+    if (role === 'variables') {
+      const names = variables.filter(([, value]) => value !== '').map(([variable]) => variable);
+      for (const variable of names) inventory.variables.add(variable);
+      // Compose takes the value of a name without `=` from the environment.
+      const lines = variables.map(([variable, value]) => `${variable}${value === '' ? '=' : ''}\n`);
+      return [{ path, role, content: Buffer.from(lines.join('')) }];
+    }
+    if (role !== 'secret' && !isSecretFile(path, content)) return [{ path, role, content }];
+    if (name === '.env') inventory.leftOut.set(path, 'it may hold secrets');
+    else withhold(inventory, path, 'it holds a secret');
+    const values = hasVariables ? [] : (text.match(/^[^\s"{}]+(?<!:)$/gm) ?? []);
+    const value = text.trim().includes('\n') ? values.join('\n') : text.trim();
+    if (!hasVariables) inventory.secrets.push([toVariable(name), value]);
+    return [];
+  });
+}
+
+/** Notes that the receiver must supply a file or a folder. */
+export function withhold(inventory: Inventory, path: string, reason: string): void {
+  inventory.needed.push({ name: inventory.locate(path), note: `left out, because ${reason}` });
+}
+
+/** The values to mask. As in a run, one that a compose file has is public unless it looks secret. */
+export function listSecrets(
+  { secrets, publicWords }: Inventory,
+  files: readonly StoreFile[],
+): readonly Secret[] {
+  const written = files.filter(({ role }) => role === 'compose' || role === 'definition');
+  const ofShell = (Object.entries(process.env) as Secret[]).filter(
+    (one) => looksSecret(one) && one[1].length >= MIN_UNUSED_LENGTH,
+  );
+  return [...secrets, ...ofShell].filter(
+    ([name, value]) =>
+      value !== '' &&
+      !publicWords.has(value) &&
+      (looksSecret([name, value]) || !written.some(({ content }) => content.includes(value))),
+  );
+}
+
+/** Takes the smallest first, and a folder whole or not at all. */
+function chooseWithinLimit(inventory: Inventory): readonly string[] {
+  const measure = (files: readonly string[]) =>
+    files.reduce((sum, file) => sum + statSync(file).size, 0);
+  const groups = [
+    ...[...inventory.files.keys()].map((path) => [path, [path]] as const),
+    ...inventory.folders,
+  ];
+  const chosen = new Set<string>();
+  let freeBytes = MAX_STORE_MB * 1e6;
+  for (const [path, files] of groups.sort((a, b) => measure(a[1]) - measure(b[1]))) {
+    const bytes = measure(files.filter((file) => !chosen.has(file)));
+    if (bytes > freeBytes) {
+      withhold(
+        inventory,
+        path,
+        `it has ${Math.ceil(bytes / 1e6)} MB, and all files of the store may have ${MAX_STORE_MB} MB`,
+      );
+      inventory.folders.delete(path);
+      continue;
+    }
+    freeBytes -= bytes;
+    for (const file of files) chosen.add(file);
+  }
+  return [...chosen].sort();
+}
+
+function tryRead(path: string): Buffer | null {
+  try {
+    return readFileSync(path);
+  } catch {
+    return null;
+  }
+}
