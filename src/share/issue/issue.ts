@@ -88,7 +88,7 @@ export function formatIssue(input: ReportInput, facts: IssueFacts): string {
     ...section(
       'Logs',
       'Times count from the start of the clients. Lines with `>>>` say what the test did or saw.',
-      '<details><summary>Around the last faults and the failure</summary>',
+      '<details><summary>Selected lines around the last faults and the failure</summary>',
       fence(mergeTimeline(incident)),
       '</details>',
     ),
@@ -107,7 +107,7 @@ function formatTitle({ run, verdict, faults }: Incident, { release }: IssueFacts
   ];
   const named = kinds.length > 3 ? 'several faults' : joinWords(kinds, 'and').replaceAll('-', ' ');
   const when = kinds.length === 0 ? 'without any fault' : `after ${named}`;
-  return shorten(`${store}: ${verdict.failure?.name ?? 'violation'} ${when}`, MAX_TITLE_LENGTH);
+  return shorten(`${store}: ${verdict.failure?.name ?? 'violation'}, ${when}`, MAX_TITLE_LENGTH);
 }
 
 function describeRelease(

@@ -7,7 +7,7 @@ const MAX_TEXT_LENGTH = 800;
 const MAX_LINE_LENGTH = 440;
 const PLAIN_WORD = /^[\p{L}\p{N}(),.;:'"%=+→…/?-]*$/u;
 /** GitHub makes links and emoji of these, although their characters are plain. */
-const SPECIAL_WORD = /:\/\/|www\.|GH-\d|:\S+:|^[-=+]{2,}$/i;
+const SPECIAL_WORD = /:\/\/|www\.|GH-\d|:(?!\d\d:)\S+:|^[-=+]{2,}$/i;
 
 /** A phrase on one line. Words that GitHub would interpret become code, because no escape stops a mention. */
 export function prose(text: string): string {

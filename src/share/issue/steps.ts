@@ -74,7 +74,7 @@ function describeScenario(incident: Incident, scenario: Scenario): readonly stri
     return parts.length === 0 ? [] : when + parts.join(', then ');
   });
   if (everyMs === undefined || told.length === 0) return told;
-  return [...told, `began a new round from step 3 every ${durationOfMs(everyMs)}`];
+  return [...told, `repeated this from step 3, in rounds of ${durationOfMs(everyMs)}`];
 }
 
 /** Null for a fault that did not happen before the failure. */

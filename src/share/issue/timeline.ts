@@ -9,12 +9,10 @@ import type { Incident, PlayedFault } from './incident.ts';
 
 const MAX_FAULTS = 3;
 const MAX_MARKS = 60;
-const MAX_LINES = 120;
+const MAX_LINES = 80;
 const MAX_LENGTH = 30_000;
-/** Of the lines of one node that differ only in their numbers. */
-const MAX_ALIKE = 3;
-/** Errors, and lines of the node that failed, may be this many times further from an event. */
-const PREFERENCE = 8;
+/** Errors, and lines of the node that failed, count this many times as much. */
+const PREFERENCE = 4;
 const MARGIN_NS = 2e9;
 
 /** What splitbrain did or saw. */
@@ -23,7 +21,7 @@ interface Mark {
   readonly text: string;
 }
 
-/** The lines around the failure, and around the last faults of the node that failed. Gaps are marked. */
+/** The lines around the failure, and around the last faults of the node that failed. */
 export function mergeTimeline(incident: Incident): readonly string[] {
   const { atNs, node, faults, records, run, verdict } = incident;
   const name = (id: number) => nodeName(id, run.config.system.nodeNames);
@@ -51,26 +49,26 @@ export function mergeTimeline(incident: Incident): readonly string[] {
     ...deciding.flatMap(listMarks),
     ...lives.filter((one) => one.node === node),
   ];
-  const output = (records?.output ?? []).filter(isNear);
-  const chosen = chooseLines(
-    output,
+  const output = rankLines(
+    records?.output ?? [],
     events.map((one) => one.atNs),
     node,
-  );
-  const lines: string[] = [];
-  let skipped = 0;
-  for (const one of [...marks, ...output, failure].sort(byTime) as (Mark | OutputLine)[]) {
-    if ('node' in one && !chosen.has(one)) {
-      skipped++;
-      continue;
-    }
-    if (skipped > 0) lines.push(`${' '.repeat(11)}(${countNoun(skipped, 'line')} left out)`);
-    skipped = 0;
-    lines.push(
-      `${moment(one.atNs).padStart(9)}  ${'node' in one ? name(one.node) : '>>>'}  ${one.text}`,
-    );
-  }
-  return lines;
+  ).filter(isNear);
+  const kept = takeFirst(output);
+  const chosen = (records?.output ?? []).filter((line) => kept.has(line));
+  const rows: (Mark | OutputLine)[] = [...marks, ...chosen, failure];
+  const skipped = output.length - chosen.length;
+  return [
+    ...rows
+      .sort(byTime)
+      .map(
+        (one) =>
+          `${moment(one.atNs).padStart(9)}  ${'node' in one ? name(one.node) : '>>>'}  ${one.text}`,
+      ),
+    ...(skipped > 0
+      ? [`(The full logs have ${countNoun(skipped, 'more line')} from this time.)`]
+      : []),
+  ];
 }
 
 function listMarks({
@@ -88,30 +86,39 @@ function listMarks({
   ];
 }
 
-/** The lines that are closest to one of these times. */
-function chooseLines(
+/** Sorts lines: rare ones first, and those that are close to one of these times. */
+function rankLines(
   output: readonly OutputLine[],
   timesNs: readonly number[],
   node: number | null,
-): ReadonlySet<OutputLine> {
-  const ranked = output.map((line) => {
+): readonly OutputLine[] {
+  const shapes = output.map(findShape);
+  const counts = new Map<string | undefined, number>();
+  for (const shape of shapes) counts.set(shape, (counts.get(shape) ?? 0) + 1);
+  const ranked = output.map((line, at) => {
     const distanceNs = Math.min(...timesNs.map((atNs) => Math.abs(atNs - line.atNs)));
     const reasons = Number(line.node === node) + Number(isErrorLine(line.text));
-    return { line, rank: distanceNs / PREFERENCE ** reasons };
+    return {
+      line,
+      rank: ((MARGIN_NS + distanceNs) * (counts.get(shapes[at]) ?? 1)) / PREFERENCE ** reasons,
+    };
   });
+  return ranked.sort((a, b) => a.rank - b.rank).map(({ line }) => line);
+}
+
+function takeFirst(ranked: readonly OutputLine[]): ReadonlySet<OutputLine> {
   const chosen = new Set<OutputLine>();
-  const shapes = new Map<string, number>();
   let length = 0;
-  for (const { line } of ranked.sort((a, b) => a.rank - b.rank)) {
-    const shape = `${line.node} ${readMessage(line.text).replaceAll(/\b[\da-f]{8,}\b|\d+/g, '#')}`;
-    const alike = shapes.get(shape) ?? 0;
-    if (alike === MAX_ALIKE) continue;
-    shapes.set(shape, alike + 1);
+  for (const line of ranked.slice(0, MAX_LINES)) {
     length += line.text.length;
-    if (length > MAX_LENGTH || chosen.size === MAX_LINES) break;
-    chosen.add(line);
+    if (length <= MAX_LENGTH) chosen.add(line);
   }
   return chosen;
+}
+
+/** The same for lines that differ only in their numbers. */
+function findShape({ text }: OutputLine): string {
+  return readMessage(text).replaceAll(/\b[\da-f]{8,}\b|\d+/g, '#');
 }
 
 function byTime(a: Mark, b: Mark): number {

@@ -8,7 +8,7 @@ const SECRET_FILE =
 const PRIVATE_KEY = /PRIVATE KEY( BLOCK)?-----(\s|\\[nr])+([A-Za-z\d+/]{20}|Proc-Type)/;
 const CODE_FILE =
   /\.([cm]?[jt]sx?|go|rs|py|rb|java|kt|scala|cs|c|cc|cpp|h|hpp|exs?|erl|clj|php|lua|pl|zig|proto|mod|sum|lock)$/;
-const NAME = String.raw`(?<![\w$-]|\$\{)(?<name>[\w-]{0,60}(?:passw(?:or)?d|passphrase|(?<![a-z])pass|requirepass|masterauth|secret|token|(?:api|access|secret|private)[_-]?key))`;
+const NAME = String.raw`(?<![\w$-]|\$\{)(?<name>[\w-]{0,60}(?:passw(?:or)?d|passphrase|(?<![a-z]|(?:proxy|grpc|cgi)_)pass|requirepass|masterauth|secret|token|(?:api|access|secret|private)[_-]?key))`;
 const VALUE = String.raw`(?:(?<quote>["'\x60])(?<quoted>[^"'\x60\n]+)\k<quote>|(?<plain>[^\s"'\x60,;\]}]+))`;
 /** `password: x`, `requirepass x`, and a flag with its value as the next item of a list. */
 const ASSIGNMENT = new RegExp(

@@ -1,0 +1,220 @@
+import {
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { execa } from 'execa';
+import { expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { packageFolder } from '../../base/package-folder.ts';
+import { bugLine, makeTrials, nightOf } from '../../nightly/testing/nights.ts';
+import { violationRun } from '../../report/testing/bad-runs.ts';
+import type { RunConfig } from '../../run/plan/config.ts';
+import type { ShareFile } from '../../share/contents.ts';
+import { isFile } from '../../systems/find-definition.ts';
+import { command, workInTemporaryFolder } from '../testing/command.ts';
+import { commandHere } from '../testing/command-here.ts';
+
+workInTemporaryFolder();
+
+const read = (file: string) => readFileSync(file, 'utf8');
+const listFiles = (folder: string) =>
+  readdirSync(folder, { recursive: true })
+    .map(String)
+    .filter((name) => isFile(join(folder, name)))
+    .sort();
+
+function write(folder: string, files: Readonly<Record<string, unknown>>): void {
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(
+      join(folder, name),
+      typeof content === 'string' ? content : `${JSON.stringify(content)}\n`,
+    );
+  }
+}
+
+/** Writes the records of a failed run of the store `kv`. */
+function writeRun(folder: string, store: string, change: Partial<RunConfig> = {}): void {
+  const { run, verdict, events } = violationRun({ operations: 600 });
+  const system = {
+    name: 'kv',
+    abilities: [],
+    evidence: [],
+    nodeNames: ['kv1', 'kv2', 'kv3', 'kv4', 'kv5'],
+  };
+  const target = ['--system', resolve(store)];
+  write(folder, {
+    'run.json': {
+      ...run,
+      target,
+      command: `npx splitbrain run ${target.join(' ')}`,
+      config: { ...run.config, cluster: 'docker', system, ...change },
+    },
+    'verdict.json': verdict,
+    'scenario.json': { name: 'drawn', steps: [{ id: 'f1', partition: 'leader' }] },
+    'history.jsonl': events.map((event) => `${JSON.stringify(event)}\n`).join(''),
+    'observations.jsonl': { type: 'start', traceNs: 0 },
+    'docker/compose.json': { services: { kv1: { image: 'kv:1.2' } } },
+  });
+}
+
+async function share(...args: string[]): Promise<ShareFile & { advice: string[] }> {
+  const { stdout, stderr } = await commandHere('share', ...args, '--out', 'out', '--json');
+  expect(stderr).toBe('');
+  return JSON.parse(stdout);
+}
+
+it('a store in containers is copied with all that it names, but without secrets and local paths', async () => {
+  write('.', { 'far/away/kv.conf': 'requirepass hush-conf\n', 'private.txt': 'hush-link' });
+  write('project', {
+    'test/splitbrain.yaml':
+      'name: kv\ncompose: ../compose.yaml\nclient: ../lib/client.js\nknownBugs: { a: hush-tracker }\n',
+    'compose.yaml': `services:
+  kv1:
+    extends: { file: base/compose.yaml, service: kv }
+    image: kv:1.10
+    env_file: kv.vars
+    environment: { DB_PASSWORD: hush-literal, ADMIN: "\${ADMIN}", MODE: 1.10 }
+    volumes: [${resolve('far/away/kv.conf')}:/kv.conf:ro, "\${PWD}/certs:/certs:ro", ./big:/big:ro, /etc/localtime:/etc/localtime:ro]
+secrets:
+  one: { file: one.txt }
+`,
+    'base/compose.yaml': 'services: { kv: { build: ../server } }',
+    'server/Dockerfile': 'COPY . .',
+    'server/main.go': 'package main',
+    '.env': 'ADMIN=hush-dotenv',
+    'kv.vars': 'LICENCE=hush-vars',
+    'one.txt': 'hush-file\n',
+    'certs/ca.pem': 'public',
+    'certs/node.pem': `-----BEGIN PRIVATE KEY-----\nhush${'A'.repeat(40)}\n`,
+    'big/data': '',
+    'lib/client.js': "import 'driver/sub'; import './wire.js'; throw new Error('never loaded');",
+    'lib/wire.js': "new URL('./kv.proto', import.meta.url);",
+    'lib/kv.proto': '',
+    'lib/unused.js': '',
+    'package.json': { name: 'hush-project', type: 'module' },
+    'node_modules/driver/package.json': { name: 'driver', version: '3.1.4' },
+  });
+  truncateSync('project/big/data', 21e6);
+  symlinkSync(resolve('private.txt'), 'project/server/link');
+  writeRun('runs/a', 'project/test');
+  write('runs/a/nodes', {
+    '3.log': `1970-01-01T00:00:12Z login hush-dotenv hush-vars hush-file hush-conf hush-literal at ${resolve('project/lib/wire.js')}\n`,
+    '3-data.tar.gz': 'hush-data',
+  });
+  const { needed, advice } = await share('runs/a');
+
+  const page = read('out/run/report.html');
+  const packed = gunzipSync(Buffer.from(/H4sI[^<]+/.exec(page)?.[0] ?? '', 'base64')).toString();
+  expect(packed).toContain('at store/lib/wire.js');
+  for (const text of [packed, ...listFiles('out').map((name) => read(`out/${name}`))]) {
+    expect(text).not.toMatch(/hush-|hushAAA|test-folder-/);
+  }
+  expect(page.match(/(?<=<a href=")[^#][^"]*/g)).toEqual(['nodes/3.log']);
+  expect(listFiles('out/store').join(' ')).toBe(
+    'base/compose.yaml certs/ca.pem compose.yaml kv.vars lib/client.js lib/kv.proto lib/wire.js package.json server/Dockerfile server/main.go test/splitbrain.yaml',
+  );
+  expect(parse(read('out/store/compose.yaml'), { schema: 'failsafe' }).services.kv1).toMatchObject({
+    environment: { DB_PASSWORD: `\${DB_PASSWORD}`, MODE: '1.10' },
+    volumes: [
+      '../store-2/kv.conf:/kv.conf:ro',
+      './certs:/certs:ro',
+      './big:/big:ro',
+      '/etc/localtime:/etc/localtime:ro',
+    ],
+  });
+  expect(JSON.parse(read('out/package.json')).dependencies.driver).toBe('3.1.4');
+  expect(needed.map(({ name }) => name).join(' ')).toBe(
+    'ADMIN DB_PASSWORD LICENCE store/big store/certs/node.pem store/one.txt REQUIREPASS',
+  );
+  expect(read('out/issue.md')).toMatch(/^# kv 1\.2: .*No rate was measured/s);
+  expect(advice.join()).toMatch(/shrink \S*runs\/a.*repeat \S*runs\/a/);
+  expect(await execa('sh', ['out/repeat.sh'], { reject: false })).toMatchObject({
+    exitCode: 64,
+    stderr: 'Set the variable ADMIN: see README.md.',
+  });
+});
+
+it('a shrunk run is reported by its simplest form, and Kubernetes without the names of the cluster', async () => {
+  write('pods', {
+    'splitbrain.yaml': 'name: kv\nkubernetes: { context: ours, namespace: ours, image: ours }',
+  });
+  writeRun('runs/b', 'pods', { cluster: 'kubernetes' });
+  writeRun('runs/b/shrunk/small', 'pods', { cluster: 'kubernetes', seed: 77 });
+  write('runs/b/shrunk', {
+    'shrunk.json': { run: 'shrunk/small', repeated: { failed: 2, runs: 3 } },
+    'scenario.yaml': 'name: short\n',
+  });
+  for (const name of ['runs/b', 'runs/b/shrunk/small']) {
+    expect(await share(name)).toMatchObject({
+      advice: [],
+      needed: [{ name: 'a Kubernetes cluster' }],
+    });
+    expect(read('out/issue.md')).toMatch(/seed 77.*2 of 3 runs with the attached scenario/s);
+  }
+  expect(read('out/scenario.yaml')).toBe('name: short\n');
+  expect(read('out/store/splitbrain.yaml')).not.toContain('ours');
+});
+
+it('a bug has the commit and the rate of its night', async () => {
+  write('kv', { 'splitbrain.yaml': 'name: kv' });
+  const { night } = nightOf(1, { system: 'kv', commit: 'abc1234', trials: [makeTrials(8, 7)] });
+  write('nights/night-1', {
+    'night.json': night,
+    'failures.jsonl': { ...bugLine(5, 'stale read'), run: 'one' },
+  });
+  writeRun('nights/night-1/one', 'kv');
+  for (const name of ['stale-read', 'nights/night-1/one']) {
+    await share(name, '--results', 'nights');
+    expect(read('out/issue.md')).toMatch(/`abc1234`.*1 of 8 runs of the usual/s);
+  }
+  const fail = () => commandHere('share', 'stale-read', '--results', 'nights');
+  rmSync('kv', { recursive: true });
+  expect(await fail()).toMatchObject({ exitCode: 64, stderr: expect.stringContaining('--system') });
+  rmSync('nights/night-1/one/history.jsonl');
+  expect(await fail()).toMatchObject({
+    exitCode: 64,
+    stderr: expect.stringContaining('repeat stale-read'),
+  });
+});
+
+it('the folder repeats the failure of a program elsewhere, with its own splitbrain', async () => {
+  write('program', {
+    'answers.mjs': 'export const value = -1;',
+    'node.mjs': `import { createInterface } from 'node:readline';
+import { value } from './answers.mjs';
+createInterface({ input: process.stdin }).on('line', (line) => {
+  const { src, dest, body } = JSON.parse(line);
+  const answer = /^(init|read|write|cas)$/.test(body.type) ? { type: body.type + '_ok', value } : { type: 'error', code: 10 };
+  console.log(JSON.stringify({ src: dest, dest: src, body: { ...answer, in_reply_to: body.msg_id } }));
+});`,
+  });
+  const run = await command(
+    'run',
+    '--node',
+    'program/node.mjs',
+    ...'--seed 3 --nodes 1 --faults none --duration 10s --rate 5 --concurrency 1'.split(' '),
+  );
+  expect(run.exitCode).toBe(1);
+  await share('3');
+  rmSync('program', { recursive: true });
+  renameSync('out', 'moved');
+  // This stands in for npm, which needs a registry.
+  write('moved/node_modules', { '.package-lock.json': {} });
+  await execa('tar', ['-xzf', 'splitbrain.tgz'], { cwd: 'moved' });
+  symlinkSync(join(packageFolder(), 'node_modules'), 'moved/package/node_modules');
+  renameSync('moved/package', 'moved/node_modules/splitbrain');
+  const again = await execa('sh', ['moved/repeat.sh', '--json'], { reject: false });
+  expect(again.exitCode, again.stderr).toBe(1);
+  expect(JSON.parse(again.stdout).sentence).toBe(
+    JSON.parse(read('moved/run/verdict.json')).sentence,
+  );
+});

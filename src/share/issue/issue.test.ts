@@ -1,0 +1,137 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { randomCases } from '../../../checker/testing/random-cases.ts';
+import type { Scenario } from '../../nemesis/scenario/scenario.ts';
+import { NO_RECORDS } from '../../report/records/node-records.ts';
+import { violationRun } from '../../report/testing/bad-runs.ts';
+import { upgradeVerdict } from '../../run/findings/stored-findings.ts';
+import { formatIssue, type IssueFacts } from './issue.ts';
+
+const STORED = violationRun({ operations: 600 });
+const RUN = { ...STORED, verdict: upgradeVerdict(STORED.verdict, STORED.run.config) };
+const DRAWN: Scenario = { name: 'drawn', steps: [], expect: [], followsCluster: true };
+const FACTS: IssueFacts = {
+  scenario: DRAWN,
+  release: { images: [] },
+  rates: [],
+  isShrunk: false,
+  isIncomplete: false,
+};
+
+/** An issue in which all that comes from a store is this text. */
+function formatWith(text: string, times = 1): string {
+  const { run, verdict, events } = RUN;
+  const many = <T>(value: T) => Array.from({ length: times }, () => value);
+  const system = { ...run.config.system, name: text, nodeNames: [text, text, text] };
+  const lines = many({ atNs: 12e9, node: 3, text });
+  return formatIssue(
+    {
+      ...RUN,
+      run: {
+        ...run,
+        config: { ...run.config, system, workload: text, settings: { [text]: text } },
+      },
+      events: events.map((event) => ({ ...event, key: text })),
+      records: { ...NO_RECORDS, output: lines },
+      verdict: {
+        ...verdict,
+        failure: { kind: 'answer', name: text, statement: { claim: text, proof: text } },
+        faults: verdict.faults.flatMap((fault) => many({ ...fault, what: text, kind: text })),
+        assumptions: many(text),
+        story: lines,
+      },
+    },
+    { ...FACTS, release: { images: [text], commit: text, version: text } },
+  );
+}
+
+/** What remains outside of code, by the rules of CommonMark. */
+function dropCode(markdown: string): string {
+  return markdown
+    .replaceAll(/^(`{3,})\w+\n[\s\S]*?^ {0,3}\1`* *$/gm, '')
+    .replaceAll(/(?<![`\\])(`+)(?!`).*?(?<!`)\1(?!`)/g, 'code');
+}
+
+const cases = randomCases(2500, 1);
+const PIECES = [
+  '`',
+  '```',
+  '\n',
+  '\r',
+  ' ',
+  '\t',
+  '~~~',
+  '\\',
+  '@team',
+  '#12',
+  'GH-1',
+  '<b>',
+  '</details>',
+  '&#64;',
+  '![a](b)',
+  'https://example.com',
+  ':smile:',
+  '$',
+  '|',
+  '*',
+  '_',
+  '\u001b[31m',
+  '\u202e',
+  '\0',
+  'word',
+];
+
+it(`text from a store stays text: ${cases.title}`, () => {
+  const piece = fc.oneof(fc.constantFrom(...PIECES), fc.string({ unit: 'binary', maxLength: 2 }));
+  const property = fc.property(fc.array(piece), (pieces) => {
+    const issue = formatWith(pieces.join(''));
+    expect(issue.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Cs}\p{Bidi_Control}]/u);
+    const outside = dropCode(issue);
+    expect(outside.match(/^#+ /gm)).toHaveLength(9);
+    const rest = outside
+      .replaceAll(/^(#+|\*) /gm, '')
+      .replace(/^<details><summary>[\w ]+<\/summary>\s+<\/details>$/m, '');
+    expect(rest).not.toMatch(/[`@#<>&[\]\\$|*_~]|:\/\/|GH-1|:smile:/);
+  });
+  fc.assert(property, cases);
+});
+
+it('an issue fits the limit of GitHub, and keeps its fences', () => {
+  const issue = formatWith('@ ` '.repeat(500), 100);
+  expect(issue.length).toBeLessThanOrEqual(60_000);
+  expect(dropCode(issue)).not.toMatch(/[`@]/);
+});
+
+it('a rare line of the node that failed is kept among many common ones, between fault and failure', () => {
+  const output = Array.from({ length: 1000 }, (_, i) => ({
+    atNs: 11e9 + i * 2e6,
+    node: 3,
+    text: i === 500 ? 'skipping the snapshot' : `request ${i} is slow`,
+  }));
+  const issue = formatIssue({ ...RUN, records: { ...NO_RECORDS, output } }, FACTS);
+  expect(issue).toMatch(
+    /11.000 s {2}>>> {2}isolated n3.*12.000 s {2}n3 {2}skipping the snapshot.*FAILURE.*920 more lines/s,
+  );
+  expect(issue).toMatch(/ n3 .* read → .*<- wrong/);
+});
+
+it('the steps of a short scenario include what the clients did', () => {
+  const steps: Scenario['steps'] = [
+    { action: { type: 'clients', avoid: { node: 3 }, writers: 100 } },
+    {
+      atMs: 2000,
+      action: { type: 'fault', id: 'f1', forMs: 5000, fault: { kind: 'pause', target: 'leader' } },
+    },
+    { waitUntil: 'a node leads' },
+  ];
+  const issue = formatIssue(RUN, {
+    ...FACTS,
+    scenario: { name: 'short', steps, expect: [], everyMs: 9000 },
+  });
+  expect(issue.match(/^[3-6]\. .*/gm)).toEqual([
+    '3. Sent requests to all nodes except n3 from then on. Meanwhile, all clients only wrote.',
+    '4. 2 s into the round, isolated n3 (leader). That ended after 5 s.',
+    '5. Waited until a node leads.',
+    '6. Repeated this from step 3, in rounds of 9 s.',
+  ]);
+});
