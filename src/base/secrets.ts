@@ -78,7 +78,8 @@ export function maskKnownSecrets(text: string): string {
   return knownMask(text);
 }
 
-function listVariables(): Secret[] {
+/** The environment of this process. */
+export function listVariables(): Secret[] {
   return Object.entries(process.env).map(([name, value = '']) => [name, value]);
 }
 

@@ -98,15 +98,15 @@ export function formatIssue(input: ReportInput, facts: IssueFacts): string {
 
 function formatTitle({ run, verdict, faults }: Incident, { release }: IssueFacts): string {
   const [image = '', ...others] = release.images;
-  const isNamed = others.length === 0 && image !== '' && !image.startsWith('splitbrain');
-  const store = isNamed
-    ? image.replaceAll(/^.*\/|@.*/g, '').replace(':', ' ')
-    : run.config.system.name;
+  const { name } = run.config.system;
+  const [program = '', tag] = image.replaceAll(/^.*\/|@.*/g, '').split(':');
+  // An image such as node:24 only runs the store.
+  const store = others.length === 0 && tag && name.startsWith(program) ? `${program} ${tag}` : name;
   const kinds = [
     ...new Set(faults.flatMap(({ kind, strikes }) => strikes?.map(({ how }) => how) ?? kind)),
   ];
   const named = kinds.length > 3 ? 'several faults' : joinWords(kinds, 'and').replaceAll('-', ' ');
-  const when = kinds.length === 0 ? 'without any fault' : `after ${named}`;
+  const when = kinds.length === 0 ? 'before any fault' : `after ${named}`;
   return shorten(`${store}: ${verdict.failure?.name ?? 'violation'}, ${when}`, MAX_TITLE_LENGTH);
 }
 

@@ -136,7 +136,7 @@ function describePlayed({ faults }: Incident): readonly string[] {
       : []),
     ...faults.slice(-MAX_STEPS).map((fault) => {
       const endNs = fault.healingNs ?? fault.endNs;
-      return `at ${moment(fault.startNs)}, ${describeFault(fault, endNs === null ? null : duration(endNs - fault.startNs))}`;
+      return `at ${moment(fault.strikes?.[0]?.startNs ?? fault.startNs)}, ${describeFault(fault, endNs === null ? null : duration(endNs - fault.startNs))}`;
     }),
   ];
 }
@@ -167,7 +167,7 @@ function explainTerms(faults: readonly PlayedFault[]): readonly string[] {
     .slice(-1)
     .map(
       ({ point }) =>
-        `at ${point} means that the node was killed when it made this call on this file.`,
+        `A point such as ${point} names a call and its file. The node was killed at that call.`,
     );
   return [...terms, ...points];
 }

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { basename, delimiter, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { build, type PluginBuild } from 'esbuild';
-import { looksSecret } from '../../base/secrets.ts';
+import { listVariables, looksSecret } from '../../base/secrets.ts';
 import { parseObject } from '../../report/records/run-folder.ts';
 import { isFile, listFoldersUpward } from '../../systems/find-definition.ts';
 import { splitWords } from '../../systems/maelstrom/program-definition.ts';
@@ -116,7 +116,7 @@ function addSurroundings(inventory: Inventory, module: string): void {
     if (isFile(resolve(folder, name))) inventory.add(inventory.follow(module, name));
   }
   for (const name of text.match(/(?<=process\.env\.)\w+/g) ?? []) {
-    const value = process.env[name] ?? '';
+    const value = new Map(listVariables()).get(name) ?? '';
     if (!looksSecret([name, value])) continue;
     inventory.secrets.push([name, value]);
     inventory.needed.push({ name, note: `a variable that ${basename(module)} reads` });

@@ -3,7 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parseEnv } from 'node:util';
-import { looksSecret, type Secret } from '../../base/secrets.ts';
+import { listVariables, looksSecret, type Secret } from '../../base/secrets.ts';
 import { findLiteralSecrets, isSecretFile, toVariable } from '../privacy/find-secrets.ts';
 import type { FileRole, Inventory } from './inventory.ts';
 
@@ -61,7 +61,7 @@ export function listSecrets(
   files: readonly StoreFile[],
 ): readonly Secret[] {
   const written = files.filter(({ role }) => role === 'compose' || role === 'definition');
-  const ofShell = (Object.entries(process.env) as Secret[]).filter(
+  const ofShell = listVariables().filter(
     (one) => looksSecret(one) && one[1].length >= MIN_UNUSED_LENGTH,
   );
   return [...secrets, ...ofShell].filter(
