@@ -32,7 +32,7 @@ export function describeSimplest(simplest: SimplestRun, isShown: boolean): Html 
 }
 
 /** How many faults it takes, and how many are not needed. */
-export function needText({ faults, isMinimal, repeated, done: injected }: SimplestRun): string {
+function needText({ faults, isMinimal, repeated, done: injected }: SimplestRun): string {
   // A run that no seed repeats plays its faults in rounds.
   const done = repeated === undefined ? injected.length : faults.left;
   const others = faults.before - faults.left;
