@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { parseDurationMs } from '../base/duration.ts';
 import { messageOf, UsageError } from '../base/errors.ts';
+import { getTraits } from '../contract/runtime.ts';
 import { addRepeats } from '../nightly/night-folder.ts';
 import { type RepeatOutcome, repeatFailure } from '../nightly/repeat/repeat.ts';
 import { onlyThisVersion } from '../nightly/repeat/subject.ts';
@@ -28,7 +29,7 @@ import {
 
 const BUDGET = '30m';
 /** The answer is known by then, so nobody should have to wait long. */
-const MEASURE_MS = 60_000;
+const MEASURE_MS = { simulated: 60_000, real: 300_000 };
 
 const OPTIONS = {
   bisect: {
@@ -44,7 +45,7 @@ const OPTIONS = {
   },
   budget: {
     type: 'string',
-    defaultDescription: `${BUDGET}, or a minute more to measure the rate of a bug that has shown`,
+    defaultDescription: `${BUDGET}, or up to 5m more to measure the rate of a bug that has shown (1m in the simulator)`,
     describe: 'Real time for all runs together, at most',
   },
   ...STORE_FLAGS,
@@ -157,7 +158,12 @@ async function repeat(
     jobs,
     clusters: await countClusters(args, system, source),
     budgetMs,
-    measureMs: args.bisect || args.debug ? 0 : args.budget === undefined ? MEASURE_MS : budgetMs,
+    measureMs:
+      args.bisect || args.debug
+        ? 0
+        : args.budget === undefined
+          ? MEASURE_MS[getTraits(system).hasVirtualTime ? 'simulated' : 'real']
+          : budgetMs,
     systems: [fitted],
     claims: store.claims,
     stop: interrupt.stop,

@@ -168,6 +168,9 @@ function printOutcome(args: RunArguments, done: FinishedRun, repeat: string): vo
     }
     for (const line of describeRules([verdict])) print(line);
     printLine(`  repeat      ${repeat}`);
+    if (verdict.sites !== undefined && expected === undefined) {
+      printLine(`  shrink      ${forReader.command('shrink', forReader.path(outcome.folder))}`);
+    }
   }
   printLine(`  report      ${forReader.path(report)}`);
 }

@@ -3,9 +3,11 @@ import type { Argv, CommandModule } from 'yargs';
 import { forFile } from '../base/command-line.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { getTraits } from '../contract/runtime.ts';
+import { enterSearch, findSign } from '../nightly/bugs/enter-search.ts';
+import { Journal } from '../nightly/journal.ts';
+import { readNightFolder } from '../nightly/night-folder.ts';
 import { PLAYED_BUDGET_MS } from '../nightly/runs/shrink-played.ts';
 import { RUN_FILES, readRunFile } from '../run/records/folder.ts';
-import { findRun } from '../run/records/list.ts';
 import type { RunFile } from '../run/records/results.ts';
 import { readFailure } from '../run/shrink/played/read-failure.ts';
 import { countClusters, NIGHTLY_OPTIONS } from './nightly/options.ts';
@@ -19,7 +21,9 @@ import {
   type TargetArguments,
   targetWords,
 } from './run/target.ts';
+import { findExample, findInLastNight } from './shrink/find-example.ts';
 import { shrinkAndShow } from './shrink/shrink-and-show.ts';
+import { tell } from './terminal/print.ts';
 import { describeOptions, introduce, OPEN_OPTION, RESULTS_OPTION } from './usage/help.ts';
 
 /** The arguments of `shrink`. */
@@ -42,7 +46,7 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
       .positional('run', {
         type: 'string',
         describe:
-          'Folder of the run, or its seed; if several runs had this seed, the latest (default: the latest run)',
+          'Name of a bug, or the folder or seed of a run; if several runs had this seed, the latest (default: the latest run)',
       })
       .options(
         describeOptions({
@@ -63,7 +67,7 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
         }),
       ) as unknown as Argv<ShrinkArguments>,
   handler: async (args) => {
-    const folder = findRun(args.run, args.results);
+    const folder = findExample(args.run, args.results);
     const budgetMs =
       args.budget === undefined ? undefined : parseDurationMs(args.budget, '--budget');
     const { scenario, verdict } = await readFailure(folder);
@@ -81,18 +85,36 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
     const target = targetWords(own, forFile.path);
     const simplest = getTraits(system).isRepeatable
       ? await shrinkFailure({ folder, plan, verdict, target, startedAt: new Date() }, budgetMs)
-      : (
-          await shrinkAndShow({
-            folder,
-            system,
-            source,
-            clusters,
-            budgetMs: budgetMs ?? PLAYED_BUDGET_MS,
-          })
-        ).simplest;
+      : await shrinkForBug(
+          { folder, system, source, clusters, budgetMs: budgetMs ?? PLAYED_BUDGET_MS },
+          args.run ?? '',
+          own,
+        );
     if (args.open) await openPage(join(simplest?.folder ?? folder, RUN_FILES.report));
   },
 };
+
+/** Shrinks a run that no seed repeats. If the last night has made it, its bug gets the result. */
+async function shrinkForBug(
+  request: Parameters<typeof shrinkAndShow>[0],
+  name: string,
+  own: TargetArguments,
+) {
+  const { folder } = request;
+  const failure = await findInLastNight(folder, name, own).then((one) =>
+    one ? findSign(one, one.ledger.bugs) : undefined,
+  );
+  const outcome = await shrinkAndShow({ ...request, failure });
+  // A night may have begun meanwhile.
+  const example = await findInLastNight(folder, name, own);
+  if (example !== null) enterSearch(new Journal(example.last, example.before), example, outcome);
+  else if (outcome.simplest !== null && readNightFolder(join(folder, '..')) !== null) {
+    tell(
+      'The bug does not get this scenario: its night is not over, another has followed, or the store has changed.',
+    );
+  }
+  return outcome.simplest;
+}
 
 /** Another build of the program gets the same network as the run had. */
 function withLatency(args: TargetArguments, run: RunFile): TargetArguments {

@@ -79,7 +79,13 @@ export class Budget {
     const startMs = performance.now();
     const result = await this.work(share, run);
     const tookMs = performance.now() - startMs - this.#findExtraMs(cluster, durationMs);
-    this.#neededMs[cluster] = Math.max(tookMs, REMEMBERED * (this.#neededMs[cluster] ?? 0));
+    // A run may be short, or end at its violation, and the next one may not.
+    const leastMs = getTraits({ cluster }).hasVirtualTime ? 0 : this.#durationMs;
+    this.#neededMs[cluster] = Math.max(
+      tookMs,
+      leastMs,
+      REMEMBERED * (this.#neededMs[cluster] ?? 0),
+    );
     return result;
   }
 

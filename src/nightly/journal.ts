@@ -112,11 +112,11 @@ export class Journal {
     this.update({ running, studies: [...this.#night.studies, study] });
   }
 
-  /** The folder in which tonight has kept the violation of this job; null if there is none. */
-  findKeptRun(job: Job): string | null {
+  /** The violation of this job, if tonight has kept its folder. */
+  findKept(job: Job): FailureLine | undefined {
     const isKept = (line: FailureLine) =>
       line.verdict === 'violation' && line.run !== null && seedKey(line) === seedKey(job);
-    return this.#failures.findLast(isKept)?.run ?? null;
+    return this.#failures.findLast(isKept);
   }
 
   /** Whether no valid run of this claim was kept tonight. */

@@ -6,8 +6,9 @@ import { wordVerdict } from '../run/findings/wording.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { Stop } from '../run/stop.ts';
 import { Budget } from './budget.ts';
+import { enterSearch, findSign } from './bugs/enter-search.ts';
 import { readReproducers, restoreClaim } from './bugs/reproducers.ts';
-import { assessBug } from './bugs/standing.ts';
+import { assessBug, type Standing } from './bugs/standing.ts';
 import { type Claim, conditionsOf } from './claims/claim.ts';
 import { type Coverage, listDrawnKinds, planCoverage } from './claims/coverage.ts';
 import { Journal } from './journal.ts';
@@ -25,6 +26,7 @@ import {
 import { makePage, type Promises, recordResult, type WrittenPage, writeIndex } from './page.ts';
 import { nextJob } from './plan.ts';
 import {
+  type FailureLine,
   findScenarioId,
   type Job,
   type Ledger,
@@ -34,7 +36,8 @@ import {
 } from './records.ts';
 import { isMachineError, Obstacles } from './runs/obstacles.ts';
 import { recoverRuns } from './runs/run-in-folder.ts';
-import { Runner, type RunnerRequest } from './runs/runner.ts';
+import { type Lane, Runner, type RunnerRequest } from './runs/runner.ts';
+import { PLAYED_BUDGET_MS, shrinkPlayed } from './runs/shrink-played.ts';
 import { isNightOf, recordStore, type StoreIdentity } from './store-identity.ts';
 
 /** Everything that a night needs to start. */
@@ -60,6 +63,8 @@ export interface NightRequest
   readonly mayStretch?: boolean;
   /** Called first. A night that is continued has runs already. */
   readonly onBegin: (night: StoredNight) => void;
+  /** Called when a search for the short scenario of a bug begins, which takes minutes. */
+  readonly onSearch?: (bug: string) => void;
   readonly onRun: (job: Job, claim: Claim, result: RunResult) => void;
 }
 
@@ -70,7 +75,7 @@ export interface NightOutcome extends WrittenPage {
 
 /** After so many errors of new seeds in a row, no more runs are tried in the same lane. */
 const MAX_ERRORS = 5;
-/** The longest search for the simplest run with a violation. */
+/** The longest search for the simplest run with a violation in the simulator. */
 const SHRINK_MS = 60_000;
 /** No such search takes more than this part of a short night. */
 const SHRINK_SHARE = 0.25;
@@ -149,6 +154,8 @@ class Night {
   readonly #obstacles: Obstacles;
   /** For each runtime: the time of all its runs, and of those for bugs. */
   readonly #times = new Map<Job['cluster'], { allMs: number; bugMs: number }>();
+  /** How many new seeds in a row have ended with an error. */
+  readonly #errors = new Map<Lane, number>();
   /** Runs that were in progress when the night was interrupted. */
   #interrupted: readonly Job[];
   /** Set when the user stops the night, or when it fails. */
@@ -183,10 +190,7 @@ class Night {
 
   async run(): Promise<NightOutcome> {
     await this.#recover();
-    const { lanes } = this.#runner;
-    const work = (cluster: Job['cluster']) =>
-      this.#work(cluster).catch((error) => this.#fail(error));
-    await Promise.all(lanes.map(work));
+    await this.#runner.schedule((lane) => this.#begin(lane));
     await this.#runner.close();
     if (!this.#end.stopped)
       this.#journal.update({ endedAt: new Date().toISOString(), ...this.#budget.spent });
@@ -197,7 +201,8 @@ class Night {
   async #recover(): Promise<void> {
     const violations = await recoverRuns(this.#journal.folder, this.#request.systems);
     for (const job of this.#interrupted) {
-      const found = getTraits(job).isRepeatable ? undefined : violations.get(job.seed);
+      const found =
+        getTraits(job).isRepeatable || job.why === 'study' ? undefined : violations.get(job.seed);
       const claim = this.#claimOf(job);
       if (found === undefined || claim === undefined) continue;
       this.#interrupted = this.#interrupted.filter((one) => one !== job);
@@ -205,19 +210,32 @@ class Night {
     }
   }
 
-  /** Makes one run after another in one lane. */
-  async #work(cluster: Job['cluster']): Promise<void> {
-    let errors = 0;
-    while (errors < MAX_ERRORS && !this.#end.stopped) {
-      const job = this.#budget.hasTimeFor(cluster) ? this.#next(cluster) : null;
-      if (job === null) return;
-      const result = await this.#make(job);
-      if (!isMachineError(result)) errors = 0;
-      else if (job.why !== 'failed before' && findScenarioId(job) === undefined) errors++;
-      // Seeds that failed run again at once.
-      const isUrgent = result?.verdict === 'violation' || job.why === 'failed before';
-      if (!isUrgent && !this.#isMain(cluster)) await this.#budget.pause(cluster, this.#end);
+  #begin(lane: Lane): Promise<void> | null {
+    const isOpen = (this.#errors.get(lane) ?? 0) < MAX_ERRORS && !this.#end.stopped;
+    try {
+      const job = isOpen && this.#budget.hasTimeFor(lane.cluster) ? this.#next(lane.cluster) : null;
+      return job && this.#work(job, lane).catch((error) => this.#fail(error));
+    } catch (error) {
+      this.#fail(error);
+      return null;
     }
+  }
+
+  async #work(job: Job, lane: Lane): Promise<void> {
+    const result = await this.#make(job);
+    if (!isMachineError(result)) this.#errors.delete(lane);
+    else if (job.why !== 'failed before' && findScenarioId(job) === undefined) {
+      this.#errors.set(lane, (this.#errors.get(lane) ?? 0) + 1);
+    }
+    // Seeds that failed run again at once.
+    const isUrgent = result?.verdict === 'violation' || job.why === 'failed before';
+    if (!isUrgent && !this.#isMain(job.cluster)) await this.#budget.pause(job.cluster, this.#end);
+  }
+
+  #assessBugs(): readonly Standing[] {
+    const { stored, ledger } = this.#journal;
+    const lineage = new Lineage(ledger, stored.night, this.#request.findAncestry);
+    return ledger.bugs.map((bug) => assessBug(bug, ledger, lineage));
   }
 
   #next(cluster: Job['cluster']): Job | null {
@@ -227,11 +245,10 @@ class Night {
       return again;
     }
     const { stored, ledger } = this.#journal;
-    const lineage = new Lineage(ledger, stored.night, this.#request.findAncestry);
     const { allMs = 0, bugMs = 0 } = this.#times.get(cluster) ?? {};
     const next = nextJob({
       claims: this.#coverage.claims.get(cluster) ?? [],
-      bugs: ledger.bugs.map((bug) => assessBug(bug, ledger, lineage)),
+      bugs: this.#assessBugs(),
       errors: ledger.errors,
       evidence: ledger.evidence,
       current: stored,
@@ -241,7 +258,7 @@ class Night {
     });
     if (next === null) return null;
     const { wanted, ...job } = { durationMs: this.#chooseLengthMs(next), ...next };
-    const isRepeated = next.durationMs !== undefined;
+    const isRepeated = next.durationMs !== undefined && next.bug === undefined;
     if (isRepeated && !this.#budget.hasTimeFor(cluster, job.durationMs)) return null;
     const claim = this.#claimOf(job);
     const system = this.#request.systems.find((one) => one.cluster === cluster);
@@ -266,12 +283,14 @@ class Night {
     const lanes = this.#runner.lanes.filter((one) => one === job.cluster);
     const share = this.#isMain(job.cluster) ? 1 / lanes.length : 0;
     const startMs = performance.now();
-    const kept = job.why === 'study' ? this.#journal.findKeptRun(job) : null;
+    const kept = job.why === 'study' ? (this.#journal.findKept(job) ?? null) : null;
     const result = kept === null ? await this.#runJob(job, claim, share) : null;
     // A run that was interrupted stays in the journal, and is made again when the night continues.
     if (result === null && kept === null) return null;
-    const failed = result?.verdict === 'violation' ? result.run : kept;
-    await this.#budget.work(share, () => this.#study(job, claim, failed));
+    const failed = result?.verdict === 'violation' ? result.run : (kept?.run ?? null);
+    await this.#budget.work(share, () =>
+      kept && job.bug ? this.#search(job.bug, kept, claim) : this.#study(job, claim, failed),
+    );
     const times = this.#times.get(job.cluster) ?? { allMs: 0, bugMs: 0 };
     const tookMs = performance.now() - startMs;
     times.allMs += tookMs;
@@ -291,7 +310,7 @@ class Night {
     const result = await this.#budget.measure(
       job.cluster,
       share,
-      () => this.#runner.run(job, claim, wanted, true),
+      () => this.#runner.run(job, claim, wanted, this.#mayWindDown(job)),
       job.durationMs,
     );
     if (result === null) return null;
@@ -304,7 +323,7 @@ class Night {
 
   /**
    * Keeps the scenario of a failed run for its bug. In the simulator, it also looks for the simplest
-   * run. Elsewhere that would take most of the night, and the first run of a bug is enough.
+   * run.
    *
    * @param run the folder of that run; null if it had no violation, or was not kept
    */
@@ -326,6 +345,39 @@ class Night {
       reproducers: run !== null ? readReproducers(join(this.#journal.folder, run), origin) : [],
       ...(simplest && { simplest }),
     });
+  }
+
+  /** Shrinks a run that no seed repeats, in the lane of its job. */
+  async #search(bug: string, line: FailureLine, claim: Claim): Promise<void> {
+    const { systems, budgetMs, onSearch } = this.#request;
+    const example = { bug, line, claim };
+    onSearch?.(bug);
+    const outcome = await shrinkPlayed({
+      folder: join(this.#journal.folder, line.run ?? ''),
+      system: systems.find(({ cluster }) => cluster === line.cluster) ?? systems[0],
+      runner: this.#runner,
+      lanes: [line.cluster],
+      budgetMs: Math.min(PLAYED_BUDGET_MS, BUG_SHARE * budgetMs, this.#budget.leftMs),
+      failure: findSign(example, this.#journal.ledger.bugs),
+    });
+    this.#journal.update(this.#budget.spent);
+    // A search that was interrupted without a result begins again when the night continues.
+    const isWorthless = outcome.simplest === null && outcome.others.length === 0;
+    if (!(this.#end.stopped && isWorthless)) enterSearch(this.#journal, example, outcome);
+  }
+
+  /** A wrong answer ends a run early only if it is news, or what the run looks for. A known one may hide others. */
+  #mayWindDown(job: Job): boolean {
+    if (getTraits(job).isRepeatable) return false;
+    const id = job.reproducer?.id;
+    return this.#assessBugs()
+      .filter(
+        ({ bug, state }) =>
+          bug.group === 'answer' && (state === 'open' || state === 'not reproduced'),
+      )
+      .every(({ evidence }) =>
+        evidence.reproducers.some((one) => one.id === id && one.source !== 'borrowed'),
+      );
   }
 
   /** Whether this run showed a bug that has no scenario of its own yet. */

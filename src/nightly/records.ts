@@ -235,6 +235,8 @@ export interface Job {
     | 'expected violation'
     | 'evidence'
     | 'new seed';
+  /** For a study: the name of its bug. */
+  readonly bug?: string;
   /** Missing for a usual run of the claim. */
   readonly reproducer?: Reproducer | undefined;
 }
@@ -297,6 +299,8 @@ export interface Trials {
 
 /** What a night has learned from one failed run. @internal */
 export interface Study extends Pick<FailureLine, 'claim' | 'cluster' | 'seed' | 'scenario'> {
+  /** The bug for which a run outside the simulator was shrunk. In it, that is the bug of its first finding. */
+  readonly bug?: string;
   /** The run's own scenario, and the simplest one if the run was shrunk. */
   readonly reproducers: readonly Reproducer[];
   readonly simplest?: {

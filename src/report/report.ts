@@ -92,7 +92,7 @@ function prepareRun(input: ReportInput): ShownRun {
   const scene = new Scene(collectPageData({ ...material, ...focus }, verdict));
   const isEmpty = operations.length === 0 && scene.data.records.output.length === 0;
   return {
-    folder: input.folder,
+    folder: input.folder ?? `results/${run.runId}`,
     run,
     verdict,
     wholeVerdict,

@@ -14,8 +14,9 @@ export function repeatCommand({ command }: Pick<RunFile, 'command'>): string {
   return command.replace(RESULTS, '');
 }
 
-export function hasScenario({ command }: Pick<RunFile, 'command'>): boolean {
-  return / --scenario[= ]/.test(command);
+/** Whether the command of a run leaves its faults to the seed. */
+export function drawsFaults({ command }: Pick<RunFile, 'command'>): boolean {
+  return / --seed[= ]/.test(command) && !/ --scenario[= ]/.test(command);
 }
 
 export function shrinkCommand(folder: string): string {

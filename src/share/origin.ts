@@ -3,13 +3,16 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { messageOf, UsageError } from '../base/errors.ts';
+import { toScenarioFile } from '../nemesis/scenario/file-schema.ts';
+import { formatScenario } from '../nemesis/scenario/write-scenario.ts';
 import { Lineage } from '../nightly/ledger/lineage.ts';
 import { readNightFolder, readRepeats } from '../nightly/night-folder.ts';
 import type { Bug, Ledger } from '../nightly/records.ts';
 import { describeBug, describeRun } from '../nightly/repeat/subject.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../run/records/folder.ts';
 import type { RunFile } from '../run/records/results.ts';
-import type { ShrunkFile } from '../run/shrink/shrink-run.ts';
+import { readPlayedScenario } from '../run/shrink/played/read-failure.ts';
+import { locateShrunkScenario, type ShrunkFile } from '../run/shrink/shrunk-folder.ts';
 import type { Project } from '../runtimes/containers/project/read-project.ts';
 
 const SHRUNK_FILE = 'shrunk/shrunk.json';
@@ -41,7 +44,8 @@ export interface Origin {
   readonly original: string;
   readonly folder: string;
   readonly run: RunFile;
-  readonly scenarioFile: string;
+  /** The file that the receiver gets. */
+  readonly scenario: { readonly name: string; readonly text: string };
   readonly release: Release;
   readonly rates: readonly Rate[];
 }
@@ -75,14 +79,19 @@ export function readOrigin(original: string, counted: CountedBug | null): Origin
     );
   }
   const { commit, version } = readNightFolder(dirname(original))?.night ?? {};
-  const attached = readJson(join(original, shrunk ? 'shrunk' : '', RUN_FILES.scenario));
+  const played = readPlayedScenario(folder);
+  const attached = played
+    ? toScenarioFile(played)
+    : readJson(join(original, shrunk ? 'shrunk' : '', RUN_FILES.scenario));
   const rates = readRates(original, counted, attached);
   const isMeasured = rates.some(({ of }) => of === 'attached');
   return {
     original,
     folder,
     run,
-    scenarioFile: chooseScenario(original, folder),
+    scenario: played
+      ? { name: 'scenario.yaml', text: formatScenario(played, run.config.system.nodeNames) }
+      : readStoredScenario(original, folder),
     release: { images: readImages(folder, run), commit, version },
     // A search picks the scenario that did best, so later runs are the better measure.
     rates:
@@ -90,10 +99,10 @@ export function readOrigin(original: string, counted: CountedBug | null): Origin
   };
 }
 
-/** The scenario that the receiver gets. */
-function chooseScenario(original: string, folder: string): string {
-  const short = join(original, 'shrunk/scenario.yaml');
-  return folder !== original && existsSync(short) ? short : join(folder, RUN_FILES.scenario);
+function readStoredScenario(original: string, folder: string): Origin['scenario'] {
+  const short = locateShrunkScenario(original);
+  const file = folder !== original && existsSync(short) ? short : join(folder, RUN_FILES.scenario);
+  return { name: basename(file), text: readFileSync(file, 'utf8') };
 }
 
 function readImages(folder: string, { config }: RunFile): readonly string[] {

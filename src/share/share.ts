@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { existsSync, realpathSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { UsageError } from '../base/errors.ts';
@@ -45,7 +45,7 @@ export async function shareRun(
   location: StoreLocation,
   out: string,
 ): Promise<{ readonly contents: ShareFile; readonly warnings: readonly string[] }> {
-  const { run, scenarioFile } = origin;
+  const { run } = origin;
   const store = await listStore(location, run.config);
   const { inventory } = store;
   if ([process.cwd(), origin.folder, ...inventory.roots].some((path) => isInside(path, out))) {
@@ -62,8 +62,7 @@ export async function shareRun(
   const contents = await replaceFolder(out, async (draft) => {
     const { included, changed } = copyStore(draft, inventory, files, redactor, run.startedAt);
     const records = await copyRun(join(draft, 'run'), origin, target, redactor);
-    const scenario = basename(scenarioFile);
-    const steps = readFileSync(scenarioFile, 'utf8');
+    const { name: scenario, text: steps } = origin.scenario;
     writeFileSync(
       join(draft, scenario),
       scenario.endsWith('.json') ? redactor.cleanJson(steps) : redactor.cleanRecord(steps),

@@ -1,7 +1,11 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { durationMsOf } from '../../base/duration.ts';
+import { getTraits } from '../../contract/runtime.ts';
+import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import { RUN_FILES, writeJson } from '../../run/records/folder.ts';
+import { readPlayedScenario } from '../../run/shrink/played/read-failure.ts';
 import { type Claim, conditionsOf, DEFAULT_CLAIM } from '../claims/claim.ts';
 import type { FailureLine, Reproducer, Sample, Trials } from '../records.ts';
 import { addCounts } from '../tally.ts';
@@ -50,9 +54,20 @@ export function readReproducers(run: string, origin: Origin): readonly Reproduce
   ] as const;
   return files.flatMap(([source, file]) => {
     if (!existsSync(file)) return [];
-    const scenario: unknown = JSON.parse(readFileSync(file, 'utf8'));
+    const played = source === 'original' ? readPlayedScenario(run) : null;
+    const scenario: unknown = played
+      ? toScenarioFile(played)
+      : JSON.parse(readFileSync(file, 'utf8'));
+    const ownMs =
+      !getTraits(origin).hasVirtualTime && durationMsOf(String(Object(scenario).run?.duration));
     const id = makeShortHash([scenario, origin.cluster], 8);
-    return { ...makeClaimReproducer(origin), id, source, file: scenario };
+    return {
+      ...makeClaimReproducer(origin),
+      ...(ownMs && { durationMs: ownMs }),
+      id,
+      source,
+      file: scenario,
+    };
   });
 }
 

@@ -3,6 +3,7 @@
 import { dirname, relative } from 'node:path';
 import { forFile, shellWord } from '../../base/command-line.ts';
 import type { FindAncestry } from '../../base/commit.ts';
+import { getTraits } from '../../contract/runtime.ts';
 import type { BugExample, BugRow } from '../../report/night/night-page-data.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
@@ -52,7 +53,10 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
   const fix = state === 'fixed' ? (findFix(standing, lineage) ?? lineage.current) : undefined;
   const results = relative('', dirname(last.folder)) || '.';
   const folder = results === 'results' ? [] : ['--results', results];
-  const command = forFile.command('repeat', bug.name, ...context.target, ...folder);
+  const format = (name: string) => forFile.command(name, bug.name, ...context.target, ...folder);
+  const command = format('repeat');
+  const isReal = bug.examples.every((one) => !getTraits(one).isRepeatable);
+  const shrink = isReal && bug.simplest === undefined ? format('shrink') : null;
   const bisect = formatBisect(commits, command, last.night.startedIn);
   const isVague = (proof?.rate.failed ?? 0) < MIN_FAILED;
   const [title = bug.what, ...variants] = bug.symptoms.map(formatSymptom);
@@ -110,7 +114,9 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
       : null,
     examples: examples as [BugExample, ...BugExample[]],
     command,
-    bisect: bisect !== null && isVague ? `${command}; ${bisect}` : bisect,
+    bisect: bisect && [shrink, isVague && command, bisect].filter(Boolean).join('; '),
+    shrink,
+    share: format('share'),
     nights: listNights(standing, ledger),
   };
 }

@@ -34,6 +34,8 @@ export function listReplays(bug: Bug): readonly Job[] {
   const simplest = bug.reproducers
     .filter(({ source }) => source === 'simplest')
     .map(replayScenario);
+  // Where no seed repeats a run, the longer ones add nothing to it.
+  if (simplest.some((job) => !getTraits(job).isRepeatable)) return simplest;
   const latest = bug.examples.flatMap((example) => repeatExample(bug, example, 'failed before'));
   const unique = new Map(
     [...latest.slice(0, 1), ...simplest, ...latest].map((job) => [seedKey(job), job]),
@@ -58,7 +60,7 @@ export function nextBugWork(situation: BugSituation): NextJob | null {
 
 function nextStudy(situation: BugSituation): NextJob | null {
   const { current, cluster } = situation;
-  if (!getTraits({ cluster }).isRepeatable) return null;
+  if (!getTraits({ cluster }).isRepeatable) return nextSearch(situation);
   const { running, studies, version } = current.night;
   const busy = new Set(running.filter(({ why }) => why === 'study').map(seedKey));
   const studied = new Set(studies.map(seedKey));
@@ -71,10 +73,33 @@ function nextStudy(situation: BugSituation): NextJob | null {
   return jobs.find((job) => canRun(job, situation)) ?? null;
 }
 
+/** Outside the simulator, a bug gets one search in each night that shows it, until it has a short scenario. */
+function nextSearch(situation: BugSituation): NextJob | null {
+  const { current } = situation;
+  const searched = new Set(
+    [...current.night.running, ...current.night.studies].map(({ bug }) => bug),
+  );
+  const jobs = listOpen(situation)
+    .filter(({ bug }) => bug.simplest === undefined && !searched.has(bug.name))
+    .flatMap(({ bug }) => {
+      // A folder has room for one simplest run.
+      const isFree = (one: Bug['examples'][number]) =>
+        one.run !== null &&
+        !current.night.studies.some((study) => study.simplest && seedKey(study) === seedKey(one));
+      const examples = listTonight(bug, current).filter(isFree);
+      return examples
+        .flatMap((one) => repeatExample(bug, one, 'study'))
+        .map((job) => ({ ...job, bug: bug.name }));
+    });
+  return jobs.find((job) => canRun(job, situation)) ?? null;
+}
+
 /** A trial of the bug that has had least time with this version. */
 function nextTrial(situation: BugSituation): NextJob | null {
   const { claims, cluster } = situation;
-  const choices = listOpen(situation).flatMap(({ evidence }) => {
+  const choices = listOpen(situation).flatMap(({ bug, evidence }) => {
+    // Its short scenario will measure it sooner.
+    if (situation.current.night.running.some((job) => job.bug === bug.name)) return [];
     const reproducers = evidence.reproducers.filter(
       (one) => one.cluster === cluster && restoreClaim(claims, one) !== undefined,
     );

@@ -213,13 +213,13 @@ export class Bookkeeper {
   #enterStudy(study: Study, { version }: NightRecord): void {
     for (const [at, bug] of (this.#shown.get(seedKey(study)) ?? []).entries()) {
       bug.studiedOn = version;
-      // The simplest run is one for the first finding.
-      const { simplest, reproducers } = at === 0 ? study : { ...study, simplest: undefined };
+      const isShrunk = study.bug === undefined ? at === 0 : study.bug === bug.name;
+      const { simplest, reproducers } = isShrunk ? study : { ...study, simplest: undefined };
       if (simplest) bug.simplest = { ...simplest, run: `${this.#name}/${simplest.run}` };
       // Elsewhere, the runs of the simplest scenario are entered like all others.
       if (simplest && getTraits(study).isRepeatable) narrowFaults(bug, simplest.faults);
       const own = reproducers
-        .slice(0, at === 0 ? undefined : 1)
+        .slice(0, isShrunk ? undefined : 1)
         .filter(({ source }) => !bug.reproducers.some((one) => one.source === source));
       const isOwn = ({ id }: { readonly id: string }) => own.some((one) => one.id === id);
       bug.reproducers = [...bug.reproducers.filter((one) => !isOwn(one)), ...own];

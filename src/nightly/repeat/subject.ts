@@ -1,10 +1,11 @@
 /** What `repeat` looks for: a bug that nights have found, or the violation of a single run. */
-import { join } from 'node:path';
+
 import { getTraits } from '../../contract/runtime.ts';
 import { accountsFor } from '../../run/findings/same-failure.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import { readVerdictFile } from '../../run/records/folder.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
+import { findSimplestRun } from '../../run/shrink/shrunk-folder.ts';
 import { findRuleOf, identifyFindings, listSymptoms } from '../bugs/identity.ts';
 import type { BugEvidence } from '../bugs/measure.ts';
 import { readReproducers } from '../bugs/reproducers.ts';
@@ -74,7 +75,7 @@ export function describeRun(
   });
   const listFaults = (file: VerdictFile) =>
     summarizeRun(file, { config }, null).facts?.faults ?? [];
-  const enough = listFaults(readVerdictFile(join(folder, 'shrunk')) ?? verdict);
+  const enough = listFaults(readVerdictFile(findSimplestRun(folder)) ?? verdict);
   const [own] = all;
   const known = all.filter((one) => own && accountsFor(own, one, true));
   // Until `repeat` has seen it fail, the run's version is unknown.

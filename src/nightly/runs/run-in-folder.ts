@@ -6,7 +6,7 @@ import { addCases } from '../../contract/rule-cases.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { countSituations } from '../../contract/situations.ts';
 import type { System } from '../../contract/system.ts';
-import type { FaultKind } from '../../nemesis/fault-record.ts';
+import { type FaultKind, findInterruption } from '../../nemesis/fault-record.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { writeReport } from '../../report/write.ts';
 import { findFirstViolationNs } from '../../run/findings/check-summary.ts';
@@ -145,9 +145,12 @@ function findFailedNs({ check, invariants, failure }: VerdictFile): number {
   return Math.min(...times.map((atNs) => atNs ?? Infinity));
 }
 
-/** A fault whose effect was not measured may have caused a failure, but adds nothing to a pass. */
+/** A fault whose effect was not measured may have caused a failure, but adds to a pass only if an ambush interrupted it. */
 function listEffectiveKinds(file: VerdictFile, scenario: Scenario | undefined, failedNs: number) {
-  const faults = file.faults.filter(({ hadEffect }) => hadEffect ?? file.verdict !== 'valid');
+  const strikes = file.faults.flatMap(({ strikes = [] }) => strikes);
+  const faults = file.faults.filter(
+    (one) => one.hadEffect ?? (file.verdict !== 'valid' || findInterruption(one, strikes)),
+  );
   return listKinds({ ...file, faults }, scenario, failedNs);
 }
 
@@ -156,10 +159,10 @@ function listKinds(
   scenario: Scenario | undefined,
   failedNs: number,
 ): readonly FaultKind[] {
-  const cuts = faults
+  const kills = faults
     .flatMap(({ strikes = [] }) => strikes)
-    .flatMap(({ how, startNs }) => (how === 'power-cut' ? { kind: how, startNs } : []));
-  const kinds = [...faults, ...cuts].flatMap(({ kind, startNs }) =>
+    .map(({ how, startNs }) => ({ kind: how, startNs }));
+  const kinds = [...faults, ...kills].flatMap(({ kind, startNs }) =>
     (startNs ?? Infinity) < failedNs ? kind : [],
   );
   // Bare majorities come after the last fault, and have no record among the faults.

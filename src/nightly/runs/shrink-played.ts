@@ -1,6 +1,8 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { plural } from '../../../checker/plural.ts';
+import { forFile } from '../../base/command-line.ts';
+import { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { System } from '../../contract/system.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
@@ -8,7 +10,7 @@ import { writeReport } from '../../report/write.ts';
 import { accountsFor, type Sign, standsFor } from '../../run/findings/same-failure.ts';
 import { readSymptoms } from '../../run/findings/stored-findings.ts';
 import { planPhases } from '../../run/plan/phases.ts';
-import { readRunFile, readVerdictFile } from '../../run/records/folder.ts';
+import { RUN_FILES, readRunFile, readVerdictFile, writeJson } from '../../run/records/folder.ts';
 import { listPlayed } from '../../run/shrink/played/played.ts';
 import { type RecordedFailure, readFailure } from '../../run/shrink/played/read-failure.ts';
 import { type Candidate, Search, type Trial } from '../../run/shrink/played/search.ts';
@@ -45,6 +47,7 @@ export interface PlayedRequest {
 /** A run of the search. */
 export interface PlayedTrial extends Trial {
   readonly seed: number;
+  readonly command: string;
   readonly result: RunResult;
 }
 
@@ -133,17 +136,19 @@ class Shrinking {
   async #try(candidate: Candidate<PlayedTrial>, scenario: Scenario, number: number): Promise<void> {
     const { folder, runner, onBegin, onEnd } = this.#request;
     const { config } = this.#original;
-    const seed = (config.seed + number) >>> 0;
+    // A night tells its runs apart by their seeds, and has used the next ones.
+    const seed = new Random(config.seed).fork(`shrink ${number}`).int(2 ** 31);
     // Another wrong answer must not end each run before the failure has had its chance.
     const isHidden = this.#trials.some(
       ({ outcome, result }) => outcome !== 'same' && result.verdict === 'violation',
     );
+    const command = formatShrunkCommand(folder, runner.formatTarget(config));
     onBegin?.(number, scenario);
     const startMs = performance.now();
     const result = await runner.play(() => ({
       cluster: config.cluster,
       options: { seed, scenario },
-      command: formatShrunkCommand(folder, runner.formatTarget(config)),
+      command,
       hasPlantedBug: false,
       windsDown: !isHidden,
       wanted: { verdicts: ['violation'], known: [] },
@@ -160,12 +165,28 @@ class Shrinking {
     const exposureMs =
       everyMs * Math.ceil(Math.max(0, Math.min(faultsMs, failedMs - warmUpMs)) / everyMs);
     this.#overheadMs = Math.max(0, costMs - Math.min(durationMs, isHidden ? Infinity : failedMs));
-    const trial = { outcome, exposureMs, costMs, seed, result };
+    const own = outcome === 'other' && result.run !== null && (await this.#detach(result.run));
+    const trial = { outcome, exposureMs, costMs, seed, result, command: own || command };
     // A cluster that did not start says nothing about its scenario.
     if (result.obstacle === 'failed start') candidate.begun -= 1;
     else candidate.trials.push(trial);
     this.#trials.push(trial);
     onEnd?.(number, trial);
+  }
+
+  /** Gives a run with another failure the command for its own scenario, and returns that. */
+  async #detach(name: string): Promise<string> {
+    const folder = join(this.#request.runner.folder, name);
+    const run = readRunFile(folder);
+    const command = forFile.command(
+      'run',
+      ...(run.target ?? []),
+      '--scenario',
+      forFile.path(join(folder, RUN_FILES.scenario)),
+    );
+    writeJson(join(folder, RUN_FILES.run), { ...run, command });
+    await writeReport(folder);
+    return command;
   }
 
   #judge({ facts, obstacle }: RunResult): Trial['outcome'] {

@@ -21,7 +21,7 @@ import { expectedIn } from '../sections/expected-violation.ts';
 import { countOtherFindings } from '../sections/findings.ts';
 import { ISOLATION_HINT, suggestNextStep } from '../sections/next-steps.ts';
 import { listBlindRules } from '../sections/rules.ts';
-import { hasScenario, repeatCommand, shrinkCommand } from '../shown-commands.ts';
+import { drawsFaults, repeatCommand, shrinkCommand } from '../shown-commands.ts';
 import { type Block, type Brief, CAUSE, linkFindings, paragraph, RECORDS } from './brief.ts';
 import { findCitations, renderCause, renderRule } from './cause.ts';
 import { describeCircumstances } from './circumstances.ts';
@@ -102,7 +102,7 @@ export function briefRun(evidence: RunEvidence, name?: string): Brief {
 function chooseCommand({ run, verdict, folder }: RunEvidence): readonly [string, string] {
   if (verdict.verdict !== 'violation') return ['Run it again', repeatCommand(run)];
   if (getTraits(run.config).isRepeatable) return ['Repeat it', repeatCommand(run)];
-  return hasScenario(run) || expectedIn(run, verdict) !== undefined
+  return !drawsFaults(run) || expectedIn(run, verdict) !== undefined
     ? ['Repeat it (timing varies, so 3 times)', `${repeatCommand(run)} --seeds 3`]
     : ['Find the faults that repeat it (up to 5 minutes)', shrinkCommand(folder)];
 }

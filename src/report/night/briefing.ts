@@ -39,7 +39,7 @@ export function isNewBug({ isNew, link, state }: BugRow): boolean {
 }
 
 export function briefBug(bug: BugRow): BugBrief {
-  const { state, link, simplest, examples, command, bisect } = bug;
+  const { state, link, simplest, examples, command, bisect, shrink, share } = bug;
   const isOver = state === 'fixed';
   const facts: readonly (BugFact | false)[] = [
     state !== 'open' && ['state', describeState(bug)],
@@ -50,8 +50,10 @@ export function briefBug(bug: BugRow): BugBrief {
     link !== null && ['known', link],
   ];
   const commands: readonly (BugFact | false)[] = [
+    state === 'open' && typeof shrink === 'string' && ['shrink', shrink],
     !isOver && ['repeat', command],
     state === 'open' && link === null && bisect !== null && ['bisect', bisect],
+    state === 'open' && link === null && share !== undefined && ['share', share],
   ];
   const isKnown = link !== null && (state === 'open' || state === 'not reproduced');
   return {

@@ -21,6 +21,8 @@ const BADGES = {
 const COMMAND_LABELS: Readonly<Record<string, string>> = {
   repeat: 'Run it against your code',
   bisect: 'Find the commit',
+  shrink: 'Find a short scenario',
+  share: "Make a report for the store's maintainers",
 };
 
 /** A card for each bug: what it does, since when, how often, and how to repeat it. */

@@ -138,6 +138,10 @@ export interface BugRow {
   readonly command: string;
   /** Finds the commit that brought it; null without two different commits. */
   readonly bisect: string | null;
+  /** The command that finds its short scenario; null if it has one, or a seed repeats it. */
+  readonly shrink?: string | null;
+  /** The command that makes a folder for the store's maintainers. */
+  readonly share?: string;
   /** For each of the page's nights, the runs that showed it; null before it was found. */
   readonly nights: readonly { readonly failed: number; readonly state: BugRow['state'] | null }[];
 }

@@ -15,7 +15,10 @@ export function isStop(fault: { readonly kind: FaultKind }): boolean {
  * The last stops and strikes of the node that went wrong, or of all nodes if none is known, each as a
  * phrase. They are facts: only shrinking can tell which of them matter.
  */
-export function describeLastStops({ faults, sites: [site] = [] }: VerdictFile): readonly string[] {
+export function describeLastStops({
+  faults,
+  sites: [site] = [],
+}: Pick<VerdictFile, 'faults' | 'sites'>): readonly string[] {
   if (site === undefined) return [];
   const isGuilty = (node: number) => site.nodes.length === 0 || site.nodes.includes(node);
   return faults

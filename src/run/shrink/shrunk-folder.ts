@@ -1,5 +1,5 @@
 /** The folder `shrunk`, beside the records of a failed run: the simplest run that fails like it. */
-import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { forFile } from '../../base/command-line.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
@@ -35,6 +35,15 @@ export interface ShrunkOutcome extends RunOutcome {
 /** The file with the scenario of the simplest run, for people. */
 export function locateShrunkScenario(original: string): string {
   return join(original, FOLDER, YAML_FILE);
+}
+
+/** The folder of the simplest run, or else that of the original one. */
+export function findSimplestRun(original: string): string {
+  const file = join(original, FOLDER, FILE);
+  return join(
+    original,
+    existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as ShrunkFile).run : '',
+  );
 }
 
 /** The command that repeats the simplest run. */

@@ -3,11 +3,13 @@ import { join } from 'node:path';
 import { readHistory } from '../../../../checker/formats/history-file.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { readScenario } from '../../../nemesis/scenario/read-scenario.ts';
+import type { Scenario } from '../../../nemesis/scenario/scenario.ts';
 import { upgradeVerdict } from '../../findings/stored-findings.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../../records/folder.ts';
 import type { FailureSite, VerdictFile } from '../../records/results.ts';
 import { locateFailure } from '../../verdict/failure-sites.ts';
-import type { RecordedRun } from './played.ts';
+import { listPlayed, type RecordedRun } from './played.ts';
+import { replayOnce } from './replay.ts';
 
 /** A run with a violation, as its folder has it. */
 export interface RecordedFailure extends RecordedRun {
@@ -35,4 +37,14 @@ export async function readFailure(folder: string): Promise<RecordedFailure> {
       ? (await readHistory(file, { allowTruncated: true })).events
       : [];
   return { config, scenario, verdict, sites: [locateFailure(verdict, history, config)] };
+}
+
+/** What was played until a run failed. Null if its stored scenario says that as well, or the run is older. */
+export function readPlayedScenario(folder: string): Scenario | null {
+  const verdict = readVerdictFile(folder);
+  const site = verdict?.sites?.at(-1);
+  if (!verdict || !site) return null;
+  const { scenario } = readScenario(join(folder, RUN_FILES.scenario));
+  const run = { config: readRunFile(folder).config, scenario, verdict };
+  return scenario.followsCluster ? replayOnce(listPlayed(run, site.atNs), run) : null;
 }

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { formatScenario } from '../../../nemesis/scenario/write-scenario.ts';
 import { describeLastStops } from '../../findings/last-stops.ts';
-import type { VerdictFile } from '../../records/results.ts';
 import { makeRecordedRun, strikeAt } from '../../testing/recorded-run.ts';
 import { listPlayed } from './played.ts';
 import { replayInRounds, replayOnce } from './replay.ts';
@@ -56,7 +55,7 @@ test("the first suspect is the guilty node's last stop, although another node wa
       - { at: 1.5s, wait-until: a write succeeds, limit: 10s, wait: 1s }
     "
   `);
-  expect(describeLastStops({ ...run.verdict, sites: [site] } as VerdictFile)).toEqual([
+  expect(describeLastStops({ ...run.verdict, sites: [site] })).toEqual([
     'at 30.3 s, struck n2 at sync:db.tmp',
   ]);
 });
