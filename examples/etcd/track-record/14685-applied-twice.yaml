@@ -8,6 +8,6 @@ steps:
   - ambush: { target: etcd2, point: 'sync:member/snap/db.tmp.#' }
     until: reaction
   - defragment: etcd2
-  # A request that the crash interrupts proves no effect, and a pass needs one.
+  # This one completes, which shows that the client's fault works.
   - wait: 3s
     defragment: etcd1

@@ -10,6 +10,7 @@ import { writeReport } from '../../report/write.ts';
 import { accountsFor, type Sign, standsFor } from '../../run/findings/same-failure.ts';
 import { readSymptoms } from '../../run/findings/stored-findings.ts';
 import { planPhases } from '../../run/plan/phases.ts';
+import { describeGuarantee } from '../../run/plan/plan.ts';
 import { RUN_FILES, readRunFile, readVerdictFile, writeJson } from '../../run/records/folder.ts';
 import { listPlayed } from '../../run/shrink/played/played.ts';
 import { type RecordedFailure, readFailure } from '../../run/shrink/played/read-failure.ts';
@@ -147,7 +148,7 @@ class Shrinking {
     const startMs = performance.now();
     const result = await runner.play(() => ({
       cluster: config.cluster,
-      options: { seed, scenario },
+      options: { seed, scenario, stopOnViolation: !isHidden && !this.#needsFinalReads },
       command,
       hasPlantedBug: false,
       windsDown: !isHidden,
@@ -172,6 +173,11 @@ class Shrinking {
     else candidate.trials.push(trial);
     this.#trials.push(trial);
     onEnd?.(number, trial);
+  }
+
+  get #needsFinalReads(): boolean {
+    const guarantee = describeGuarantee(this.#original.config.workload, this.#request.system);
+    return this.#failure.isLasting === true || guarantee !== undefined;
   }
 
   /** Gives a run with another failure the command for its own scenario, and returns that. */

@@ -45,6 +45,7 @@ export function makeRecordedRun(...happenings: readonly Happening[]): RecordedRu
   return {
     config: {
       system,
+      cluster: 'docker',
       nodes: [1, 2, 3],
       durationMs: 180_000,
       electionTimeoutMs: 1000,

@@ -3,9 +3,11 @@ import type { HistoryEvent } from '../../../checker/index.ts';
 import { describeWorkload } from '../../../workloads/own/own.ts';
 import { adviseOnError } from '../findings/answers/advice.ts';
 import type { RunRecords } from '../records/records.ts';
+import { type Happening, makeRecordedRun } from '../testing/recorded-run.ts';
 import { checkHistory } from './check-history.ts';
 import {
   addNamedAnswers,
+  explainCutOffRead,
   findDoubtedErrors,
   markWrongClue,
   withAnswers,
@@ -111,4 +113,31 @@ test('a delete has no value in the story, but a read of null has', () => {
     'answers process 0: delete',
     'answers process 0: get null',
   ]);
+});
+
+test('a pause explains a stale read only if it was the last stop of a leader that slept through the write', () => {
+  const explain = (reader: number, ...happenings: readonly Happening[]) => {
+    const answers = [
+      { ...WRITE, process: 0, index: 0, node: 3, time: 12e9 },
+      { ...read(0), process: 1, index: 1, node: reader, time: 20e9 },
+    ] as HistoryEvent[];
+    const { verdict } = makeRecordedRun(...happenings);
+    return explainCutOffRead(answers, answers, {
+      ...verdict,
+      reads: ['read'],
+      nodeNames: undefined,
+    })?.look;
+  };
+  const stop = (kind: 'pause' | 'crash', node: number, fromS: number): Happening => [
+    { kind, target: { node } },
+    [node],
+    fromS,
+    fromS + 4,
+  ];
+  expect(explain(1, stop('pause', 1, 10))).toMatch(
+    /^n1 was paused as the leader. n3 took the write/,
+  );
+  expect(explain(2, stop('pause', 2, 10))).toBeUndefined();
+  expect(explain(1, stop('pause', 1, 13))).toBeUndefined();
+  expect(explain(1, stop('pause', 1, 10), stop('crash', 1, 15))).toBeUndefined();
 });

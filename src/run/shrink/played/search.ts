@@ -1,3 +1,4 @@
+import { getTraits } from '../../../contract/runtime.ts';
 import type { Scenario } from '../../../nemesis/scenario/scenario.ts';
 import type { FailureSite } from '../../records/results.ts';
 import { listPlayed, type RecordedRun } from './played.ts';
@@ -6,8 +7,8 @@ import { listSimpler, listSuspects, type Suspects, weigh } from './suspects.ts';
 
 /** How long the faults of a run last: at first, and at most. */
 const FAULTS_MS = { first: 20_000, most: 160_000 };
-/** A run that has time for so many failures has one with a probability of 95 %. */
-const EXPECTED_FAILURES = 3;
+/** A run that has time for so many failures nearly always has one, even if the search was lucky. */
+const EXPECTED_FAILURES = 4;
 /** So many runs measure the rate of the result: the first if time is short. */
 const RUNS = { least: 3, enough: 5 };
 /** The search looks for a better scenario as long as the best one fails less often. */
@@ -49,7 +50,10 @@ export class Candidate<T extends Trial> {
 
   /** Failures per minute. Each further fault must double them to be worth reading. */
   get score(): number {
-    return Math.log2(this.failed / (1 + this.sum('costMs'))) - weigh(this.faults);
+    // The real time of a start depends on the machine's load, and says nothing about the faults.
+    const timeMs =
+      this.sum('exposureMs') + this.trials.length * getTraits(this.run.config).overheadMs;
+    return Math.log2(this.failed / timeMs) - weigh(this.faults);
   }
 
   /** Its scenario, as long as its runs so far say that it needs to fail. If time is short, it has fewer rounds. */
