@@ -164,7 +164,7 @@ function makeRuns(
     }));
     const result = { ...(first === undefined ? VALID : VIOLATION), timeMs: durationMs, kinds };
     const usual = makeClaimReproducer(lineOf(0, { cluster, durationMs }));
-    return { shown, lines, trial: countRun(usual, result, durationMs, before.bugs) };
+    return { shown, kinds, lines, trial: countRun(usual, result, durationMs, before.bugs) };
   });
 }
 
@@ -226,7 +226,17 @@ function play(seed: number) {
       if (state === 'open' && random.chance(10)) knownBugs.set(name, 'https://a.example');
       if (state !== 'fixed' || isKilled) continue;
       fixes.verified++;
-      fixes.wrong += Number((mistakes & (1 << TITLES.indexOf(title))) !== 0);
+      const at = TITLES.indexOf(title);
+      const isGone = (code: Pick<Code, 'mistakes'>) => (code.mistakes & (1 << at)) === 0;
+      // No night can know that a mistake is back after a true fix, if it lacks the faults to show it.
+      const isHidden = !runs.some(({ kinds }) =>
+        MISTAKES[at]?.[2].every((kind) => kinds.includes(kind)),
+      );
+      const seenIn = sightings.filter((one) => one.name === name && sources.has(one.commit));
+      const isFix = (commit: number) =>
+        isGone(repository.get(commit)) &&
+        seenIn.every((one) => repository.listSources(commit).has(one.commit));
+      fixes.wrong += Number(!isGone({ mistakes }) && !(isHidden && [...sources].some(isFix)));
     }
     const night = isKilled ? last.night : { ...last.night, ...recordResult(page) };
     before = JSON.parse(JSON.stringify(enterNight(before, { ...last, night })));
