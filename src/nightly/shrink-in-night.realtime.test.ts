@@ -16,7 +16,7 @@ const results = mkdtempSync(join(tmpdir(), 'splitbrain-night-'));
 afterAll(() => rmSync(results, { recursive: true }));
 
 const values = new Map<unknown, Json>();
-const plain = fakeStore(() => {
+const { maxLatency: _, ...plain } = fakeStore(() => {
   values.clear();
   return ({ f, key, value = null }) => {
     const old = values.get(key) ?? null;

@@ -195,7 +195,9 @@ function findAgreement(evidence: BugEvidence, scenario: Reproducer): readonly De
     const { usual, tries } = getEffort(reproducer);
     if (getTraits(reproducer).hasVirtualTime)
       return demandRuns(reproducer, rate, Math.min(usual, countRunsToRuleOut(rate, AGREEMENT)));
-    const timeMs = findTimeToShowMs(doubleGapMs(rate), AGREEMENT);
+    // After this time, luck does not explain why all failures came before the change.
+    const surestMs = rate.testedMs * ((1 - AGREEMENT) ** (-1 / rate.failed) - 1);
+    const timeMs = Math.max(surestMs, findTimeToShowMs(doubleGapMs(rate), AGREEMENT));
     return { reproducer, runs: tries, timeMs: Math.min(usual * reproducer.durationMs, timeMs) };
   });
   return demands.sort((a, b) => a.timeMs - b.timeMs).slice(0, 1);
