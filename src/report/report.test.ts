@@ -370,9 +370,12 @@ describe('what to do next', () => {
   test('promises to reproduce a violation only in the simulator', () => {
     expect(renderRun(input)).toContain('>Repeat it<');
     const html = renderRun({ ...input, run: docker });
-    expect(html).toContain('timing varies');
-    expect(html).toContain(`<code>${input.run.command} --seeds 10</code>`);
+    expect(html).toContain(`<code>npx splitbrain shrink results/${input.run.runId}</code>`);
     expect(html).not.toContain('>Repeat it<');
+    const command = `${input.run.command} --scenario short.yaml`;
+    const withScenario = renderRun({ ...input, run: { ...docker, command } });
+    expect(withScenario).toContain('timing varies');
+    expect(withScenario).toContain(`<code>${command} --seeds 3</code>`);
   });
 
   test('looks for mistakes in the client of a store of your own', () => {

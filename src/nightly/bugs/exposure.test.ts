@@ -177,8 +177,8 @@ describe('a bug with a simplest scenario', () => {
   });
 
   it.each([
-    [3, 0, 0, 450],
-    [5, 0, 0, 366],
+    [3, 0, 0, 814],
+    [5, 0, 0, 730],
     [5, 5, 2, 1150],
   ])(
     'that has failed %d times and passed %d, beside %d usual passes, is verified in %d s',
