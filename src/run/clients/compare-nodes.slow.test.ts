@@ -72,6 +72,22 @@ test('a node that lags has lost nothing, even if the first final reads come too 
   expect([strict.symptom?.kind, listLasting(strict)]).toEqual(['stale read', []]);
 });
 
+test('nor has it if the run is stopped before it has caught up', async () => {
+  const stop = { stopped: false };
+  const options = { ...RUN, workload: 'no-lost-writes', rate: 50, system: makeStore(lagBy(25e9)) };
+  const { verdict } = await runAny(options, {
+    stop,
+    onProgress: ({ elapsedMs }) => {
+      stop.stopped = elapsedMs > 35_000;
+    },
+  });
+  expect(verdict.phases.at(-1)).toMatchObject({
+    name: 'final',
+    okReads: expect.toSatisfy((reads) => reads > 0),
+  });
+  expect(verdict.verdict).toBe('inconclusive');
+});
+
 test('a stale read of a key does not hide that the same key is lost later', async () => {
   const system = makeStore(async (writes, ...rest) =>
     lagBy(1e8)(await forgetFirst([1, 2, 3])(writes, ...rest), ...rest),

@@ -43,7 +43,7 @@ export function conclude(records: RunRecords, options: HistoryCheckOptions = {})
   const symptom = findSymptom(records, gathered, judgement, anomaly);
   const [first] = gathered.facts.check?.counterexamples ?? [];
   const name = anomaly && (first?.anomaly?.name ?? first?.kind ?? nameBadge(anomaly));
-  const lasting = hasWrongAnswer ? findLastingAnomaly(records, gathered) : null;
+  const lasting = hasWrongAnswer ? findLastingAnomaly(records, gathered, options) : null;
   const named = {
     ...(symptom && { symptom, symptoms: listSymptoms(gathered.facts, anomalies, lasting) }),
     ...(failure && name && { failure: { ...failure, name } }),

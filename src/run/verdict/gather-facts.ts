@@ -91,7 +91,11 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
       system.nodeNames,
     ),
   );
-  const { check, refusal = null, isMistake } = checkHistory(records, workload, options);
+  const {
+    check,
+    refusal = null,
+    isMistake,
+  } = checkHistory(omitCutReads(records, workload, ending), workload, options);
   const contradiction = findContradiction(
     records,
     checkAnswers(records, workload, check),
@@ -301,4 +305,20 @@ function readTraces(
     advice: advice && { ...advice, ...(citedNs && { citedNs }) },
   };
   return { invariants: { ...rest, findings }, situations, stall, ...told };
+}
+
+/**
+ * The final reads of a store that may lag are repeated until its nodes have caught up. If the run was cut
+ * off meanwhile, their last answers prove no loss.
+ */
+function omitCutReads(
+  records: RunRecords,
+  { guarantee, needs }: WorkloadTraits,
+  { how }: Ending,
+): RunRecords {
+  if (how === 'complete' || guarantee === undefined || needs !== 'write') return records;
+  const at = records.history.findIndex(
+    ({ process, f, value }) => process === 'nemesis' && f === 'phase' && value === 'final',
+  );
+  return at < 0 ? records : { ...records, history: records.history.slice(0, at) };
 }

@@ -8,7 +8,7 @@ import type { GatheredFacts } from '../gather-facts.ts';
 
 /** Further keys rarely show anything new. */
 const MAX_KEYS = 50;
-export const SECOND_CHECK_MS = 5000;
+const SECOND_CHECK_MS = 5000;
 
 /** What the wrong answers of a history are called. */
 export interface Anomalies {

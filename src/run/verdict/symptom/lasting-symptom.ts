@@ -6,10 +6,10 @@ import { LOST_WRITE, MISSED_WRITE, STALE_READ } from '../../findings/answers/ano
 import type { CounterexampleSummary } from '../../findings/check-summary.ts';
 import type { RunRecords } from '../../records/records.ts';
 import type { FailureSite } from '../../records/results.ts';
-import { checkHistory } from '../check-history.ts';
+import { checkHistory, type HistoryCheckOptions } from '../check-history.ts';
 import { locateAnswer } from '../failure-sites.ts';
 import type { GatheredFacts } from '../gather-facts.ts';
-import { nameAnomalies, SECOND_CHECK_MS } from './anomaly-symptom.ts';
+import { nameAnomalies } from './anomaly-symptom.ts';
 
 /** Data that were still wrong at the end of a run. */
 export interface LastingAnomaly {
@@ -26,6 +26,7 @@ export interface LastingAnomaly {
 export function findLastingAnomaly(
   records: RunRecords,
   gathered: GatheredFacts,
+  { checked: _, ...limits }: HistoryCheckOptions,
 ): LastingAnomaly | null {
   const { facts, workload } = gathered;
   const finalNs = facts.phases.find(({ name }) => name === 'final')?.startNs;
@@ -42,7 +43,8 @@ export function findLastingAnomaly(
   const isSuspect = ({ key }: HistoryEvent) => !keys || keys.has(null) || keys.has(key ?? null);
   const pairs = pairEvents(records.history.filter(isSuspect));
   const reduced = { ...records, history: dropPassingAnswers(pairs, workload.reads, finalNs) };
-  const { check } = checkHistory(reduced, workload, { timeLimitMs: SECOND_CHECK_MS });
+  // It decides whether a known bug excuses the run, so it gets as much time as the first check.
+  const { check } = checkHistory(reduced, workload, limits);
   const [counterexample] = check?.counterexamples ?? [];
   if (counterexample === undefined) return null;
   const { kind } = nameAnomalies(reduced, { ...gathered, facts: { ...facts, check } }).whole;
