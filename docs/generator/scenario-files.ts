@@ -161,7 +161,7 @@ export function renderScenarioFiles(): string {
       matchDescriptions('targets', targets, TARGETS).map(([name, text]) => [code(name), text]),
     ),
     '## Conditions',
-    '`another node leads` means a node other than `old-leader`. Paused nodes do not count as leaders.',
+    '`another node leads` means a node other than `old-leader`. Paused nodes do not count as leaders. `a write succeeds` counts from the start of the wait.',
     ['n2 leads', ...conditions].map((condition) => `* ${code(condition)}`).join('\n'),
   ]);
 }

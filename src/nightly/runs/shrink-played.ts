@@ -4,6 +4,7 @@ import { plural } from '../../../checker/plural.ts';
 import { forFile } from '../../base/command-line.ts';
 import { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { getTraits } from '../../contract/runtime.ts';
 import type { System } from '../../contract/system.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { writeReport } from '../../report/write.ts';
@@ -27,6 +28,8 @@ import type { Runner } from './runner.ts';
 
 /** How long the search takes, unless the user or a short night says otherwise. */
 export const PLAYED_BUDGET_MS = 300_000;
+/** The part of the budget that is kept for writing the result and its reports. */
+const SAVING_MS = 10_000;
 /** After so many runs in a row that did not start, the next one would not either. */
 const MAX_OBSTACLES = 3;
 
@@ -91,15 +94,16 @@ class Shrinking {
   readonly #trials: PlayedTrial[] = [];
   readonly #endMs: number;
   #begun = 0;
-  /** What the last whole run took besides its length. */
-  #overheadMs = 0;
+  /** The most that a run takes besides its length. */
+  #overheadMs: number;
 
   constructor(request: PlayedRequest, original: RecordedFailure) {
     this.#request = request;
     this.#original = original;
     this.#failure = request.failure ?? readSymptoms(original.verdict)[0] ?? { kind: '' };
     this.#search = new Search(original, original.sites);
-    this.#endMs = performance.now() + request.budgetMs;
+    this.#endMs = performance.now() + request.budgetMs - SAVING_MS;
+    this.#overheadMs = getTraits(original.config).overheadMs;
   }
 
   async run(): Promise<PlayedOutcome> {
@@ -165,7 +169,10 @@ class Shrinking {
     const { everyMs = 1 } = scenario;
     const exposureMs =
       everyMs * Math.ceil(Math.max(0, Math.min(faultsMs, failedMs - warmUpMs)) / everyMs);
-    this.#overheadMs = Math.max(0, costMs - Math.min(durationMs, isHidden ? Infinity : failedMs));
+    this.#overheadMs = Math.max(
+      this.#overheadMs,
+      costMs - Math.min(durationMs, isHidden ? Infinity : failedMs),
+    );
     const own = outcome === 'other' && result.run !== null && (await this.#detach(result.run));
     const trial = { outcome, exposureMs, costMs, seed, result, command: own || command };
     // A cluster that did not start says nothing about its scenario.
