@@ -3,7 +3,7 @@ import { listReplicas } from '../../../base/roles.ts';
 import type { NodeId } from '../../../contract/system.ts';
 import { type Body, getFaultType } from '../../../nemesis/faults/list.ts';
 import { faultActions, type Scenario, type Step } from '../../../nemesis/scenario/scenario.ts';
-import { listTargets, TARGET_FIELDS } from '../../../nemesis/targets/fault-aim.ts';
+import { TARGET_FIELDS } from '../../../nemesis/targets/fault-aim.ts';
 import type { Target } from '../../../nemesis/targets/target.ts';
 import { isStop } from '../../findings/last-stops.ts';
 import { planPhases, shortestDurationMs } from '../../plan/phases.ts';
@@ -172,12 +172,12 @@ function listClientSteps(faults: readonly PlayedFault[]): readonly Step[] {
 }
 
 /**
- * Another node may lead in the next run. A role replaces a node wherever it is sure to mean the same node
- * in all steps.
+ * Another node may lead in the next run. So the leader is named by its role. Other nodes keep their names:
+ * they may differ from each other, and which one `follower` means changes whenever one is down.
  */
 function aimByRoles(faults: readonly PlayedFault[]): readonly PlayedFault[] {
   let oldLeader: NodeId | null = null;
-  const led = faults.map((one) => {
+  return faults.map((one) => {
     const cast = recast(one, faults, (node) =>
       node === oldLeader ? 'old-leader' : node === one.leader ? 'leader' : null,
     );
@@ -185,13 +185,6 @@ function aimByRoles(faults: readonly PlayedFault[]): readonly PlayedFault[] {
     else if (one.leader !== null && one.nodes.includes(one.leader)) oldLeader = one.leader;
     return cast;
   });
-  // Which node `follower` means changes whenever one is down.
-  const names = led.flatMap(({ fault }) => [
-    ...listTargets(fault).filter((target) => typeof target === 'object'),
-    ...(getFaultType(fault).endpoints?.(fault) ?? []),
-  ]);
-  if (names.length !== 1) return led;
-  return led.map((one) => recast(one, faults, () => (one.leader === null ? null : 'follower')));
 }
 
 /** A role may mean any node. So it is left out where two faults must not hit the same one. */
