@@ -7,9 +7,10 @@ import { resolveOwnPackage } from '../../../checker/workers/import-module.ts';
 import type { System } from '../../contract/system.ts';
 import { readClaims } from '../../nightly/claims/read-claims.ts';
 import { withPlantedBug } from '../../nightly/runs/planted-bug.ts';
+import { Runner } from '../../nightly/runs/runner.ts';
+import { shrinkPlayed } from '../../nightly/runs/shrink-played.ts';
 import { planRun, type RunOptions } from '../../run/plan/plan.ts';
 import { executeRun } from '../../run/run.ts';
-import { shrinkRun } from '../../run/shrink/shrink-run.ts';
 import { type FakeAnswer, fakeStore } from '../../run/testing/fake-store.ts';
 import { loadOperations } from '../../systems/own-store/operations/load-operations.ts';
 import { temporaryFolder } from '../testing/command.ts';
@@ -115,13 +116,22 @@ test('every model that check knows loads, or is refused with its fix', async () 
 });
 
 test('check, report and shrink agree with the run of a guarantee, and need no module', async () => {
-  const failed = await run(await describeStore('total-queue', ENQUEUE, true), {
+  // Like any store with a client of its own, it cannot run in memory.
+  const { maxLatency: _, ...store } = await describeStore('total-queue', ENQUEUE, true);
+  const system: System = { ...store, cluster: 'processes' };
+  const failed = await run(system, {
     stopOnViolation: true,
     faults: ['partition'],
     durationMs: 20_000,
   });
   const { folder, verdict } = failed;
-  const simplest = await shrinkRun({ ...failed, ...REQUEST, target: [] });
+  const runner = new Runner(
+    { ...REQUEST, systems: [system], source: { definition: null } },
+    results,
+  );
+  const { simplest } = await shrinkPlayed({ folder, system, runner, budgetMs: 3_600_000 }).finally(
+    () => runner.close(),
+  );
   expect(simplest?.verdict.sentence).toMatch(/^violation: lost value/);
   const copy = join(folder, 'operations.mjs');
   const history = join(folder, 'history.jsonl');

@@ -1,8 +1,11 @@
 import { plural } from '../../../checker/plural.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { describeCopies } from '../../run/findings/copy-wording.ts';
-import { describeLastStops } from '../../run/findings/last-stops.ts';
-import { describeExits, describeLongSilence } from '../../run/findings/life-wording.ts';
+import {
+  describeExits,
+  describeLastStops,
+  describeLongSilence,
+} from '../../run/findings/life-wording.ts';
 import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
 import { describePoints } from '../../run/findings/point-wording.ts';
 import { describeBlindness } from '../../run/findings/rule-wording.ts';

@@ -77,3 +77,9 @@ export function getFaultType({ kind }: { readonly kind: FaultKind }): FaultType<
 export function getKind(fault: Body): FaultKind {
   return fault.kind === 'own' ? fault.name : fault.kind;
 }
+
+/** Whether a fault of this kind ends its nodes, freezes them or cuts them off. */
+export function isStop(fault: { readonly kind: FaultKind }): boolean {
+  const { leavesNodes, restartsNodes } = getFaultType(fault);
+  return (leavesNodes ?? restartsNodes) !== undefined;
+}

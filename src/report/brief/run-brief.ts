@@ -5,8 +5,11 @@ import { getTraits } from '../../contract/runtime.ts';
 import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
 import { CULPRIT_PHRASES, describeFrame, type SourceLine } from '../../contract/source-line.ts';
 import { isInvariant, UNCAUGHT, WRONG_ANSWER_KINDS } from '../../run/findings/finding.ts';
-import { describeLastStops } from '../../run/findings/last-stops.ts';
-import { describeExits, describeLongSilence } from '../../run/findings/life-wording.ts';
+import {
+  describeExits,
+  describeLastStops,
+  describeLongSilence,
+} from '../../run/findings/life-wording.ts';
 import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';

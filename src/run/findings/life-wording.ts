@@ -60,3 +60,8 @@ export function describeLongSilence(verdict: VerdictFile): string | null {
   const [silent, all] = [silentNs, verdict.ending.atNs].map((ns) => formatSeconds(ns, 0));
   return `no operation succeeded for ${silent} of ${all}, so this run has tested little`;
 }
+
+/** What last stopped the node that went wrong, each as a phrase. */
+export function describeLastStops({ lastStops = [] }: VerdictFile): readonly string[] {
+  return lastStops.map(({ what, atNs }) => `at ${formatSeconds(atNs, 1)}, ${what}`);
+}

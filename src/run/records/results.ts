@@ -157,6 +157,12 @@ export interface Propagation {
   > | null;
 }
 
+/** A fault or a strike that stopped a guilty node. Only shrinking can tell whether it matters. @internal */
+export interface LastStop {
+  readonly atNs: number;
+  readonly what: string;
+}
+
 /** Where and when a run went wrong. @internal */
 export interface FailureSite {
   /** The guilty nodes, such as the one that gave a wrong answer. Empty if the records name none. */
@@ -189,6 +195,8 @@ export interface VerdictFile {
   readonly symptoms?: readonly FoundSymptom[];
   /** Of its first failure, and of data that stayed wrong. Only if no seed repeats the run. @internal */
   readonly sites?: readonly FailureSite[];
+  /** Before the first of these. @internal */
+  readonly lastStops?: readonly LastStop[];
   /** Whether the run finished, or why and when it ended early. */
   readonly ending: Ending;
   /** Whether the error is a mistake in the user's files, so that other seeds would end alike. */

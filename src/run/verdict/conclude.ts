@@ -17,7 +17,7 @@ import {
 } from './assumptions.ts';
 import type { HistoryCheckOptions } from './check-history.ts';
 import { explain } from './explain.ts';
-import { locateFailure } from './failure-sites.ts';
+import { listLastStops, locateFailure } from './failure-sites.ts';
 import { type GatheredFacts, gatherFacts } from './gather-facts.ts';
 import { type Judgement, judge } from './judge.ts';
 import { measurePropagation } from './propagation.ts';
@@ -52,7 +52,11 @@ export function conclude(records: RunRecords, options: HistoryCheckOptions = {})
   const { config } = records.run;
   if (verdict.verdict !== 'violation' || getTraits(config).isRepeatable) return verdict;
   const site = locateFailure(verdict, records.history, config);
-  return { ...verdict, sites: lasting === null ? [site] : [site, lasting.site] };
+  return {
+    ...verdict,
+    sites: lasting === null ? [site] : [site, lasting.site],
+    lastStops: listLastStops(verdict.faults, site),
+  };
 }
 
 /** Adds to a judgement what explains it, and the figures that pages and nights show. */

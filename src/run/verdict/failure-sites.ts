@@ -1,9 +1,12 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { findAnswer } from '../../../workloads/pair-events.ts';
 import { listReplicas } from '../../base/roles.ts';
+import { isStop } from '../../nemesis/faults/list.ts';
 import type { CounterexampleSummary } from '../findings/check-summary.ts';
 import type { RunConfig } from '../plan/config.ts';
-import type { FailureSite, VerdictFile } from '../records/results.ts';
+import type { FailureSite, LastStop, VerdictFile } from '../records/results.ts';
+
+const MAX_STOPS = 3;
 
 /** Where and when a run with a violation first went wrong. */
 export function locateFailure(
@@ -44,4 +47,20 @@ export function locateAnswer(
     sinceNs: history[lastCall ?? violatingOperation]?.time ?? atNs,
     atNs,
   };
+}
+
+/** The last stops and strikes of the guilty nodes, or of all nodes if none is known. */
+export function listLastStops(
+  faults: VerdictFile['faults'],
+  site: FailureSite,
+): readonly LastStop[] {
+  const isGuilty = (node: number) => site.nodes.length === 0 || site.nodes.includes(node);
+  const stops = faults.filter((fault) => isStop(fault) && fault.kind !== 'ambush');
+  return [...stops, ...faults.flatMap(({ strikes = [] }) => strikes)]
+    .filter(({ nodes }) => nodes.some(isGuilty))
+    .flatMap(({ what, startNs: atNs }) =>
+      atNs !== null && atNs <= site.atNs ? { what, atNs } : [],
+    )
+    .sort((a, b) => a.atNs - b.atNs)
+    .slice(-MAX_STOPS);
 }

@@ -6,9 +6,9 @@ import { wasInForce } from '../../base/fault-times.ts';
 import { nodeName } from '../../base/network.ts';
 import type { Advice, WrongRead } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import { isStop } from '../../nemesis/faults/list.ts';
 import { cite, findMissedWrite, READ_RULE } from '../findings/answers/advice.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
-import { isStop } from '../findings/last-stops.ts';
 import type { ClueLine, LeaderRecord, StoryLine } from '../records/results.ts';
 import type { LogOrderProblem } from './log-order.ts';
 

@@ -3,7 +3,7 @@ import { NS_PER_MS } from '../../../base/time.ts';
 
 import type { NodeId } from '../../../contract/system.ts';
 import { type FaultRecord, findInterruption } from '../../../nemesis/fault-record.ts';
-import { type Body, getFaultType } from '../../../nemesis/faults/list.ts';
+import { type Body, getFaultType, isStop } from '../../../nemesis/faults/list.ts';
 import {
   type ClientsAction,
   findEndMs,
@@ -13,7 +13,6 @@ import {
 } from '../../../nemesis/scenario/scenario.ts';
 import { getTarget } from '../../../nemesis/targets/fault-aim.ts';
 import type { Target } from '../../../nemesis/targets/target.ts';
-import { isStop } from '../../findings/last-stops.ts';
 import type { RunConfig } from '../../plan/config.ts';
 import type { VerdictFile } from '../../records/results.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { formatScenario } from '../../../nemesis/scenario/write-scenario.ts';
-import { describeLastStops } from '../../findings/last-stops.ts';
 import { makeRecordedRun, strikeAt } from '../../testing/recorded-run.ts';
+import { listLastStops } from '../../verdict/failure-sites.ts';
 import { listPlayed } from './played.ts';
 import { replayInRounds, replayOnce } from './replay.ts';
 import { listSuspects } from './suspects.ts';
@@ -55,8 +55,8 @@ test("the first suspect is the guilty node's last stop, although another node wa
       - { at: 1.5s, wait-until: a write succeeds, limit: 10s, wait: 1s }
     "
   `);
-  expect(describeLastStops({ ...run.verdict, sites: [site] })).toEqual([
-    'at 30.3 s, struck n2 at sync:db.tmp',
+  expect(listLastStops(run.verdict.faults, site)).toEqual([
+    { atNs: 30.3e9, what: 'struck n2 at sync:db.tmp' },
   ]);
 });
 

@@ -1,11 +1,10 @@
 /** Turns faults that were played into a scenario that plays them again. */
 import { listReplicas } from '../../../base/roles.ts';
 import type { NodeId } from '../../../contract/system.ts';
-import { type Body, getFaultType } from '../../../nemesis/faults/list.ts';
+import { type Body, getFaultType, isStop } from '../../../nemesis/faults/list.ts';
 import { faultActions, type Scenario, type Step } from '../../../nemesis/scenario/scenario.ts';
 import { TARGET_FIELDS } from '../../../nemesis/targets/fault-aim.ts';
 import type { Target } from '../../../nemesis/targets/target.ts';
-import { isStop } from '../../findings/last-stops.ts';
 import { planPhases, shortestDurationMs } from '../../plan/phases.ts';
 import { type PlayedFault, type RecordedRun, USUAL_CLIENTS } from './played.ts';
 

@@ -1,6 +1,6 @@
 /** Says which faults of a run are worth a try, and in which order. Only the tries decide. */
 import { NS_PER_MS } from '../../../base/time.ts';
-import { isStop } from '../../findings/last-stops.ts';
+import { isStop } from '../../../nemesis/faults/list.ts';
 import type { FailureSite } from '../../records/results.ts';
 import { dropPoint, type PlayedFault } from './played.ts';
 
