@@ -35,7 +35,7 @@ test('a run with stale reads shrinks to one without faults, whose scenario repea
   expect(readFileSync(join(folder ?? '', 'report.html'), 'utf8')).toContain(
     '>simplest run</a> that fails like <a href="#original">',
   );
-  const scenario = join(folder ?? '', 'shrunk/scenario.json');
+  const scenario = join(folder ?? '', 'shrunk/scenario.yaml');
   const again = await commandHere('run', '--scenario', scenario, '--results', results, '--json');
   const { reasons } = JSON.parse(again.stdout);
   const first = JSON.parse(readFileSync(report.replace('report.html', 'verdict.json'), 'utf8'));

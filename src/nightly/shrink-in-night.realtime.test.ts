@@ -22,7 +22,7 @@ const { maxLatency: _, ...plain } = fakeStore(() => {
     const old = values.get(key) ?? null;
     if (f === 'read') return { type: 'ok', value: old };
     const [expected, next = null] = f === 'cas' ? (value as Json[]) : [old, value];
-    if (expected !== old) return { type: 'fail', error: 'mismatch' };
+    if (expected !== old) return { type: 'fail', value, error: 'mismatch' };
     values.set(key, next);
     return { type: 'ok', value };
   };

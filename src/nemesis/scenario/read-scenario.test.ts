@@ -186,7 +186,11 @@ describe('a scenario file is refused with the line and the fix', () => {
     ['- clients: { rate: "5" }', 4, 'rate: expected a number without quotes, got "5"'],
     ['- id:\n  crash: n1', 4, 'id: expected text, got nothing'],
     ['- wait-until: another node lead', 4, "Did you mean 'another node leads'?"],
-    ['- wait-until: leader', 4, 'all nodes have the same state, a write succeeds, or a node, such as n1 leads, got'],
+    [
+      '- wait-until: leader',
+      4,
+      'all nodes have the same state, a write succeeds, or a node, such as n1 leads, got',
+    ],
     ['- crash: folower', 4, "Did you mean 'follower'?"],
     ['- slow: leader', 4, "'latency' is missing"],
     [

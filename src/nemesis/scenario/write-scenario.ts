@@ -13,13 +13,12 @@ const TEXT_KEYS = [...WITHOUT_NODES.filter((key) => key !== 'run'), 'settings', 
  * own names for its nodes. `readScenario` gives the same steps back.
  */
 export function formatScenario(scenario: Scenario, nodeNames: readonly string[] = []): string {
-  const healed = new Set(
-    withRepeated(scenario.steps).flatMap(({ action }) =>
-      action?.type === 'heal' ? action.what : [],
-    ),
-  );
+  // Steps may refer to ids, and the random choices of a fault follow from its id and the seed.
+  const keepsIds =
+    scenario.run?.seed !== undefined ||
+    withRepeated(scenario.steps).some(({ action }) => action?.type === 'heal');
   const file = reword(toScenarioFile(scenario), nodeNames) as Fields;
-  const document = new Document(shortenSteps(file, healed.size > 0));
+  const document = new Document(shortenSteps(file, keepsIds));
   const steps = document.get('steps');
   const lines = [
     document.get('run'),
@@ -48,7 +47,6 @@ function reword(value: unknown, names: readonly string[], key = ''): unknown {
   });
 }
 
-/** @param keepsIds whether a step may refer to them */
 function shortenSteps(parent: Fields, keepsIds: boolean): Fields {
   if (!Array.isArray(parent.steps)) return parent;
   const steps = parent.steps.map((step: Fields) => {

@@ -33,7 +33,7 @@ test('a forgotten vote takes one crash, whatever else happened (seed 1)', async 
   expect(join(folder, about.run)).toBe(simplest?.folder);
 
   // The scenario alone repeats the run.
-  const file = join(folder, 'shrunk/scenario.json');
+  const file = join(folder, 'shrunk/scenario.yaml');
   const results = join(folder, 'shrunk');
   expect(simplest?.run.command).toBe(
     `npx splitbrain run --node x --scenario ${file} --results ${results}`,

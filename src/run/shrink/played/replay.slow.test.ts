@@ -1,4 +1,9 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { toScenarioFile } from '../../../nemesis/scenario/file-schema.ts';
+import { formatScenario } from '../../../nemesis/scenario/write-scenario.ts';
 import { bundledSystem } from '../../../systems/index.ts';
 import { planRun } from '../../plan/plan.ts';
 import { simulate } from '../../simulate/simulate.ts';
@@ -26,3 +31,16 @@ test.each(Array.from({ length: 12 }, (_, at) => at + 1))(
     }
   },
 );
+
+test('a drawn scenario that is written as YAML plans the same run', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-scenario-'));
+  const file = join(folder, 'scenario.yaml');
+  for (let seed = 1; seed <= 30; seed++) {
+    const { scenario } = planRun({ seed, system, durationMs: 30_000 });
+    writeFileSync(file, formatScenario(scenario));
+    expect(toScenarioFile(planRun({ seed, system, scenario: file }).scenario)).toEqual(
+      toScenarioFile(scenario),
+    );
+  }
+  rmSync(folder, { recursive: true });
+});
