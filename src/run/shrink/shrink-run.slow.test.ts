@@ -38,7 +38,7 @@ test('a forgotten vote takes one crash, whatever else happened (seed 1)', async 
   expect(simplest?.run.command).toBe(
     `npx splitbrain run --node x --scenario ${file} --results ${results}`,
   );
-  const { seed } = JSON.parse(readFileSync(file, 'utf8')).run;
+  const { seed } = JSON.parse(readFileSync(join(results, 'scenario.json'), 'utf8')).run;
   const again = await simulate(planRun({ seed, system, scenario: file }));
   expect(again.reasons).toEqual(simplest?.verdict.reasons);
 });

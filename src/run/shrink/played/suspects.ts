@@ -75,10 +75,7 @@ function listOverlapping({ startMs, endMs }: PlayedFault, faults: Suspects): Sus
 /** Simpler forms of faults that have failed, the most promising first. */
 export function listSimpler(faults: Suspects): readonly Suspects[] {
   const unlikely = rank(faults).toReversed();
-  const simpler: Suspects[] =
-    faults.length > FEW
-      ? [keepLikeliest(faults, FEW), faults.filter(({ fault }) => isStop(fault))]
-      : [];
+  const simpler = [keepLikeliest(faults, FEW), faults.filter(({ fault }) => isStop(fault))];
   for (let size = Math.floor(faults.length / 2); size > 1; size = Math.floor(size / 2)) {
     for (let from = 0; from < faults.length; from += size)
       simpler.push(faults.toSpliced(from, size));
