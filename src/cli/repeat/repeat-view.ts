@@ -25,8 +25,8 @@ export class RepeatView {
     this.#isSilent = isSilent;
   }
 
-  show({ example, proof, runs, isUnchanged }: RepeatOutcome): void {
-    if (this.#isSilent) return;
+  show({ result, example, proof, runs, isUnchanged }: RepeatOutcome): void {
+    if (this.#isSilent || result === 'fixed') return;
     if (example !== null && !this.#hasShownExample) {
       this.#hasShownExample = true;
       this.clear();
