@@ -4,7 +4,7 @@ import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { type FoundSymptom, isSameSymptom } from '../../run/findings/symptom.ts';
 import { countFailure, type Prerequisites } from '../bugs/exposure.ts';
 import { findBug, findGroupOf, findNamedBug, findRuleOf, listSymptoms } from '../bugs/identity.ts';
-import { nameSymptom } from '../bugs/names.ts';
+import { isCalled, nameSymptom } from '../bugs/names.ts';
 import {
   addSamples,
   addTrials,
@@ -213,7 +213,7 @@ export class Bookkeeper {
   #enterStudy(study: Study, { version }: NightRecord): void {
     for (const [at, bug] of (this.#shown.get(seedKey(study)) ?? []).entries()) {
       bug.studiedOn = version;
-      const isShrunk = study.bug === undefined ? at === 0 : study.bug === bug.name;
+      const isShrunk = study.bug === undefined ? at === 0 : isCalled(bug, study.bug);
       const { simplest, reproducers } = isShrunk ? study : { ...study, simplest: undefined };
       if (simplest) bug.simplest = { ...simplest, run: `${this.#name}/${simplest.run}` };
       // Elsewhere, the runs of the simplest scenario are entered like all others.
