@@ -49,7 +49,8 @@ const STEP = {
   heal: 'Ends all faults of a kind (`heal: pause`), the fault with an `id`, or `all`. It can also [heal single links](#heal).',
   clients: 'Changes what the [clients](#clients) do. `clients: {}` restores the default.',
   repeat: 'Does the `steps` of this step so many times, from 1 to 10000.',
-  steps: 'With `repeat`: the steps to repeat.',
+  steps:
+    'With `repeat`: the steps to repeat. Without it: a [sequence](../write-a-scenario.md#sequences).',
 };
 
 const HEAL = {
@@ -64,6 +65,8 @@ const CLIENTS = {
   rate: 'Operations per second. 0 stops the clients.',
   writers: 'This percentage of the clients only writes.',
   readers: 'This percentage of the clients only reads.',
+  patient:
+    'This percentage of the clients waits five times as long for each answer, from its next timeout on.',
   scouts:
     'This many clients, at most half of all, are [scouts](../../src/nemesis/README.md#scouts).',
 };
@@ -161,8 +164,8 @@ export function renderScenarioFiles(): string {
       matchDescriptions('targets', targets, TARGETS).map(([name, text]) => [code(name), text]),
     ),
     '## Conditions',
-    '`another node leads` means a node other than `old-leader`. Paused nodes do not count as leaders. `a write succeeds` counts from the start of the wait.',
-    ['n2 leads', ...conditions].map((condition) => `* ${code(condition)}`).join('\n'),
+    '`another node leads` means a node other than `old-leader`. Paused nodes do not count as leaders. `n2 serves` means that an operation succeeds through that node. It counts from the start of the wait, and so does `a write succeeds`.',
+    ['n2 leads', 'n2 serves', ...conditions].map((condition) => `* ${code(condition)}`).join('\n'),
   ]);
 }
 

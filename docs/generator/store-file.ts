@@ -42,7 +42,7 @@ const STORE = {
   quorum:
     '`majority` if any majority of the nodes must serve without the others, so that seeds try [bare majorities](../choose-faults.md#bare-majorities) in containers. Default: `other`',
   snapshotAfter:
-    'After how many writes a node that is away needs a snapshot. Seeds in containers keep a follower away for that long. Default: 1000',
+    'After how many writes a node that is away needs a snapshot. Seeds in containers keep a node away for that long. Default: 1100, 5500 or 11000',
   offersFaults:
     'Only with `command`: the names of [its own faults](../own-faults.md#in-other-languages).',
   offers:

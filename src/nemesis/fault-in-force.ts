@@ -45,8 +45,6 @@ export class FaultInForce {
   readonly #during: Snapshot[] = [];
   /** Whether some of its links were healed before the others. */
   #isPartial = false;
-  /** Whether it ends as soon as its effect shows. */
-  #isOverdue = false;
   /**
    * Injection takes time, and an order even seconds. So does healing: a node restarts, and links
    * may heal one after the other.
@@ -95,15 +93,14 @@ export class FaultInForce {
     return this.#healing !== null;
   }
 
-  /** Lets it end as soon as its effect shows, because the scenario has moved on. */
-  makeOverdue(): void {
-    this.#isOverdue = true;
-  }
-
-  /** Observes the nodes until the fault is healed, then measures its effect. */
-  async watch(): Promise<void> {
+  /**
+   * Observes the nodes until the fault is healed, then measures its effect.
+   *
+   * @param isOverdue whether the scenario has moved on, so that it ends as soon as its effect shows
+   */
+  async watch(isOverdue: () => boolean = () => false): Promise<void> {
     const { cluster, stop } = this.#context;
-    const hasEnded = this.#makeEndCheck();
+    const hasEnded = this.#makeEndCheck(isOverdue);
     let isEnough = this.#plan.isInstant?.() === true;
     const isOver = () => this.isOver || isEnough;
     const over: StopSignal = {
@@ -144,7 +141,7 @@ export class FaultInForce {
   }
 
   /** Says after each look at the nodes whether the fault may end before its time. */
-  #makeEndCheck(): (now: Snapshot) => boolean {
+  #makeEndCheck(isOverdue: () => boolean): (now: Snapshot) => boolean {
     const { cluster, measureService = () => NO_SERVICE } = this.#context;
     const { until } = this.#fault;
     const plan = this.#plan;
@@ -154,7 +151,7 @@ export class FaultInForce {
       this.#during.length >= MIN_LOOKS &&
       plan.effect({ before: this.#before, during: this.#during, after: null }).hadEffect === true;
     return (now) => {
-      if (this.#isOverdue) return plan.isDone?.() ?? hasEffect();
+      if (isOverdue()) return plan.isDone?.() ?? hasEffect();
       if (until === 'reaction') return plan.isDone?.() ?? reaction.hasShown(now);
       return until !== undefined && measureService(startNs).written >= until.writes;
     };

@@ -324,13 +324,6 @@ export class PhaseRunner {
     const { clock } = this.#cluster;
     const { warmUp: startNs, faults: endNs } = this.#getEndsNs();
     const records = { history: this.#recorder.events, reads: this.#context.workload.reads };
-    const measure = (sinceNs: number, gapNs: number) =>
-      measureService(
-        records,
-        { startNs: sinceNs - this.#startNs, endNs: clock.nowNs() - this.#startNs },
-        gapNs,
-      );
-    const usualGapNs = (startNs - this.#startNs) / measure(this.#startNs, 0).answered;
     const hasMajorities = this.#scenario.majorities !== undefined;
     if (hasMajorities) this.#majoritiesNs = Infinity;
     await runNemesis({
@@ -342,7 +335,7 @@ export class PhaseRunner {
       keptValues: KEPT_NUMBERS.map(String),
       steerClients: (orders) => this.#steering.steer(orders),
       onRound: (round) => this.#recorder.observe({ type: 'round', ...round }),
-      measureService: (sinceNs) => measure(sinceNs, usualGapNs),
+      measureService: (sinceNs) => measureService(records, sinceNs - this.#startNs),
       onMajority: (majority) => this.#recorder.observe({ type: 'majority', ...majority }),
     });
     if (hasMajorities) this.#majoritiesNs = Math.max(0, clock.nowNs() - endNs);

@@ -211,8 +211,8 @@ function leaveOut(
 ): Scenario {
   const fitted = withoutAbilities(system, obstacles);
   recorder.observe({ type: 'left out', reasons: fitted.obstacles ?? {} });
-  const steps = scenario.steps.filter(
-    ({ action }) => action?.type !== 'fault' || whyUnsupported(action.fault, fitted) === null,
+  const steps = scenario.steps.filter((step) =>
+    faultActions({ steps: [step] }).every(({ fault }) => whyUnsupported(fault, fitted) === null),
   );
   return { ...scenario, steps };
 }

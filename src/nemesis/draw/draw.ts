@@ -1,10 +1,9 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
-import { listReplicas } from '../../base/roles.ts';
-import type { NodeId } from '../../contract/system.ts';
 import { type Body, type Fault, type FaultKind, getFaultType } from '../faults/list.ts';
-import { type Scenario, timedScenario } from '../scenario/scenario.ts';
-import { isAimedAtLeader, TARGET_FIELDS } from '../targets/fault-aim.ts';
+import { type Scenario, type Step, timedScenario } from '../scenario/scenario.ts';
+import { isAimedAtLeader } from '../targets/fault-aim.ts';
+import { aimByNumber } from './aim-by-number.ts';
 import {
   type FaultGroup,
   faultSourceFor,
@@ -13,6 +12,7 @@ import {
   listDrawnNodes,
   placeGroups,
 } from './fault-group.ts';
+import { prefixIds } from './hurried/script.ts';
 import { aimAtMoments } from './moments.ts';
 import type { DrawOptions } from './options.ts';
 import { drawOrders, orderSpans } from './orders.ts';
@@ -26,6 +26,7 @@ import { leastMs, type Slot, type Span, type Timing, timingFor } from './timing.
  */
 const JITTER_PERCENT = 30;
 const MOVED_SKEW_PERCENT = 70;
+const SPARED_PERCENT = 60;
 /** No store gets through a hurried schedule more than so many times as quickly as it was planned. */
 const MAX_HURRY = 5;
 
@@ -41,7 +42,7 @@ type Placed = Body & Pick<Fault, 'atMs' | 'forMs' | 'until'>;
  *
  * A majority of the replicas stays up and connected, with six exceptions that may stop all
  * operations: halves of an even cluster, short blackouts, a leader that sends but hears nothing, a
- * series of leader faults in a cluster of three or four nodes, shapes and acts, and a partition
+ * series of leader faults in a cluster of three or four nodes, sequences and acts, and a partition
  * while some nodes are removed.
  *
  * @param all the options, with a fault phase of at least `shortestFaultPhaseMs`
@@ -56,11 +57,17 @@ export function drawScenario(random: Random, all: DrawOptions): Scenario {
   const options = { ...all, isHurried, faultPhaseMs: isHurried ? MAX_HURRY * phaseMs : phaseMs };
   // In a hurry, even a long run has the shortest faults.
   const timing = timingFor(isHurried ? 0 : phaseMs, options.electionTimeoutMs, options.pace);
-  const outages = drawOutages(random.fork('outages'), options, timing);
-  const parallel = kindsIn('parallel', options.kinds).flatMap((kind) =>
-    drawParallel(kind, random.fork(kind), options, timing, outages.length === 0),
+  const groups = drawOutages(random.fork('outages'), options, timing);
+  const outages = groups.filter(({ item }) => item.steps === undefined);
+  const sequences = groups.filter(({ item }) => item.steps !== undefined);
+  const parallel = spareSequences(
+    random.fork('spared'),
+    kindsIn('parallel', options.kinds).flatMap((kind) =>
+      drawParallel(kind, random.fork(kind), options, timing, outages.length === 0),
+    ),
+    sequences,
   );
-  const orders = drawOrders(random.fork('orders'), { ...options, timing }, outages);
+  const orders = drawOrders(random.fork('orders'), { ...options, timing }, groups);
   const cuts = outages
     .flatMap(spread)
     .filter((one) => (one.kind === 'partition' || one.kind === 'hold') && isAimedAtLeader(one));
@@ -71,21 +78,40 @@ export function drawScenario(random: Random, all: DrawOptions): Scenario {
     .sort((a, b) => a.atMs - b.atMs)
     .map((fault, i): Fault => ({ id: `f${i + 1}`, ...fault }));
   const aim = random.fork('aim');
-  const reportsLeader = options.system?.evidence.has('leader') !== false;
   const jitter = random.fork('jitter');
-  const replicas = listReplicas(options.system ?? {}, options.nodes);
   const aimed = withBlackout(faults, options)
-    .map((fault) => (reportsLeader ? fault : aimByNumber(aim, fault, replicas, options.nodes)))
+    .map((fault) => aimByNumber(aim, fault, options))
     .map((fault) => withJitter(jitter, fault, options));
   const fixed = outages.filter(({ item }) => item.keepsTimes);
-  const moments = aimAtMoments(random.fork('moments'), aimed, options, fixed);
+  const moments = aimAtMoments(random.fork('moments'), aimed, options, fixed, sequences);
   const scenario = timedScenario('drawn', aimed);
-  const steps = scenario.steps.map((step, i) => {
+  const steps = scenario.steps.map((step, i): Step => {
     const fault = aimed[i];
     return { ...step, ...(fault && moments.get(fault)) };
   });
+  for (const [i, { atMs, item }] of sequences.entries()) {
+    steps.push({
+      atMs,
+      action: { type: 'sequence', steps: prefixIds(item.steps ?? [], `s${i + 1}`) },
+    });
+  }
   steps.sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0));
   return { ...scenario, steps, ...(!restartsAtOnce(options) && { followsCluster: true }) };
+}
+
+/** Keeps ambushes away from some sequences, because a restart may undo what these have prepared. */
+function spareSequences(
+  random: Random,
+  parallel: readonly Slot<FaultGroup>[],
+  sequences: readonly Slot<FaultGroup>[],
+): readonly Slot<FaultGroup>[] {
+  const spared = sequences.filter(() => random.chance(SPARED_PERCENT));
+  return parallel.flatMap((slot) => {
+    if (getFaultType(slot.item.parts[0].body).restartsNodes === undefined) return slot;
+    const next = spared.find(({ atMs, forMs }) => atMs + forMs > slot.atMs);
+    const forMs = Math.min(slot.forMs, (next?.atMs ?? Infinity) - slot.atMs);
+    return forMs > 0 ? { ...slot, forMs } : [];
+  });
 }
 
 /** The shortest fault phase, in ms, for which `drawScenario` can draw these faults. */
@@ -165,24 +191,6 @@ function parallelSpans(timing: Timing, isAlone: boolean): readonly Span[] {
 function parallelSpan(timing: Timing, isAlone: boolean): Span {
   const minMs = isAlone ? timing.leaderFaultMs : timing.leaderFaultMs + 2 * timing.gapMs;
   return { minMs, maxMs: 2 * timing.longestFaultMs };
-}
-
-/**
- * Replaces `leader` and `follower` by random replicas, for systems that do not report their leader.
- */
-function aimByNumber(
-  random: Random,
-  fault: Fault,
-  replicas: readonly NodeId[],
-  nodes: readonly NodeId[],
-): Fault {
-  const other = getFaultType(fault).drawing.withoutLeader?.(fault, replicas, nodes) ?? fault;
-  const fields: Readonly<Record<string, unknown>> = { ...other };
-  const aimed = TARGET_FIELDS.filter((field) =>
-    ['leader', 'follower'].includes(String(fields[field])),
-  );
-  const numbered = aimed.map((field) => [field, { node: random.pick(replicas) }] as const);
-  return { ...other, ...Object.fromEntries(numbered) };
 }
 
 /** Often lets a skew begin just as the leader is cut off, and hold its clock back: a lease then lasts longer. */

@@ -1,5 +1,6 @@
 import type { DrawContext } from '../faults/fault-type.ts';
 import type { FaultKind } from '../faults/list.ts';
+import type { ClientsAction } from '../scenario/scenario.ts';
 import type { Pace } from './timing.ts';
 
 /** What a scenario is drawn for. */
@@ -14,6 +15,13 @@ export interface DrawOptions extends DrawContext {
    * Then there are more faults than the phase has time for, unless the store is very quick.
    */
   readonly isHurried?: boolean;
+  /** What clients do between sequences, and what a sequence may change. Default: nothing. */
+  readonly clients?: {
+    readonly usual: Omit<ClientsAction, 'type'>;
+    readonly mayChangeRate: boolean;
+    /** Whether the workload goes on if its clients only read, or only write. */
+    readonly mayChangeMix: boolean;
+  };
   /** Whether most outages are acts, which decide who hears whom in each term. See `drawActs`. */
   readonly isDirected?: boolean;
 }

@@ -15,6 +15,7 @@ import {
   type Phase,
   placeGroups,
 } from './fault-group.ts';
+import { drawHurriedOutage, endAtReaction } from './hurried/hurried-outage.ts';
 import type { DrawOptions } from './options.ts';
 import { drawShape, isDense, restartsAtOnce } from './shapes.ts';
 import { averageMs, type Slot, type Span, type Timing } from './timing.ts';
@@ -32,15 +33,6 @@ const SHORT_PERCENT = 30;
  * clusters would never serve.
  */
 const OUTAGES_PER_REST = 8;
-/** The percentage of single outages in a hurried schedule that end with the store's reaction. */
-const REACTION_PERCENT = 85;
-/**
- * How often a hurried schedule considers several outages that belong together. Real nodes start slowly,
- * so clients get few answers meanwhile.
- */
-const HURRIED_GROUP_PERCENT = 15;
-/** How often a node is away for a snapshot, for how many writes by default, and how long at most. */
-const ABSENCE = { percent: 6, writes: 1000, elections: 10, writeMs: 10 };
 
 /** Draws faults that stop or isolate nodes, one after the other. At least two hit the leader. */
 export function drawOutages(
@@ -65,6 +57,11 @@ export function drawOutages(
   ].map((group) =>
     isDense(options) || options.isHurried ? { ...group, maxMs: group.minMs } : group,
   );
+  if (options.isHurried) {
+    const outages = groups.map((group) => endAtReaction(random, group));
+    fill(outages, phase, () => drawHurriedOutage(random, options, sources));
+    return placeGroups(random, outages, phase);
+  }
   // Real nodes may be so slow that the run ends before its last outages.
   const kept = restartsAtOnce(options) ? 0 : groups.length;
   let turn = 0;
@@ -80,11 +77,6 @@ export function drawOutages(
     }
     const own = random.fork(`shape ${turn++}`);
     const acts = options.isDirected ? drawActs(own, options, findFreeMs(groups, phase)) : null;
-    const absence = drawAbsence(own.fork('absence'), options);
-    if (absence !== null) return absence;
-    if (options.isHurried && !own.fork('group').chance(HURRIED_GROUP_PERCENT)) {
-      return random.pick(sources).draw(random, own.fork('aim').pick(['leader', 'any']));
-    }
     const shape = acts ?? drawShape(own, options, sources);
     if (shape !== null) return shape;
     if (random.chance(SERIES_PERCENT)) return drawLeaderSeries(random, sources, timing);
@@ -94,31 +86,7 @@ export function drawOutages(
     return pair ?? random.pick(sources).draw(random, 'any');
   });
   const ordered = [...groups.slice(0, kept), ...random.shuffle(groups.slice(kept))];
-  const ends = random.fork('ends');
-  return placeGroups(
-    random,
-    options.isHurried ? ordered.map((group) => endAtReaction(ends, group)) : ordered,
-    phase,
-  );
-}
-
-/** Some faults still last their whole time, for what a store does only after a while. */
-function endAtReaction(random: Random, group: FaultGroup): FaultGroup {
-  const [first, ...others] = group.parts;
-  if (others.length > 0 || group.keepsTimes || !random.chance(REACTION_PERCENT)) return group;
-  return { ...group, parts: [{ ...first, until: 'reaction' }] };
-}
-
-/** Now and then, in a hurried schedule: a follower is away until it needs a snapshot. */
-function drawAbsence(random: Random, options: DrawOptions): FaultGroup | null {
-  const { kinds, nodes, system = {}, electionTimeoutMs, isHurried } = options;
-  const ways = pickKinds(kinds, 'crash', 'partition');
-  const isPossible = isHurried && ways.length > 0 && listReplicas(system, nodes).length > 2;
-  if (!isPossible || !random.chance(ABSENCE.percent)) return null;
-  const until = { writes: options.system?.snapshotWrites ?? ABSENCE.writes };
-  const lengthMs = Math.max(ABSENCE.elections * electionTimeoutMs, until.writes * ABSENCE.writeMs);
-  const body = { kind: random.pick(ways), target: 'follower' } as const;
-  return { parts: [{ body, until }], minMs: lengthMs, maxMs: lengthMs, keepsTimes: true };
+  return placeGroups(random, ordered, phase);
 }
 
 /** How long one more group may last. */

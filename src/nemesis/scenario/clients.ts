@@ -5,11 +5,13 @@ export interface ClientOrders {
   /** The nodes that they send requests to. Default: all that have clients. */
   readonly nodes?: readonly NodeId[];
   /** Operations per second, of all clients together. */
-  readonly rate?: number;
+  readonly rate?: number | undefined;
   /** The percentages of clients that only write and that only read. Default: 0. */
-  readonly writers?: number;
-  readonly readers?: number;
-  readonly scouts?: number;
+  readonly writers?: number | undefined;
+  readonly readers?: number | undefined;
+  readonly scouts?: number | undefined;
+  /** The percentage of clients that wait through a failover. */
+  readonly patient?: number | undefined;
 }
 
 /** How the clients' writes have fared since some time. */
@@ -19,11 +21,11 @@ export interface Service {
   readonly unanswered: number;
   /** Those of the answered ones that succeeded. */
   readonly written: number;
-  /** The share of that time in which writes were answered about as often as without faults. */
-  readonly share: number;
+  /** The nodes through which an operation has succeeded, a read too. */
+  readonly servers: readonly NodeId[];
 }
 
-export const NO_SERVICE: Service = { answered: 0, unanswered: 0, written: 0, share: 1 };
+export const NO_SERVICE: Service = { answered: 0, unanswered: 0, written: 0, servers: [] };
 
 /** What the nemesis can tell the clients, and learn from them. */
 export interface Clients {

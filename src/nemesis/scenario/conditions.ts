@@ -5,7 +5,7 @@ import type { Cluster, Evidence, NodeId, NodeStatus } from '../../contract/syste
 import { stableConfiguration } from '../changes/roster.ts';
 import { leaderChanged, Snapshot } from '../cluster-snapshot.ts';
 import type { StopSignal } from '../wait.ts';
-import type { Clients } from './clients.ts';
+import type { Clients, Service } from './clients.ts';
 
 /** A state of the cluster that a scenario can wait for or expect. */
 interface Condition {
@@ -16,18 +16,18 @@ interface Condition {
   /**
    * @param oldLeader the leader that the last fault hit
    * @param first when the wait began
-   * @param countWrites how many writes have succeeded since then
+   * @param measure how clients have fared since then
    */
   holds(
     snapshot: Snapshot,
     oldLeader: NodeId | null,
     first?: Snapshot,
-    countWrites?: () => number,
+    measure?: () => Service,
   ): boolean;
 }
 
 /** What a scenario can wait for or expect. @internal */
-export type ConditionName = GeneralCondition | `n${number} leads`;
+export type ConditionName = GeneralCondition | `n${number} ${'leads' | 'serves'}`;
 
 type GeneralCondition =
   | 'a node leads'
@@ -92,7 +92,7 @@ const CONDITIONS: Readonly<Record<GeneralCondition, Condition>> = {
   },
   'a write succeeds': {
     evidence: [],
-    holds: (_now, _oldLeader, _first, countWrites) => (countWrites?.() ?? 0) > 0,
+    holds: (_now, _oldLeader, _first, measure) => (measure?.().written ?? 0) > 0,
     pollMs: 100,
   },
 };
@@ -105,13 +105,18 @@ export const generalConditions: readonly GeneralCondition[] = Object.keys(
 export function getCondition(name: ConditionName): Condition {
   const node = nodeIn(name);
   if (node === null) return CONDITIONS[name as GeneralCondition];
-  return { evidence: LEADER, holds: (snapshot) => snapshot.leads(node) };
+  if (name.endsWith('leads'))
+    return { evidence: LEADER, holds: (snapshot) => snapshot.leads(node) };
+  return {
+    ...CONDITIONS['a write succeeds'],
+    holds: (_now, _oldLeader, _first, measure) => measure?.().servers.includes(node) === true,
+  };
 }
 
 /** The condition with the user's name for its node: `kv2 leads`. */
 export function describeCondition(name: ConditionName, names: NodeNames): string {
   const node = nodeIn(name);
-  return node === null ? name : `${nodeName(node, names)} leads`;
+  return node === null ? name : name.replace(/^\S+/, () => nodeName(node, names));
 }
 
 /** The node that a condition such as `n2 leads` names. Null if it names none. */
@@ -148,13 +153,13 @@ export async function waitForCondition(
   const condition = getCondition(name);
   const needsState = condition.evidence.includes('state');
   const sinceNs = clock.nowNs();
-  const countWrites = () => measureService(sinceNs).written;
+  const measure = () => measureService(sinceNs);
   let first: Snapshot | undefined;
   while (!stop.stopped) {
     const askedNs = clock.nowNs();
     const now = await Snapshot.of(cluster, false, needsState);
     first ??= now;
-    if (condition.holds(now, oldLeader(), first, countWrites)) return true;
+    if (condition.holds(now, oldLeader(), first, measure)) return true;
     // Without a pause, frequent observations would slow real nodes down.
     const pauseMs = Math.max(condition.pollMs ?? POLL_MS, (clock.nowNs() - askedNs) / NS_PER_MS);
     if (clock.nowNs() + pauseMs * NS_PER_MS >= untilNs) return false;

@@ -7,7 +7,7 @@ import { type ConditionName, generalConditions } from './conditions.ts';
 import type { Action, ClientsAction, RunNeeds, Scenario, Step } from './scenario.ts';
 
 const condition = z.union(
-  [z.enum(generalConditions), z.string().regex(/^n[1-9]\d* leads$/, { abort: true })],
+  [z.enum(generalConditions), z.string().regex(/^n[1-9]\d* (leads|serves)$/, { abort: true })],
   {
     error: `${generalConditions.join(', ')}, or a node, such as <n1> leads`,
   },
@@ -44,6 +44,7 @@ const clients = z.strictObject({
   rate: z.number().nonnegative().optional(),
   writers: percent.optional(),
   readers: percent.optional(),
+  patient: percent.optional(),
   scouts: z.int().nonnegative().optional(),
 });
 
@@ -170,6 +171,7 @@ function toAction(step: FileStep, numbers: { count: number }): Action | undefine
   if (step.repeat !== undefined) {
     return { type: 'repeat', times: step.repeat, steps: toSteps(step.steps ?? [], numbers) };
   }
+  if (step.steps !== undefined) return { type: 'sequence', steps: toSteps(step.steps, numbers) };
   if (typeof step.heal === 'string') return { type: 'heal', what: step.heal };
   if (step.heal !== undefined) {
     const { fault: what, ...links } = step.heal;
@@ -219,6 +221,7 @@ function toFileStep({ atMs, waitUntil, limitMs, waitMs, action }: Step): FileSte
   if (action.type === 'repeat') {
     return { ...timing, repeat: action.times, steps: action.steps.map(toFileStep) };
   }
+  if (action.type === 'sequence') return { ...timing, steps: action.steps.map(toFileStep) };
   const { kind, ...fields } = action.fault;
   return { ...timing, id: action.id, for: action.forMs, until: action.until, [kind]: fields };
 }

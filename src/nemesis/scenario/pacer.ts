@@ -1,207 +1,171 @@
 import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { FaultContext } from '../fault-in-force.ts';
-import { type FaultKind, getFaultType, getKind } from '../faults/list.ts';
+import { type FaultKind, getKind } from '../faults/list.ts';
 import { isAimedAtLeader } from '../targets/fault-aim.ts';
 import { sleepUntil } from '../wait.ts';
 import type { Clients } from './clients.ts';
+import { type Beginning, listCues } from './cues.ts';
 import type { RoundFaults } from './round-faults.ts';
-import { type FaultAction, findEndMs, type Step } from './scenario.ts';
+import type { Step } from './scenario.ts';
 
-/** An outage waits until the store has served for this share of the recent time. */
-const MIN_SERVICE = { share: 0.7, recentMs: 60_000 };
 /** A store that does not recover gets its next fault anyway. */
 const MAX_WAIT_MS = 10_000;
 const POLL_MS = 100;
-/** A store serves again once it has taken writes for so many election timeouts. */
+/** A store has recovered once it has taken writes for so many election timeouts. */
 const SERVICE_ELECTIONS = 0.5;
 
-/** A step whose fault is no outage. */
-interface ParallelStep {
-  readonly action: FaultAction;
-  readonly endMs: number;
-  /** Null once it has begun. */
-  beginning: Promise<void> | null;
+/** The round whose steps are paced. */
+interface PacedRound
+  extends Pick<Clients, 'measureService'>,
+    Pick<FaultContext, 'cluster' | 'changes' | 'stop' | 'endNs' | 'electionTimeoutMs'> {
+  readonly faults: RoundFaults;
+  readonly startNs: number;
+  /** How far the steps may get ahead of their times. */
+  readonly maxLeadMs: number;
+  /** Resolves when the step is done. Never rejects. */
+  readonly begin: (step: Step) => Promise<void>;
 }
 
-type PacerContext = Clients &
-  Pick<FaultContext, 'cluster' | 'changes' | 'stop' | 'endNs' | 'electionTimeoutMs'>;
+/** An outage, and the store's recovery from it. */
+interface Outage {
+  readonly begun: Promise<void>;
+  readonly hasRecovered: () => boolean;
+}
 
 /**
- * Delays timed steps so that they follow the cluster. Real nodes take an unknown time to start, so at
- * fixed times, faults would hit nodes that are still down, and leave few answers to check.
+ * Plays timed steps in their order, but at the store's pace. Real nodes take an unknown time to start, so
+ * at fixed times, faults would hit nodes that are still down, or leave a healthy store alone.
  *
- * In a hurried scenario, it also skips ahead: whenever an outage is over and the store serves again, all
- * steps up to the next outage are due. Other faults keep their place among the outages.
+ * All times move by one delay. It grows while an outage waits for the store, and shrinks when the store
+ * has recovered before the next step is due.
  */
 export class Pacer {
-  readonly #context: PacerContext;
-  readonly #faults: RoundFaults;
-  readonly #startNs: number;
-  /** The first step of each kind of fault, until it begins. No delay may push it out of the run. */
-  readonly #required = new Map<string, Step>();
-  readonly #isHurried: boolean;
-  /** The latest step of each kind that runs in parallel with outages, and when it has begun. */
-  readonly #latest = new Map<FaultKind, ParallelStep>();
-  /** Since when no outage is in force, and since when the store has taken writes after that. */
-  #calm: { readonly sinceNs: number; servedMs?: number } | null = null;
-  /** Negative if it has skipped ahead. */
+  readonly #round: PacedRound;
+  /** Negative if the steps are ahead of their times. */
   #delayMs = 0;
-  /** When all outages so far were planned to be over. */
-  #freeMs = 0;
-  #lastOutage: Promise<void> | undefined;
-  #isOutageBeginning = false;
-  /** Since when no other fault is being injected, and no ambush keeps a node down. */
-  #undisturbedNs = 0;
-  #injections = 0;
+  /** The faults that wait for the end of another one of their kind. */
+  readonly #waiting = new Map<FaultKind, Promise<void>>();
 
-  /** @param steps in the order of their times */
-  constructor(
-    steps: readonly Step[],
-    faults: RoundFaults,
-    startNs: number,
-    context: PacerContext,
-    isHurried = false,
-  ) {
-    this.#isHurried = isHurried;
-    this.#context = context;
-    this.#faults = faults;
-    this.#startNs = startNs;
-    for (const step of steps.toReversed()) {
-      if (step.action?.type === 'fault') this.#required.set(getKind(step.action.fault), step);
+  constructor(round: PacedRound) {
+    this.#round = round;
+  }
+
+  /**
+   * Resolves when each step has begun, or was left out for lack of time.
+   *
+   * @param steps in the order of their times
+   */
+  async play(steps: readonly Step[]): Promise<void> {
+    const { faults, startNs, endNs, electionTimeoutMs } = this.#round;
+    let last: Outage = { begun: Promise.resolve(), hasRecovered: () => false };
+    for (const cue of listCues(steps, (endNs - startNs) / NS_PER_MS, electionTimeoutMs)) {
+      await this.#waitUntilDue(cue.atMs, last);
+      if ('ends' in cue) {
+        faults.makeOverdue(cue.ends);
+        continue;
+      }
+      if (cue.outage !== null) await this.#waitForStore(cue, last);
+      if (cue.slackMs < Infinity && (this.#isOver || this.#delayMs > cue.slackMs)) continue;
+      if (cue.outage === null) this.#beginInTurn(cue.step);
+      else last = this.#beginOutage(cue);
     }
+    await Promise.all(this.#waiting.values());
   }
 
-  /** Calls `begin` when the step is due, unless the run has no time left for it. */
-  async beginWhenDue(step: Step, begin: () => Promise<void>): Promise<void> {
-    const { atMs = 0, limitMs = 0, action } = step;
-    const fault = action?.type === 'fault' ? action.fault : null;
-    const isOutage =
-      fault !== null && ['outages', 'last'].includes(getFaultType(fault).drawing.schedule);
-    if (isOutage) await this.#lastOutage;
-    await this.#waitUntilDue(atMs);
-    if (isOutage) this.#undisturbedNs = this.#context.cluster.clock.nowNs();
-    if (isOutage) await this.#waitForRecovery(step, isAimedAtLeader(fault));
-    const isRequired = fault === null || this.#required.delete(getKind(fault));
-    const isTooLate = this.#delayMs > this.#findSlackMs(step) || (this.#isHurried && this.#isOver);
-    if (!isRequired && isTooLate) return;
-    if (!isOutage && this.#isHurried && action?.type === 'fault') {
-      return this.#beginInTurn(step, action, begin);
-    }
-    const begun = begin();
-    if (!isOutage) return;
-    this.#freeMs = Math.max(this.#freeMs, findEndMs(step));
-    this.#isOutageBeginning = true;
-    this.#lastOutage = begun.then(() => {
-      this.#isOutageBeginning = false;
-      this.#calm = null;
-      this.#delayFrom(atMs + limitMs);
-    });
-  }
-
-  /** Resolves when no step waits for another one any more. */
-  async waitForLateSteps(): Promise<void> {
-    await Promise.all([...this.#latest.values()].map(({ beginning }) => beginning));
-  }
-
-  async #waitUntilDue(atMs: number): Promise<void> {
-    if (!this.#isHurried) return await this.#sleepUntil(atMs + this.#delayMs);
-    while (this.#nowMs < atMs + this.#delayMs && !this.#isOver) {
-      this.#endOverdue(this.#nowMs - this.#delayMs);
-      if (this.#servesAgain()) this.#delayMs = this.#nowMs - atMs;
-      else await this.#sleepUntil(Math.min(this.#nowMs + POLL_MS, atMs + this.#delayMs));
-    }
-    this.#endOverdue(atMs);
-  }
-
-  /** @param plannedMs how far the scenario has come */
-  #endOverdue(plannedMs: number): void {
-    for (const { action, endMs } of this.#latest.values()) {
-      if (endMs > plannedMs) continue;
-      for (const force of this.#faults.listInForce(action)) force.makeOverdue();
-    }
-  }
-
-  /** It waits for the last fault of its kind. If that one is still waiting itself, it is left out. */
-  #beginInTurn(step: Step, action: FaultAction, begin: () => Promise<void>): void {
-    const last = this.#latest.get(getKind(action.fault));
-    if (last?.beginning) return;
-    const wait = async () => {
-      const isInForce = () => last && this.#faults.listInForce(last.action).length > 0;
-      while (isInForce() && !this.#isOver) await this.#sleepUntil(this.#nowMs + POLL_MS);
-      if (last !== undefined && this.#isOver) return;
-      this.#injections += 1;
-      await begin();
-      this.#injections -= 1;
-    };
-    const next: ParallelStep = { action, endMs: findEndMs(step), beginning: null };
-    next.beginning = wait().then(() => {
-      next.beginning = null;
-    });
-    this.#latest.set(getKind(action.fault), next);
-  }
-
-  /** Otherwise the next outage would spoil a client's fault, or hide what an ambush has done. */
-  #isUndisturbed(): boolean {
-    const { cluster, changes, measureService } = this.#context;
-    const isAway = (node: NodeId) => changes.isDown(node) || changes.isRestarting(node);
-    if (this.#injections > 0 || cluster.nodes.some(isAway))
-      this.#undisturbedNs = cluster.clock.nowNs();
-    return measureService(this.#undisturbedNs).written > 0;
-  }
-
-  /** Whether all outages so far are over, and clients have had a moment to see what they left. */
-  #servesAgain(): boolean {
-    const { cluster, measureService, electionTimeoutMs } = this.#context;
-    const isBusy = this.#isOutageBeginning || this.#faults.unmeasuredOutages.length > 0;
-    if (isBusy || this.#lastOutage === undefined) return false;
-    this.#calm ??= { sinceNs: cluster.clock.nowNs() };
-    if (measureService(this.#calm.sinceNs).written > 0) this.#calm.servedMs ??= this.#nowMs;
-    const { servedMs = Infinity } = this.#calm;
-    return this.#nowMs - servedMs >= SERVICE_ELECTIONS * electionTimeoutMs;
+  async #waitUntilDue(atMs: number, last: Outage): Promise<void> {
+    const findDueMs = () => atMs + this.#delayMs;
+    await this.#poll(last.hasRecovered, findDueMs);
+    const soonestMs = Math.max(this.#nowMs - atMs, -this.#round.maxLeadMs);
+    this.#delayMs = Math.min(this.#delayMs, soonestMs);
+    await this.#poll(() => false, findDueMs);
   }
 
   /** Outages that were planned close together stay so, but wait for a victim that is starting. */
-  async #waitForRecovery({ atMs = 0, limitMs = 0 }: Step, findsVictim: boolean): Promise<void> {
-    const { measureService, electionTimeoutMs } = this.#context;
-    const isApart = this.#freeMs > 0 && atMs + limitMs >= this.#freeMs + electionTimeoutMs;
-    const sinceNs = this.#startNs + Math.max(0, this.#nowMs - MIN_SERVICE.recentMs) * NS_PER_MS;
-    const isReady = () => {
-      const outages = this.#faults.unmeasuredOutages;
-      if (!isApart) return findsVictim || !outages.some(({ isOver }) => isOver);
-      if (this.#isHurried) return this.#isUndisturbed() && this.#servesAgain();
-      return outages.length === 0 && measureService(sinceNs).share >= MIN_SERVICE.share;
+  async #waitForStore(cue: Beginning, last: Outage): Promise<void> {
+    await last.begun;
+    await this.#waitUntilDue(cue.atMs, last);
+    const { action } = cue.step;
+    const findsVictim = action?.type === 'fault' && isAimedAtLeader(action.fault);
+    const isUndisturbed = this.#watchService(() => this.#isDisturbed, 0);
+    const isReady = () =>
+      cue.outage === 'apart'
+        ? [isUndisturbed(), last.hasRecovered()].every(Boolean)
+        : findsVictim || !this.#round.faults.unmeasuredOutages.some(({ isOver }) => isOver);
+    const untilMs = Math.min(this.#nowMs + MAX_WAIT_MS, cue.atMs + cue.maxDelayMs);
+    await this.#poll(isReady, () => untilMs);
+    this.#delayFrom(cue.atMs, cue);
+  }
+
+  #beginOutage(cue: Beginning): Outage {
+    const { begin, faults, electionTimeoutMs } = this.#round;
+    let hasBegun = false;
+    const begun = begin(cue.step).then(() => {
+      hasBegun = true;
+      this.#delayFrom(cue.atMs + (cue.step.limitMs ?? 0), cue);
+    });
+    const lasts = () => !hasBegun || faults.unmeasuredOutages.length > 0;
+    return {
+      begun,
+      hasRecovered: this.#watchService(lasts, SERVICE_ELECTIONS * electionTimeoutMs),
     };
-    const untilMs = Math.min(this.#nowMs + MAX_WAIT_MS, atMs + this.#maxDelayMs);
-    while (!this.#isOver && this.#nowMs < untilMs && !isReady()) {
-      await this.#sleepUntil(this.#nowMs + POLL_MS);
+  }
+
+  /** A fault waits for the overdue ones of its kind. If another one is waiting already, it is left out. */
+  #beginInTurn(step: Step): void {
+    const { begin, faults } = this.#round;
+    const kind = step.action?.type === 'fault' ? getKind(step.action.fault) : null;
+    if (kind !== null && this.#waiting.has(kind)) return;
+    if (kind === null || !faults.isAnyOverdue(kind)) {
+      void begin(step);
+      return;
     }
-    this.#delayFrom(atMs);
+    const waiting = this.#poll(() => !faults.isAnyOverdue(kind)).then(() => {
+      this.#waiting.delete(kind);
+      if (!this.#isOver) void begin(step);
+    });
+    this.#waiting.set(kind, waiting);
   }
 
-  #delayFrom(plannedMs: number): void {
-    this.#delayMs = Math.max(this.#delayMs, Math.min(this.#nowMs - plannedMs, this.#maxDelayMs));
+  /** Returns a test to poll: whether a write has succeeded since the last trouble, at least so long ago. */
+  #watchService(isInTrouble: () => boolean, forMs: number): () => boolean {
+    const { cluster, measureService } = this.#round;
+    let calm: { readonly sinceNs: number; servedMs?: number } | null = null;
+    return () => {
+      calm = isInTrouble() ? null : (calm ?? { sinceNs: cluster.clock.nowNs() });
+      if (calm === null) return false;
+      if (calm.servedMs === undefined && measureService(calm.sinceNs).written > 0)
+        calm.servedMs = this.#nowMs;
+      return this.#nowMs - (calm.servedMs ?? Infinity) >= forMs;
+    };
   }
 
-  get #maxDelayMs(): number {
-    return Math.min(...[...this.#required.values()].map((step) => this.#findSlackMs(step)));
+  /** An outage would now spoil a client's fault, or hide what an ambush has done. */
+  get #isDisturbed(): boolean {
+    const { cluster, changes, faults } = this.#round;
+    const isAway = (node: NodeId) => changes.isDown(node) || changes.isRestarting(node);
+    return faults.isInjecting || cluster.nodes.some(isAway);
   }
 
-  #findSlackMs(step: Step): number {
-    return (this.#context.endNs - this.#startNs) / NS_PER_MS - findEndMs(step);
+  #delayFrom(plannedMs: number, { maxDelayMs }: Beginning): void {
+    this.#delayMs = Math.max(this.#delayMs, Math.min(this.#nowMs - plannedMs, maxDelayMs));
+  }
+
+  /** Waits until something holds, a time of the round has come, or the faults are over. */
+  async #poll(holds: () => boolean, findUntilMs = () => Infinity): Promise<void> {
+    const { cluster, stop, startNs, endNs } = this.#round;
+    while (!this.#isOver && this.#nowMs < findUntilMs() && !holds()) {
+      const nextMs = Math.min(this.#nowMs + POLL_MS, Math.ceil(findUntilMs()));
+      await sleepUntil(cluster.clock, Math.min(startNs + nextMs * NS_PER_MS, endNs), stop);
+    }
   }
 
   get #isOver(): boolean {
-    const { cluster, stop, endNs } = this.#context;
+    const { cluster, stop, endNs } = this.#round;
     return stop.stopped || cluster.clock.nowNs() >= endNs;
   }
 
   get #nowMs(): number {
-    return (this.#context.cluster.clock.nowNs() - this.#startNs) / NS_PER_MS;
-  }
-
-  #sleepUntil(atMs: number): Promise<void> {
-    const { cluster, stop, endNs } = this.#context;
-    return sleepUntil(cluster.clock, Math.min(this.#startNs + atMs * NS_PER_MS, endNs), stop);
+    return Math.floor((this.#round.cluster.clock.nowNs() - this.#round.startNs) / NS_PER_MS);
   }
 }

@@ -82,7 +82,7 @@ function withNodeNumbers(value: unknown, names: readonly string[], key = ''): un
     return Object.fromEntries(entries.map(([k, each]) => [k, withNodeNumbers(each, names, k)]));
   }
   if (typeof value !== 'string' || key === 'heal' || isWord(value)) return value;
-  const [, name, rest = ''] = /^(.*?)( leads)?$/.exec(value) ?? [];
+  const [, name, rest = ''] = /^(.*?)( leads| serves)?$/.exec(value) ?? [];
   const index = names.indexOf(name ?? '');
   return index === -1 ? value : `n${index + 1}${rest}`;
 }
@@ -104,10 +104,10 @@ function refuseContradictions(
 ): void {
   for (const [i, step] of steps.entries()) {
     const path = [...parent, 'steps', i];
-    const isRepeated = parent.length > 0;
+    const isInner = parent.length > 0;
     const problem =
-      isRepeated && 'at' in step
-        ? "'at' does not work in repeated steps. Use 'wait'."
+      isInner && 'at' in step
+        ? "'at' does not work in repeated steps or in a sequence. Use 'wait'."
         : stepProblem(step);
     if (problem !== null) throw error(path, problem);
     refuseContradictions(step, path, error);
@@ -126,7 +126,8 @@ function stepProblem(step: object): string | null {
   if (!isFault && stray !== undefined)
     return `'${stray}' needs a fault in the same step. Remove it.`;
   if (first === 'repeat' && !('steps' in step)) return "'repeat' needs 'steps'. Add them.";
-  if (first !== 'repeat' && 'steps' in step) return "'steps' needs 'repeat', such as repeat: 5.";
+  if (first !== undefined && first !== 'repeat' && 'steps' in step)
+    return `a step with 'steps' cannot also have '${first}'. Make that one of its steps.`;
   if ('limit' in step && !('wait-until' in step)) return "'limit' needs 'wait-until'. Remove it.";
   return Object.keys(step).length === 0 ? 'the step is empty. Remove it.' : null;
 }
@@ -171,7 +172,7 @@ function nameField(path: readonly PropertyKey[]): string {
 /** Fills in `<n1>`, and undoes `withNodeNumbers` in the values that a message quotes. */
 function restoreNames(message: string, names: readonly string[], roles: readonly string[]): string {
   const restored = message.replaceAll(
-    /<n(\d)>|(?<=")n(\d+)(?=(?: leads)?")/g,
+    /<n(\d)>|(?<=")n(\d+)(?=(?: leads| serves)?")/g,
     (_, example, quoted) => nodeName(Number(example ?? quoted), names),
   );
   if (roles.length === 0 || !/<n\d>/.test(message)) return restored;

@@ -4,7 +4,7 @@ import { Snapshot } from '../cluster-snapshot.ts';
 import { type FaultContext, FaultInForce, skipFault } from '../fault-in-force.ts';
 import type { FaultRecord } from '../fault-record.ts';
 import { chooseLinks } from '../faults/links/choice.ts';
-import { type Fault, getFaultType, getKind } from '../faults/list.ts';
+import { type Fault, type FaultKind, getFaultType, getKind } from '../faults/list.ts';
 import type { Scene } from '../targets/target.ts';
 import type { FaultAction, HealAction } from './scenario.ts';
 
@@ -25,6 +25,9 @@ export class RoundFaults {
   readonly #context: RoundFaultsContext;
   /** An action that is repeated injects several faults. */
   readonly #injected = new Map<FaultAction, FaultInForce[]>();
+  readonly #watches = new Map<FaultInForce, Promise<void>>();
+  readonly #injecting = new Set<FaultAction>();
+  readonly #overdue = new Set<FaultAction>();
 
   constructor(context: RoundFaultsContext) {
     this.#context = context;
@@ -41,18 +44,36 @@ export class RoundFaults {
     return outages.filter(({ record }) => record === null);
   }
 
-  /** The faults that an action has injected and that are still in force. */
-  listInForce(action: FaultAction): readonly FaultInForce[] {
-    return (this.#injected.get(action) ?? []).filter(({ record }) => record === null);
+  get isInjecting(): boolean {
+    return this.#injecting.size > 0;
+  }
+
+  /** Lets the fault of an action end as soon as its effect shows, even if it has not begun yet. */
+  makeOverdue(action: FaultAction): void {
+    this.#overdue.add(action);
+  }
+
+  /** Whether an overdue fault of this kind has begun, and is not yet measured. */
+  isAnyOverdue(kind: FaultKind): boolean {
+    const isMeant = (action: FaultAction) =>
+      this.#overdue.has(action) && getKind(action.fault) === kind;
+    return (
+      [...this.#injecting].some(isMeant) ||
+      this.#chosen(isMeant).some(({ record }) => record === null)
+    );
   }
 
   /** Returns why the fault was not injected; null if it was. */
   async inject(action: FaultAction): Promise<string | null> {
+    this.#injecting.add(action);
     const force = await FaultInForce.begin(this.#makeFault(action), this.#faultContext);
+    this.#injecting.delete(action);
     if (force === null) return `'${getKind(action.fault)}' found no target`;
     this.oldLeader = force.leader ?? this.oldLeader;
     this.#injected.set(action, [...(this.#injected.get(action) ?? []), force]);
-    this.#context.onBackground(force.watch());
+    const watch = force.watch(() => this.#overdue.has(action));
+    this.#watches.set(force, watch);
+    this.#context.onBackground(watch);
     return null;
   }
 
@@ -70,6 +91,13 @@ export class RoundFaults {
 
   async healOpenEnded(): Promise<void> {
     await this.#healAll(({ forMs }) => forMs === undefined, false);
+  }
+
+  /** Heals the faults of these actions that have no length, and waits until all are measured. */
+  async finish(actions: readonly FaultAction[]): Promise<void> {
+    const isMeant = (action: FaultAction) => actions.includes(action);
+    await this.#healAll((action) => isMeant(action) && action.forMs === undefined, true);
+    await Promise.all(this.#chosen(isMeant).map((force) => this.#watches.get(force)));
   }
 
   async #healAll(mustHeal: (action: FaultAction) => boolean, isUrgent: boolean): Promise<void> {

@@ -5,15 +5,17 @@ import { Snapshot } from '../cluster-snapshot.ts';
 import type { FaultContext } from '../fault-in-force.ts';
 import { resolve } from '../targets/target.ts';
 import { type StopSignal, sleepUntil } from '../wait.ts';
-import type { Clients } from './clients.ts';
+import type { ClientOrders, Clients } from './clients.ts';
 import { describeCondition, waitForCondition } from './conditions.ts';
 import { Pacer } from './pacer.ts';
 import { RoundFaults } from './round-faults.ts';
 import {
   type ClientsAction,
+  faultActions,
   isHurried,
   type RepeatAction,
   type Scenario,
+  type SequenceAction,
   type Step,
   stepNumbers,
   withRepeated,
@@ -50,7 +52,8 @@ export class Round {
   readonly #endNs: number;
   readonly #background: Promise<void>[] = [];
   readonly #oldLeader = (): NodeId | null => this.#faults.oldLeader;
-  #hasSteered = false;
+  /** Null until a step has steered the clients. */
+  #orders: ClientOrders | null = null;
   #isOver = false;
 
   constructor(scenario: Scenario, number: number, context: RoundContext) {
@@ -73,12 +76,12 @@ export class Round {
   async run(): Promise<RoundRecord> {
     const { steps, expect } = this.#scenario;
     const { cluster, stop } = this.#context;
-    const sequence = steps.filter(({ atMs }) => atMs === undefined);
-    this.#faults.oldLeader = await this.#findLeader(sequence.length > 0 || expect.length > 0);
+    const untimed = steps.filter(({ atMs }) => atMs === undefined);
+    this.#faults.oldLeader = await this.#findLeader(untimed.length > 0 || expect.length > 0);
     const expectations = expect.map((name) => this.#expectation(name));
     const timed = this.#doTimed(steps.filter(({ atMs }) => atMs !== undefined));
     this.#inBackground(timed);
-    let problem = await this.#doSequence(sequence);
+    let problem = await this.#doInTurn(untimed);
     await settled(timed);
     if (problem === null && this.#faults.isAnyOpenEnded) {
       await sleepUntil(cluster.clock, this.#endNs, stop);
@@ -87,9 +90,9 @@ export class Round {
     // The list may grow in this loop, because steps in the background start faults.
     for (let i = 0; i < this.#background.length; i++) await settled(this.#background[i]);
     this.#isOver = true;
-    if (this.#hasSteered) this.#context.steerClients({});
+    if (this.#orders !== null) this.#order({});
     // An earlier fault without effect may be why a later step failed.
-    problem = this.#findFailedFault(withRepeated(sequence)) ?? problem;
+    problem = this.#findFailedFault(withRepeated(untimed)) ?? problem;
     for (const expectation of expectations) problem ??= await expectation;
     return { round: this.#number, problem };
   }
@@ -132,21 +135,20 @@ export class Round {
       return settled(work);
     };
     const sorted = steps.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0));
-    const pacer =
-      this.#scenario.followsCluster &&
-      new Pacer(sorted, this.#faults, this.#startNs, this.#context, isHurried(this.#scenario));
-    for (const step of sorted) {
-      if (pacer) await pacer.beginWhenDue(step, () => begin(step));
-      else {
+    if (this.#scenario.followsCluster) {
+      const maxLeadMs = isHurried(this.#scenario) ? Infinity : 0;
+      const round = { faults: this.#faults, startNs: this.#startNs, maxLeadMs, begin };
+      await new Pacer({ ...this.#context, ...round }).play(sorted);
+    } else {
+      for (const step of sorted) {
         await this.#sleepUntil(this.#startNs + (step.atMs ?? 0) * NS_PER_MS);
         void begin(step);
       }
     }
-    if (pacer) await pacer.waitForLateSteps();
     await Promise.all(begun);
   }
 
-  async #doSequence(steps: readonly Step[]): Promise<string | null> {
+  async #doInTurn(steps: readonly Step[]): Promise<string | null> {
     for (const step of steps) {
       const over = this.#whyOver();
       const problem = over === null ? await this.#do(step) : this.#about(step, over);
@@ -157,10 +159,19 @@ export class Round {
 
   async #repeat({ times, steps }: RepeatAction): Promise<string | null> {
     for (let i = 0; i < times; i++) {
-      const problem = await this.#doSequence(steps);
+      const problem = await this.#doInTurn(steps);
       if (problem !== null) return problem;
     }
     return null;
+  }
+
+  async #doSequence(sequence: SequenceAction): Promise<string | null> {
+    const orders = this.#orders;
+    const problem = await this.#doInTurn(sequence.steps);
+    await this.#faults.finish(faultActions(sequence));
+    if (withRepeated(sequence.steps).some(({ action }) => action?.type === 'clients'))
+      this.#order(orders ?? {});
+    return problem;
   }
 
   #findFailedFault(steps: readonly Step[]): string | null {
@@ -186,6 +197,7 @@ export class Round {
       return this.#about(step, problem);
     }
     if (action?.type === 'repeat') return await this.#repeat(action);
+    if (action?.type === 'sequence') return await this.#doSequence(action);
     if (action?.type === 'fault') {
       const failure = await this.#faults.inject(action);
       return failure === null ? null : this.#about(step, failure);
@@ -228,24 +240,21 @@ export class Round {
     return cluster.clock.nowNs() < endNs ? null : 'the fault phase was over';
   }
 
-  async #steer({ avoid, only, rate, writers, readers, scouts }: ClientsAction): Promise<void> {
-    const { cluster, steerClients } = this.#context;
-    const { nodes } = cluster;
-    this.#hasSteered = true;
-    const work = {
-      ...(rate === undefined ? {} : { rate }),
-      ...(writers === undefined ? {} : { writers }),
-      ...(readers === undefined ? {} : { readers }),
-      ...(scouts === undefined ? {} : { scouts }),
-    };
-    if (avoid === undefined && only === undefined) return steerClients(work);
+  async #steer({ type, avoid, only, ...work }: ClientsAction): Promise<void> {
+    const { nodes } = this.#context.cluster;
+    if (avoid === undefined && only === undefined) return this.#order(work);
     const scene = await this.#faults.scene();
     const avoided = avoid === undefined ? [] : resolve(avoid, scene);
     const asked = only === undefined ? nodes : resolve(only, scene);
-    steerClients({
+    this.#order({
       nodes: listNodesWithClients(scene, asked).filter((node) => !avoided.includes(node)),
       ...work,
     });
+  }
+
+  #order(orders: ClientOrders): void {
+    this.#orders = orders;
+    this.#context.steerClients(orders);
   }
 
   #inBackground(work: Promise<void>): void {

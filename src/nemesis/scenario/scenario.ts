@@ -79,7 +79,7 @@ export interface Step {
   readonly action?: Action | undefined;
 }
 
-export type Action = FaultAction | HealAction | ClientsAction | RepeatAction;
+export type Action = FaultAction | HealAction | ClientsAction | RepeatAction | SequenceAction;
 
 /**
  * The step is done as soon as the fault is in force. The fault then lasts for `forMs`, until a step
@@ -118,12 +118,24 @@ export interface ClientsAction {
   readonly readers?: number | undefined;
   /** So many clients, at most half of all, only probe the old and the new leader after a change. */
   readonly scouts?: number | undefined;
+  /** The percentage of clients that wait through a failover. */
+  readonly patient?: number | undefined;
 }
 
 /** Does some steps several times, one after the other. They have no `atMs`. @internal */
 export interface RepeatAction {
   readonly type: 'repeat';
   readonly times: number;
+  readonly steps: readonly Step[];
+}
+
+/**
+ * Steps that belong together, one after the other. They have no `atMs`. After the last one, or one that
+ * fails, their faults without a length are healed. When all are over, clients go on as before.
+ * @internal
+ */
+export interface SequenceAction {
+  readonly type: 'sequence';
   readonly steps: readonly Step[];
 }
 
@@ -136,16 +148,18 @@ export function timedScenario(name: string, faults: readonly Fault[]): Scenario 
   return { name, steps, expect: [] };
 }
 
-/** These steps, each followed by those that it repeats. */
+/** The steps that a step repeats, or that form its sequence. */
+export function listInner({ action }: Step): readonly Step[] {
+  return action !== undefined && 'steps' in action ? action.steps : [];
+}
+
+/** These steps, each followed by those within it. */
 export function withRepeated(steps: readonly Step[]): readonly Step[] {
-  return steps.flatMap((step) => [
-    step,
-    ...(step.action?.type === 'repeat' ? withRepeated(step.action.steps) : []),
-  ]);
+  return steps.flatMap((step) => [step, ...withRepeated(listInner(step))]);
 }
 
 /** The steps that inject faults. */
-export function faultActions({ steps }: Scenario): readonly FaultAction[] {
+export function faultActions({ steps }: Pick<Scenario, 'steps'>): readonly FaultAction[] {
   return withRepeated(steps).flatMap(({ action }) => (action?.type === 'fault' ? [action] : []));
 }
 
@@ -157,14 +171,12 @@ export function isHurried(scenario: Scenario): boolean {
   return scenario.followsCluster === true && faultActions(scenario).some(({ until }) => until);
 }
 
-/** The number of each step, as users see it. Step `3.2` is the second one that step 3 repeats. */
+/** The number of each step, as users see it. Step `3.2` is the second one within step 3. */
 export function stepNumbers(steps: readonly Step[], prefix = ''): ReadonlyMap<Step, string> {
   return new Map(
     steps.flatMap((step, i) => {
       const number = `${prefix}${i + 1}`;
-      const { action } = step;
-      const inner = action?.type === 'repeat' ? stepNumbers(action.steps, `${number}.`) : [];
-      return [[step, number] as const, ...inner];
+      return [[step, number] as const, ...stepNumbers(listInner(step), `${number}.`)];
     }),
   );
 }

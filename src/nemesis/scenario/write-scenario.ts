@@ -41,7 +41,7 @@ function reword(value: unknown, names: readonly string[], key = ''): unknown {
   if (typeof value !== 'string' || key === 'heal') return value;
   const ms = Number(/^(\d+)ms$/.exec(value)?.[1]);
   if (ms % 100 === 0 && (ms / 1000) * 1000 === ms) return `${ms / 1000}s`;
-  return value.replace(/^n(\d+)(?=$| leads$)/, (number, node) => {
+  return value.replace(/^n(\d+)(?=$| leads$| serves$)/, (number, node) => {
     const name = names[node - 1];
     return name === undefined || isWord(name) ? number : name;
   });

@@ -7,22 +7,10 @@ import { Client } from './client.ts';
 import { Recorder } from './recorder.ts';
 import { Steering } from './steering.ts';
 
-it('sends final reads to any node, even if the scenario chose one for its last operation', async () => {
-  const cluster = new FlawedCluster(3);
+function makeContext(cluster: Cluster, steering: Steering) {
   const { clock } = cluster;
-  const usedNodes: (NodeId | undefined)[] = [];
-  const session: Cluster['session'] = (_, { pinnedTo }) => ({
-    invoke: async ({ value }) => {
-      usedNodes.push(pinnedTo);
-      await clock.sleep(1);
-      return { type: 'ok', value };
-    },
-  });
-  Object.assign(cluster, { session });
   const workload = workloadByName('register');
-  const steering = new Steering({ clock, concurrency: 1, rate: 1, getOrdersEndNs: () => 5e9 });
-  steering.steer({ nodes: [2] });
-  const context = {
+  return {
     cluster,
     workload,
     steering,
@@ -35,11 +23,48 @@ it('sends final reads to any node, even if the scenario chose one for its last o
       () => {},
     ),
   };
-  const client = new Client(context, 0, new Random(1));
+}
+
+it('sends final reads to any node, even if the scenario chose one for its last operation', async () => {
+  const cluster = new FlawedCluster(3);
+  const { clock } = cluster;
+  const usedNodes: (NodeId | undefined)[] = [];
+  const session: Cluster['session'] = (_, { pinnedTo }) => ({
+    invoke: async ({ value }) => {
+      usedNodes.push(pinnedTo);
+      await clock.sleep(1);
+      return { type: 'ok', value };
+    },
+  });
+  Object.assign(cluster, { session });
+  const steering = new Steering({ clock, concurrency: 1, rate: 1, getOrdersEndNs: () => 5e9 });
+  steering.steer({ nodes: [2] });
+  const client = new Client(makeContext(cluster, steering), 0, new Random(1));
   const stop = { stopped: false };
   await client.work(() => 5e9, stop);
   expect(new Set(usedNodes)).toEqual(new Set([2]));
   await clock.sleep(5000);
   await client.doUntilOk({ f: 'read', key: 'x', value: null }, 20e9, stop);
   expect(usedNodes.at(-1)).toBeUndefined();
+});
+
+it('lets the patient clients hear an answer that comes after the usual timeout', async () => {
+  const cluster = new FlawedCluster(3);
+  const session: Cluster['session'] = (_, { timeoutMs }) => ({
+    invoke: async ({ value }) => ({ type: timeoutMs > 300 ? 'ok' : 'info', value }),
+  });
+  Object.assign(cluster, { session });
+  const steering = new Steering({
+    clock: cluster.clock,
+    concurrency: 6,
+    rate: 1,
+    getOrdersEndNs: () => 5e9,
+  });
+  const clients = [0, 1, 2, 3, 4, 5].map(
+    (i) => new Client(makeContext(cluster, steering), i, new Random(i)),
+  );
+  const write = () => Promise.all(clients.map((client) => client.write()));
+  steering.steer({ patient: 34 });
+  expect(await write()).not.toContain(true);
+  expect(await write()).toEqual([false, false, true, false, false, true]);
 });

@@ -36,6 +36,8 @@ export interface ClientContext extends WithRoles {
  * nodes without a leader can block each other forever if they always start at the same moment.
  */
 const MAX_PAUSE_MS = 200;
+/** A patient client waits so many times as long for an answer. A usual timeout is about one election. */
+const PATIENCE = 5;
 
 /**
  * One client. An operation that ends in `info` may still take effect later, so the client continues
@@ -278,12 +280,13 @@ export class Client {
   }
 
   #openSession(): Session {
-    const { cluster, workload } = this.#context;
+    const { cluster, workload, steering } = this.#context;
+    const isPatient = this.#lentTo === null && steering.isPatient(this.#index);
     const only = this.#lentTo ?? this.#steeredTo ?? this.#pinnedTo;
     const store = cluster.session(this.#index, {
       ...(only === null ? {} : { pinnedTo: only }),
       home: this.#home,
-      timeoutMs: this.#timeoutMs,
+      timeoutMs: this.#timeoutMs * (isPatient ? PATIENCE : 1),
       random: this.#random.fork(`process ${this.#process}`),
     });
     this.#store = store;

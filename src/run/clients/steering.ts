@@ -67,6 +67,12 @@ export class Steering {
     return index >= workers - Math.round((workers * readers) / 100) ? 'reads' : undefined;
   }
 
+  /** Whether a client waits through a failover. Those that do are spread evenly, and so over the nodes. */
+  isPatient(index: number): boolean {
+    const countAmong = (first: number) => Math.floor((first * (this.#orders.patient ?? 0)) / 100);
+    return index < this.workers && countAmong(index + 1) > countAmong(index);
+  }
+
   /** Whether a client may read through this node now. Null stands for its usual node. */
   mayRead(index: number, node: NodeId | null): boolean {
     const isReader = index < this.workers && this.workOf(index) !== 'writes';

@@ -7,7 +7,6 @@ import { RUN_OPTIONS } from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Latency, NodeId, Settings, System } from '../../contract/system.ts';
 import { minoritySize } from '../../nemesis/changes/roster.ts';
-import { addBursts } from '../../nemesis/draw/bursts.ts';
 import { DIRECTED_KINDS } from '../../nemesis/draw/director.ts';
 import { drawScenario, shortestFaultPhaseMs } from '../../nemesis/draw/draw.ts';
 import { kindsIn, listDrawnNodes } from '../../nemesis/draw/fault-group.ts';
@@ -17,12 +16,7 @@ import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { getFaultType, pickKinds } from '../../nemesis/faults/list.ts';
 import { listFaultKinds } from '../../nemesis/kinds.ts';
 import { drawableFaults } from '../../nemesis/needs.ts';
-import {
-  isHurried,
-  type Majorities,
-  type RunNeeds,
-  type Scenario,
-} from '../../nemesis/scenario/scenario.ts';
+import type { Majorities, RunNeeds, Scenario } from '../../nemesis/scenario/scenario.ts';
 import { findClockDriftPpm } from '../../nemesis/targets/clock-profiles.ts';
 import type { RunConfig } from './config.ts';
 import { findFailoverMs, fitElectionTimeoutMs, USUAL_DURATION_MS } from './duration.ts';
@@ -55,6 +49,8 @@ const RAFT_RATES = [20, 20, 20, 20, 20, 30, 60];
 const QUIET_RAFT_RATE = 10;
 /** The percentages of clients that only read or only write. */
 const MIXES = [{}, {}, { readers: 40 }, { writers: 40 }, { writers: 70 }];
+/** The percentages of clients that wait through a failover. Only they hear how their write has ended. */
+const PATIENCES = [{}, { patient: 20 }, { patient: 34 }];
 const SCOUTS = 3;
 const LATENCY_PERCENT = 40;
 const MAJORITIES_PERCENT = 60;
@@ -162,17 +158,6 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
   const faults =
     fixed.faults ??
     drawMoreKinds(random.fork('faults'), { ...context, kinds: drawable, isDirected }, seeds);
-  const schedule = drawScenario(new Random(fixed.seed).fork('schedule'), {
-    ...context,
-    kinds: faults,
-    isDirected,
-    isHurried: usesContainers,
-    mayCutPower: (fixed.faults ?? drawable).includes('power-cut'),
-    // Containers need time to start, so only simulated nodes can be hit in the quickest succession.
-    pace: hasVirtualTime ? drawPace(random.fork('pace'), { ...context, isDirected }) : 'brisk',
-    // If not even one kind fits, the faults are shorter than an election.
-    electionTimeoutMs: fitElectionTimeoutMs(fixed.durationMs, context.electionTimeoutMs, faults),
-  });
   const hasKeys =
     faults.length > 0 &&
     guarantee === undefined &&
@@ -189,7 +174,20 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
     ...(fixed.rate === undefined && rates.busy > rate && { rate: rates.busy }),
     ...(hasKeys && (fixed.concurrency ?? workers) > 2 && pick('mix', MIXES)),
     ...(scouts > 0 && { scouts }),
+    ...(usesContainers && faults.length > 0 && pick('patience', PATIENCES)),
   };
+  const schedule = drawScenario(new Random(fixed.seed).fork('schedule'), {
+    ...context,
+    kinds: faults,
+    isDirected,
+    isHurried: usesContainers,
+    clients: { usual: clients, mayChangeRate: fixed.rate === undefined, mayChangeMix: hasKeys },
+    mayCutPower: (fixed.faults ?? drawable).includes('power-cut'),
+    // Containers need time to start, so only simulated nodes can be hit in the quickest succession.
+    pace: hasVirtualTime ? drawPace(random.fork('pace'), { ...context, isDirected }) : 'brisk',
+    // If not even one kind fits, the faults are shorter than an election.
+    electionTimeoutMs: fitElectionTimeoutMs(fixed.durationMs, context.electionTimeoutMs, faults),
+  });
   const first =
     Object.keys(clients).length === 0
       ? []
@@ -199,13 +197,9 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
     hasKeys &&
     system.servesWithMajority &&
     drawMajorities(random.fork('majorities'), listReplicas(system, nodes), faults);
-  const steps =
-    isHurried(schedule) && fixed.rate === undefined
-      ? addBursts(random.fork('bursts'), schedule.steps, { type: 'clients', ...clients }, hasKeys)
-      : schedule.steps;
   const scenario = {
     ...schedule,
-    steps: [...first, ...steps],
+    steps: [...first, ...schedule.steps],
     ...(majorities && { majorities }),
   };
   const latency =

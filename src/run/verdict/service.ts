@@ -4,7 +4,7 @@ import { aside, asProof, phrase, type Words } from '../../../checker/models/phra
 import { plural } from '../../../checker/plural.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
-import type { Observation } from '../../contract/system.ts';
+import type { NodeId, Observation } from '../../contract/system.ts';
 import type { MajorityRecord } from '../../nemesis/majorities.ts';
 import type { Service } from '../../nemesis/scenario/clients.ts';
 import { endpointNames } from '../../nemesis/targets/links.ts';
@@ -156,42 +156,28 @@ export function describeStuckMajority(
   return { of: 'writes', detail };
 }
 
-/** Without faults, a write is hardly ever so many times later than on average. */
-const USUAL_GAPS = 5;
-const MIN_GAP_MS = 250;
-
-/**
- * How writes have fared between two times of a run that is going on.
- *
- * @param usualGapNs the average time between two writes without faults
- */
+/** How clients have fared since some time of a run that is going on. */
 export function measureService(
   { history, reads }: Pick<ServiceRecords, 'history' | 'reads'>,
-  { startNs, endNs }: Pick<PhaseRecord, 'startNs' | 'endNs'>,
-  usualGapNs: number,
+  startNs: number,
 ): Service {
-  const maxGapNs = Math.max(MIN_GAP_MS * NS_PER_MS, USUAL_GAPS * usualGapNs);
   const recent = history.slice(history.findLastIndex(({ time = 0 }) => time < startNs) + 1);
   const open = new Set<HistoryEvent['process']>();
   let answered = 0;
   let unanswered = 0;
   let written = 0;
-  let servedNs = 0;
-  let lastNs = startNs;
-  for (const { process, type, f, value, error, time = 0 } of recent) {
-    if (reads.includes(f)) continue;
+  const servers = new Set<NodeId>();
+  for (const { process, type, f, value, error, node } of recent) {
     if (type === 'invoke') open.add(process);
     if (type === 'invoke' || !open.delete(process)) continue;
+    if (type === 'ok' && typeof node === 'number') servers.add(node);
+    if (reads.includes(f)) continue;
     if (type === 'ok' || error === 'mismatch') {
       answered += 1;
       if (type === 'ok' && !(f === TXN && onlyReads(value))) written += 1;
-      servedNs += Math.min(time - lastNs, maxGapNs);
-      lastNs = time;
     } else unanswered += 1;
   }
-  servedNs += Math.min(endNs - lastNs, maxGapNs);
-  const share = endNs > startNs ? servedNs / (endNs - startNs) : 1;
-  return { answered, unanswered, written, share };
+  return { answered, unanswered, written, servers: [...servers] };
 }
 
 /** The most frequent error of the operations that ended in this time. A mismatch is an answer. */

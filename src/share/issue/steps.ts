@@ -5,6 +5,7 @@ import { FAULT_TYPES, getFaultType } from '../../nemesis/faults/list.ts';
 import {
   type ClientsAction,
   faultActions,
+  listInner,
   type Scenario,
   type Step,
 } from '../../nemesis/scenario/scenario.ts';
@@ -34,7 +35,7 @@ export function describeSteps(incident: Incident, scenario: Scenario): readonly 
     scenario.steps.length <= MAX_STEPS &&
     !scenario.followsCluster &&
     !scenario.majorities &&
-    scenario.steps.every(({ action }) => action?.type !== 'repeat');
+    scenario.steps.every((step) => listInner(step).length === 0);
   const steps = [
     ...describeStart(incident),
     ...(isShort ? describeScenario(incident, scenario) : describePlayed(incident)),
@@ -106,7 +107,7 @@ function describeAction(
 }
 
 function describeClients(
-  { avoid, only, rate, writers, readers, scouts }: ClientsAction,
+  { avoid, only, rate, writers, readers, scouts, patient }: ClientsAction,
   names: NodeNames,
 ): string {
   const name = (target: Target) =>
@@ -123,6 +124,7 @@ function describeClients(
     rate !== undefined && `The rate was ${rate} per second`,
     writers && `Meanwhile, ${share(writers)} clients only wrote`,
     readers && `Meanwhile, ${share(readers)} clients only read`,
+    patient && `The timeout was longer for ${share(patient)} clients`,
     scouts && `Up to ${countNoun(scouts, 'client')} asked only the old and the new leader`,
   ];
   return parts.filter(Boolean).join('. ');

@@ -6,7 +6,9 @@ import { type FaultRecord, findInterruption } from '../../../nemesis/fault-recor
 import { type Body, getFaultType, isStop } from '../../../nemesis/faults/list.ts';
 import {
   type ClientsAction,
+  faultActions,
   findEndMs,
+  listInner,
   type Scenario,
   type Step,
   withRepeated,
@@ -40,8 +42,10 @@ export interface PlayedFault {
   /** Set if an ambush struck its node while it was being injected: how often nodes came to that point. */
   readonly interruption?: { readonly calls: number };
   /** What clients did during a stop and after it, if the scenario has steered them. */
-  readonly clients?: readonly [during: ClientsAction, after: ClientsAction];
+  readonly clients?: Clients;
 }
+
+type Clients = readonly [during: ClientsAction, after: ClientsAction];
 
 /** A node waits at its point for a moment before the strike, so the trap must be there earlier. */
 const TRAP_LEAD_MS = 500;
@@ -74,7 +78,7 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
     )[0];
     const planned = step?.action?.type === 'fault' ? step.action.fault : findMinority(record, run);
     if (planned === null) return [];
-    const clients = step && isStop(record) && { clients: findClients(step, steps) };
+    const clients = step && isStop(record) && { clients: findClients(step, scenario.steps) };
     const one = { ...readFault(record, planned, run, untilNs), ...clients };
     if (interruption === undefined) return one;
     const calls = verdict.crashPoints?.[interruption.point]?.calls ?? 0;
@@ -176,15 +180,30 @@ function findMinority(
     : null;
 }
 
-function findClients(step: Step, steps: readonly Step[]): NonNullable<PlayedFault['clients']> {
-  const place = steps.indexOf(step);
-  const findAt = (ms: number) => {
+/** @param outer what clients do unless these steps say otherwise */
+function findClients(
+  step: Step,
+  steps: readonly Step[],
+  outer: Clients = [USUAL_CLIENTS, USUAL_CLIENTS],
+): Clients {
+  const place = steps.findIndex((one) => withRepeated([one]).includes(step));
+  const holder = steps[place] ?? step;
+  const findAt = (ms: number, before: number) => {
     const isEarlier = ({ atMs }: Step, at: number) =>
-      atMs === undefined ? at < place : atMs <= ms;
+      atMs === undefined ? at < before : atMs <= ms;
     const last = steps.findLast((one, at) => one.action?.type === 'clients' && isEarlier(one, at));
-    return (last?.action as ClientsAction | undefined) ?? USUAL_CLIENTS;
+    return last?.action as ClientsAction | undefined;
   };
-  return [findAt(step.atMs ?? 0), findAt(findEndMs(step))];
+  // The step after a sequence begins when the faults of that sequence are over.
+  const next = place + (holder.action?.type === 'sequence' ? 2 : 0);
+  const during = findAt(holder.atMs ?? 0, place) ?? outer[0];
+  const clients = [during, findAt(findEndMs(holder), next) ?? outer[1]] as const;
+  if (holder === step) return clients;
+  const inner = listInner(holder);
+  const found = findClients(step, inner, clients);
+  const isLastOfSequence =
+    holder.action?.type === 'sequence' && faultActions({ steps: inner }).at(-1) === step.action;
+  return isLastOfSequence ? [found[0], clients[1]] : found;
 }
 
 function findLeader({ verdict }: RecordedRun, timeNs: number): NodeId | null {

@@ -1,0 +1,23 @@
+import type { Random } from '../../base/random.ts';
+import { listReplicas } from '../../base/roles.ts';
+import { type Body, type Fault, getFaultType } from '../faults/list.ts';
+import { TARGET_FIELDS } from '../targets/fault-aim.ts';
+import type { DrawOptions } from './options.ts';
+
+/** Replaces `leader` and `follower` by random replicas, if the system does not report its leader. */
+export function aimByNumber<T extends Body>(
+  random: Random,
+  fault: T,
+  { system, nodes }: DrawOptions,
+): T {
+  if (system?.evidence.has('leader') !== false) return fault;
+  const replicas = listReplicas(system, nodes);
+  const { withoutLeader } = getFaultType(fault).drawing;
+  const other = withoutLeader?.(fault as Body as Fault, replicas, nodes) ?? fault;
+  const fields: Readonly<Record<string, unknown>> = { ...other };
+  const aimed = TARGET_FIELDS.filter((field) =>
+    ['leader', 'follower'].includes(String(fields[field])),
+  );
+  const numbered = aimed.map((field) => [field, { node: random.pick(replicas) }] as const);
+  return { ...other, ...Object.fromEntries(numbered) } as T;
+}

@@ -1,0 +1,90 @@
+import type { Random } from '../../../base/random.ts';
+import { listReplicas } from '../../../base/roles.ts';
+import { aimByNumber } from '../aim-by-number.ts';
+import type { FaultGroup, FaultSource } from '../fault-group.ts';
+import type { DrawOptions } from '../options.ts';
+import { drawAnyShape } from '../shapes.ts';
+import { drawCatchUp } from './catch-up.ts';
+import { Script } from './script.ts';
+
+/** Draws a sequence. Null if the kinds, the system or the user's options do not allow it. */
+type Sequence = (
+  random: Random,
+  options: DrawOptions,
+  sources: readonly FaultSource[],
+) => FaultGroup | null;
+
+/** Each with its percentage of the outages. The rest are single faults. */
+const SEQUENCES: readonly (readonly [Sequence, number])[] = [
+  [drawCatchUp, 40],
+  [drawOrderedShape, 10],
+  [drawBurst, 7],
+  [drawIdleTime, 3],
+];
+/** The other faults last their whole time, for what a store does only after a while. */
+const REACTION_PERCENT = 85;
+
+/** Draws the next outage of a hurried schedule. */
+export function drawHurriedOutage(
+  random: Random,
+  options: DrawOptions,
+  sources: readonly FaultSource[],
+): FaultGroup {
+  let lot = random.int(100);
+  const [draw] =
+    SEQUENCES.find(([, percent]) => {
+      lot -= percent;
+      return lot < 0;
+    }) ?? [];
+  const nodes = listReplicas(options.system ?? {}, options.nodes);
+  return (
+    draw?.(random, { ...options, nodes }, sources) ??
+    endAtReaction(random, drawSingle(random, sources))
+  );
+}
+
+/** Mostly lets a single fault end as soon as the store has reacted. */
+export function endAtReaction(random: Random, single: FaultGroup): FaultGroup {
+  if (!random.chance(REACTION_PERCENT)) return single;
+  return { ...single, parts: [{ ...single.parts[0], until: 'reaction' }] };
+}
+
+function drawSingle(random: Random, sources: readonly FaultSource[]): FaultGroup {
+  return random.pick(sources).draw(random, random.pick(['leader', 'any']));
+}
+
+/** One of the simulator's sequences. */
+function drawOrderedShape(...[random, options, sources]: Parameters<Sequence>): FaultGroup | null {
+  const shape = drawAnyShape(random, options, sources);
+  if (shape === null) return null;
+  const script = new Script(options);
+  script.follow(
+    shape.parts.map((part) => ({ ...part, body: aimByNumber(random, part.body, options) })),
+    random.between(shape.minMs, shape.maxMs) / options.electionTimeoutMs,
+  );
+  return script.finish();
+}
+
+/** Clients work as fast as they can, so that more is under way when the store reacts. */
+function drawBurst(...[random, options, sources]: Parameters<Sequence>): FaultGroup | null {
+  if (!options.clients?.mayChangeRate) return null;
+  const { parts, minMs } = drawSingle(random, sources);
+  const script = new Script(options);
+  script.steer('burst');
+  const fault = aimByNumber(random, parts[0].body, options);
+  script.play(fault, minMs / options.electionTimeoutMs, 'reaction');
+  return script.finish();
+}
+
+/** Nobody asks for anything during two outages, so a term or a log file can stay empty. */
+function drawIdleTime(...[random, options, sources]: Parameters<Sequence>): FaultGroup | null {
+  if (!options.clients?.mayChangeRate) return null;
+  const fault = aimByNumber(random, drawSingle(random, sources).parts[0].body, options);
+  const script = new Script(options);
+  script.steer('idle');
+  for (let i = 0; i < 2; i++) {
+    script.wait(1);
+    script.play(fault, 2);
+  }
+  return script.finish();
+}

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { scenarioFile, toScenario } from '../../../nemesis/scenario/file-schema.ts';
+import { makeRecordedRun } from '../../testing/recorded-run.ts';
+import { listPlayed } from './played.ts';
+
+test('what a sequence tells the clients holds for its own faults, and ends with it', () => {
+  const body = { kind: 'crash', target: { node: 1 } } as const;
+  const run = makeRecordedRun([body, [1], 10, 11], [body, [1], 12, 13], [body, [1], 20, 21]);
+  const crash = (id: string) => ({ id, crash: { target: 'n1' }, for: '1s' });
+  const rate = (rate: number) => ({ clients: { rate } });
+  const steps = [
+    { at: '0s', ...rate(1) },
+    { at: '5s', steps: [rate(2), { steps: [crash('f0')] }, rate(3), crash('f1')] },
+    { at: '9s', ...crash('f2') },
+  ];
+  const scenario = toScenario(scenarioFile.parse({ name: 'test', steps }));
+  const rates = listPlayed({ ...run, scenario }).map(({ clients }) =>
+    clients?.map((one) => one.rate),
+  );
+  expect(rates).toEqual([
+    [2, 3],
+    [3, 1],
+    [1, 1],
+  ]);
+});
