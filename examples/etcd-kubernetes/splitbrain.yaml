@@ -7,6 +7,7 @@ kubernetes:
 nodes: [etcd-0, etcd-1, etcd-2]
 port: 2379
 client: ../etcd/client.js
+faults: [partition, crash, pause]
 settings:
   # Serializable reads come from the node that is asked, which may be behind.
   reads: [linearizable, serializable]
