@@ -1,4 +1,12 @@
-import { cpSync, existsSync, linkSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  linkSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa, execaNode } from 'execa';
@@ -6,11 +14,17 @@ import { readNightFolders } from '../../src/nightly/night-folder.ts';
 import { RUN_FILES } from '../../src/run/records/folder.ts';
 import { ofType, type RunObservation } from '../../src/run/records/records.ts';
 import { countTakeovers } from '../../src/run/watch.ts';
+import { copyExample } from '../copy-example.ts';
 import { formatRatio, Publisher, table } from '../page.ts';
 
-/** The last release before crash points, and before faults ended when the store had reacted. */
-const PEER = '103a1085';
-const NIGHT = ['nightly', '--system', 'examples/etcd', '--jobs', '1'];
+/** The last release in which clocks kept the true time. */
+const PEER = 'c1d8e473';
+/** Examples whose elections take seconds, with their releases. */
+const STORES = { nats: '2.15.3', zookeeper: '3.9.6' };
+const NIGHT = ['nightly', '--jobs', '1'];
+const FIRST_RUN = `name: first
+run: { duration: 10s }
+steps: [{ skew: { target: all, offset: 1s }, for: 1s }, { power-cut: n1, for: 1s }]`;
 const LOOK_MS = 1_000;
 
 /** What a night has done to its store. */
@@ -25,7 +39,7 @@ interface Pace {
 
 /**
  * `npm run bench -- pace [--quick]`: counts the faults and changes of leader in a default night of
- * `examples/etcd`, here and in an earlier release. With `--quick`, the nights last three minutes
+ * two slow stores, here and in an earlier release. With `--quick`, the nights last five minutes
  * instead of ten, and no page is written.
  */
 export async function benchPace(root: string, folder: string, isQuick: boolean): Promise<void> {
@@ -33,31 +47,44 @@ export async function benchPace(root: string, folder: string, isQuick: boolean):
   await execa('git', ['clone', '--quiet', '--no-checkout', root, peer]);
   await execa('git', ['checkout', '--quiet', PEER], { cwd: peer });
   await execa('npm', ['ci'], { cwd: peer });
-  for (const cwd of [peer, root]) await buildImages(cwd, join(folder, 'first-runs'));
+  const pairs = Object.entries(STORES).map(([name, version]) => {
+    const example = join(root, 'examples', name);
+    const older = copyExample(example, join(folder, name, 'before'), { version, speed: undefined });
+    const newer = copyExample(example, join(folder, name, 'now'), { version });
+    return { store: `${name} ${version}`, older, newer };
+  });
+  for (const { older, newer } of pairs) {
+    await Promise.all([buildImages(peer, older), buildImages(root, newer)]);
+  }
   const publisher = isQuick ? null : await Publisher.begin(root);
-  const options = isQuick ? ['--budget', '3m'] : [];
-  const [before, now] = await Promise.all([
-    measureNight(peer, join(folder, 'before'), options, root),
-    measureNight(root, join(folder, 'now'), options, root),
-  ]);
-  const body = formatPace(before, now);
-  process.stdout.write(`${body}\n`);
+  const options = isQuick ? ['--budget', '5m'] : [];
+  const stores = [];
+  for (const { store, older, newer } of pairs) {
+    const [before, now] = await Promise.all([
+      measureNight(peer, older, options, root),
+      measureNight(root, newer, options, root),
+    ]);
+    process.stdout.write(`${formatPace(store, before, now)}\n`);
+    stores.push({ store, before, now });
+  }
   await publisher?.writePage({
     name: 'pace',
     title: 'How hard a night hits a store in containers',
     command: 'npm run bench -- pace',
-    other: `splitbrain at ${PEER}; etcd as in examples/etcd/compose.yaml`,
-    intro: `Each version makes one night of its own \`examples/etcd\`, both at the same time:
-\`npx splitbrain ${NIGHT.join(' ')}\`. All runs count, and so does the time to start and stop their clusters.`,
-    body,
-    data: { before, now },
+    other: `splitbrain at ${PEER}`,
+    intro: `Each version makes one night of each example, both at the same time: \`npx splitbrain ${NIGHT.join(' ')}\`. The stores have their stock timeouts.
+Both versions get today's files, the older one without the key \`speed\`. All runs count, and so does the time to start and stop their clusters.`,
+    body: stores.map(({ store, before, now }) => formatPace(store, before, now)).join('\n\n'),
+    data: { stores },
   });
 }
 
 /** A first run builds what is missing, which must not count as the time of a night. */
-async function buildImages(cwd: string, results: string): Promise<void> {
-  const run = ['run', '--system', 'examples/etcd', '--duration', '10s', '--results', results];
-  await execaNode('bin/splitbrain.js', [...run, '--faults', 'skew,power-cut'], {
+async function buildImages(cwd: string, system: string): Promise<void> {
+  const scenario = join(system, 'first-run.yaml');
+  writeFileSync(scenario, FIRST_RUN);
+  const run = ['run', '--system', system, '--results', join(system, 'first-run')];
+  await execaNode('bin/splitbrain.js', [...run, '--scenario', scenario], {
     cwd,
     reject: false,
   });
@@ -76,7 +103,7 @@ async function measureNight(
   const [results, links] = [join(folder, 'results'), join(folder, 'links')];
   mkdirSync(links, { recursive: true });
   const startMs = performance.now();
-  const words = [...NIGHT, ...options, '--results', results];
+  const words = [...NIGHT, ...options, '--system', folder, '--results', results];
   const command = execaNode('bin/splitbrain.js', words, { cwd, reject: false });
   while ((await Promise.race([command, sleep(LOOK_MS)])) === undefined) {
     for (const { folder: night } of readNightFolders(results)) linkObservations(night, links);
@@ -122,7 +149,7 @@ function countEffectiveFaults(run: readonly RunObservation[]): number {
   return [...last.values()].filter(({ hadEffect }) => hadEffect).length;
 }
 
-function formatPace(before: Pace, now: Pace): string {
+function formatPace(store: string, before: Pace, now: Pace): string {
   const compare = (name: string, key: 'effectiveFaults' | 'leaderChanges') => [
     name,
     before[key],
@@ -130,7 +157,7 @@ function formatPace(before: Pace, now: Pace): string {
     formatRatio(now[key] / now.minutes / (before[key] / before.minutes)),
   ];
   return table(
-    ['', PEER, 'this version', 'ratio for the same time'],
+    [store, PEER, 'this version', 'ratio for the same time'],
     [
       ['minutes', before.minutes.toFixed(1), now.minutes.toFixed(1), ''],
       ['runs', before.runs, now.runs, ''],

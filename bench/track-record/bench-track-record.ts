@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { UsageError } from '../../src/base/errors.ts';
 import { toDeadlineMs } from '../mutants/options.ts';
 import { Publisher, type Stamp } from '../page.ts';
-import { BUGS, type DefaultNight, type KnownBug } from './bugs.ts';
+import { BUGS, type DefaultNight, hasScenario, type ReleasedBug } from './bugs.ts';
 import { formatBody, formatPage, type TrackRecord } from './page.ts';
 import { runBug, type TrackedRun } from './run-bug.ts';
 import { isSameStore, runNight, showsBug, type TrackedNight } from './run-night.ts';
@@ -46,7 +46,8 @@ export async function benchTrackRecord(
   const jobs = Math.max(1, parseCount('jobs', options.jobs, 1));
   const untilMs = toDeadlineMs(options.minutes);
   if (Number.isNaN(untilMs)) throw new UsageError('--minutes takes a number.');
-  for (const { program } of bugs) if (program !== undefined) buildProgram(join(root, program));
+  for (const { program } of bugs.filter(hasScenario))
+    if (program !== undefined) buildProgram(join(root, program));
   const publisher = options.quick ? null : await Publisher.begin(root);
   let record = readRecord(root);
   const isCurrent = (stamp: Stamp) => publisher?.isCurrent(stamp) === true;
@@ -60,7 +61,7 @@ export async function benchTrackRecord(
           continue;
         yield () => runNight(root, folder, wanted, number);
       }
-      for (const bug of number <= seeds ? bugs : []) {
+      for (const bug of number <= seeds ? bugs.filter(hasScenario) : []) {
         const runs = done.runs.filter((run) => run.bug === bug.id && run.seed === number);
         for (const release of [bug.brokenRelease, bug.fixedRelease]) {
           if (runs.some((run) => run.release === release)) continue;
@@ -96,7 +97,7 @@ function parseCount(flag: string, text: string | undefined, usual: number): numb
   throw new UsageError(`--${flag} takes a whole number.`);
 }
 
-function chooseBugs(only = ''): readonly KnownBug[] {
+function chooseBugs(only = ''): readonly ReleasedBug[] {
   const starts = only.split(',');
   const unknown = starts.find((start) => !BUGS.some(({ id }) => id.startsWith(start)));
   if (unknown === undefined)
@@ -107,8 +108,8 @@ function chooseBugs(only = ''): readonly KnownBug[] {
 }
 
 /** Bugs of the same store share their nights, also those that were not asked for. */
-function groupNights(bugs: readonly KnownBug[]): [DefaultNight, ...DefaultNight[]][] {
-  const listNights = (some: readonly KnownBug[]) =>
+function groupNights(bugs: readonly ReleasedBug[]): [DefaultNight, ...DefaultNight[]][] {
+  const listNights = (some: readonly ReleasedBug[]) =>
     some.flatMap(({ night }) => (typeof night === 'string' ? [] : night));
   return listNights(bugs)
     .filter((night, i, all) => all.findIndex((other) => isSameStore(night, other)) === i)

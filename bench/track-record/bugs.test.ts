@@ -5,9 +5,9 @@ import { parse } from 'yaml';
 import { packageFolder } from '../../src/base/package-folder.ts';
 import { planRun } from '../../src/run/plan/plan.ts';
 import { loadSystem } from '../../src/systems/load-system.ts';
-import { BUGS } from './bugs.ts';
+import { BUGS, hasScenario } from './bugs.ts';
 
-const IN_CONTAINERS = BUGS.filter(
+const IN_CONTAINERS = BUGS.filter(hasScenario).filter(
   ({ program, scenario }) => program === undefined && scenario.endsWith('.yaml'),
 );
 
@@ -22,7 +22,7 @@ test.each(IN_CONTAINERS)('the scenario for $id can run on both releases', async 
     expect(config.settings).toMatchObject({ ...settings, version: release.split(' ')[0] });
   }
   // A scenario that finds bugs of several releases cannot name one.
-  if (BUGS.some((other) => other !== bug && other.scenario === bug.scenario)) return;
+  if (IN_CONTAINERS.some((other) => other !== bug && other.scenario === bug.scenario)) return;
   expect(planRun({ seed: 1, system, scenario }).config.settings.version).toBe(bug.brokenRelease);
 });
 

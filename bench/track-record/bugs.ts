@@ -14,13 +14,20 @@ export interface DefaultNight extends NightStore {
   readonly point?: string;
 }
 
-/** A bug of a released store, with the scenario that finds it. */
-export interface KnownBug {
+/** A bug of a released store. */
+export interface ReleasedBug {
   /** The name that its project uses. */
   readonly id: string;
   /** Its report, or a page of ours that says what is known. */
   readonly url: string;
   readonly what: string;
+  readonly brokenRelease: string;
+  /** Or the reason why no default night can find it. */
+  readonly night: DefaultNight | string;
+}
+
+/** Such a bug, with the scenario that finds it. */
+export interface KnownBug extends ReleasedBug {
   /** For `run`; or a script (`.js`) that prints a history, which must be serializable. */
   readonly scenario: string;
   /** For `fixedRelease`, if that is the same release with other faults. */
@@ -29,16 +36,14 @@ export interface KnownBug {
   optionsOf(release: string): readonly string[];
   /** What has to be built first: a folder with a program in Go, as WebAssembly. */
   readonly program?: string;
-  readonly brokenRelease: string;
   readonly fixedRelease: string;
-  /** Or the reason why no default night can find it. */
-  readonly night: DefaultNight | string;
 }
 
 const ETCD = 'examples/etcd';
 const HASHICORP_RAFT = 'examples/hashicorp-raft';
 const NATS = 'examples/nats';
 const POSTGRES = 'examples/postgres';
+const ZOOKEEPER = 'examples/zookeeper';
 const IN_ORDER = 'v1.7.3 with heartbeats in order';
 const WITHOUT_PRE_VOTE = 'v1.7.3 without pre-votes';
 const HASHICORP_NODE = `${HASHICORP_RAFT}/hashicorp-raft.wasm`;
@@ -53,7 +58,11 @@ const releaseOf = (system: string) => (release: string) => [
   `version=${release}`,
 ];
 
-export const BUGS: readonly KnownBug[] = [
+export function hasScenario(bug: ReleasedBug): bug is KnownBug {
+  return 'scenario' in bug;
+}
+
+export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
   {
     id: 'etcd#14370',
     url: 'https://github.com/etcd-io/etcd/issues/14370',
@@ -120,6 +129,23 @@ export const BUGS: readonly KnownBug[] = [
     brokenRelease: 'v3.6.16',
     fixedRelease: 'v3.6.16 with the bit in its log',
     night: NO_DAMAGE,
+  },
+  {
+    id: 'ZOOKEEPER-4925',
+    url: 'https://issues.apache.org/jira/browse/ZOOKEEPER-4925',
+    what: 'a server that has caught up and then leads does not pass on what it had missed',
+    optionsOf: releaseOf(ZOOKEEPER),
+    scenario: `${ZOOKEEPER}/4925-lost-writes.yaml`,
+    brokenRelease: '3.9.3',
+    fixedRelease: '3.9.6',
+    night: { system: ZOOKEEPER, version: '3.9.3', signs: /^not linearizable/ },
+  },
+  {
+    id: 'nats#6459',
+    url: 'https://github.com/nats-io/nats-server/pull/6459',
+    what: 'a replica that is shut down while it catches up differs from the others',
+    brokenRelease: '2.10.24',
+    night: { system: NATS, version: '2.10.24', signs: /lost/ },
   },
   {
     id: 'NATS after a flipped bit',

@@ -1,7 +1,7 @@
 import { plural } from '../../checker/plural.ts';
 import { median } from '../checker/measure.ts';
 import { NOT_RUN, type Page, type Stamp, stampsText, table } from '../page.ts';
-import { BUGS, type KnownBug } from './bugs.ts';
+import { BUGS, hasScenario, type KnownBug, type ReleasedBug } from './bugs.ts';
 import { commandOf, type TrackedRun } from './run-bug.ts';
 import { isSameStore, showsBug, type TrackedNight } from './run-night.ts';
 
@@ -21,7 +21,8 @@ const WITHOUT_SCENARIO = `## Without a scenario
 
 A *default night* is \`npx splitbrain nightly\` in the example's folder, with the release first under \`version\` in its \`splitbrain.yaml\`. It lasts ten
 minutes. It has found a bug if a violation has that bug's symptom, and for etcd#14685 follows a crash during a defragmentation. That does not prove the cause.
-The time counts from the start of the night until it reports the violation. We developed the crash points with etcd#14370 and etcd#14685 in view.`;
+The time counts from the start of the night until it reports the violation. We developed the crash points with etcd#14370 and etcd#14685 in view,
+and the sequences with ZOOKEEPER-4925 and etcd's bug after a snapshot.`;
 
 const WITH_SCENARIO = `## With a scenario
 
@@ -34,7 +35,7 @@ export function formatPage(record: TrackRecord): Page {
     title: 'Known bugs that splitbrain finds',
     command: 'npm run bench -- track-record',
     other:
-      'unmodified releases, etcd, NATS and PostgreSQL in containers behind Toxiproxy 2.12.0, hashicorp/raft in the simulator',
+      'unmodified releases, etcd, ZooKeeper, NATS and PostgreSQL in containers behind Toxiproxy 2.12.0, hashicorp/raft in the simulator',
     intro: `Each row says how many tries it rests on, at which commit they were made, and if several shared the
 machine. The machine below is that of the newest rows.`,
     body: formatBody(record),
@@ -54,17 +55,17 @@ export function formatBody({ runs, nights }: TrackRecord): string {
     WITH_SCENARIO,
     table(
       [...found, 'fixed release', 'stayed valid in', 'measured at'],
-      BUGS.map((bug) => formatScenarioRow(bug, runs)),
+      BUGS.filter(hasScenario).map((bug) => formatScenarioRow(bug, runs)),
     ),
     ...BUGS.flatMap((bug) => [
       `## ${bug.id}`,
-      ...describeRuns(bug, runs),
+      ...(hasScenario(bug) ? describeRuns(bug, runs) : ['We have no scenario for it.']),
       ...describeNights(bug, nights),
     ]),
   ].join('\n\n');
 }
 
-function formatNightRow(bug: KnownBug, all: readonly PublishedNight[]): readonly string[] {
+function formatNightRow(bug: ReleasedBug, all: readonly PublishedNight[]): readonly string[] {
   const { id, url, what, brokenRelease, night } = bug;
   const name = [`[${id}](${url}): ${what}`, brokenRelease];
   if (typeof night === 'string') return [...name, `no: ${night}`, '', ''];
@@ -132,7 +133,7 @@ function describeRuns(bug: KnownBug, all: readonly PublishedRun[]): readonly str
 }
 
 /** Lists all symptoms, so that a reader sees what was counted, and what was not. */
-function describeNights({ night }: KnownBug, all: readonly PublishedNight[]): readonly string[] {
+function describeNights({ night }: ReleasedBug, all: readonly PublishedNight[]): readonly string[] {
   if (typeof night === 'string') return [];
   const lines = all
     .filter((one) => isSameStore(one, night))

@@ -1,13 +1,13 @@
-import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execaNode } from 'execa';
-import { parse, stringify } from 'yaml';
 import { readNightFolders, type StoredNight } from '../../src/nightly/night-folder.ts';
 import { runsIn } from '../../src/nightly/tally.ts';
 import { findFirstViolationNs } from '../../src/run/findings/check-summary.ts';
 import { formatSymptom } from '../../src/run/findings/symptom.ts';
 import { readVerdictFile } from '../../src/run/records/folder.ts';
+import { copyExample } from '../copy-example.ts';
 import type { DefaultNight, NightStore } from './bugs.ts';
 
 /** One night with default options. */
@@ -59,7 +59,10 @@ export async function runNight(
 ): Promise<TrackedNight> {
   const [store] = wanted;
   const results = mkdtempSync(join(folder, 'night-'));
-  const system = chooseVersion(root, store, results);
+  const system =
+    store.version === undefined
+      ? store.system
+      : copyExample(join(root, store.system), join(results, 'system'), { version: store.version });
   const options = ['--system', system, '--seed', `${number * SEEDS_PER_NIGHT}`, '--quiet'];
   const command = execaNode('bin/splitbrain.js', ['nightly', ...options, '--results', results], {
     cwd: root,
@@ -84,27 +87,6 @@ export async function runNight(
     errors: tallies.reduce((sum, { runs }) => sum + runs.error, 0),
     violations: look(),
   };
-}
-
-/**
- * A night tests the first value of each setting, so another version needs a copy of `splitbrain.yaml`.
- *
- * @returns the folder for `--system`
- */
-function chooseVersion(root: string, { system, version }: NightStore, folder: string): string {
-  if (version === undefined) return system;
-  const source = join(root, system);
-  const definition = parse(readFileSync(join(source, 'splitbrain.yaml'), 'utf8'));
-  const copy = join(folder, 'system');
-  mkdirSync(copy);
-  const text = stringify({
-    ...definition,
-    compose: join(source, definition.compose),
-    client: join(source, definition.client),
-    settings: { ...definition.settings, version: [version] },
-  });
-  writeFileSync(join(copy, 'splitbrain.yaml'), text);
-  return copy;
 }
 
 /** The first violation of each sort. */
