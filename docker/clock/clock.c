@@ -58,6 +58,14 @@ int listen(int socket, int backlog) {
 /* The headers would replace atoll by a function that only the newest C libraries have. */
 long long atoll(const char *text);
 
+/* All services get the same `origin`, which is a true time on the wall clock. */
+static void set_speed(struct shared *shared, int64_t speed, int64_t origin) {
+  int64_t elapsed = true_now(CLOCK_REALTIME) - origin;
+  for (clockid_t clock = 0; clock < CLOCKS; clock++) shared->origins[clock] = true_now(clock) - elapsed;
+  shared->origins[CLOCK_REALTIME] = origin;
+  shared->extra_speed = speed - 1;
+}
+
 /*
  * The harness changes the clocks of a node by starting any program with these variables, one at a time. A clock
  * continues from what it shows, unless it gets an offset.
@@ -66,6 +74,8 @@ __attribute__((constructor)) static void change_clocks(void) {
   struct shared *shared = open_shared();
   /* Later, the first search could be in a signal handler. */
   (void)NEXT(syscall);
+  const char *speed = getenv("SPLITBRAIN_CLOCK_SPEED"), *origin = getenv("SPLITBRAIN_CLOCK_ORIGIN_MS");
+  if (speed && origin) set_speed(shared, atoll(speed), atoll(origin) * MILLION);
   const char *offset = getenv("SPLITBRAIN_SET_OFFSET_NS"), *ppm = getenv("SPLITBRAIN_SET_PPM");
   if (!offset && !ppm) return;
   int64_t version = shared->version + 1;

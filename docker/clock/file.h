@@ -1,6 +1,9 @@
 /*
  * The file that the processes of a node share with the harness, and how to read the node's clocks from it. This needs
  * no C library, because it also runs inside Go programs.
+ *
+ * The clocks have two layers. The common time is the same in all services: the true time, or a multiple of it. A node's
+ * skew is relative to that.
  */
 #ifdef __aarch64__
 /* Otherwise atomic operations call helpers in libgcc, which we do not link with. */
@@ -42,7 +45,7 @@ static inline long call_kernel(long number, const long a[6]) {
 #endif
 }
 
-/* At the true time `since`, a clock was `ahead`, and from then on it ran `ppm` millionths too fast. Times are in ns. */
+/* At the common time `since`, a clock was `ahead`, and from then on ran `ppm` millionths too fast. Times are in ns. */
 struct course {
   int64_t since, ahead, ppm;
 };
@@ -57,12 +60,16 @@ struct change {
 struct shared {
   /* Counts the changes of the clocks. */
   int64_t version;
-  /* How far clocks were ahead of the true ones, in ns, when a process that serves clients last asked. */
+  /* How far clocks were ahead of the common time, in ns, when a process that serves clients last asked. */
   int64_t answered_wall, answered_monotonic;
   /* 1 more than `version` was at the last question for the wall clock; 0 if nobody has asked. */
   int64_t answered_version;
   /* Whether a process that serves clients has set a timeout or a timer. */
   int64_t has_waited;
+  /* The common time of the last question for the wall clock. */
+  int64_t answered_at;
+  /* From the true times in `origins` on, the common time gains so many seconds in each. Set before a service starts. */
+  int64_t extra_speed, origins[CLOCKS];
   /* Readers use `version % 2`, while a writer fills the other half. So they never wait for a writer. */
   struct change changes[2][CLOCKS];
 };
@@ -82,6 +89,17 @@ static inline int64_t true_now(clockid_t clock) {
   return now.tv_sec * SECOND + now.tv_nsec;
 }
 
+static inline int64_t common_now(struct shared *shared, clockid_t clock) {
+  int64_t now = true_now(clock);
+  return now + (now - shared->origins[clock]) * shared->extra_speed;
+}
+
+/* The true time at which the common time reaches this one. */
+static inline int64_t to_true_time(struct shared *shared, clockid_t clock, int64_t common) {
+  int64_t origin = shared->origins[clock];
+  return origin + (common - origin + shared->extra_speed) / (1 + shared->extra_speed);
+}
+
 /* `amount` * `by` / `per` without an overflow. */
 static inline int64_t scaled(int64_t amount, int64_t by, int64_t per) {
   return amount / per * by + amount % per * by / per;
@@ -99,7 +117,7 @@ static inline int64_t gained(struct course course, int64_t now) {
 static inline struct course find_course(struct shared *shared, int64_t version, clockid_t clock) {
   struct change *change = &shared->changes[version % 2][clock];
   if (__atomic_load_n(&change->at, __ATOMIC_ACQUIRE) < 0) {
-    __sync_bool_compare_and_swap(&change->at, -version, true_now(clock));
+    __sync_bool_compare_and_swap(&change->at, -version, common_now(shared, clock));
   }
   int64_t at = __atomic_load_n(&change->at, __ATOMIC_ACQUIRE);
   return (struct course){at, change->before.ahead + gained(change->before, at), change->ppm};
@@ -107,7 +125,7 @@ static inline struct course find_course(struct shared *shared, int64_t version, 
 
 /* A clock at one moment. */
 struct reading {
-  int64_t version, true_now, monotonic_ahead;
+  int64_t version, now, monotonic_ahead;
   struct course course;
 };
 
@@ -117,7 +135,7 @@ static inline struct reading read_clock(struct shared *shared, clockid_t clock) 
     reading.version = __atomic_load_n(&shared->version, __ATOMIC_ACQUIRE);
     reading.course = find_course(shared, reading.version, clock);
     reading.monotonic_ahead = find_course(shared, reading.version, CLOCK_MONOTONIC).ahead;
-    reading.true_now = true_now(clock);
+    reading.now = common_now(shared, clock);
     __atomic_thread_fence(__ATOMIC_ACQUIRE);
   } while (reading.version != __atomic_load_n(&shared->version, __ATOMIC_RELAXED));
   return reading;
@@ -125,7 +143,8 @@ static inline struct reading read_clock(struct shared *shared, clockid_t clock) 
 
 /* How much faster than the true ones all clocks run, in millionths. */
 static inline int64_t read_ppm(struct shared *shared) {
-  return shared->changes[__atomic_load_n(&shared->version, __ATOMIC_ACQUIRE) % 2][CLOCK_MONOTONIC].ppm;
+  int64_t ppm = shared->changes[__atomic_load_n(&shared->version, __ATOMIC_ACQUIRE) % 2][CLOCK_MONOTONIC].ppm;
+  return ppm + (MILLION + ppm) * shared->extra_speed;
 }
 
 /* The clock from which we answer for this one; -1 if it stays true, such as those for CPU time. */
@@ -140,10 +159,11 @@ static inline clockid_t source_of(clockid_t clock) {
 /* The time that a program is told. The harness sees it only for a server: a health check or a shell says nothing. */
 static inline struct timespec answer(struct shared *shared, clockid_t source, int is_server) {
   struct reading reading = read_clock(shared, source);
-  int64_t gain = gained(reading.course, reading.true_now), now = reading.true_now + reading.course.ahead + gain;
+  int64_t gain = gained(reading.course, reading.now), now = reading.now + reading.course.ahead + gain;
   if (is_server) __atomic_store_n(&shared->answered_monotonic, reading.monotonic_ahead + gain, __ATOMIC_RELAXED);
   if (is_server && source == CLOCK_REALTIME) {
     __atomic_store_n(&shared->answered_wall, reading.course.ahead + gain, __ATOMIC_RELAXED);
+    __atomic_store_n(&shared->answered_at, reading.now, __ATOMIC_RELAXED);
     __atomic_store_n(&shared->answered_version, reading.version + 1, __ATOMIC_RELEASE);
   }
   return (struct timespec){now / SECOND, now % SECOND};

@@ -80,7 +80,7 @@ static struct timespec true_deadline(clockid_t clock, struct timespec deadline) 
   note_wait();
   struct course course = read_clock(open_shared(), source).course;
   int64_t length = ns - course.since - course.ahead;
-  int64_t result = course.since + (length > 0 ? slowed(length, course.ppm) : 0);
+  int64_t result = to_true_time(open_shared(), source, course.since + (length > 0 ? slowed(length, course.ppm) : 0));
   return (struct timespec){result / SECOND, result % SECOND};
 }
 

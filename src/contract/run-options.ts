@@ -76,6 +76,13 @@ export const SCENARIO_OPTIONS = {
     defaultDescription: DRAWN,
     describe: 'Number of keys in use at the same time',
   },
+  speed: {
+    type: 'number',
+    max: 20,
+    defaultDescription: "as in splitbrain.yaml, or 1; with a scenario, the scenario's, or 1",
+    describe:
+      'In containers: how many times as fast the clocks of all services run; 1 is true time',
+  },
 } as const satisfies OptionTable;
 
 export const RUN_OPTIONS = {

@@ -148,7 +148,7 @@ export interface Observation {
   readonly atNs: number;
   /** Null if the node did not answer: it is down or paused. */
   readonly status: NodeStatus | null;
-  /** The node's wall clock minus true time; null if unknown. */
+  /** The node's wall clock minus the time that all nodes share; null if unknown. */
   readonly wallOffsetMs: number | null;
   /**
    * Requests that clients sent to it since the start, by client host, whether they arrived or not.
@@ -223,6 +223,8 @@ export interface ClusterConfig {
   readonly settings: Settings;
   /** Default: none. */
   readonly latency?: Latency | undefined;
+  /** How many times as fast the clocks of all services run. Only in containers. Default: 1 */
+  readonly speed?: number | undefined;
   /** By node. Default: `none`. */
   readonly clockProfiles: Readonly<Record<NodeId, ClockProfile>>;
   /**
@@ -379,6 +381,8 @@ export interface System {
    * `electionTimeoutMs`, the seed draws shorter faults, and more of them.
    */
   readonly failoverMs?: number;
+  /** How many times as fast its clocks run, unless a run says otherwise. Default: 1 */
+  readonly speed?: number | undefined;
   /** How long a client keeps trying one operation. */
   readonly operationTimeoutMs: number;
   /** Whether the key `timeouts` of its `splitbrain.yaml` changes that. */
@@ -501,6 +505,8 @@ export interface Cluster {
    * services and for the world outside. A node counts what was stopped there as `requestsOffered`.
    */
   readonly otherServices?: readonly string[] | undefined;
+  /** How many times as fast as `clock` those of its nodes run. Default: 1 @internal */
+  readonly speed?: number;
   /** Once it has started: why it lacks abilities of its system. See `ClusterConfig.areFaultsDrawn`. */
   readonly obstacles?: ReadonlyMap<Ability, string>;
   /** Required for the ability `own-faults`, once it has started. @internal */

@@ -18,6 +18,7 @@ import { Scouts } from './clients/scouts.ts';
 import { Steering } from './clients/steering.ts';
 import { watchMachine } from './machine-watch.ts';
 import type { RunConfig } from './plan/config.ts';
+import { findTrueElectionMs } from './plan/duration.ts';
 import {
   DELAY_STEP_MS,
   findWarmUpMs,
@@ -26,6 +27,7 @@ import {
   phasesOf,
   planPhases,
 } from './plan/phases.ts';
+import { findClientTimeoutMs } from './plan/speed.ts';
 import type { RunObservation } from './records/records.ts';
 import type { PhaseName } from './records/results.ts';
 import { Stop } from './stop.ts';
@@ -112,7 +114,8 @@ export class PhaseRunner {
     this.#recorder = recorder;
     this.#onProgress = onProgress;
     this.#plan = planPhases(config.durationMs);
-    const { concurrency, operationTimeoutMs, rate, keys } = config;
+    const { concurrency, rate, keys } = config;
+    const operationTimeoutMs = findClientTimeoutMs(config);
     const random = new Random(config.seed).fork('workload');
     const nowNs = getTraits(config).hasVirtualTime ? undefined : () => cluster.clock.nowNs();
     const generator = workload.generator(random.fork('generator'), {
@@ -348,7 +351,7 @@ export class PhaseRunner {
       nodeNames: this.#config.system.nodeNames,
       roles: this.#config.system.roles,
       hasOnlyDriver: this.#config.system.hasOnlyDriver,
-      electionTimeoutMs: this.#config.electionTimeoutMs,
+      electionTimeoutMs: findTrueElectionMs(this.#config),
       runStartNs: this.#startNs,
       stop,
       note: ({ f, value }) => {
@@ -369,6 +372,8 @@ export class PhaseRunner {
       onVictim: (victim) => this.#recorder.observe({ type: 'victim', ...victim }),
       election: this.#describeForFaults(stop),
       ...this.#context,
+      // The final reads are as patient on a fast clock as on a true one.
+      operationTimeoutMs: this.#config.operationTimeoutMs,
       system: this.#config.system,
       clients: this.#clients,
       stop,

@@ -62,7 +62,7 @@ export interface Recording extends Pick<Recorder, 'events' | 'observations'> {
  * @throws UsageError if the scenario skews the clock of one node in two ways
  */
 export function clusterOptionsOf(
-  { seed, nodes, concurrency, workload, settings, latency, drawn }: RunConfig,
+  { seed, nodes, concurrency, workload, settings, latency, speed, drawn }: RunConfig,
   scenario: Scenario,
 ): Omit<ClusterConfig, 'nodesFolder' | 'runId'> {
   const uses = (ability: Ability) =>
@@ -74,6 +74,7 @@ export function clusterOptionsOf(
     workload,
     settings,
     latency,
+    speed,
     clockProfiles: clockProfiles(scenario, nodes),
     faults: listFaultKinds(scenario),
     powerCuts: uses('power-cut'),

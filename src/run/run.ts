@@ -12,6 +12,7 @@ import type { Cluster } from '../contract/system.ts';
 import type { TraceContext } from '../contract/trace-check.ts';
 import { toScenarioFile } from '../nemesis/scenario/file-schema.ts';
 import { describeOutside, listOutside } from './findings/outside-wording.ts';
+import type { PlannedRun } from './plan/plan.ts';
 import { clusterOptionsOf, findOwnOperations, type RunOrders, recordRun } from './record-run.ts';
 import { dropNodeData, makeRunFolder, RUN_FILES, writeJson } from './records/folder.ts';
 import { saveModule } from './records/own-records.ts';
@@ -21,6 +22,8 @@ import { saveSourceLines } from './source/find-line.ts';
 
 /** Everything that `executeRun` needs. */
 export interface RunRequest extends RunOrders {
+  /** @internal */
+  readonly planTrueSpeed?: PlannedRun['planTrueSpeed'];
   /** The folder in which the run creates its own folder. */
   readonly results: string;
   /** The command that repeats the run, for the report. */
@@ -84,6 +87,20 @@ export function describeLogs(folder: string): string | null {
 
 /** Like `executeRun`, but a system that cannot be tested as it is gets the verdict `error`. */
 export async function attemptRun(request: RunRequest): Promise<RunAttempt> {
+  const attempt = await attemptAsPlanned(request);
+  const { planTrueSpeed, stop, onDelay } = request;
+  const { phases, reasons } = attempt.verdict;
+  if (planTrueSpeed === undefined || phases.length > 0 || stop.stopped) return attempt;
+  // Only another start can show whether the fast clock was the cause.
+  const [reason = ''] = (attempt.refusal?.message ?? reasons[0] ?? '').split('\n');
+  const speedObstacle = `at speed ${request.config.speed}, ${reason.replace(/[.:]$/, '')}`;
+  onDelay?.(`starting again at true speed, because ${speedObstacle}`);
+  const { config, scenario } = planTrueSpeed();
+  rmSync(attempt.folder, { recursive: true, force: true });
+  return await attemptAsPlanned({ ...request, scenario, config: { ...config, speedObstacle } });
+}
+
+async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
   const { system, config, scenario, results, command, target, startedAt, onDelay } = request;
   const clusterOptions = clusterOptionsOf(config, scenario);
   // A run that is repeated may name a workload that the system no longer has.

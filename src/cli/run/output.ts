@@ -40,6 +40,7 @@ export function describePlan(config: RunConfig, store: string): readonly string[
     ...(config.consistency === undefined ? [] : [line('consistency', config.consistency)]),
     ...describeSettingLines(config),
     line('faults', faults.join(', ') || 'none'),
+    ...(config.speed ? [line('speed', `all clocks run ${config.speed} times as fast`)] : []),
     ...describeShortFaults(config),
   ];
 }

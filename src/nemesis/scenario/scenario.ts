@@ -27,6 +27,11 @@ export interface RunNeeds {
   readonly rate?: number | undefined;
   /** How many keys are in use at any time. */
   readonly keys?: number | undefined;
+  /**
+   * Only in containers: how many times as fast the clocks of all services run. Default: the
+   * system's, but 1 with a scenario.
+   */
+  readonly speed?: number | undefined;
   /** Only in the simulator. With a scenario, the default is none. */
   readonly latency?: Latency | undefined;
   /** The store's own settings. */

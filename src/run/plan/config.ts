@@ -53,6 +53,13 @@ export interface RunConfig {
   readonly electionTimeoutMs: number;
   /** How long they really waited, if that was measured before the run. */
   readonly failoverMs?: number;
+  /**
+   * How many times as fast the clocks of all services ran. Default: 1. The election timeout is on
+   * those clocks, and all other times of a run are true.
+   */
+  readonly speed?: number;
+  /** Why the run kept the true time, although it was planned with a speed. */
+  readonly speedObstacle?: string;
 }
 
 /** The system that was tested. The verdict requires all evidence that it offers. @internal */

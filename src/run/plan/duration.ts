@@ -14,11 +14,23 @@ const MIN_KINDS: readonly FaultKind[] = ['crash'];
 /** A run that has to be made longer for the seed's choice gets time for a mix like this. */
 const USUAL_KINDS: readonly FaultKind[] = ['partition', 'crash', 'pause'];
 
+/** How long the store's election timeout is in true time. */
+export function findTrueElectionMs({
+  electionTimeoutMs,
+  speed = 1,
+}: Pick<System, 'electionTimeoutMs' | 'speed'>): number {
+  return Math.min(
+    electionTimeoutMs,
+    Math.max(MIN_FAILOVER_MS, Math.ceil(electionTimeoutMs / speed)),
+  );
+}
+
 /** The election timeout by which faults are timed: the measured one, if that is shorter. */
 export function findFailoverMs({
-  electionTimeoutMs,
   failoverMs,
-}: Pick<System, 'electionTimeoutMs' | 'failoverMs'>): number {
+  ...store
+}: Pick<System, 'electionTimeoutMs' | 'failoverMs' | 'speed'>): number {
+  const electionTimeoutMs = findTrueElectionMs(store);
   return Math.min(electionTimeoutMs, Math.max(MIN_FAILOVER_MS, failoverMs ?? electionTimeoutMs));
 }
 

@@ -1,9 +1,12 @@
+import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
+import { RUN_OPTIONS } from '../../contract/run-options.ts';
 import type { System } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
 import { scenarioPath } from '../../nemesis/scenario/named-scenarios.ts';
 import { readScenario, type ScenarioSource } from '../../nemesis/scenario/read-scenario.ts';
 import type { RunNeeds, Scenario } from '../../nemesis/scenario/scenario.ts';
+import { retimeScenario } from './speed.ts';
 
 /** With fewer nodes, no minority can be cut off. More nodes only make a run slower. */
 export const NODES = { least: 3, most: 9 };
@@ -51,7 +54,9 @@ export function withScenario(options: RunOptions): MergedOptions {
   if (options.faults !== undefined) {
     throw new UsageError('--scenario replaces --faults. Remove one of them.');
   }
-  const source = sourceOf(options.scenario, options);
+  const written = sourceOf(options.scenario, options);
+  checkCount('--speed', options.speed ?? 1, 1, RUN_OPTIONS.speed.max);
+  const source = { ...written, scenario: retimeScenario(written.scenario, options.speed) };
   const needs = source.scenario.run ?? {};
   return {
     ...needs,

@@ -14,7 +14,7 @@ import {
   type DrawnOption,
   RUN_OPTIONS,
 } from '../../contract/run-options.ts';
-import { getTraits } from '../../contract/runtime.ts';
+import { getTraits, RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import { clientHostOf, type Settings, type System } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
 import {
@@ -54,6 +54,8 @@ export interface PlannedRun {
   readonly system: System;
   readonly config: RunConfig;
   readonly scenario: Scenario;
+  /** Only on a fast clock: plans the run that takes its place if the store cannot follow. @internal */
+  readonly planTrueSpeed?: (() => PlannedRun) | undefined;
 }
 
 /**
@@ -66,9 +68,11 @@ export function planRun(given: PlanOptions): PlannedRun {
   checkKindNames(given.system, STEP_KEYS);
   const options = withScenario(given);
   const { nameOf, source } = options;
-  const fixed = checkOptions(options, given.system);
+  const speed = chooseSpeed(options, given.system);
+  const timed = { ...given.system, speed };
+  const fixed = checkOptions(options, timed);
   const { seed, durationMs } = fixed;
-  const { scenario, ...drawn } = drawRun(given.system, fixed);
+  const { scenario, ...drawn } = drawRun(timed, fixed);
   const { nodes, concurrency } = drawn;
   const nodeNames = given.system.nameNodes?.(nodes.length);
   const system = nodeNames === undefined ? given.system : { ...given.system, nodeNames };
@@ -94,13 +98,29 @@ export function planRun(given: PlanOptions): PlannedRun {
     operationTimeoutMs: system.operationTimeoutMs,
     electionTimeoutMs: system.electionTimeoutMs,
     ...(system.failoverMs === undefined ? {} : { failoverMs: system.failoverMs }),
+    ...(speed > 1 && { speed }),
     ...peakOf(scenario, drawn.rate),
     system: recordOf(system, settings, findClockDriftPpm(scenario)),
     settings,
     drawn: drawnOptions,
     ...(Object.keys(leftOut).length > 0 && { leftOut }),
   };
-  return { system, config, scenario: { ...scenario, run: needsOf(config, options, system) } };
+  return {
+    system,
+    config,
+    scenario: { ...scenario, run: needsOf(config, options, system) },
+    ...(speed > 1 && { planTrueSpeed: () => planRun({ ...given, speed: 1 }) }),
+  };
+}
+
+/** The times of a scenario fit only its own speed, so the system's does not apply to it. */
+function chooseSpeed({ speed, source, nameOf }: MergedOptions, system: System): number {
+  if (speed === undefined) return source === null ? (system.speed ?? 1) : 1;
+  checkCount(nameOf('speed'), speed, 1, RUN_OPTIONS.speed.max);
+  if (speed === 1 || getTraits(system).usesContainers) return speed;
+  throw new UsageError(
+    `${nameOf('speed')}: clocks can run faster only in containers, and ${system.name} runs ${RUNTIME_PHRASES[system.cluster]}. Remove the option.`,
+  );
 }
 
 /** @throws UsageError if an option is out of range, or the system cannot have it */

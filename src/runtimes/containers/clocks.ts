@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { UsageError } from '../../base/errors.ts';
+import { HarnessError, UsageError } from '../../base/errors.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { ClockProfile, NodeId, Skew } from '../../contract/system.ts';
 import type { NodeClocks } from '../remote/observer.ts';
@@ -14,8 +14,9 @@ export const CLOCK_FOLDER = '/splitbrain';
 /** Starts a node's command, and gives Go programs the node's clocks. */
 export const LAUNCHER: string = `${CLOCK_FOLDER}/launch`;
 
-const FILE = `${CLOCK_FOLDER}/clock`;
-const OBSTACLES_FILE = `${CLOCK_FOLDER}/obstacles`;
+/** Where the holder of the first node has the clock folders of the services that are no nodes. */
+export const OTHER_CLOCKS_FOLDER = '/clocks';
+
 const POLL_MS = 20;
 /** How long to wait until a node uses a new offset. An idle node may do so only later. */
 const SKEW_TIMEOUT_MS = 1000;
@@ -29,6 +30,19 @@ interface ClockFile extends NodeClocks {
   readonly isUpToDate: boolean;
   /** Whether it has set a timer or a timeout. */
   readonly hasWaited: boolean;
+  /** When it last asked, on the clock that all services share. */
+  readonly askedMs: number;
+}
+
+/** A running service that is no node. */
+export interface OtherService {
+  readonly name: string;
+  readonly isListening: boolean;
+}
+
+/** Like `skewVariables`, for the time that all services share. It leaves the true time at `originMs`. */
+export function speedVariables(speed: number, originMs: number): Record<string, string> {
+  return { SPLITBRAIN_CLOCK_SPEED: String(speed), SPLITBRAIN_CLOCK_ORIGIN_MS: String(originMs) };
 }
 
 /**
@@ -50,7 +64,7 @@ export function skewVariables({ offsetMs, rate }: Skew): Record<string, string> 
  * @param notes the lines of `write_note` in `docker/clock/launch.c`
  */
 export function explainUnusedClocks(notes: string): string {
-  const obstacles = parseNotes(notes).filter(([kind]) => kind !== 'began' && kind !== 'ended');
+  const obstacles = listObstacles(notes);
   // A server starts after its helpers.
   const [kind, , error] = obstacles.at(-1) ?? [];
   const paths = obstacles.flatMap(([each, path = '']) => (each === kind ? path : []));
@@ -77,6 +91,10 @@ export function hasSkewedGoProgram(notes: string): boolean {
   return count('began') > count('ended') && count('began') + count('ended') === kinds.length;
 }
 
+function listObstacles(notes: string): string[][] {
+  return parseNotes(notes).filter(([kind]) => kind !== 'began' && kind !== 'ended');
+}
+
 function parseNotes(notes: string): string[][] {
   return notes
     .split('\n')
@@ -84,12 +102,41 @@ function parseNotes(notes: string): string[][] {
     .filter((fields) => fields.length === 3);
 }
 
-/** The clocks of the nodes. */
+/** The clocks of a cluster. All services share one time, which may be fast. A skew is relative to it. */
 export class Clocks {
   readonly #holders: Holders;
+  #speed = 1;
+  #originMs = 0;
 
   constructor(holders: Holders) {
     this.#holders = holders;
+  }
+
+  /**
+   * Lets the shared time run faster from now on. No service may have started yet.
+   *
+   * @param others the services that are no nodes
+   */
+  async speedUp(speed: number, others: readonly string[]): Promise<void> {
+    this.#speed = speed;
+    // The engine may be in a virtual machine, with a time of its own.
+    this.#originMs = Number(await this.#holders.run(this.#first, 'date +%s%3N'));
+    const variables = speedVariables(speed, this.#originMs);
+    await Promise.all(this.#holders.nodes.map(({ node }) => this.#change(node, variables)));
+    const files = ['clock', 'clock.so', 'launch', 'obstacles', 'vdso.so'].map(
+      (name) => `${CLOCK_FOLDER}/${name}`,
+    );
+    for (const name of others) {
+      await this.#holders.run(
+        this.#first,
+        `cp -p ${files.join(' ')} ${OTHER_CLOCKS_FOLDER}/${name}`,
+      );
+    }
+  }
+
+  /** The true time at which the shared wall clock showed this one. */
+  toTrueMs(sharedMs: number): number {
+    return this.#originMs + (sharedMs - this.#originMs) / this.#speed;
   }
 
   /**
@@ -97,11 +144,7 @@ export class Clocks {
    * the node has used a new offset, or after a second.
    */
   async skew(node: NodeId, skew: Skew): Promise<void> {
-    const variables = Object.entries(skewVariables(skew)).map(
-      ([name, value]) => `${name}=${value}`,
-    );
-    const program = `LD_PRELOAD=${CLOCK_FOLDER}/clock.so /bin/true`;
-    await this.#holders.run(node, `${variables.join(' ')} ${program}`);
+    await this.#change(node, skewVariables(skew));
     if (skew.offsetMs === undefined) return;
     await this.#until(SKEW_TIMEOUT_MS, async () => (await this.#file(node)).isUpToDate);
   }
@@ -123,7 +166,7 @@ export class Clocks {
     for (const [node, name] of services) {
       const hasAsked = async () => (await this.#file(node)).hasAsked;
       if (!(await this.#until(FIRST_ANSWER_TIMEOUT_MS, hasAsked))) {
-        const notes = await this.#holders.run(node, `cat ${OBSTACLES_FILE}`);
+        const notes = await this.#readNotes(node);
         // Without timers, it reads no clock until its first request.
         if (hasSkewedGoProgram(notes)) continue;
         const advice = explainUnusedClocks(notes);
@@ -142,17 +185,100 @@ export class Clocks {
     }
   }
 
+  /**
+   * Checks that all services use the fast clock. A service that is no node may be idle, so it needs
+   * less evidence.
+   *
+   * @throws UsageError that names the first one that does not
+   */
+  async checkSpeed(
+    nodes: ReadonlyMap<NodeId, string>,
+    others: readonly OtherService[],
+  ): Promise<void> {
+    const refuse = (name: string, notes: string) =>
+      new UsageError(`${name} does not read the fast clock. ${explainUnusedClocks(notes)}.`);
+    for (const [node, name] of nodes) {
+      const isFast = async () => {
+        const { hasAsked, hasWaited } = await this.#file(node);
+        return hasAsked && hasWaited;
+      };
+      if (await this.#until(FIRST_ANSWER_TIMEOUT_MS, isFast)) continue;
+      if ((await this.#file(node)).hasAsked) {
+        throw new UsageError(
+          `${name} sets no timers through the C library, so they would not follow the fast clock.`,
+        );
+      }
+      const notes = await this.#readNotes(node);
+      if (!hasSkewedGoProgram(notes)) throw refuse(name, notes);
+    }
+    for (const { name, isListening } of others) {
+      const folder = `${OTHER_CLOCKS_FOLDER}/${name}`;
+      const notes = await this.#readNotes(this.#first, folder);
+      if (isListening ? hasSkewedGoProgram(notes) : listObstacles(notes).length === 0) continue;
+      const isFast = async () => {
+        const { hasAsked, hasWaited } = await this.#file(this.#first, folder);
+        return hasAsked || hasWaited;
+      };
+      if (!(await this.#until(FIRST_ANSWER_TIMEOUT_MS, isFast))) throw refuse(name, notes);
+    }
+  }
+
+  /**
+   * Checks that a node which read the fast clock before a restart does so again.
+   *
+   * @param stoppedMs when it last stopped, in the engine's true time
+   * @throws HarnessError if it serves without that
+   */
+  async checkRejoined(
+    node: NodeId,
+    name: string,
+    stoppedMs: number,
+    isServing: () => boolean,
+  ): Promise<void> {
+    const hasRejoined = async () => {
+      const { hasAsked, askedMs } = await this.#file(node);
+      return !isServing() || !hasAsked || this.toTrueMs(askedMs) > stoppedMs;
+    };
+    if (await this.#until(FIRST_ANSWER_TIMEOUT_MS, hasRejoined)) return;
+    throw new HarnessError(`${name} has not read the fast clock since its restart. Use --speed 1.`);
+  }
+
+  get #first(): NodeId {
+    return this.#holders.nodes[0]?.node ?? 1;
+  }
+
+  async #change(node: NodeId, variables: Readonly<Record<string, string>>): Promise<void> {
+    const words = Object.entries(variables).map(([name, value]) => `${name}=${value}`);
+    await this.#holders.run(
+      node,
+      `${words.join(' ')} LD_PRELOAD=${CLOCK_FOLDER}/clock.so /bin/true`,
+    );
+  }
+
+  #readNotes(node: NodeId, folder = CLOCK_FOLDER): Promise<string> {
+    return this.#holders.run(node, `cat ${folder}/obstacles`);
+  }
+
   /** Reads the first numbers of `struct shared` in `docker/clock/file.h`. */
-  async #file(node: NodeId): Promise<ClockFile> {
-    const listed = await this.#holders.run(node, `od -An -v -w40 -N40 -td8 ${FILE}`);
+  async #file(node: NodeId, folder = CLOCK_FOLDER): Promise<ClockFile> {
+    const listed = await this.#holders.run(node, `od -An -v -w48 -N48 -td8 ${folder}/clock`);
     const numbers = listed.trim().split(/\s+/).map(Number);
-    const [version = 0, wallNs = 0, monotonicNs = 0, answeredVersion = 0, hasWaited = 0] = numbers;
+    const [
+      version = 0,
+      wallNs = 0,
+      monotonicNs = 0,
+      answeredVersion = 0,
+      hasWaited = 0,
+      askedNs = 0,
+    ] = numbers;
     return {
       wallOffsetMs: wallNs / NS_PER_MS,
-      monotonicOffsetMs: monotonicNs / NS_PER_MS,
+      // It is compared with true durations, to find the rate of a skew.
+      monotonicOffsetMs: monotonicNs / NS_PER_MS / this.#speed,
       hasAsked: answeredVersion !== 0,
       isUpToDate: answeredVersion === version + 1,
       hasWaited: hasWaited === 1,
+      askedMs: askedNs / NS_PER_MS,
     };
   }
 

@@ -31,13 +31,14 @@ import type {
   Skew,
 } from '../../contract/system.ts';
 import type { UncutFiles } from '../../contract/uncut-files.ts';
+import { LIST_LISTENING, parseListening } from '../remote/listening-ports.ts';
 import { RemoteOwnFaults } from '../remote/own-faults.ts';
 import type { ComposeProject } from './compose-project.ts';
 import { Containers } from './engine/containers.ts';
 import { nodeContainer, proxyName } from './engine/names.ts';
 import { planCluster } from './layout.ts';
 import { cleanRun } from './leftovers/clean.ts';
-import type { Border } from './network/border.ts';
+import { type Border, runIn } from './network/border.ts';
 import { ToxiproxyWatch } from './network/toxiproxy-watch.ts';
 import { NodeProcesses } from './node-processes.ts';
 import { Obstacles } from './project/obstacles.ts';
@@ -118,6 +119,10 @@ export class ComposeCluster implements Cluster {
     const names = this.#running?.description.services.map(({ name }) => name);
     const { definition, processes } = this.#parts;
     return names?.filter((name) => !definition.nodes.includes(name) && processes.running.has(name));
+  }
+
+  get speed(): number {
+    return this.#parts.layout.speed;
   }
 
   get lives(): LifeEvents {
@@ -265,13 +270,26 @@ export class ComposeCluster implements Cluster {
   }
 
   /**
-   * Checks that the nodes' clocks can be skewed as planned. All nodes must already serve clients.
+   * Checks that the nodes' clocks can be skewed as planned, and that all services follow a fast
+   * clock. All nodes must already serve clients.
    *
-   * @throws UsageError that names the first node whose clock cannot be skewed, if the user wants that
+   * @throws UsageError that names the first service that does not follow, or the first node whose
+   *   clock cannot be skewed, if the user wants that
    */
   async checkClocks(): Promise<void> {
-    const { clocks } = this.#requireRunning();
-    const { obstacles, layout } = this.#parts;
+    const { clocks, hosts, fastOthers } = this.#requireRunning();
+    const { obstacles, layout, processes } = this.#parts;
+    if (this.speed > 1) {
+      const others = fastOthers
+        .filter((name) => processes.running.has(name))
+        .map(async (name) => {
+          const holder = hosts.find(({ service }) => service === name)?.container;
+          const ports = holder === undefined ? '' : await runIn(holder, LIST_LISTENING);
+          return { name, isListening: parseListening(ports).open.size > 0 };
+        });
+      // This shows all that a skew needs, too.
+      return await clocks?.checkSpeed(layout.services, await Promise.all(others));
+    }
     await obstacles.attempt(['skew-wall', 'skew-rate'], () =>
       clocks?.check(layout.services, this.#clockProfiles),
     );
@@ -324,6 +342,13 @@ export class ComposeCluster implements Cluster {
 
   async waitForRestarts(stop: { readonly stopped: boolean }): Promise<void> {
     await this.#restarts?.waitForAll(stop);
+    if (this.speed === 1 || stop.stopped) return;
+    const { clocks, observer } = this.#requireRunning();
+    const { layout, processes } = this.#parts;
+    for (const [node, name] of layout.services) {
+      const stoppedMs = processes.get(node).lastEnd?.logMs ?? 0;
+      await clocks?.checkRejoined(node, name, stoppedMs, () => observer.isListening(node));
+    }
   }
 
   async order(node: NodeId, order: AdminCommand): Promise<AdminCommandReply | null> {

@@ -30,7 +30,9 @@ export interface ClusterLayout extends Layout {
    * touches.
    */
   readonly published: readonly Route[];
-  /** Whether the run may skew clocks. */
+  /** How many times as fast the clocks of all services run. */
+  readonly speed: number;
+  /** Whether the run may skew clocks, or has a speed. */
   readonly hasClocks: boolean;
   /** Whether a listener watches the crash points of each node. */
   readonly hasCrashPoints: boolean;
@@ -49,13 +51,21 @@ export function planCluster(
   project: Omit<ComposeProject, 'name' | 'composeFile'>,
   config: Pick<
     ClusterConfig,
-    'runId' | 'nodes' | 'clients' | 'clockProfiles' | 'powerCuts' | 'crashPoints'
+    'runId' | 'nodes' | 'clients' | 'clockProfiles' | 'powerCuts' | 'crashPoints' | 'speed'
   >,
   hasGateway = false,
 ): ClusterLayout {
   const { nodes: services, adminPort, trace } = project;
-  const { runId, nodes, clients, clockProfiles, powerCuts, crashPoints = false } = config;
-  const hasClocks = Object.values(clockProfiles).some((profile) => profile !== 'none');
+  const {
+    runId,
+    nodes,
+    clients,
+    clockProfiles,
+    powerCuts,
+    crashPoints = false,
+    speed = 1,
+  } = config;
+  const hasClocks = speed > 1 || Object.values(clockProfiles).some((profile) => profile !== 'none');
   const layout = planLayout(runId, nodes, clients);
   const routes = nodes.flatMap((to) => {
     // Nobody connects to a node without a port, but faults of its links still need their routes.
@@ -71,6 +81,7 @@ export function planCluster(
     hasPowerCuts: powerCuts,
     hasGateway,
     trace: trace ?? null,
+    speed,
     hasClocks,
     hasCrashPoints: crashPoints,
     hasLauncher: hasClocks || crashPoints,

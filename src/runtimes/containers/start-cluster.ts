@@ -22,7 +22,8 @@ import { GATEWAY_SERVICE } from './network/gateway.ts';
 import { PortWatch } from './network/port-watch.ts';
 import { type Network, startNetwork } from './network/start-network.ts';
 import type { NodeProcesses } from './node-processes.ts';
-import { TOXIPROXY_SERVICE } from './project/derive-project.ts';
+import { listFastOthers, TOXIPROXY_SERVICE } from './project/derive-project.ts';
+import type { Host } from './project/hosts.ts';
 import { NAME_SERVICE } from './project/name-server.ts';
 import { type ProjectParts, prepareProject, startServices } from './project/prepare-project.ts';
 
@@ -75,7 +76,10 @@ export interface RunningCluster extends Network {
   readonly portWatch: PortWatch;
   /** Services that have a restart policy. */
   readonly restarting: ReadonlySet<string>;
-  /** Null if no clock will be skewed. */
+  readonly hosts: readonly Host[];
+  /** The services that are no nodes, if they have a fast clock. */
+  readonly fastOthers: readonly string[];
+  /** Null if all clocks stay true. */
   readonly clocks: Clocks | null;
   /** Empty if no fault needs crash points. */
   readonly listeners: ReadonlyMap<NodeId, Listener>;
@@ -139,12 +143,14 @@ export async function startCluster(
       await restartWithoutListener(sources, dead);
       await startAll();
     });
+  const clocks = layout.hasClocks ? new Clocks(network.holders) : null;
+  const fastOthers = listFastOthers(project, layout);
+  if (layout.speed > 1) await clocks?.speedUp(layout.speed, fastOthers);
   await startAll();
   await processes.waitForFirstStarts();
   const control = controlAddresses(layout, network);
-  const clocks = layout.hasClocks ? new Clocks(network.holders) : null;
   const probe = makeProbe(parts, network, portWatch, clocks, listeners);
-  const observer = new Observer({ ...parts, probe, control });
+  const observer = new Observer({ ...parts, probe, control, hasFastClocks: layout.speed > 1 });
   const { services } = layout;
   const { restarting } = project;
   const starting = { ...sources, restarting, observer };
@@ -168,6 +174,8 @@ export async function startCluster(
     observer,
     portWatch,
     restarting,
+    hosts: project.hosts,
+    fastOthers,
     clocks,
     listeners,
     control,

@@ -17,7 +17,7 @@ export type NodeState = 'down' | 'silent' | 'listening';
 
 /** The time that a node last read from its clocks. */
 export interface NodeClocks {
-  /** How far its wall clock was ahead of the true time. */
+  /** How far its wall clock was ahead of the time that all nodes share. */
   readonly wallOffsetMs: number;
   /** The same for its monotonic clock. It changes only by the clock's rate. */
   readonly monotonicOffsetMs: number;
@@ -46,6 +46,8 @@ export interface ObserverOptions {
   /** The nodes' addresses on routes that no fault touches. */
   readonly control: ReadonlyMap<NodeId, NodeAddress>;
   readonly offered: OfferedRequests;
+  /** If so, a time that a node reports says nothing about its skew, and only the probe does. */
+  readonly hasFastClocks?: boolean;
 }
 
 /** What a node answered. */
@@ -130,6 +132,10 @@ export class Observer {
     }
     if (report === null) return { isServing: true, isAnswering: false, leads: null };
     const leads = report.role === 'leader';
+    if (this.#options.hasFastClocks) {
+      const { clock, ...others } = report;
+      return { isServing: true, isAnswering: true, leads, report: { ...others, ...data } };
+    }
     // The node most likely read its clock halfway between question and answer.
     const wallOffsetMs = report.clock && report.clock.wallMs - (askedMs + Date.now()) / 2;
     const answer = { leads, report: { ...report, ...data }, wallOffsetMs };

@@ -2,4 +2,4 @@ import type { ComposeProject } from '../../runtimes/containers/compose-project.t
 import type { StoreDefinition } from '../own-store/definition.ts';
 
 /** A checked `splitbrain.yaml` of a store in containers. */
-export type SystemDefinition = StoreDefinition & ComposeProject;
+export type SystemDefinition = StoreDefinition & ComposeProject & { readonly speed?: number };

@@ -34,6 +34,7 @@ export async function loadComposeSystem(path: string): Promise<System> {
   return {
     ...(await describeStore(definition, client, CONTAINER_CAPABILITIES)),
     cluster: 'docker',
+    speed: definition.speed,
     uncertainAbilities: new Set<Ability>(['power-cut', 'skew-wall', 'skew-rate', 'crash-points']),
     checkFiles: async (settings) => {
       await checkProject(await findCompose(), definition, settings);

@@ -1,6 +1,7 @@
 import { basename, resolve } from 'node:path';
 import { z } from 'zod';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import { RUN_OPTIONS } from '../../contract/run-options.ts';
 import { listServiceNames } from '../../runtimes/containers/description/read-written-project.ts';
 import { parseDefinition, SHARED_FIELDS, textField } from '../definition-file.ts';
 import { definitionFile, isFile } from '../find-definition.ts';
@@ -10,6 +11,8 @@ import type { SystemDefinition } from './definition.ts';
 const { name, ...sharedFields } = SHARED_FIELDS;
 
 const COMPOSE = 'the path of a compose file, such as compose.yaml, or a list of them';
+const MAX_SPEED = RUN_OPTIONS.speed.max;
+const SPEED = `how many times as fast the clocks may run, from 1 to ${MAX_SPEED}, such as 5`;
 
 const KEYS = {
   name,
@@ -19,6 +22,10 @@ const KEYS = {
   ),
   ...STORE_FIELDS,
   ...sharedFields,
+  speed: textField(
+    SPEED,
+    (text) => /^[1-9]\d*$/.test(text) && Number(text) <= MAX_SPEED,
+  ).optional(),
 };
 
 /**
@@ -38,7 +45,12 @@ export function readDefinition(path: string): SystemDefinition {
   });
   checkNodes(yaml, store.nodes, files);
   const [composeFile = '', ...overrideFiles] = files;
-  return { ...store, composeFile, ...(overrideFiles.length > 0 && { overrideFiles }) };
+  return {
+    ...store,
+    composeFile,
+    ...(overrideFiles.length > 0 && { overrideFiles }),
+    ...(keys.speed !== undefined && { speed: Number(keys.speed) }),
+  };
 }
 
 function checkNodes(yaml: YamlFile, nodes: readonly string[], files: readonly string[]): void {

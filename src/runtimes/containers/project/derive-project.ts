@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import type { Secret } from '../../../base/secrets.ts';
 import type { NodeId } from '../../../contract/system.ts';
-import { CLOCK_FOLDER, LAUNCHER } from '../clocks.ts';
+import { CLOCK_FOLDER, LAUNCHER, OTHER_CLOCKS_FOLDER } from '../clocks.ts';
 import {
   escapeDollars,
   gatewayContainer,
@@ -46,7 +46,7 @@ export interface DerivedInputs {
   readonly toxiproxyImage: string;
   /** Used in the names of images that are built from the user's files. */
   readonly systemName: string;
-  /** By service, for the nodes that start through the launcher. */
+  /** By service, for those that start through the launcher. */
   readonly imageCommands?: ReadonlyMap<string, ImageCommand>;
 }
 
@@ -72,7 +72,7 @@ export function deriveProject(inputs: DerivedInputs): object {
     const node = nodes.get(name);
     derived[name] =
       node === undefined
-        ? deriveService(inputs, { name, service })
+        ? deriveOther(inputs, { name, service })
         : deriveNode(inputs, { name, service, node });
   }
   return {
@@ -99,6 +99,7 @@ function volumes({ project, layout, labels, disks }: DerivedInputs): object {
       return [name, { driver, driver_opts, ...disks.get(name), labels }];
     }),
     ...launchers.map((name) => [name, { labels }]),
+    ...listFastOthers(project, layout).map((name) => [otherClockVolume(name), { labels }]),
     ...traces.map((name) => [name, { labels: { ...labels, [TRACE_LABEL]: trace?.file } }]),
   ]);
 }
@@ -179,6 +180,29 @@ function deriveService(inputs: DerivedInputs, { name, service }: NamedService): 
   };
 }
 
+/** The services that are no nodes, if they get a fast clock. */
+export function listFastOthers(
+  { services }: Pick<Project, 'services'>,
+  layout: ClusterLayout,
+): readonly string[] {
+  const nodes = [...layout.services.values()];
+  return layout.speed === 1 ? [] : Object.keys(services).filter((name) => !nodes.includes(name));
+}
+
+/** Derives a service that is no node. */
+function deriveOther(inputs: DerivedInputs, named: NamedService): object {
+  const derived = deriveService(inputs, named);
+  if (inputs.layout.speed === 1) return derived;
+  const { name, service } = named;
+  const image = inputs.imageCommands?.get(name);
+  return {
+    ...derived,
+    volumes: [...(service.volumes ?? []), `${otherClockVolume(name)}:${CLOCK_FOLDER}`],
+    environment: { ...service.environment, LD_PRELOAD: listLibraries(service, image).join(':') },
+    ...(image && prefixLauncher(service, image, [LAUNCHER])),
+  };
+}
+
 function deriveNode(inputs: DerivedInputs, named: NodeService): object {
   return {
     ...deriveService(inputs, named),
@@ -197,6 +221,10 @@ function deriveNode(inputs: DerivedInputs, named: NodeService): object {
 function deriveHolder(inputs: DerivedInputs, host: Host, node: NodeId | undefined): object {
   const { project, layout, isSealed } = inputs;
   const hasLauncher = node !== undefined && layout.hasLauncher;
+  const others = node === layout.nodes[0] ? listFastOthers(project, layout) : [];
+  const otherClocks = others.map(
+    (name) => `${otherClockVolume(name)}:${OTHER_CLOCKS_FOLDER}/${name}`,
+  );
   return {
     hostname: host.service,
     ...(isSealed && { dns: [NAME_SERVER_ADDRESS] }),
@@ -208,7 +236,7 @@ function deriveHolder(inputs: DerivedInputs, host: Host, node: NodeId | undefine
     restart: 'no',
     cap_drop: ['ALL'],
     cap_add: ['NET_ADMIN'],
-    ...(hasLauncher && { volumes: [`${launcherVolume(node)}:${CLOCK_FOLDER}`] }),
+    ...(hasLauncher && { volumes: [`${launcherVolume(node)}:${CLOCK_FOLDER}`, ...otherClocks] }),
     networks: { [NETWORK]: { aliases: host.names } },
   };
 }
@@ -216,6 +244,10 @@ function deriveHolder(inputs: DerivedInputs, host: Host, node: NodeId | undefine
 /** The volume that a node shares with its holder if it starts through a launcher. */
 function launcherVolume(node: NodeId): string {
   return `splitbrain-clock-${node}`;
+}
+
+function otherClockVolume(service: string): string {
+  return `splitbrain-clock-of-${service}`;
 }
 
 /** The volume with a node's trace, if it writes one. */

@@ -150,7 +150,7 @@ export async function prepareProject(
     onDelay('building the images of the compose file');
     await run(['build'], BUILD_TIMEOUT_MS, signal);
   }
-  const { imageCommands, users } = await inspectImages(project, definition);
+  const { imageCommands, users } = await inspectImages(project, definition, layout);
 
   const withDisks = new Map(
     [...layout.services].filter(([node]) => layout.hasPowerCuts && hasDisk(definition, node)),
@@ -201,11 +201,18 @@ export async function prepareProject(
   };
 }
 
-/** What the images say about the nodes, and about other services that mount something. */
-async function inspectImages({ services }: Project, { name, nodes }: ComposeProject) {
+/** What the images say about the nodes, and about other services that mount something or get a fast clock. */
+async function inspectImages(
+  { services }: Project,
+  { name, nodes }: ComposeProject,
+  { speed }: ClusterLayout,
+) {
   const images = Object.entries(services)
     // The old tool also lists services of inactive profiles, and does not build them.
-    .filter(([service, { volumes, profiles }]) => nodes.includes(service) || (volumes && !profiles))
+    .filter(
+      ([service, { volumes, profiles }]) =>
+        nodes.includes(service) || ((volumes || speed > 1) && !profiles),
+    )
     .map((named) => [named[0], deriveImageName(name, ...named)] as const);
   const imageCommands: ReadonlyMap<string, ImageCommand & { readonly User?: string }> =
     await readImageCommands(images);
