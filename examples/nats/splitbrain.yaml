@@ -9,6 +9,7 @@ workload: no-lost-writes
 # By default, JetStream syncs only every two minutes. So it does not promise to survive power cuts or failed syncs.
 faults: [partition, slow, hold, crash, restart, ambush, pause, skew, transfer]
 electionTimeout: 4s
+speed: 5
 timeouts: { setup: 90s }
 settings:
   version: [2.12.1, 2.15.4, 2.15.3, 2.10.24]

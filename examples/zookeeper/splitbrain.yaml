@@ -6,6 +6,7 @@ client: client.js
 outside: []
 quorum: majority
 electionTimeout: 4s
+speed: 5
 faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
 settings:
   # The compose file uses it as the tag of the image.
