@@ -156,6 +156,26 @@ describe('a torn tail is not reported as corruption', () => {
     expect(recordsOf(Buffer.alloc(5000)).ended).toMatchObject({ header: null, end: 'torn' });
   });
 
+  it('if any pages of the last write are missing', () => {
+    const lengths = fc.array(fc.nat({ max: 5000 }), { minLength: 1, maxLength: 10 });
+    const pages = fc.array(fc.nat({ max: 8 }), { minLength: 1, maxLength: 4 });
+    const property = fc.property(lengths, fc.nat(), pages, (some, drawn, missing) => {
+      const all = some.map((length) => ({
+        ...whole,
+        entry: { ...whole.entry, command: 'x'.repeat(length) },
+      }));
+      const synced = all.slice(0, drawn % all.length);
+      const syncedBytes = synced.length === 0 ? 0 : encode(synced).length;
+      const bytes = encode(all);
+      for (const page of missing)
+        bytes.subarray(Math.max(syncedBytes, page * 4096), (page + 1) * 4096).fill(0);
+      const { records: found, ended } = recordsOf(bytes);
+      expect(ended.end).not.toBe('corrupted');
+      expect(found.slice(0, synced.length)).toEqual(synced);
+    });
+    fc.assert(property, { seed: SEED, numRuns: 1000 });
+  });
+
   it('if its command contains the bytes of valid records as JSON', () => {
     const inner = JSON.stringify(encode([whole, whole, whole]).toString('latin1'));
     const bytes = others(inner);

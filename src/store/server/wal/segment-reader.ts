@@ -1,6 +1,9 @@
 import { CommandDecoder, decodeHeader, HEADER_BYTES, readRecord } from './record-codec.ts';
-import { computedCrc, crcAt, statedEnd, verifiedEnd } from './record-frame.ts';
+import { computedCrc, crcAt, FRAME_BYTES, statedEnd, verifiedEnd } from './record-frame.ts';
 import type { SegmentHeader, WalRecord } from './record-types.ts';
+
+/** Linux writes a file in pages of this size, in any order. */
+const PAGE_BYTES = 4096;
 
 /** The result of reading a segment. */
 export interface SegmentEnd {
@@ -11,8 +14,8 @@ export interface SegmentEnd {
   /** CRC of the last valid record. */
   readonly crc: number;
   /**
-   * What follows the last valid record. `clean`: nothing. `torn`: the start of a record whose write
-   * never finished. `corrupted`: unreadable bytes with valid records after them.
+   * What follows the last valid record. `clean`: nothing. `torn`: the parts of a write that
+   * never finished. `corrupted`: other unreadable bytes with valid records after them.
    */
   readonly end: 'clean' | 'torn' | 'corrupted';
 }
@@ -37,7 +40,7 @@ export function readSegment(segment: Uint8Array, onRecord: OnRecord): SegmentEnd
     const end = verifiedEnd(bytes, at, crc);
     const record = end === 0 ? null : readRecord(bytes, at, end, commands);
     if (record === null) {
-      const isCorrupted = isRecordAfter(bytes, at, crc);
+      const isCorrupted = !hasHole(bytes, at) && isRecordAfter(bytes, at, crc);
       return { header, validBytes: at, crc, end: isCorrupted ? 'corrupted' : 'torn' };
     }
     onRecord(record, at, end);
@@ -48,12 +51,29 @@ export function readSegment(segment: Uint8Array, onRecord: OnRecord): SegmentEnd
 }
 
 /**
- * The header is written first, together with records. If anything follows it, it was complete once.
+ * The header is written first, together with records. If anything follows it, it was complete once,
+ * unless its page was never written.
  */
 function endWithoutHeader(bytes: Buffer): SegmentEnd['end'] {
   if (bytes.length === 0) return 'clean';
-  const isTorn = bytes.length <= HEADER_BYTES || bytes.every((byte) => byte === 0);
+  const isTorn = bytes.length <= HEADER_BYTES || isZero(bytes.subarray(0, PAGE_BYTES));
   return isTorn ? 'torn' : 'corrupted';
+}
+
+/**
+ * Whether a page of this record never reached the disk, although later ones did. Such a page has only
+ * zeros, apart from the records that an earlier write has put at its start.
+ */
+function hasHole(bytes: Buffer, recordAt: number): boolean {
+  const end = Math.max(recordAt + FRAME_BYTES, statedEnd(bytes, recordAt));
+  for (let page = recordAt - (recordAt % PAGE_BYTES); page < end; page += PAGE_BYTES) {
+    if (isZero(bytes.subarray(Math.max(page, recordAt), page + PAGE_BYTES))) return true;
+  }
+  return false;
+}
+
+function isZero(bytes: Buffer): boolean {
+  return bytes.every((byte) => byte === 0);
 }
 
 /**
