@@ -1,4 +1,5 @@
 import type { NodeId } from '../base/network.ts';
+import type { TornFile } from './torn-file.ts';
 
 /**
  * A crash point is a call with the pattern of its file in a node's data, such as `sync:wal/#.log`,
@@ -36,6 +37,8 @@ export interface Strike {
   readonly point: string;
   readonly how: 'crash' | 'power-cut';
   readonly hold: Trap['hold'];
+  /** Set if it was a torn power cut: the files that had unsynced pages. */
+  readonly tornFiles?: readonly TornFile[];
   /** Set if the node was starting again after the strike before. */
   readonly isInRecovery?: true;
   /** When the kill was requested, and when the nodes were certainly down, on the run's clock. */

@@ -17,6 +17,7 @@ import type { OwnFaults } from './own-faults.ts';
 import type { RuntimeName } from './runtime.ts';
 import type { Situations } from './situations.ts';
 import type { Culprit, FoundLines, SourceLine } from './source-line.ts';
+import type { TornFile } from './torn-file.ts';
 import type { TraceCheck, TraceContext } from './trace-check.ts';
 import type { UncutFiles } from './uncut-files.ts';
 
@@ -543,6 +544,8 @@ export interface Cluster {
   resume(node: NodeId): Promise<void>;
   /** Kills the node's process and discards its unsynced writes. */
   powerCut(node: NodeId): Promise<void>;
+  /** A power cut that keeps the part of the unsynced pages that `seed` chooses. Default: `powerCut`. */
+  tornPowerCut?(node: NodeId, seed: number): Promise<readonly TornFile[]>;
   /** Silently drops everything on these links until `heal` or `unblock`. */
   block(links: readonly Link[]): Promise<void>;
   /** @param jitterMs each connection resumes after a random delay of up to this time. Default: 0 */
