@@ -22,8 +22,11 @@ RUN apt-get update \
  && apt-get purge --yes --auto-remove gcc libc6-dev \
  && rm -rf /var/lib/apt/lists/*
 
-# Only for runs with power cuts: creates the disks of the nodes, and shuts them down without notice.
+# Only for runs with power cuts: creates the disks of the nodes, decides which pages reach them, and shuts them down without notice.
 FROM network AS disk
+COPY disk /source/disk
 RUN apt-get update \
- && apt-get install --yes --no-install-recommends e2fsprogs xfsprogs \
+ && apt-get install --yes --no-install-recommends e2fsprogs xfsprogs gcc libc6-dev \
+ && gcc -O2 -Wall -Werror -s -D_GNU_SOURCE -o /usr/local/bin/pages /source/disk/pages.c \
+ && apt-get purge --yes --auto-remove gcc libc6-dev \
  && rm -rf /var/lib/apt/lists/*

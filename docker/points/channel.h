@@ -2,8 +2,9 @@
  * The socket between a node's listener and the relay in its holder. Each message is a line, with tabs between its fields.
  *
  * Orders are always whole, and replace the last ones:
- *   DELAY_MS IS_STALLED FAILURE TRAP SKIPS HOLDS_DISK IS_EXCEPT IS_RESTING IS_OFF, with spaces between them, and then the trap's points.
+ *   DELAY_MS IS_STALLED FAILURE TRAP SKIPS HOLDS_DISK IS_EXCEPT IS_RESTING IS_OFF DROPPED, with spaces between them, and then the trap's points.
  *   FAILURE and TRAP are numbers that name one failure and one trap; 0 is none.
+ *   DROPPED is the last failure whose pages the disk has dropped. Until then, the sync that fails waits, and so do all other calls.
  *   A listener that rests answers all calls that it has, and takes no others. With IS_OFF, the node's next start has no listener.
  *
  * Reports:
@@ -12,7 +13,8 @@
  *   seen COUNT POINT     so many more calls
  *   affected COUNT       so many more calls were delayed or failed
  *   held TRAP POINT
- *   failed POINT
+ *   failed FAILURE FILE  a sync is about to fail. FILE is MAJOR:MINOR:INODE, or empty if no pages may be dropped
+ *   answerable 0|1       whether only the process that got the error has made calls since, so that a loss is its own fault
  *   resting
  * The relay adds:
  *   done                 the orders are in force, and all earlier reports were printed

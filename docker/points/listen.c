@@ -23,6 +23,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 #include "channel.h"
+#include "descriptors.h"
 #include "names.h"
 #include "rights.h"
 
@@ -52,7 +53,7 @@ static struct point {
 static int point_count;
 
 static struct orders {
-  int delay_ms, is_stalled, failure, trap, skips, holds_disk, is_except, is_resting, is_off;
+  int delay_ms, is_stalled, failure, trap, skips, holds_disk, is_except, is_resting, is_off, dropped;
   /* With a tab before and after each. */
   char points[MAX_MESSAGE + 2];
 } orders;
@@ -63,8 +64,16 @@ static struct waiting {
   struct point *point;
   int64_t due_ms;
   int is_data;
+  pid_t thread;
+  /* -1 unless it syncs one file. */
+  int descriptor;
 } *waiting;
 static int waiting_count;
+
+/* The sync that fails as soon as its pages are dropped. It has no point if there is none. */
+static struct waiting failing;
+/* The thread that got the error, until another process makes a call. */
+static pid_t answerable;
 
 static int channel, listener, last_failure, skipped;
 static long unreported_affected;
@@ -98,8 +107,8 @@ static void read_orders(void) {
   memset(&orders, 0, offsetof(struct orders, points) + 1);
   if (size > 0) {
     line[size - 1] = 0;
-    sscanf(line, "%d %d %d %d %d %d %d %d %d", &orders.delay_ms, &orders.is_stalled, &orders.failure, &orders.trap,
-           &orders.skips, &orders.holds_disk, &orders.is_except, &orders.is_resting, &orders.is_off);
+    sscanf(line, "%d %d %d %d %d %d %d %d %d %d", &orders.delay_ms, &orders.is_stalled, &orders.failure, &orders.trap,
+           &orders.skips, &orders.holds_disk, &orders.is_except, &orders.is_resting, &orders.is_off, &orders.dropped);
     strcat(strcpy(orders.points, strchrnul(line, '\t')), "\t");
   } else channel = -1;
   if (orders.trap != trap) held = 0, skipped = 0;
@@ -148,19 +157,44 @@ static void receive_call(void) {
   }
   waiting = realloc(waiting, (waiting_count + 1) * sizeof *waiting);
   if (!waiting) _exit(1);
-  waiting[waiting_count++] = (struct waiting){request.id, point, now + orders.delay_ms, naming.is_data};
+  int descriptor = request.data.nr == SYS_fsync || request.data.nr == SYS_fdatasync ? (int)request.data.args[0] : -1;
+  waiting[waiting_count++] = (struct waiting){request.id, point, now + orders.delay_ms, naming.is_data, request.pid, descriptor};
+}
+
+static void begin_failure(const struct waiting *call) {
+  last_failure = orders.failure;
+  unreported_affected++;
+  /* Before the node knows, because it may exit at once. */
+  report_counts();
+  struct stat file;
+  if (!orders.is_resting && find_unshared_file(call->thread, call->descriptor, &file)) {
+    report("failed\t%d\t%u:%u:%lu\n", last_failure, major(file.st_dev), minor(file.st_dev), file.st_ino);
+    failing = *call;
+  } else {
+    report("failed\t%d\t\n", last_failure);
+    answer(call->id, EIO);
+  }
+}
+
+static void set_answerable(pid_t thread) {
+  answerable = thread;
+  report("answerable\t%d\n", thread != 0);
+}
+
+static void end_failure_if_due(void) {
+  int is_dropped = orders.dropped == last_failure;
+  if (!failing.point || !(is_dropped || orders.is_resting || channel < 0)) return;
+  /* Somebody may have opened the file meanwhile. */
+  set_answerable(is_dropped && find_unshared_file(failing.thread, failing.descriptor, &(struct stat){}) ? failing.thread : 0);
+  answer(failing.id, EIO);
+  failing.point = 0;
 }
 
 static void release(const struct waiting *call) {
+  if (answerable && !share_process(answerable, call->thread)) set_answerable(0);
   int fails = orders.failure && orders.failure != last_failure && call->is_data && !strncmp(call->point->name, "sync:", 5);
-  if (fails) {
-    last_failure = orders.failure;
-    unreported_affected++;
-    /* Before the node knows, because it may exit at once. */
-    report_counts();
-    report("failed\t%s\n", call->point->name);
-  }
-  answer(call->id, fails ? EIO : 0);
+  if (fails) begin_failure(call);
+  else answer(call->id, 0);
 }
 
 /* Answers the calls that need not wait any more. Returns the time until there is more to do; -1 is never. */
@@ -168,9 +202,10 @@ static int do_what_is_due(void) {
   int64_t now = now_ms();
   if (report_ms && report_ms <= now) report_counts();
   int64_t next_ms = report_ms ?: INT64_MAX;
+  end_failure_if_due();
   int kept = 0;
   for (struct waiting *call = waiting; call < waiting + waiting_count; call++) {
-    int is_held = orders.is_stalled || (held && (orders.holds_disk || call->point == held));
+    int is_held = failing.point || orders.is_stalled || (held && (orders.holds_disk || call->point == held));
     if (orders.is_resting || (!is_held && call->due_ms <= now)) release(call);
     else waiting[kept++] = *call;
     if (!is_held && call->due_ms > now && call->due_ms < next_ms) next_ms = call->due_ms;

@@ -66,7 +66,6 @@ describe.skipIf(isSkipped)('power cuts', () => {
 
   const node = `splitbrain-${RUN_ID}-n1`;
   const inNode = (...command: readonly string[]) => docker(['exec', node, ...command]);
-  const sync = () => inNode('sync', '-f', '/data/starts');
 
   test('keep what was written before the clients started', async () => {
     await cluster.powerCut(1);
@@ -76,14 +75,22 @@ describe.skipIf(isSkipped)('power cuts', () => {
   });
 
   test('lose what was not synced, and nothing else', async () => {
-    await sync();
-    await cluster.crash(1);
-    await cluster.restart(1);
-    expect(await starts()).toBe(3);
-    // The third start was never synced.
-    await cluster.powerCut(1);
-    await cluster.restart(1);
-    expect(await starts()).toBe(3);
+    // On a slow machine, a file may get old enough to be written without a sync.
+    for (let isYoung = false; !isYoung; ) {
+      const startMs = performance.now();
+      await inNode(
+        'sh',
+        '-c',
+        'rm -f /data/new; echo old >/data/new; sync -f /data/new; echo new 1<>/data/new',
+      );
+      await cluster.crash(1);
+      await cluster.restart(1);
+      expect(await inNode('cat', '/data/new')).toContain('new');
+      await cluster.powerCut(1);
+      isYoung = performance.now() - startMs < 25_000;
+      await cluster.restart(1);
+    }
+    expect((await inNode('cat', '/data/new')).trim()).toBe('old');
   });
 
   test('are never seen by a process, even if the node is paused or restarted meanwhile', async () => {

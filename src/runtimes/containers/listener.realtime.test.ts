@@ -168,6 +168,28 @@ describe.runIf(canUnshare && hasNewKernel && (await canRun('gcc')))(
     });
 
     test.each([
+      ['goes on', "await sync('a'); await sync('a')", 1, true],
+      [
+        'leaves the rest to another one',
+        "await sync('a'); require('child_process').execSync('/bin/sync a')",
+        1,
+        false,
+      ],
+      ['has the file open twice', "fs.openSync('a', 'w'); await sync('a')", 0, false],
+    ])(
+      'knows whether a process that %s answers for dropped pages',
+      async (_, script, drops, isAnswerable) => {
+        const { listener, start } = await setUp();
+        listener.dropPages = vi.fn();
+        await listener.setProblem({ failsNextSync: true });
+        expect((await start(script).node).stdout).toMatch(/^EIO/);
+        await listener.update();
+        expect(listener.dropPages).toHaveBeenCalledTimes(drops);
+        expect(listener.isAnswerable).toBe(isAnswerable);
+      },
+    );
+
+    test.each([
       ['mkstemp', 'state.', 6, `${LETTERS}${LETTERS.toUpperCase()}0123456789`, 'sync:state.#'],
       ['Python', 'tmp', 8, `${LETTERS}0123456789_`, 'sync:#'],
     ])(

@@ -1,6 +1,6 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import { HarnessError } from '../../base/errors.ts';
+import { HarnessError, messageOf } from '../../base/errors.ts';
 import { within } from '../../base/within.ts';
 import type { NodePoints, Trap } from '../../contract/crash-points.ts';
 import type { DiskProblem } from '../../contract/system.ts';
@@ -40,6 +40,10 @@ export class Listener implements NodePoints {
   obstacle: string | null = `it did not start through the launcher. ${NEEDS}`;
   /** Whether the node's current process has seen a sync fail. */
   hasFailedSync = false;
+  /** Whether the process that saw it was the only one to use the disk since. Another one cannot know of the error. */
+  isAnswerable = false;
+  /** Gets the file of a sync that is about to fail, as `major:minor:inode`. The node's calls wait for it. */
+  dropPages: (file: string) => Promise<void> | undefined = () => undefined;
   problem: DiskProblem = {};
   readonly #name: string;
   readonly #relay: ChildProcessWithoutNullStreams;
@@ -51,6 +55,7 @@ export class Listener implements NodePoints {
   /** Tell one trap from the next, and one failure from the next. */
   #trapNumber = 0;
   #failureNumber = 0;
+  #droppedNumber = 0;
   #isFailureDue = false;
   #isOff = false;
   /** Set while the listener is asked to rest. */
@@ -140,6 +145,7 @@ export class Listener implements NodePoints {
       isExcept,
       this.#onResting !== null,
       this.#isOff,
+      this.#droppedNumber,
     ];
     if (this.#failure === null) {
       const done = new Promise<void>((resolve) => this.#waiting.push(resolve));
@@ -164,6 +170,7 @@ export class Listener implements NodePoints {
       case 'ready':
         this.obstacle = null;
         this.hasFailedSync = false;
+        this.isAnswerable = false;
         break;
       case 'obstacle':
         this.obstacle = explainRefusal(Number(first), second);
@@ -178,10 +185,12 @@ export class Listener implements NodePoints {
         if (Number(first) === this.#trapNumber) this.held = second;
         break;
       case 'failed':
-        this.hasFailedSync = true;
-        this.#isFailureDue = false;
-        // Otherwise the relay would give the same order to the node's next process.
-        this.update().catch(() => {});
+        this.#failSync(Number(first), second).catch((error) =>
+          this.#fail(`could not fail a sync (${messageOf(error)})`),
+        );
+        break;
+      case 'answerable':
+        this.isAnswerable = first === '1';
         break;
       case 'resting':
         this.#onResting?.();
@@ -189,6 +198,15 @@ export class Listener implements NodePoints {
       case 'lost':
         this.#fail('has ended, so its disk no longer answers');
     }
+  }
+
+  async #failSync(failure: number, file: string): Promise<void> {
+    this.hasFailedSync = true;
+    // Otherwise the relay would give the same order to the node's next process.
+    this.#isFailureDue = false;
+    await Promise.all([this.update(), file !== '' && this.dropPages(file)]);
+    this.#droppedNumber = failure;
+    await this.update();
   }
 
   #fail(what: string): void {
