@@ -30,10 +30,12 @@ import type {
   Observation,
   Skew,
 } from '../../contract/system.ts';
+import type { TornFile } from '../../contract/torn-file.ts';
 import type { UncutFiles } from '../../contract/uncut-files.ts';
 import { LIST_LISTENING, parseListening } from '../remote/listening-ports.ts';
 import { RemoteOwnFaults } from '../remote/own-faults.ts';
 import type { ComposeProject } from './compose-project.ts';
+import { DiskFaults } from './disks-faults.ts';
 import { Containers } from './engine/containers.ts';
 import { nodeContainer, proxyName } from './engine/names.ts';
 import { planCluster } from './layout.ts';
@@ -76,6 +78,7 @@ export class ComposeCluster implements Cluster {
   #stopping: Promise<void> | null = null;
   #running: RunningCluster | null = null;
   #restarts: Restarts | null = null;
+  #diskFaults: DiskFaults | null = null;
   #hasContainers = false;
   /** Null before the network exists, and once its connections were saved for good. */
   #border: Border | null = null;
@@ -160,6 +163,8 @@ export class ComposeCluster implements Cluster {
     this.#restarts = this.#makeRestarts(running, (this.clock.nowNs() - createdNs) / NS_PER_MS);
     this.ownFaults = this.#makeOwnFaults(running);
     this.#toxiproxyWatch.start();
+    const { disks, listeners } = running;
+    this.#diskFaults = disks && new DiskFaults(disks, listeners, this.#parts.processes);
     if (!this.#mayDamage) return;
     const { layout, definition } = this.#parts;
     this.#volumes = await VolumeFiles.find(layout, listReplicas(definition, this.nodes));
@@ -219,12 +224,18 @@ export class ComposeCluster implements Cluster {
 
   /** @throws HarnessError unless the cluster was started with `ClusterConfig.powerCuts` */
   async powerCut(node: NodeId): Promise<void> {
-    const { disks } = this.#requireRunning();
-    if (disks === null) throw new HarnessError('this cluster was started without power cuts');
-    // All processes of the node are gone first, so none can see its disk fail.
-    await this.#parts.processes.stop(node, 'power cut', async () => {
-      await disks.cutPower(node);
-    });
+    await this.#requireDiskFaults().cutPower(node);
+  }
+
+  /** @throws HarnessError as `powerCut` does */
+  async tornPowerCut(node: NodeId, seed: number): Promise<readonly TornFile[]> {
+    return await this.#requireDiskFaults().cutPower(node, seed);
+  }
+
+  #requireDiskFaults(): DiskFaults {
+    this.#requireRunning();
+    if (!this.#diskFaults) throw new HarnessError('this cluster was started without power cuts');
+    return this.#diskFaults;
   }
 
   /** @throws HarnessError unless the cluster was started with `ClusterConfig.crashPoints` */

@@ -78,6 +78,8 @@ export class NodeProcesses {
   readonly hindrances: Hindrances;
   /** Judges and records an exit. Null while the cluster starts. */
   onExit: ((exit: Exit) => Promise<void>) | null = null;
+  /** Runs before each restart, while the node is still down. */
+  beforeStart: ((node: NodeId) => Promise<void>) | null = null;
   isClosed = false;
   readonly #clock: Pick<Clock, 'nowNs' | 'sleep'>;
   readonly #containers: Pick<Containers, 'control' | 'states'>;
@@ -202,6 +204,7 @@ export class NodeProcesses {
       await record.judging;
       const { state, starts, life } = record;
       if (state !== 'down' || life.staysDown === 'for good' || this.isClosed) return;
+      await this.beforeStart?.(node);
       await this.#containers.control(node, 'start');
       // Waits for the start, not for the state `running`: the process may already have exited again.
       await this.#until(node, () => record.starts > starts);

@@ -63,7 +63,7 @@ export async function ensureOwnImage(
   const folder = join(packageFolder(), 'docker');
   const list = async (part: string) =>
     (await readdir(join(folder, part))).sort().map((name) => `${part}/${name}`);
-  const sources = [...(await list('clock')), ...(await list('points'))];
+  const sources = (await Promise.all(['clock', 'points', 'disk'].map(list))).flat();
   const context = await packContext(folder, ['network.Dockerfile', ...sources]);
   const image = `${HOLDER_REPOSITORY}:${target}-${hashContext(context)}`;
   if (await hasImage(image)) return image;
