@@ -93,6 +93,7 @@ const FAULT_FIELDS = {
   point:
     'The [crash point](../crash-points.md) to wait for. Only in containers. Default: any, the rare ones first',
   hold: 'What waits at a crash point: all calls of the `disk`, or only those of this `point`. Default: `disk`',
+  torn: 'A power cut in containers [keeps a part of the unsynced pages](../crash-points.md#torn-power-cuts). The simulator decides that by itself. Default: `false`',
   name: 'A [fault of your client](../own-faults.md). `compact: leader` is short for `own: { name: compact, target: leader }`.',
   file: 'A part of the path of the file to damage. Default: the seed chooses',
   force: 'Damages the node without waiting until the others have taken writes. Default: `false`',

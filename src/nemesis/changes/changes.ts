@@ -2,6 +2,7 @@ import { Random } from '../../base/random.ts';
 import { hasDisk, listReplicas, type WithRoles } from '../../base/roles.ts';
 import type { OwnFaults } from '../../contract/own-faults.ts';
 import type { Cluster, DiskProblem, NodeId, Skew } from '../../contract/system.ts';
+import type { TornFile } from '../../contract/torn-file.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import { NO_SERVICE } from '../scenario/clients.ts';
 import { type DamageContext, Damages } from './damages.ts';
@@ -10,6 +11,9 @@ import { type Deadline, Operator } from './operator.ts';
 import { Overlaps } from './overlaps.ts';
 import { type AmbushGround, type AmbushOrders, PointAmbush } from './point-ambush.ts';
 import { Roster } from './roster.ts';
+
+/** The method of a cluster that kills a node. */
+export type Kill = 'crash' | 'powerCut' | 'tornPowerCut';
 
 const NO_DEADLINE: Deadline = { endNs: Number.POSITIVE_INFINITY, stop: { stopped: false } };
 const NO_RUN = { seed: 0, electionTimeoutMs: 0, values: [], measureService: () => NO_SERVICE };
@@ -31,7 +35,9 @@ export class Changes {
   readonly #system: WithRoles;
   readonly #deadline: Deadline;
   readonly #ambushGround: AmbushGround;
-  readonly #down = new Overlaps<NodeId, 'crash' | 'powerCut' | 'shutDown'>(String);
+  readonly #down = new Overlaps<NodeId, Kill | 'shutDown'>(String);
+  /** For each node, what draws the seeds of its torn power cuts. */
+  readonly #tears: ReadonlyMap<NodeId, Random>;
   /** For each node, the number of its restarts that have not returned yet. */
   readonly #restarts = new Map<NodeId, number>();
   readonly #paused = new Overlaps<NodeId, 'pause'>(String);
@@ -56,6 +62,9 @@ export class Changes {
     this.disks = new DiskChanges(cluster);
     this.ambushes = new Ambushes(cluster);
     this.damages = new Damages(cluster, { ...run, stop: deadline.stop });
+    this.#tears = new Map(
+      cluster.nodes.map((node) => [node, new Random(run.seed).fork(`tears of ${node}`)]),
+    );
     this.#ambushGround = {
       cluster,
       random: new Random(run.seed).fork('crash points'),
@@ -65,8 +74,8 @@ export class Changes {
       recoveryPoints: new Map(),
       taken: new Set(),
       isStopped: (node) => this.#down.isAffected(node) || this.#paused.isAffected(node),
-      kill: (fault, nodes, how) =>
-        this.#killAtOnce(fault, nodes, how === 'crash' ? how : 'powerCut'),
+      kill: ({ id, how, torn }, nodes) =>
+        this.#killAtOnce(id, nodes, how === 'crash' ? how : this.choosePowerCut(torn)),
       bringUp: (fault) => this.bringUp(fault),
     };
   }
@@ -79,6 +88,11 @@ export class Changes {
     return this.#cluster.nodes.every((node) => this.#cluster.getCrashPoints?.(node));
   }
 
+  /** The simulator has only one kind of power cut, which tears files by itself. */
+  choosePowerCut(isTorn = false): Kill {
+    return isTorn && this.#cluster.tornPowerCut ? 'tornPowerCut' : 'powerCut';
+  }
+
   /** Only if the cluster has crash points. */
   makePointAmbush(orders: AmbushOrders): PointAmbush {
     return new PointAmbush(orders, this.#ambushGround);
@@ -88,13 +102,18 @@ export class Changes {
   async #killAtOnce(
     fault: string,
     nodes: readonly NodeId[],
-    how: 'crash' | 'powerCut',
-  ): Promise<void> {
-    await Promise.all(this.#down.begin(fault, nodes, how).map((node) => this.#kill(node, how)));
+    how: Kill,
+  ): Promise<readonly TornFile[]> {
+    const running = this.#down.begin(fault, nodes, how);
+    return (await Promise.all(running.map((node) => this.#kill(node, how)))).flatMap(
+      (torn) => torn ?? [],
+    );
   }
 
-  #kill(node: NodeId, how: 'crash' | 'powerCut'): Promise<void> {
-    return this.#cluster[hasDisk(this.#system, node) ? how : 'crash'](node);
+  #kill(node: NodeId, how: Kill) {
+    if (!hasDisk(this.#system, node)) return this.#cluster.crash(node);
+    if (how !== 'tornPowerCut') return this.#cluster[how](node);
+    return this.#cluster.tornPowerCut?.(node, this.#tears.get(node)?.int(2 ** 31) ?? 0);
   }
 
   /**
@@ -103,11 +122,13 @@ export class Changes {
   async takeDown(
     fault: string,
     nodes: readonly NodeId[],
-    how: 'crash' | 'powerCut',
+    how: Kill,
+    onTorn?: (files: readonly TornFile[]) => void,
   ): Promise<void> {
     const running = this.#down.begin(fault, nodes, how);
     await this.#each('life', nodes, async (node) => {
-      if (running.includes(node)) await this.#kill(node, how);
+      const files = running.includes(node) && (await this.#kill(node, how));
+      if (files) onTorn?.(files);
     });
   }
 

@@ -3,7 +3,9 @@ import type { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { NodePoints, Strike, Trap } from '../../contract/crash-points.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
+import type { TornFile } from '../../contract/torn-file.ts';
 import { endpointNames } from '../targets/links.ts';
+import { describeTornFiles } from './torn-files.ts';
 
 /** After so many election timeouts, an ambush takes even the most common point. */
 const PATIENCE_ELECTIONS = 4;
@@ -24,6 +26,8 @@ export interface AmbushOrders extends Pick<Strike, 'how' | 'hold'> {
   readonly names: NodeNames;
   /** Default: any, the rare ones first. */
   readonly point?: string | undefined;
+  /** Whether its power cuts are torn. */
+  readonly torn?: boolean | undefined;
 }
 
 /** What the ambushes of a run share. */
@@ -40,7 +44,7 @@ export interface AmbushGround {
   readonly taken: Set<NodeId>;
   /** Whether another fault keeps the node down or paused. */
   isStopped(node: NodeId): boolean;
-  kill(fault: string, nodes: readonly NodeId[], how: Strike['how']): Promise<void>;
+  kill(orders: AmbushOrders, nodes: readonly NodeId[]): Promise<readonly TornFile[]>;
   bringUp(fault: string): Promise<void>;
 }
 
@@ -176,17 +180,25 @@ export class PointAmbush {
   /** @param nodes the first one is held at a point */
   async #strike(nodes: readonly [NodeId, ...NodeId[]], isInRecovery: boolean): Promise<void> {
     const { cluster, runStartNs, strikes, kill } = this.#ground;
-    const { id, how, hold, names } = this.#orders;
+    const { how, hold, torn, names } = this.#orders;
     const nowNs = () => cluster.clock.nowNs() - runStartNs;
     const point = this.#getPoints(nodes[0]).held ?? '';
     strikes.set(point, (strikes.get(point) ?? 0) + 1);
     await cluster.clock.sleep(this.#random.between(HOLD_MS.from, HOLD_MS.to));
     const startNs = nowNs();
-    await kill(id, nodes, how);
+    const tornFiles = await kill(this.#orders, nodes);
     const inForceNs = nowNs();
     await this.#setTraps(nodes, null);
     const times = { startNs, inForceNs, healingNs: nowNs() };
-    const strike = { nodes, point, how, hold, ...(isInRecovery && { isInRecovery }), ...times };
+    const strike = {
+      nodes,
+      point,
+      how,
+      hold,
+      ...(torn && { tornFiles }),
+      ...(isInRecovery && { isInRecovery }),
+      ...times,
+    };
     this.strikes.push({ what: describeStrike(strike, names), ...strike });
   }
 
@@ -244,10 +256,11 @@ export function drawDelays(
 
 /** `cut the power to n2 at sync:wal/#.log, and to n1 and n3 with it`. */
 function describeStrike(strike: Omit<Strike, 'what'>, names: NodeNames): string {
-  const { nodes, point, how, isInRecovery } = strike;
+  const { nodes, point, how, tornFiles, isInRecovery } = strike;
   const [verb, again] = how === 'crash' ? ['crashed', ''] : ['cut the power to', 'to '];
   const others =
     nodes.length > 1 ? `, and ${again}${endpointNames(nodes.slice(1), names)} with it` : '';
   const when = isInRecovery ? ' while it recovered' : '';
-  return `${verb} ${endpointNames(nodes.slice(0, 1), names)} at ${point}${when}${others}`;
+  const kept = tornFiles ? ` (${describeTornFiles(tornFiles, names)})` : '';
+  return `${verb} ${endpointNames(nodes.slice(0, 1), names)} at ${point}${when}${others}${kept}`;
 }

@@ -7,6 +7,7 @@ import { endpointNames } from '../targets/links.ts';
 import { nodesPhrase, resolve, type Scene, type Target } from '../targets/target.ts';
 import type { Effect, FaultType, Plan, Timed, Variant } from './fault-type.ts';
 import { target } from './fields.ts';
+import { drawTorn } from './power-cut.ts';
 
 /** Kills nodes at rare moments, such as right after an election. @internal */
 export interface AmbushFault extends Timed {
@@ -18,6 +19,8 @@ export interface AmbushFault extends Timed {
   readonly how?: Strike['how'] | undefined;
   /** Default: `disk`. */
   readonly hold?: Strike['hold'] | undefined;
+  /** Whether its power cuts keep a part of the unsynced pages. */
+  readonly torn?: boolean | undefined;
 }
 
 const EXPECTED_POINT = 'a crash point as a report names it, such as sync:wal/#.log';
@@ -38,6 +41,7 @@ export const ambush: FaultType<AmbushFault> = {
     point: z.string(EXPECTED_POINT).regex(CRASH_POINT, EXPECTED_POINT).optional(),
     how: z.enum(['crash', 'power-cut']).optional(),
     hold: z.enum(['point', 'disk']).optional(),
+    torn: z.boolean().optional(),
   }),
   abilities: ['ambush', 'crash-points'],
   evidence: [],
@@ -52,21 +56,23 @@ export const ambush: FaultType<AmbushFault> = {
       ? [{ ability: 'power-cut', field: 'how', fix: "Use 'crash' instead." } as const]
       : []),
   ],
+  problem: ({ torn, how }) =>
+    torn && how !== 'power-cut' ? "a crash cannot be 'torn'. Add 'how: power-cut'." : null,
   plan: (fault, scene, changes) =>
     (changes.hasCrashPoints ? planAtPoints : planAtMoments)(fault, scene, changes),
   drawing: {
     schedule: 'parallel',
     needsOthers: true,
     suitsRaft: true,
-    begin:
-      (_, { system, mayCutPower }) =>
-      (random) => {
-        const all = { kind: 'ambush', target: 'all' } as const;
-        if (system?.abilities.has('ambush') !== false) return all;
-        const how = mayCutPower && random.chance(STRONGER_PERCENT) ? 'power-cut' : 'crash';
-        // Each finds other bugs: the node stands still, or its other files get ahead.
-        return { ...all, how, hold: random.chance(STRONGER_PERCENT) ? 'disk' : 'point' };
-      },
+    begin: (_, context) => (random) => {
+      const { system, mayCutPower } = context;
+      const all = { kind: 'ambush', target: 'all' } as const;
+      if (system?.abilities.has('ambush') !== false) return all;
+      const how = mayCutPower && random.chance(STRONGER_PERCENT) ? 'power-cut' : 'crash';
+      // Each finds other bugs: the node stands still, or its other files get ahead.
+      const hold = random.chance(STRONGER_PERCENT) ? 'disk' : 'point';
+      return { ...all, how, hold, ...(how === 'power-cut' && drawTorn(random, context)) };
+    },
   },
 };
 
@@ -93,9 +99,17 @@ function planAtMoments(fault: AmbushFault, scene: Scene, changes: Changes): Plan
 }
 
 function planAtPoints(fault: AmbushFault, scene: Scene, changes: Changes): Plan {
-  const { id, point, how = 'crash', hold = 'disk' } = fault;
+  const { id, point, torn, how = 'crash', hold = 'disk' } = fault;
   const nodes = resolve(fault.target, scene);
-  const waiting = changes.makePointAmbush({ id, nodes, point, how, hold, names: scene.nodeNames });
+  const waiting = changes.makePointAmbush({
+    id,
+    nodes,
+    point,
+    how,
+    hold,
+    torn,
+    names: scene.nodeNames,
+  });
   const verb = how === 'crash' ? 'crash' : 'cut the power to';
   return {
     what: `waited for ${point ?? 'crash points'} to ${verb} ${nodesPhrase(nodes, fault.target, scene)}`,

@@ -1,6 +1,8 @@
 import type { NodeNames } from '../../base/network.ts';
 import type { NodeId } from '../../contract/system.ts';
-import type { Changes } from '../changes/changes.ts';
+import type { TornFile } from '../../contract/torn-file.ts';
+import type { Changes, Kill } from '../changes/changes.ts';
+import { describeTornFiles } from '../changes/torn-files.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
 import { endpointNames } from '../targets/links.ts';
 import { nodesPhrase, resolve, type Scene, type Target } from '../targets/target.ts';
@@ -8,7 +10,7 @@ import type { Effect, FaultSnapshots, Plan, Timed } from './fault-type.ts';
 
 /** How a kind of outage is done and described. */
 export interface OutageMethod {
-  readonly how: 'crash' | 'powerCut';
+  readonly how: Kill;
   /** `crashed`, `cut the power to`. */
   readonly verb: string;
 }
@@ -25,16 +27,21 @@ export function planOutage(
 ): Plan {
   const nodes = resolve(fault.target, scene);
   const running = nodes.filter((node) => !changes.isDown(node));
+  const torn: TornFile[] = [];
   return {
     what: `${verb} ${nodesPhrase(nodes, fault.target, scene)}`,
     nodes,
     unseatsLeader: fault.target === 'leader',
-    apply: () => changes.takeDown(fault.id, nodes, how),
+    apply: () => changes.takeDown(fault.id, nodes, how, (files) => torn.push(...files)),
     heal: () => changes.bringUp(fault.id),
     effect: (seen) => {
-      if (running.length > 0) return outageEffect(running, seen, scene.nodeNames);
-      const evidence = `another fault had already taken down ${endpointNames(nodes, scene.nodeNames)}`;
-      return { hadEffect: false, evidence };
+      if (running.length === 0) {
+        const evidence = `another fault had already taken down ${endpointNames(nodes, scene.nodeNames)}`;
+        return { hadEffect: false, evidence };
+      }
+      const { hadEffect, evidence } = outageEffect(running, seen, scene.nodeNames);
+      const kept = how === 'tornPowerCut' ? `; ${describeTornFiles(torn, scene.nodeNames)}` : '';
+      return { hadEffect, evidence: evidence + kept };
     },
     hasShown: (before, now) => areBack(running, before, now, changes),
   };

@@ -1,6 +1,8 @@
 import { z } from 'zod';
+import type { Random } from '../../base/random.ts';
+import { getTraits } from '../../contract/runtime.ts';
 import type { Target } from '../targets/target.ts';
-import type { FaultType, Timed } from './fault-type.ts';
+import type { Aim, DrawContext, FaultType, Timed } from './fault-type.ts';
 import { target } from './fields.ts';
 import { planOutage } from './outage.ts';
 
@@ -8,35 +10,50 @@ import { planOutage } from './outage.ts';
 export interface PowerCutFault extends Timed {
   readonly kind: 'power-cut';
   readonly target: Target;
+  /** Whether a part of the unsynced pages is kept. The simulator decides that by itself. */
+  readonly torn?: boolean | undefined;
 }
+
+/** A torn cut keeps all renames and some data, so it hides the missing syncs that the others show. */
+const TORN_PERCENT = 30;
 
 /** The only fault that shows whether a store syncs data before it confirms a write. */
 export const powerCut: FaultType<PowerCutFault> = {
   describe: 'Nodes are killed and lose what was not synced to disk.',
   leavesNodes: 'down',
   aftermath: 'had restarted after a power cut',
-  fields: z.strictObject({ target }),
+  fields: z.strictObject({ target, torn: z.boolean().optional() }),
   abilities: ['power-cut'],
   evidence: [],
   takes: 'node',
   restartsNodes: 'once',
   plan: (fault, scene, changes) =>
-    planOutage(fault, scene, changes, { how: 'powerCut', verb: 'cut the power to' }),
+    planOutage(fault, scene, changes, {
+      how: changes.choosePowerCut(fault.torn),
+      verb: 'cut the power to',
+    }),
   drawing: {
     schedule: 'outages',
     suitsRaft: true,
     needsReplicas: true,
-    /**
-     * Hits all nodes more often than a crash does. If only one node loses data, the others
-     * replicate it back.
-     */
-    begin:
-      (_, { nodes }) =>
-      (random, aim) => {
-        if (aim === 'leader') return { kind: 'power-cut', target: 'leader' };
-        const draw = random.int(10);
-        if (draw < 3) return { kind: 'power-cut', target: 'all' };
-        return { kind: 'power-cut', target: draw < 7 ? 'leader' : { node: random.pick(nodes) } };
-      },
+    begin: (_, context) => (random, aim) => ({
+      kind: 'power-cut',
+      target: drawTarget(random, aim, context),
+      ...drawTorn(random, context),
+    }),
   },
 };
+
+/** Hits all nodes more often than a crash does. If only one node loses data, the others replicate it back. */
+function drawTarget(random: Random, aim: Aim, { nodes }: DrawContext): Target {
+  if (aim === 'leader') return 'leader';
+  const draw = random.int(10);
+  if (draw < 3) return 'all';
+  return draw < 7 ? 'leader' : { node: random.pick(nodes) };
+}
+
+/** Makes some power cuts in containers torn. Elsewhere it takes no number from `random`. */
+export function drawTorn(random: Random, { system }: DrawContext): Pick<PowerCutFault, 'torn'> {
+  const isTorn = system && getTraits(system).usesContainers && random.chance(TORN_PERCENT);
+  return isTorn ? { torn: true } : {};
+}

@@ -30,7 +30,10 @@ export const fullDisk: FaultType<DiskFailureFault> = defineDiskFailure({
   verb: 'filled the disks of',
 });
 
-/** Like Linux, which drops the data after a failed sync, so that the next sync succeeds. */
+/**
+ * After a failed sync, Linux never writes its pages, and the next sync succeeds. Containers can do that
+ * only on the disks that a run with power cuts has.
+ */
 export const diskError: FaultType<DiskFailureFault> = defineDiskFailure({
   kind: 'disk-error',
   describe: 'One sync of a disk fails. Nodes that stop are restarted later.',
