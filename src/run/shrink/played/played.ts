@@ -132,7 +132,7 @@ function readStrikes(
   untilNs: number,
 ): readonly PlayedFault[] {
   const early = strikes.filter(({ startNs }) => startNs <= untilNs);
-  return early.flatMap(({ nodes, point, how, hold, startNs, isInRecovery }, at) => {
+  return early.flatMap(({ nodes, point, how, hold, tornFiles, startNs, isInRecovery }, at) => {
     const before = early[at - 1];
     const trapNs =
       isInRecovery && before
@@ -146,6 +146,7 @@ function readStrikes(
         point,
         how,
         ...(hold !== 'disk' && { hold }),
+        ...(tornFiles && { torn: true }),
       },
       nodes: caught,
       leader: findLeader(run, trapNs),
@@ -165,7 +166,8 @@ function readStrikes(
 export function dropPoint(played: PlayedFault): PlayedFault {
   const { fault, nodes, endMs } = played;
   if (fault.kind !== 'ambush' || fault.point === undefined) return played;
-  const plain = { kind: fault.how ?? 'crash', target: aimAt(nodes) };
+  const { how = 'crash', torn } = fault;
+  const plain = { kind: how, target: aimAt(nodes), ...(torn && { torn }) };
   return { ...played, fault: plain, startMs: endMs, endMs: endMs + ARMING_MS };
 }
 

@@ -4,7 +4,7 @@ import { makeRecordedRun, strikeAt } from '../../testing/recorded-run.ts';
 import { listLastStops } from '../../verdict/failure-sites.ts';
 import { listPlayed } from './played.ts';
 import { replayInRounds, replayOnce } from './replay.ts';
-import { listSuspects } from './suspects.ts';
+import { listSimpler, listSuspects } from './suspects.ts';
 
 const run = makeRecordedRun(
   [{ kind: 'partition', split: 'halves', order: [1, 2, 3] }, [1], 6, 9, { withoutMajority: [1] }],
@@ -57,6 +57,19 @@ test("the first suspect is the guilty node's last stop, although another node wa
   `);
   expect(listLastStops(run.verdict.faults, site)).toEqual([
     { atNs: 30.3e9, what: 'struck n2 at sync:db.tmp' },
+  ]);
+});
+
+test('a torn strike is played torn, and gets simpler without its point or its tear', () => {
+  const strikes = [{ ...strikeAt('sync:wal', 7, 2), tornFiles: [] }];
+  const played = listPlayed(
+    makeRecordedRun([{ kind: 'ambush', target: 'all' }, [2], 6, 9, { strikes }]),
+  );
+  const plain = { kind: 'ambush', target: { node: 2 }, point: 'sync:wal', how: 'power-cut' };
+  expect([played, ...listSimpler(played)].flat().map(({ fault }) => fault)).toEqual([
+    { ...plain, torn: true },
+    { kind: 'power-cut', target: { node: 2 }, torn: true },
+    plain,
   ]);
 });
 

@@ -84,12 +84,23 @@ export function listSimpler(faults: Suspects): readonly Suspects[] {
     ...simpler,
     ...unlikely.map((dropped) => faults.filter((one) => one !== dropped)),
     faults.map(dropPoint),
+    faults.map(dropTear),
   ].filter((some) => weigh(some) < weigh(faults));
 }
 
-/** How much a reader has to understand: a crash point counts as half a fault. */
+/** How much a reader has to understand: a crash point counts as half a fault, and so does a tear. */
 export function weigh(faults: Suspects): number {
-  return faults.length + faults.filter(hasPoint).length / 2;
+  return faults.length + (faults.filter(hasPoint).length + faults.filter(hasTear).length) / 2;
+}
+
+function hasTear({ fault }: PlayedFault): boolean {
+  return 'torn' in fault && fault.torn === true;
+}
+
+function dropTear(one: PlayedFault): PlayedFault {
+  if (!('torn' in one.fault)) return one;
+  const { torn: _, ...fault } = one.fault;
+  return { ...one, fault };
 }
 
 function hasPoint(one: PlayedFault): boolean {
