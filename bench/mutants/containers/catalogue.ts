@@ -11,7 +11,7 @@ export interface Variant {
 
 /** A mistake that is easy to cause, and easy to overlook. */
 export interface Mistake extends Variant {
-  readonly area: 'old data' | 'one replica' | 'a start' | 'an exit' | 'silence';
+  readonly area: 'old data' | 'one replica' | 'a start' | 'an exit' | 'silence' | 'the disk';
 }
 
 export const MISTAKES: readonly Mistake[] = [
@@ -79,6 +79,21 @@ export const MISTAKES: readonly Mistake[] = [
     what: 'One write in 50 is acknowledged and not stored.',
     readsStale: true,
   },
+  {
+    id: 'trusts-torn-log',
+    area: 'the disk',
+    what: 'A start fails on a hole or a torn tail in the log.',
+  },
+  {
+    id: 'trusts-young-files',
+    area: 'the disk',
+    what: 'A start needs unsynced files that are 5 s old.',
+  },
+  {
+    id: 'ignores-failed-sync',
+    area: 'the disk',
+    what: 'A node goes on after a sync of its log has failed.',
+  },
 ];
 
 /** Correct stores that look like one of the mistakes. */
@@ -88,6 +103,12 @@ export const TWINS: readonly Variant[] = [
   { id: 'exits-when-cut-off', what: 'A replica exits when it loses the primary.' },
   { id: 'exits-on-purpose', what: 'The primary exits with a message that `allowedExits` lists.' },
   { id: 'logs-errors', what: 'Replicas log errors that `logFindings` does not list.' },
+  {
+    id: 'repairs-torn-log',
+    what: 'A start cuts the log at its first hole. After a failed sync, a node exits, and then trusts the page cache.',
+  },
+  { id: 'trusts-old-files', what: 'A start needs unsynced files that are 45 s old.' },
+  { id: 'repeats-failed-write', what: 'After a failed sync, a node writes the same bytes again.' },
 ];
 
 /** The arguments of a default run of a variant. */

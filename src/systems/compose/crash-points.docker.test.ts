@@ -84,6 +84,52 @@ describe.skipIf(isSkipped)('a store that replaces its log by snapshots', () => {
   });
 });
 
+describe.skipIf(isSkipped)('a store whose disk fails as a real one does', () => {
+  const runAs = async (variant: string, duration: string, ...steps: readonly string[]) =>
+    (await run(steps, '--set', `mistake=${variant}`, '--duration', duration, '--stop-on-violation'))
+      .verdict;
+  const FAILURE = [
+    '{ disk-error: db, for: 2s }',
+    '{ wait: 3s }',
+    '{ wait-until: a write succeeds }',
+    '{ wait: 1s, power-cut: db, for: 100ms }',
+  ];
+  const TEARS = "ambush: { target: db, point: 'sync:log-#', how: power-cut, torn: true }";
+
+  /** On a busy machine, such a short run may have too few operations to be `valid`. */
+  function expectNoLoss({ check, sentence }: VerdictFile): void {
+    expect(sentence).toMatch(/^(valid|inconclusive)/);
+    expect(check?.verdict).toBe('valid');
+  }
+
+  it('loses writes if it ignores a failed sync', async () => {
+    const { sentence } = await runAs('ignores-failed-sync', '15s', ...FAILURE);
+    expect(sentence).toMatch(/^violation: not linearizable/);
+  });
+
+  it('loses none if it exits then, although its next start trusts the page cache', async () => {
+    expectNoLoss(await runAs('repairs-torn-log', '15s', ...FAILURE));
+  });
+
+  it('loses none if it repeats the write', { tags: 'nightly' }, async () => {
+    expectNoLoss(await runAs('repeats-failed-write', '15s', ...FAILURE));
+  });
+
+  it('cannot start if it trusts a torn log', { tags: 'nightly' }, async () => {
+    expect((await runAs('trusts-torn-log', '3m', TEARS)).sentence).toMatch(/^violation/);
+  });
+
+  it('is valid if it repairs the log, and each strike says what it kept', {
+    tags: 'nightly',
+  }, async () => {
+    const verdict = await runAs('repairs-torn-log', '30s', TEARS);
+    expectNoLoss(verdict);
+    expect(verdict.faults[0]?.strikes?.[0]?.what).toMatch(
+      /db kept \d of \d unsynced pages of log-0/,
+    );
+  });
+});
+
 describe.skipIf(isSkipped)('a store that lists the kinds that seeds may draw', () => {
   function copyStore(kinds: string, edit = (compose: string) => compose): string {
     const store = mkdtempSync(join(path, 'store-'));

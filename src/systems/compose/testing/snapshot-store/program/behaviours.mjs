@@ -9,7 +9,11 @@ const { MISTAKE, NAME } = process.env;
 const CORRECT = {
   syncs: true,
   readsStale: false,
+  takesSnapshots: true,
   snapshotSteps: ['sync', 'rename', 'remove'],
+  lineBytes: 0,
+  // A page that never reached the disk has zeros.
+  dropTornTail: (text) => text.slice(0, text.split('\0', 1)[0].lastIndexOf('\n') + 1),
   store: (entry) => [entry],
   accept: (news) => news,
   keepUnanswered: () => [],
@@ -44,6 +48,24 @@ function atWrite(number, action) {
     store: (entry) => {
       if (entry.index === number) setImmediate(action);
       return [entry];
+    },
+  };
+}
+
+/** Each entry spans pages, and no snapshot ever repairs the log. */
+const LONG_LOG = { takesSnapshots: false, lineBytes: 6000 };
+
+/** Writes a note every second and never syncs it. After some time, each start relies on it. */
+function trustNotesAfter(seconds) {
+  return {
+    onStart: () => {
+      const notes = fs.readdirSync('.').filter((name) => name.startsWith('note-'));
+      for (const name of notes) JSON.parse(fs.readFileSync(name, 'utf8'));
+      setInterval(() => {
+        const id = Date.now();
+        fs.writeFileSync(`draft-${id}`, '{}');
+        setTimeout(() => fs.renameSync(`draft-${id}`, `note-${id}`), 1000 * seconds);
+      }, 1000);
     },
   };
 }
@@ -86,6 +108,13 @@ const CHANGES = {
   'never-syncs': { syncs: false },
   'drops-writes': { readsStale: true, store: (entry) => (entry.value % 50 === 0 ? [] : [entry]) },
 
+  'trusts-torn-log': { ...LONG_LOG, dropTornTail: (text) => text },
+  'trusts-young-files': trustNotesAfter(5),
+  'ignores-failed-sync': { ...LONG_LOG, onFailedSync: () => print('a sync has failed') },
+
+  'repairs-torn-log': LONG_LOG,
+  'trusts-old-files': trustNotesAfter(45),
+  'repeats-failed-write': { ...LONG_LOG, onFailedSync: (write) => write() },
   lags: {
     readsStale: true,
     // What a replica has received shows only 15 s later.

@@ -1,4 +1,4 @@
-/** Keeps the entries of a node: in a log, which a snapshot replaces a few times a second. */
+/** Keeps the entries of a node: in a log, which a snapshot usually replaces a few times a second. */
 import fs from 'node:fs';
 import { behaviour } from './behaviours.mjs';
 
@@ -7,8 +7,10 @@ process.chdir('/data');
 export const entries = new Map();
 export let lastIndex = 0;
 let log;
+let logBytes = 0;
 
-const toLines = (some) => [...some].map((entry) => `${JSON.stringify(entry)}\n`).join('');
+const toLines = (some) =>
+  [...some].map((entry) => `${JSON.stringify(entry).padEnd(behaviour.lineBytes)}\n`).join('');
 
 function apply(entry) {
   entries.set(entry.key, entry);
@@ -18,8 +20,18 @@ function apply(entry) {
 /** Throws if the disk fails, which ends the node. */
 export function append(some) {
   if (some.length === 0) return;
-  fs.writeSync(log, toLines(some));
-  if (behaviour.syncs) fs.fdatasyncSync(log);
+  const lines = Buffer.from(toLines(some));
+  const write = () => {
+    fs.writeSync(log, lines, 0, lines.length, logBytes);
+    if (behaviour.syncs) fs.fdatasyncSync(log);
+  };
+  try {
+    write();
+  } catch (error) {
+    if (behaviour.onFailedSync === undefined) throw error;
+    behaviour.onFailedSync(write);
+  }
+  logBytes += lines.length;
   for (const entry of some) apply(entry);
 }
 
@@ -29,12 +41,20 @@ function syncPath(path) {
   fs.closeSync(file);
 }
 
-/** Reads the complete lines of a file. */
+/** Reads the intact lines of a file, and returns their size. */
 function replay(path) {
-  if (!fs.existsSync(path)) return;
-  for (const line of fs.readFileSync(path, 'utf8').split('\n').slice(0, -1)) {
-    if (line.startsWith('{')) apply(JSON.parse(line));
-  }
+  if (!fs.existsSync(path)) return 0;
+  const text = behaviour.dropTornTail(fs.readFileSync(path, 'utf8'));
+  for (const line of text.split('\n')) if (line !== '') apply(JSON.parse(line));
+  return Buffer.byteLength(text);
+}
+
+/** Trusts what it has read, although after a failed sync that may only be in the page cache. */
+function continueLog() {
+  log = fs.openSync(`log-${generation}`, fs.constants.O_WRONLY | fs.constants.O_CREAT);
+  fs.ftruncateSync(log, logBytes);
+  fs.fsyncSync(log);
+  syncPath('.');
 }
 
 function takeSnapshot() {
@@ -46,7 +66,8 @@ function takeSnapshot() {
     rename: () => {
       fs.renameSync('next', snapshot);
       if (log !== undefined) fs.closeSync(log);
-      log = fs.openSync(`log-${generation}`, 'a');
+      log = fs.openSync(`log-${generation}`, 'w');
+      logBytes = 0;
       syncPath('.');
     },
     remove: () => {
@@ -63,6 +84,7 @@ function takeSnapshot() {
 const numbers = fs.readdirSync('.').map((name) => Number(name.match(/^snapshot-(\d+)$/)?.[1] ?? 0));
 let generation = Math.max(0, ...numbers);
 replay(`snapshot-${generation}`);
-replay(`log-${generation}`);
+logBytes = replay(`log-${generation}`);
 behaviour.onStart(entries);
-takeSnapshot();
+if (behaviour.takesSnapshots) takeSnapshot();
+else continueLog();

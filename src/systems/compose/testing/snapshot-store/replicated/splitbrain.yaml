@@ -27,6 +27,12 @@ settings:
     - logs-mismatch
     - never-syncs
     - drops-writes
+    - trusts-torn-log
+    - trusts-young-files
+    - ignores-failed-sync
+    - repairs-torn-log
+    - trusts-old-files
+    - repeats-failed-write
     - lags
     - exits-when-cut-off
     - exits-on-purpose
