@@ -31,7 +31,7 @@ export const doctorCommand: CommandModule<object, DoctorArguments> = {
     introduce(yargs, {
       usage: 'doctor [options]',
       about:
-        'Try Docker, its network, clock skew and power cuts on this machine, and show how to fix what is missing. The first time, this pulls and builds the images that runs need. With --system, or in a project whose splitbrain.yaml describes a store, start that store instead, or list what runs would do to its pods on Kubernetes, and look for bugs in its client that would cause false alarms. The exit code is 3 if a check fails; warnings do not count.',
+        'Try Docker, its network, clock skew and power cuts on this machine, and show how to fix what is missing. The first time, this pulls and builds the images that runs need. With --system, or in a project whose splitbrain.yaml describes a store, start that store instead, or list what runs would do to its pods on Kubernetes, and look for bugs in its client that would cause false alarms. In containers, also measure a failover, try a faster clock, and print the lines for splitbrain.yaml. The exit code is 3 if a check fails; warnings do not count.',
       example: ['doctor'],
     }).options(
       describeOptions({
@@ -89,9 +89,12 @@ async function reportClient(system: string, settings: Settings, json: boolean): 
     if (!json) tell(line);
   };
   let started: Cluster | undefined;
+  let latest: Cluster | undefined;
   const onCluster = (cluster: Cluster) => {
+    latest = cluster;
+    if (started !== undefined) return;
     started = cluster;
-    stopOnSignal(cluster);
+    stopOnSignal({ stop: async () => await latest?.stop() });
     say('Waiting for the store, which may take a minute.');
   };
   const checking = checkSystem(system, settings, onCluster, (reason) => say(`${reason} ...`));

@@ -11,7 +11,7 @@ import { watchNpm } from './npm-parent.ts';
  * Removes the cluster and ends the process after Ctrl-C or if the terminal is closed, for commands that have
  * nothing to save.
  */
-export function stopOnSignal(cluster: Cluster): void {
+export function stopOnSignal(cluster: Pick<Cluster, 'stop'>): void {
   setLastAction(() => cluster.stop());
   const stop = () => {
     tell('Stopping: cleaning up.');

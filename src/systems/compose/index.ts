@@ -1,3 +1,5 @@
+import { rmSync } from 'node:fs';
+import { messageOf } from '../../base/errors.ts';
 import type { Ability, ClusterConfig, Settings, System } from '../../contract/system.ts';
 import { ComposeCluster } from '../../runtimes/containers/compose-cluster.ts';
 import { findCompose } from '../../runtimes/containers/engine/compose-tool.ts';
@@ -7,10 +9,12 @@ import { checkProject, locateOwnCopy } from '../../runtimes/containers/project/p
 import {
   type ClientFinding,
   checkStore,
+  prepareCheck,
   type StoreCheck,
 } from '../own-store/check-client/check-system.ts';
 import { requireFirstWrite } from '../own-store/client/first-write.ts';
 import { loadClient, makeClientFactory, type UserClient } from '../own-store/client/index.ts';
+import { usesTransactions } from '../own-store/definition.ts';
 import { LogEvents } from '../own-store/log-events.ts';
 import { chooseSettings } from '../own-store/settings.ts';
 import { type Capabilities, describeStore } from '../own-store/system.ts';
@@ -18,6 +22,8 @@ import { describeProject } from '../version/describe-project.ts';
 import { hashValue } from '../version/hash.ts';
 import type { SystemDefinition } from './definition.ts';
 import { readDefinition } from './read-definition.ts';
+import { adviseTiming } from './timing/advise-timing.ts';
+import { type Failover, measureFailover } from './timing/measure-failover.ts';
 
 export { describeGuess, listQuestions } from './init/wording.ts';
 export { initSystem } from './init-system.ts';
@@ -45,7 +51,7 @@ export async function loadComposeSystem(path: string): Promise<System> {
 }
 
 /**
- * Starts a user's store and checks its client.
+ * Starts a user's store, checks its client, measures a failover, and tries a speed.
  *
  * @param path the system's folder, or its `splitbrain.yaml`
  * @throws UsageError if the definition of the system is wrong
@@ -56,10 +62,56 @@ export async function checkComposeSystem(
   check: StoreCheck,
 ): Promise<readonly ClientFinding[]> {
   const definition = readDefinition(path);
-  return await checkStore(definition, await loadComposeClient(definition), check, {
+  const client = await loadComposeClient(definition);
+  let failover: Failover | undefined;
+  const findings = await checkStore(definition, client, check, {
     makeCluster: (config, clients) => new ComposeCluster(config, definition, clients),
     mayInjectFaults: true,
+    onPassed: async (cluster) => {
+      check.onDelay('measuring a failover');
+      failover = await measureFailover(cluster, definition, knowsLeader(client)).catch(toObstacle);
+    },
   });
+  if (failover === undefined) return findings;
+  const measureAt = (speed: number) => trySpeed(definition, client, check, speed);
+  return [...findings, ...(await adviseTiming(definition, failover, measureAt))];
+}
+
+/** Starts the store on a fast clock, as a run would, and measures a failover. */
+async function trySpeed(
+  definition: SystemDefinition,
+  client: UserClient,
+  { settings, onCluster, onDelay }: StoreCheck,
+  speed: number,
+): Promise<Failover> {
+  onDelay(`starting the store again at speed ${speed}`);
+  const { folder, config } = prepareCheck(
+    definition,
+    chooseSettings(definition, settings),
+    onDelay,
+  );
+  const workload =
+    definition.workload ?? (usesTransactions(definition) ? 'transactions' : 'register');
+  const cluster = new WritableCluster({ ...config, workload, speed }, definition, client);
+  try {
+    onCluster(cluster);
+    await cluster.start();
+    return await measureFailover(cluster, definition, knowsLeader(client));
+  } catch (error) {
+    return toObstacle(error);
+  } finally {
+    await cluster.stop();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+function knowsLeader({ leads, status }: UserClient): boolean {
+  return (leads ?? status) !== undefined;
+}
+
+function toObstacle(error: unknown): Failover {
+  const [reason = ''] = messageOf(error).split('\n');
+  return { ms: null, obstacle: reason.replace(/[.:]$/, '') };
 }
 
 /** Its module may connect while it is imported, before a cluster has found the user's own copy. */

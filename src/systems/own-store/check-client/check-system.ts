@@ -69,6 +69,8 @@ export interface CheckedRuntime {
   makeCluster(config: ClusterConfig, clients: ClientFactory): Cluster;
   /** False for a cluster that others use too. Checks that need a fault are then left out. */
   readonly mayInjectFaults: boolean;
+  /** Called before the cluster stops, if no check has failed. Its links may still be cut. */
+  onPassed?(cluster: Cluster): Promise<void>;
 }
 
 /**
@@ -84,20 +86,8 @@ export async function checkStore(
 ): Promise<readonly ClientFinding[]> {
   const settings = chooseSettings(definition, chosen);
   const finder = new AddressFinder(client, settings, definition);
-  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-doctor-'));
-  const nodesFolder = join(folder, 'nodes');
-  mkdirSync(nodesFolder);
-  const config = {
-    runId: `doctor-${randomUUID().slice(0, 8)}`,
-    seed: 1,
-    nodes: definition.nodes.map((_, i) => i + 1),
-    clients: 1,
-    settings,
-    clockProfiles: {},
-    powerCuts: false,
-    nodesFolder,
-    onDelay,
-  };
+  const { folder, config } = prepareCheck(definition, settings, onDelay);
+  const { nodesFolder } = config;
   const cluster = runtime.makeCluster(config, finder);
   const judgeNames = (errors: readonly string[]) =>
     checkAddresses(client, definition, finder.guard.addresses, errors, finder.access?.services) ??
@@ -110,7 +100,10 @@ export async function checkStore(
       const findings = await checkRunningStore(store, runtime.mayInjectFaults);
       finder.guard.addresses.forgetUnlisted();
       const names = judgeNames(findings.flatMap(({ problem }) => problem ?? []));
-      return addGuardFindings(findings, finder.guard, definition).concat(names);
+      const all = addGuardFindings(findings, finder.guard, definition).concat(names);
+      if (all.every(({ problem, isWarning }) => problem === null || isWarning))
+        await runtime.onPassed?.(cluster);
+      return all;
     }
     // Without operations, a pass of these would mean nothing.
     const guarded = addGuardFindings([], finder.guard, definition).filter(
@@ -131,6 +124,29 @@ export async function checkStore(
     await cluster.stop();
     rmSync(folder, { recursive: true, force: true });
   }
+}
+
+/** A cluster for `doctor`, and its temporary folder, which the caller must remove. */
+export function prepareCheck(
+  definition: StoreDefinition,
+  settings: Settings,
+  onDelay: StoreCheck['onDelay'],
+): { readonly folder: string; readonly config: ClusterConfig } {
+  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-doctor-'));
+  const nodesFolder = join(folder, 'nodes');
+  mkdirSync(nodesFolder);
+  const config = {
+    runId: `doctor-${randomUUID().slice(0, 8)}`,
+    seed: 1,
+    nodes: definition.nodes.map((_, i) => i + 1),
+    clients: 1,
+    settings,
+    clockProfiles: {},
+    powerCuts: false,
+    nodesFolder,
+    onDelay,
+  };
+  return { folder, config };
 }
 
 /** Starts the cluster. Null if the client can write to it. */
@@ -257,7 +273,7 @@ class AddressFinder extends UserClientFactory {
 }
 
 /** False if the client has only the user's own operations, whose meaning `doctor` cannot know. */
-async function knowsWrites(cluster: Cluster, definition: StoreDefinition): Promise<boolean> {
+export async function knowsWrites(cluster: Cluster, definition: StoreDefinition): Promise<boolean> {
   if (definition.operations === undefined || usesTransactions(definition)) return true;
   if (definition.workload !== undefined) return true;
   const timeoutMs = definition.timeouts.operationMs;
@@ -269,7 +285,8 @@ async function knowsWrites(cluster: Cluster, definition: StoreDefinition): Promi
   return true;
 }
 
-async function isolate(cluster: Cluster, node: NodeId): Promise<void> {
+/** Cuts all links between a node and the other services. */
+export async function isolate(cluster: Cluster, node: NodeId): Promise<void> {
   const others = listLinkEnds(cluster).filter((other) => other !== node);
   const links = others.flatMap((other): Link[] => [
     { from: node, to: other, carries: 'both' },
