@@ -93,5 +93,7 @@ export function findOwnVariables(source: Source): string[] {
   const names = source.files.flatMap(
     ({ text }) => text.match(/(?<!code = ')SPLITBRAIN_\w+/g) ?? [],
   );
-  return names.map((name) => name.replace(/^SPLITBRAIN_SET_.*/, 'SPLITBRAIN_SET_NAME'));
+  // Only a helper in our own containers gets these.
+  const visible = names.filter((name) => !name.startsWith('SPLITBRAIN_CLOCK_'));
+  return visible.map((name) => name.replace(/^SPLITBRAIN_SET_.*/, 'SPLITBRAIN_SET_NAME'));
 }

@@ -29,6 +29,8 @@ const STORE = {
     'The path of a module with a generator and a model. Clients then do [your own operations](../own-operations.md), as the workload `own`.',
   workload:
     '[`no-lost-writes`](../lost-writes.md), if reads may be stale. Or `total-queue` or `unordered-queue`, if the client has `enqueue`, `dequeue` and `drain`. Runs then [test its queues](../test-a-queue.md) by default, and `doctor` checks these methods.',
+  speed:
+    'In containers: how many times as fast [the clocks of all services run](../faster-clocks.md), from 1 to 20. `doctor` tries one. Default: 1',
   timeouts:
     'Durations for some of `operation`, `connect`, `setup`, `start`, `restart` and `fault`: `{ operation: 5s }`. The [defaults](../drivers.md#timeouts) follow from `electionTimeout`.',
   allowedExits:

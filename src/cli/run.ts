@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { plural } from '../../checker/plural.ts';
 import { forFile, forReader } from '../base/command-line.ts';
@@ -8,6 +9,7 @@ import { writeReport } from '../report/write.ts';
 import { describeLatencies, describeMessages } from '../run/findings/propagation-wording.ts';
 import { describeRefusals } from '../run/findings/wording.ts';
 import { planRun } from '../run/plan/plan.ts';
+import { RUN_FILES } from '../run/records/folder.ts';
 import { describeLogs, executeRun } from '../run/run.ts';
 import { chooseJobs } from '../run/simulate/jobs.ts';
 import { commandOf, readRunOptions, seedOf, withCommonOptions } from './options.ts';
@@ -168,7 +170,11 @@ function printOutcome(args: RunArguments, done: FinishedRun, repeat: string): vo
     }
     for (const line of describeRules([verdict])) print(line);
     printLine(`  repeat      ${repeat}`);
-    if (verdict.sites !== undefined && expected === undefined) {
+    if (verdict.findings?.[0]?.kind === 'fast clock') {
+      const scenario = forReader.path(join(outcome.folder, RUN_FILES.scenario));
+      const words = [...targetWords(args, forReader.path), '--scenario', scenario, '--speed', '1'];
+      printLine(`  true speed  ${forReader.command('run', ...words)}`);
+    } else if (verdict.sites !== undefined && expected === undefined) {
       printLine(`  shrink      ${forReader.command('shrink', forReader.path(outcome.folder))}`);
     }
   }

@@ -111,6 +111,9 @@ async function waitForLeader(
 }
 
 function findDeadlineNs({ cluster, electionTimeoutMs }: FaultContext): number {
-  const patienceMs = Math.max(PATIENCE.minMs, PATIENCE.elections * electionTimeoutMs);
+  const patienceMs = Math.max(
+    PATIENCE.minMs,
+    PATIENCE.elections * electionTimeoutMs * (cluster.speed ?? 1),
+  );
   return cluster.clock.nowNs() + patienceMs * NS_PER_MS;
 }

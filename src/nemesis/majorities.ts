@@ -100,7 +100,9 @@ async function watchMajority(
   const { clock } = cluster;
   const startNs = clock.nowNs();
   const endNs =
-    startNs + Math.max(PATIENCE.minMs, PATIENCE.elections * electionTimeoutMs) * NS_PER_MS;
+    startNs +
+    Math.max(PATIENCE.minMs, PATIENCE.elections * electionTimeoutMs * (cluster.speed ?? 1)) *
+      NS_PER_MS;
   const visited = listNodesWithClients(context, nodes);
   let service = measureService(startNs);
   for (let i = 0; service.answered < enoughWrites && clock.nowNs() < endNs && !stop.stopped; ) {

@@ -153,6 +153,7 @@ export class Journal {
       cluster,
       durationMs,
       ...(isStretched && { usualMs }),
+      ...(result.speed && { speed: result.speed }),
     };
     const scenario = findScenarioId(job);
     const isRepeated = why === 'failed before' || why === 'study';

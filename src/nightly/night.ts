@@ -7,7 +7,7 @@ import type { Verdict } from '../run/records/results.ts';
 import { Stop } from '../run/stop.ts';
 import { Budget } from './budget.ts';
 import { enterSearch, findSign } from './bugs/enter-search.ts';
-import { readReproducers, restoreClaim } from './bugs/reproducers.ts';
+import { makeFileReproducer, readReproducers, restoreClaim } from './bugs/reproducers.ts';
 import { assessBug, type Standing } from './bugs/standing.ts';
 import { type Claim, conditionsOf } from './claims/claim.ts';
 import { type Coverage, listDrawnKinds, planCoverage } from './claims/coverage.ts';
@@ -38,6 +38,8 @@ import { isMachineError, Obstacles } from './runs/obstacles.ts';
 import { recoverRuns } from './runs/run-in-folder.ts';
 import { type Lane, Runner, type RunnerRequest } from './runs/runner.ts';
 import { PLAYED_BUDGET_MS, shrinkPlayed } from './runs/shrink-played.ts';
+import { findSpeed, isTrueRunDue, listUnconfirmed } from './runs/speed.ts';
+import { ownsSeed } from './shards/shard.ts';
 import { isNightOf, recordStore, type StoreIdentity } from './store-identity.ts';
 
 /** Everything that a night needs to start. */
@@ -98,14 +100,19 @@ export async function runNight(request: NightRequest): Promise<NightOutcome> {
     : books.nights.slice(-1);
   const unfinished = findUnfinished(candidates, request);
   const before = unfinished !== null && unfinished === last ? books.before : books.ledger;
-  const begun = unfinished ?? beginNight(request, store, before.number + 1);
+  const begun = unfinished ?? beginNight(request, store, before.number + 1, last);
   const current = { ...begun, night: handOver(books, begun.folder, { bugs: {}, ...begun.night }) };
   request.onBegin(current);
   pruneValidRuns(request.results, before.nights);
   return await new Night(request, current, before, gaps).run();
 }
 
-function beginNight(request: NightRequest, store: StoreIdentity, number: number): StoredNight {
+function beginNight(
+  request: NightRequest,
+  store: StoreIdentity,
+  number: number,
+  last: StoredNight | null,
+): StoredNight {
   const { results, version, code, commit, startedIn, command, budgetMs, firstSeed, shard } =
     request;
   const startedAt = new Date().toISOString();
@@ -130,7 +137,10 @@ function beginNight(request: NightRequest, store: StoreIdentity, number: number)
     running: [],
     tallies: [],
     trials: [],
-    studies: [],
+    // The night before may have ended before it could try its last one.
+    studies: (last ? listUnconfirmed(last.night) : [])
+      .slice(0, 1)
+      .filter(({ seed }) => ownsSeed(shard, seed)),
     commit,
     ...(startedIn && { startedIn }),
     ...(shard === undefined ? {} : { shard }),
@@ -163,6 +173,8 @@ class Night {
   /** Why the night had to end; null if it did not. */
   #failure: string | null = null;
   #concludedMs = 0;
+  /** Whether the store follows a fast clock. The first run that tries one decides. */
+  #followsSpeed: boolean | undefined;
 
   constructor(
     request: NightRequest,
@@ -255,14 +267,23 @@ class Night {
       cluster,
       isMain: this.#isMain(cluster),
       hasTimeForBugs: bugMs <= BUG_SHARE * allMs,
+      hasTimeFor: (durationMs) => this.#budget.hasTimeFor(cluster, durationMs),
     });
     if (next === null) return null;
     const { wanted, ...job } = { durationMs: this.#chooseLengthMs(next), ...next };
     const isRepeated = next.durationMs !== undefined && next.bug === undefined;
     if (isRepeated && !this.#budget.hasTimeFor(cluster, job.durationMs)) return null;
     const claim = this.#claimOf(job);
-    const system = this.#request.systems.find((one) => one.cluster === cluster);
-    return this.#journal.begin(job, wanted && claim && system && { ...job, wanted, claim, system });
+    const store = this.#request.systems.find((one) => one.cluster === cluster);
+    if (claim === undefined || store === undefined) return this.#journal.begin(job);
+    const isNew = job.seed === undefined && job.reproducer === undefined;
+    const keepsTrueTime =
+      isNew &&
+      store.speed !== undefined &&
+      (this.#followsSpeed === false || isTrueRunDue(claim, ledger.evidence, stored.night));
+    const timed = keepsTrueTime ? { ...job, speed: 1 } : job;
+    const system = { ...store, speed: findSpeed(timed, claim, store) };
+    return this.#journal.begin(timed, wanted && { ...job, wanted, claim, system });
   }
 
   #chooseLengthMs(next: NextJob): number {
@@ -405,7 +426,33 @@ class Night {
   #note(job: Job, claim: Claim, result: RunResult, costMs: number): void {
     const command = this.#runner.formatCommand(job, claim);
     this.#journal.end({ job, claim, result, command, costMs }, this.#budget.spent);
+    this.#noteSpeed(job, claim, result);
     this.#request.onRun(job, claim, result);
+  }
+
+  /** Notes that the store cannot follow a fast clock, or what must be tried at true speed. */
+  #noteSpeed(
+    job: Job,
+    claim: Claim,
+    { speed, speedObstacle, obstacle, confirmation }: RunResult,
+  ): void {
+    if (speed !== undefined) this.#followsSpeed ??= true;
+    if (speedObstacle !== undefined && obstacle === undefined && this.#followsSpeed === undefined) {
+      this.#followsSpeed = false;
+      const { leftOut } = this.#journal.stored.night;
+      this.#journal.update({ leftOut: { ...leftOut, 'runs on a fast clock': speedObstacle } });
+    }
+    if (confirmation === undefined || claim.hasPlantedBug) return;
+    const { cluster, seed, durationMs } = job;
+    const origin = { claim: job.claim, conditions: conditionsOf(claim), cluster, durationMs };
+    this.#journal.addStudy({
+      claim: job.claim,
+      cluster,
+      seed,
+      scenario: findScenarioId(job),
+      reproducers: [makeFileReproducer(confirmation, 'original', origin)],
+      needsTrueSpeed: true,
+    });
   }
 
   #fail(error: unknown): void {

@@ -6,6 +6,7 @@ import type { Claim } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
 import type { StoredNight } from './night-folder.ts';
 import { type Job, type Ledger, type NextJob, seedKey, type Tally } from './records.ts';
+import { listUnconfirmed } from './runs/speed.ts';
 import { ownsSeed } from './shards/shard.ts';
 import { emptyTally, runsIn } from './tally.ts';
 
@@ -22,6 +23,8 @@ export interface Situation extends BugSituation, Pick<Ledger, 'evidence' | 'erro
   readonly isMain: boolean;
   /** Whether bugs have had less than their share of the time so far. */
   readonly hasTimeForBugs: boolean;
+  /** Whether a run of this length fits into the rest of the night. Default: it does */
+  readonly hasTimeFor?: (durationMs: number) => boolean;
 }
 
 /**
@@ -36,9 +39,24 @@ export function nextJob(situation: Situation): NextJob | null {
     nextReplay(situation) ??
     nextRepetition(situation) ??
     (isMain ? nextExpected(situation) : null) ??
-    (hasTimeForBugs ? nextBugWork(situation) : null) ??
+    (hasTimeForBugs ? (nextConfirmation(situation) ?? nextBugWork(situation)) : null) ??
     nextNewSeed(situation)
   );
+}
+
+/** Tries an outage or an exit that a fast clock has shown at true speed, where it is a violation. */
+function nextConfirmation({ claims, current, cluster, hasTimeFor }: Situation): NextJob | null {
+  const reproducer = listUnconfirmed(current.night)
+    .flatMap(({ reproducers }) => reproducers)
+    .find(
+      (one) =>
+        one.cluster === cluster &&
+        restoreClaim(claims, one) !== undefined &&
+        hasTimeFor?.(one.durationMs) !== false,
+    );
+  if (reproducer === undefined) return null;
+  const { claim, durationMs } = reproducer;
+  return { claim, cluster, durationMs, reproducer, why: 'trial' };
 }
 
 /** A run of a claim whose expected violation was not found tonight. */
@@ -113,8 +131,9 @@ function nextRepetition({ claims, errors, current, cluster }: Situation): NextJo
     if (!isPossible || running.has(key)) continue;
     const runs = current.failures.filter((one) => one.isRepeated && seedKey(one) === key).length;
     if (runs >= (getTraits(line).isRepeatable ? 1 : REPETITIONS)) continue;
-    const { claim, seed, durationMs } = line;
-    return { claim, seed, durationMs, cluster, why: 'failed before' };
+    const { claim, seed, durationMs, speed = 1 } = line;
+    const clock = getTraits(line).usesContainers && { speed };
+    return { claim, seed, durationMs, ...clock, cluster, why: 'failed before' };
   }
   return null;
 }

@@ -235,6 +235,8 @@ export interface Job {
     | 'expected violation'
     | 'evidence'
     | 'new seed';
+  /** Of a usual run of the claim. Default: that of its reproducer, or else of the store. */
+  readonly speed?: number | undefined;
   /** For a study: the name of its bug. */
   readonly bug?: string;
   /** Missing for a usual run of the claim. */
@@ -266,7 +268,10 @@ export function seedKey(
  * @internal
  */
 export interface Reproducer
-  extends Pick<FailureLine, 'claim' | 'conditions' | 'cluster' | 'durationMs' | 'usualMs'> {
+  extends Pick<
+    FailureLine,
+    'claim' | 'conditions' | 'cluster' | 'durationMs' | 'usualMs' | 'speed'
+  > {
   /** A hash of all that decides its runs. */
   readonly id: string;
   /** `borrowed`: the scenario of another bug. */
@@ -303,6 +308,8 @@ export interface Study extends Pick<FailureLine, 'claim' | 'cluster' | 'seed' | 
   readonly bug?: string;
   /** The run's own scenario, and the simplest one if the run was shrunk. */
   readonly reproducers: readonly Reproducer[];
+  /** Set if the run had an outage or an exit on a fast clock. Its reproducer tries that at true speed. */
+  readonly needsTrueSpeed?: true;
   readonly simplest?: {
     /** The folder of that run, in that of the night. */
     readonly run: string;
@@ -391,6 +398,12 @@ export interface RunResult {
    * not start.
    */
   readonly obstacle?: 'mistake' | 'failed start';
+  /** How many times as fast the clocks ran. Missing at true speed. */
+  readonly speed?: number;
+  /** Why the store could not follow a fast clock. */
+  readonly speedObstacle?: string;
+  /** After an outage or an exit on a fast clock: the scenario file that tries it at true speed. */
+  readonly confirmation?: unknown;
   /** The name of the run's folder in that of the night; null if it was not kept. */
   readonly run: string | null;
 }
@@ -415,7 +428,7 @@ export interface FailureFacts {
  * @internal
  */
 export interface FailureLine
-  extends Pick<RunResult, 'verdict' | 'what' | 'sentence' | 'summary' | 'run' | 'facts'> {
+  extends Pick<RunResult, 'verdict' | 'what' | 'sentence' | 'summary' | 'run' | 'facts' | 'speed'> {
   readonly claim: string;
   readonly conditions: string;
   readonly cluster: RuntimeName;

@@ -27,7 +27,6 @@ import {
   phasesOf,
   planPhases,
 } from './plan/phases.ts';
-import { findClientTimeoutMs } from './plan/speed.ts';
 import type { RunObservation } from './records/records.ts';
 import type { PhaseName } from './records/results.ts';
 import { Stop } from './stop.ts';
@@ -115,7 +114,7 @@ export class PhaseRunner {
     this.#onProgress = onProgress;
     this.#plan = planPhases(config.durationMs);
     const { concurrency, rate, keys } = config;
-    const operationTimeoutMs = findClientTimeoutMs(config);
+    const operationTimeoutMs = config.fastOperationTimeoutMs ?? config.operationTimeoutMs;
     const random = new Random(config.seed).fork('workload');
     const nowNs = getTraits(config).hasVirtualTime ? undefined : () => cluster.clock.nowNs();
     const generator = workload.generator(random.fork('generator'), {
@@ -222,7 +221,7 @@ export class PhaseRunner {
     // On a busy machine, starting containers again can take all the time in which clients should
     // see the store recover.
     // So can a long timeout of an operation that began during a fault.
-    const stuckMs = Math.max(0, this.#config.operationTimeoutMs - USUAL_TIMEOUT_MS);
+    const stuckMs = Math.max(0, this.#context.operationTimeoutMs - USUAL_TIMEOUT_MS);
     const lateNs = this.#cluster.clock.nowNs() - healedNs + stuckMs * NS_PER_MS;
     if (lateNs > HEALING_SHARE * (finalNs - healedNs)) {
       const goOn = async (client: Client, i: number) => {

@@ -8,6 +8,7 @@ import { countAnswered, refutesClaim, runsIn } from '../../nightly/tally.ts';
 import { listErrors, listNotices, listUnchecked } from '../../report/night/briefing.ts';
 import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
 import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
+import { needsTrueSpeed } from '../../run/findings/finding.ts';
 import { omitVerdict } from '../../run/findings/wording.ts';
 import { clearLiveLine, print, printLine, showLiveLine } from '../terminal/print.ts';
 import { columnsOf, formatClock, quoteLines } from '../terminal/text.ts';
@@ -73,12 +74,12 @@ export class NightView {
     this.#operations += operations;
     const isExpected = claim.expect === 'violation' && refutesClaim(result);
     const [failure = ''] = isExpected ? [claim.name] : listReportKeys(result);
-    const isFailed = verdict === 'violation' || verdict === 'error';
+    const isFailed = verdict === 'violation' || verdict === 'error' || needsTrueSpeed(result.what);
     if (isFailed && !(isExpected && claim.hasPlantedBug) && !this.#found.has(failure)) {
       this.#found.add(failure);
       const text = isExpected ? `violation, as expected: ${claim.name}` : sentence;
       const [first, ...log] = quoteLines(text);
-      const seed = `${job.cluster} seed ${job.seed}`;
+      const seed = `${job.cluster} seed ${job.seed}${result.speed ? ` at speed ${result.speed}` : ''}`;
       if (log.length === 0) this.say(`${first} (${seed})`);
       else for (const line of [`${seed}: ${first}`, ...log]) this.say(line);
     }

@@ -39,6 +39,7 @@ export const NIGHTLY_OPTIONS = {
     ...RUN_OPTIONS.duration,
     defaultDescription: `${NIGHT_DURATION}, or as long as the faults need; up to 3m for your own store in containers`,
   },
+  speed: { ...RUN_OPTIONS.speed, defaultDescription: 'as in splitbrain.yaml, or 1' },
   seed: {
     ...RUN_OPTIONS.seed,
     describe:

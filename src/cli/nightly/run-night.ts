@@ -2,10 +2,12 @@ import { forFile, forReader } from '../../base/command-line.ts';
 import { findPathInRepository } from '../../base/commit.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
+import { getTraits } from '../../contract/runtime.ts';
 import { fitClaims } from '../../nightly/claims/read-claims.ts';
 import { type NightOutcome, type NightRequest, runNight } from '../../nightly/night.ts';
 import type { Shard } from '../../nightly/shards/shard.ts';
 import { applyChecks, fitMachine } from '../../run/plan/fit-machine.ts';
+import { checkSpeed } from '../../run/plan/speed.ts';
 import { findMissing, summarizeCheck } from '../../runtimes/containers/machine/survey.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { checkPrerequisites } from '../../systems/raft-kv/containers/doctor.ts';
@@ -33,13 +35,14 @@ export async function runAndShow(
   const claims = fitClaims(store.claims, store.system, { durationMs, isChosen });
   view.prepare(`Preparing ${store.name} ...`);
   const { systems, leftOut } = await chooseSystems(store, args.docker, (line) => view.say(line));
+  checkSpeed('--speed', args.speed ?? 1, systems.at(-1) ?? store.system);
   const version = await readVersion(store);
   const clusters = await countClusters(args, store.system, store);
   const interrupt = new Interrupt(() => view.clear());
   const outcome = await runNight({
     results: args.results,
     claims,
-    systems,
+    systems: withSpeed(systems, args.speed),
     leftOut,
     ...version,
     findAncestry: store.findAncestry,
@@ -69,6 +72,16 @@ export async function runAndShow(
   return { outcome, isStopped: interrupt.stop.stopped };
 }
 
+/** Gives the store this speed where it runs in containers. */
+function withSpeed(
+  [main, ...others]: NightRequest['systems'],
+  speed: number | undefined,
+): NightRequest['systems'] {
+  const apply = (system: typeof main) =>
+    speed !== undefined && getTraits(system).usesContainers ? { ...system, speed } : system;
+  return [apply(main), ...others.map(apply)];
+}
+
 /**
  * The command that starts a night or continues it. It does not depend on how splitbrain was
  * started.
@@ -79,6 +92,7 @@ function nightCommand({
   node,
   docker,
   duration,
+  speed,
   seed,
   shard,
   results,
@@ -89,6 +103,7 @@ function nightCommand({
     ...(node === undefined ? [] : ['--node', node]),
     ...(docker === 'auto' ? [] : ['--docker', docker]),
     ...(duration === undefined ? [] : ['--duration', duration]),
+    ...(speed === undefined ? [] : ['--speed', String(speed)]),
     ...(seed === undefined ? [] : ['--seed', String(seed)]),
     ...(shard === undefined ? [] : ['--shard', shard]),
     ...(results === RESULTS_OPTION.default ? [] : ['--results', forFile.path(results)]),

@@ -104,7 +104,8 @@ function describeScenario(scenario: Scenario): string {
       ? plural(kinds.length, 'fault')
       : kinds.join(' + ') || 'no faults';
   const rounds = scenario.everyMs === undefined ? '' : ` every ${scenario.everyMs / 1000} s`;
-  return `${faults}${rounds}, for ${(scenario.run?.durationMs ?? 0) / 1000} s`;
+  const { durationMs = 0, speed } = scenario.run ?? {};
+  return `${faults}${rounds}, for ${durationMs / 1000} s${speed ? ` at speed ${speed}` : ''}`;
 }
 
 function describeTrial({ outcome, result: { verdict, what, sentence } }: PlayedTrial): string {

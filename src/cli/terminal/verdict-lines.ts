@@ -9,6 +9,7 @@ import {
 import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
 import { describePoints } from '../../run/findings/point-wording.ts';
 import { describeBlindness } from '../../run/findings/rule-wording.ts';
+import { describeSpeed } from '../../run/findings/speed-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import { describeLeftOut } from '../../run/findings/wording.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
@@ -53,10 +54,12 @@ export function verdictLines(verdict: VerdictFile): string[] {
   ];
 }
 
-/** The exits that a run has gone on after, and a long time without service. */
+/** The speed of a run, the exits that it has gone on after, and a long time without service. */
 export function lifeLines(verdict: VerdictFile): readonly string[] {
   const silence = describeLongSilence(verdict);
+  const speed = describeSpeed(verdict);
   return [
+    ...(speed === null ? [] : [`  speed       ${speed}`]),
     ...describeExits(verdict).map((one) => `  exits       ${one}`),
     ...(silence === null ? [] : [`  service     ${silence}`]),
   ].flatMap(quoteLines);

@@ -73,9 +73,9 @@ export class Damages {
 
   async #waitForWrites(): Promise<boolean> {
     const { measureService, electionTimeoutMs, stop } = this.#context;
-    const { clock } = this.#cluster;
+    const { clock, speed = 1 } = this.#cluster;
     const sinceNs = clock.nowNs();
-    const patienceMs = Math.max(PATIENCE.minMs, PATIENCE.elections * electionTimeoutMs);
+    const patienceMs = Math.max(PATIENCE.minMs, PATIENCE.elections * electionTimeoutMs * speed);
     while (!stop.stopped && clock.nowNs() - sinceNs < patienceMs * NS_PER_MS) {
       await clock.sleep(POLL_MS);
       if (measureService(sinceNs).written >= ENOUGH_WRITES) return true;

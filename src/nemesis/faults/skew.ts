@@ -116,7 +116,7 @@ function rateText(off: number): string {
 
 /**
  * How far a wall clock moved, in ms. Without an observation before the fault, it is compared with
- * true time.
+ * the time that all nodes share.
  */
 function stepMs(node: NodeId, { before, during }: FaultSnapshots): number | null {
   const was = before.observation(node)?.wallOffsetMs ?? 0;
@@ -125,7 +125,7 @@ function stepMs(node: NodeId, { before, during }: FaultSnapshots): number | null
 }
 
 /**
- * How much faster than true time a monotonic clock ran: 0.5 at 1.5 times the speed. Only times
+ * How much faster than the shared time a monotonic clock ran: 0.5 at 1.5 times the speed. Only times
  * between two observations of the same incarnation count.
  */
 function rateOff(node: NodeId, { during }: FaultSnapshots): number | null {

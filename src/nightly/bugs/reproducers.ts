@@ -11,7 +11,10 @@ import type { FailureLine, Reproducer, Sample, Trials } from '../records.ts';
 import { addCounts } from '../tally.ts';
 
 /** The claim of a run, and how the run was made. */
-type Origin = Pick<Reproducer, 'claim' | 'conditions' | 'cluster' | 'durationMs' | 'usualMs'>;
+type Origin = Pick<
+  Reproducer,
+  'claim' | 'conditions' | 'cluster' | 'durationMs' | 'usualMs' | 'speed'
+>;
 
 export function makeShortHash(value: unknown, digits: number): string {
   return createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, digits);
@@ -22,8 +25,8 @@ const claimIds = new Map<string, string>();
 
 /** The usual runs of a claim that have one length. Nights store its id, so that must never change. */
 export function makeClaimReproducer(origin: Origin): Reproducer {
-  const { claim, conditions, cluster, durationMs, usualMs } = origin;
-  const id = hashOnce(`${cluster} ${durationMs} ${conditions}`);
+  const { claim, conditions, cluster, durationMs, usualMs, speed } = origin;
+  const id = hashOnce(`${nameRuntime(origin)} ${durationMs} ${conditions}`);
   return {
     id,
     source: 'claim',
@@ -32,12 +35,18 @@ export function makeClaimReproducer(origin: Origin): Reproducer {
     cluster,
     durationMs,
     ...(usualMs && { usualMs }),
+    ...(speed && { speed }),
   };
 }
 
 /** What the usual runs of a claim share, whatever their length. Nights store this too. */
-export function findClaimId({ cluster, conditions }: Origin): string {
-  return hashOnce(`${cluster} ${conditions}`);
+export function findClaimId(origin: Origin): string {
+  return hashOnce(`${nameRuntime(origin)} ${origin.conditions}`);
+}
+
+/** A pass at one speed says little about a bug that has shown at another. */
+function nameRuntime({ cluster, speed }: Origin): string {
+  return speed === undefined ? cluster : `${cluster}*${speed}`;
 }
 
 function hashOnce(key: string): string {
@@ -58,17 +67,26 @@ export function readReproducers(run: string, origin: Origin): readonly Reproduce
     const scenario: unknown = played
       ? toScenarioFile(played)
       : JSON.parse(readFileSync(file, 'utf8'));
-    const ownMs =
-      !getTraits(origin).hasVirtualTime && durationMsOf(String(Object(scenario).run?.duration));
-    const id = makeShortHash([scenario, origin.cluster], 8);
-    return {
-      ...makeClaimReproducer(origin),
-      ...(ownMs && { durationMs: ownMs }),
-      id,
-      source,
-      file: scenario,
-    };
+    return makeFileReproducer(scenario, source, origin);
   });
+}
+
+/** @param scenario the contents of a scenario file */
+export function makeFileReproducer(
+  scenario: unknown,
+  source: Reproducer['source'],
+  origin: Origin,
+): Reproducer {
+  const ownMs =
+    !getTraits(origin).hasVirtualTime && durationMsOf(String(Object(scenario).run?.duration));
+  const id = makeShortHash([scenario, origin.cluster], 8);
+  return {
+    ...makeClaimReproducer(origin),
+    ...(ownMs && { durationMs: ownMs }),
+    id,
+    source,
+    file: scenario,
+  };
 }
 
 export function findReproducerId(line: Omit<FailureLine, 'facts'>): string {

@@ -65,9 +65,9 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
     link(lastName, file) ?? link(fix?.night?.name ?? lastName, file);
   const lastBad = bad.findLast((one) => lineage.nameCommit(one) !== null);
   const examples = bug.examples.map(
-    ({ claim, what, seed, sentence, summary, command, run, night }): BugExample => {
+    ({ claim, what, seed, sentence, summary, command, run, night, speed }): BugExample => {
       const href = run === null ? null : link(night, `${run}/${RUN_FILES.report}`);
-      return { claim, what, seed, sentence, summary, command, href };
+      return { claim, what, seed, sentence, summary, command, href, ...(speed && { speed }) };
     },
   );
   return {

@@ -131,7 +131,8 @@ export function fitClaims(
 ): readonly Claim[] {
   planPhases(durationMs);
   return claims.map((claim) => {
-    const options = { seed: 1, system, ...optionsOf(claim) };
+    // Some runs of each night keep the true time.
+    const options = { seed: 1, system: { ...system, speed: 1 }, ...optionsOf(claim) };
     if (!isChosen && claim.scenario === undefined) {
       const neededMs = chooseDurationMs(durationMs, system.electionTimeoutMs, claim.faults);
       return { ...claim, durationMs: neededMs };

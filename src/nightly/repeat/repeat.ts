@@ -147,7 +147,8 @@ class Repetition {
     const claim = restoreClaim(claims, reproducer);
     if (claim === undefined) return first;
     const wanted = chooseFaults(this.#gatherEvidence(), reproducer);
-    const request = { system: systems[0], claim, durationMs: reproducer.durationMs, wanted };
+    const system = { ...systems[0], speed: reproducer.speed };
+    const request = { system, claim, durationMs: reproducer.durationMs, wanted };
     return first + chooseSeed(request, (position) => first + position);
   }
 

@@ -7,6 +7,7 @@ import { getTraits } from '../../contract/runtime.ts';
 import { countSituations } from '../../contract/situations.ts';
 import type { System } from '../../contract/system.ts';
 import { type FaultKind, findInterruption } from '../../nemesis/fault-record.ts';
+import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { writeReport } from '../../report/write.ts';
 import { findFirstViolationNs } from '../../run/findings/check-summary.ts';
@@ -18,6 +19,7 @@ import { listRuns } from '../../run/records/list.ts';
 import type { Verdict, VerdictFile } from '../../run/records/results.ts';
 import { concludeFolder } from '../../run/records/run-records.ts';
 import { attemptRun, type RunRequest } from '../../run/run.ts';
+import { planConfirmation } from '../../run/shrink/played/true-speed.ts';
 import { cleanKilledRun } from '../../runtimes/containers/leftovers/clean.ts';
 import type { FailureFacts, RunResult } from '../records.ts';
 
@@ -96,7 +98,15 @@ export function summarizeRun(
   const ofMs = config.durationMs;
   // Several symptoms may be several bugs, and only the first one has a time.
   const failedNs = (file.symptoms?.length ?? 1) > 1 ? Infinity : findFailedNs(file);
+  const { speed, speedObstacle, sites: [site] = [] } = file;
   return {
+    ...(speed && { speed }),
+    ...(speedObstacle && { speedObstacle }),
+    ...(verdict === 'inconclusive' &&
+      site &&
+      scenario && {
+        confirmation: toScenarioFile(planConfirmation({ config, scenario, verdict: file }, site)),
+      }),
     verdict,
     sentence,
     summary,

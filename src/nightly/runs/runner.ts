@@ -16,6 +16,7 @@ import type { StoreSource } from '../store-identity.ts';
 import { ClusterThreads } from './cluster-threads.ts';
 import { withPlantedBug } from './planted-bug.ts';
 import { runInFolder, type WantedRuns } from './run-in-folder.ts';
+import { findSpeed } from './speed.ts';
 import type { ShrinkTask, SimTask } from './tasks.ts';
 
 /**
@@ -167,9 +168,14 @@ export class Runner {
 
   /** The command that repeats a run. */
   formatCommand(job: Job, claim: Claim): string {
+    const { scenario, speed } = this.#chooseOptions(job, claim);
     if (job.reproducer?.file === undefined)
-      return this.#request.commandOf?.(withOwnKinds(claim, this.#findStore(job), job), job) ?? '';
-    const { scenario } = this.#chooseOptions(job, claim);
+      return (
+        this.#request.commandOf?.(withOwnKinds(claim, this.#findStore(job), job), {
+          ...job,
+          speed,
+        }) ?? ''
+      );
     const words = ['--seed', String(job.seed), '--scenario', forFile.path(String(scenario))];
     return forFile.command('run', ...this.formatTarget(job), ...words);
   }
@@ -184,7 +190,14 @@ export class Runner {
     const { seed, durationMs, reproducer } = job;
     if (reproducer?.file !== undefined)
       return { seed, scenario: saveScenario(this.folder, reproducer) };
-    return { seed, durationMs, ...optionsOf(withOwnKinds(claim, this.#findStore(job), job)) };
+    const store = this.#findStore(job);
+    const speed = findSpeed(job, claim, store);
+    return {
+      seed,
+      durationMs,
+      ...(speed && { speed }),
+      ...optionsOf(withOwnKinds(claim, store, job)),
+    };
   }
 
   #findStore({ cluster }: Lane): System {

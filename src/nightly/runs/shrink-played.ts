@@ -9,13 +9,15 @@ import type { System } from '../../contract/system.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { writeReport } from '../../report/write.ts';
 import { accountsFor, type Sign, standsFor } from '../../run/findings/same-failure.ts';
+import { describeTrueSpeedTry } from '../../run/findings/speed-wording.ts';
 import { readSymptoms } from '../../run/findings/stored-findings.ts';
 import { planPhases } from '../../run/plan/phases.ts';
 import { describeGuarantee } from '../../run/plan/plan.ts';
 import { RUN_FILES, readRunFile, readVerdictFile, writeJson } from '../../run/records/folder.ts';
 import { listPlayed } from '../../run/shrink/played/played.ts';
 import { type RecordedFailure, readFailure } from '../../run/shrink/played/read-failure.ts';
-import { type Candidate, Search, type Trial } from '../../run/shrink/played/search.ts';
+import { Candidate, Search, type Trial } from '../../run/shrink/played/search.ts';
+import { replayAtTrueSpeed } from '../../run/shrink/played/true-speed.ts';
 import { wholeScenario } from '../../run/shrink/shrink.ts';
 import {
   formatShrunkCommand,
@@ -94,6 +96,8 @@ class Shrinking {
   readonly #trials: PlayedTrial[] = [];
   readonly #endMs: number;
   #begun = 0;
+  /** The faults of the best candidate, once they are tried at true speed. */
+  #slowed: Candidate<PlayedTrial> | null = null;
   /** The most that a run takes besides its length. */
   #overheadMs: number;
 
@@ -110,6 +114,7 @@ class Shrinking {
     const { runner, lanes } = this.#request;
     await runner.schedule(() => this.#begin(), lanes);
     const { best } = this.#search;
+    await runner.schedule(() => this.#beginAtTrueSpeed(), lanes);
     const simplest = best === undefined ? null : await this.#save(best);
     const violations = this.#trials.filter(
       ({ outcome, result }) => outcome === 'other' && result.verdict === 'violation',
@@ -131,11 +136,37 @@ class Shrinking {
 
   #begin(): Promise<void> | null {
     if (this.#findObstacle() !== null) return null;
+    const reservedMs = this.#planTrueSpeed()?.costMs ?? 0;
     // However small the budget is, one run is made.
     const limitMs =
-      this.#begun === 0 ? Infinity : this.#endMs - performance.now() - this.#overheadMs;
+      this.#begun === 0
+        ? Infinity
+        : this.#endMs - performance.now() - this.#overheadMs - reservedMs;
     const candidate = this.#search.begin(limitMs);
     return candidate && this.#try(candidate, candidate.makeScenario(limitMs), ++this.#begun);
+  }
+
+  /** The last run of a search on a fast clock. Null if there is none, or no time for it. */
+  #planTrueSpeed(): { readonly scenario: Scenario; readonly costMs: number } | null {
+    const { best } = this.#search;
+    if (best?.run.config.speed === undefined) return null;
+    const scenario = replayAtTrueSpeed(best.faults, best.run);
+    const costMs = (scenario.run?.durationMs ?? 0) + this.#overheadMs;
+    return performance.now() + costMs <= this.#endMs ? { scenario, costMs } : null;
+  }
+
+  #beginAtTrueSpeed(): Promise<void> | null {
+    const { best } = this.#search;
+    const planned = this.#planTrueSpeed();
+    if (best === undefined || planned === null || this.#slowed !== null) return null;
+    this.#slowed = new Candidate(best.faults, best.run);
+    return this.#try(this.#slowed, planned.scenario, ++this.#begun);
+  }
+
+  get #failsAtTrueSpeed(): boolean | undefined {
+    const [trial] = this.#slowed?.trials ?? [];
+    if (trial?.outcome === 'same' || trial?.outcome === 'milder') return true;
+    return trial?.result.verdict === 'valid' ? false : undefined;
   }
 
   async #try(candidate: Candidate<PlayedTrial>, scenario: Scenario, number: number): Promise<void> {
@@ -225,7 +256,12 @@ class Shrinking {
     const folder = join(runner.folder, quickest?.result.run ?? '');
     const verdict = readVerdictFile(folder);
     if (verdict === null) return null;
-    const about = `This has failed in ${failed} of ${plural(trials.length, 'run')}.`;
+    const failsAtTrueSpeed = this.#failsAtTrueSpeed;
+    const rate = `This has failed in ${failed} of ${plural(trials.length, 'run')}`;
+    const { speed } = best.run.config;
+    const about = speed
+      ? `${rate} at speed ${speed}. ${describeTrueSpeedTry(failsAtTrueSpeed)}`
+      : `${rate}.`;
     const simplest = saveShrunk(
       original,
       { folder, verdict, run: readRunFile(folder) },
@@ -234,6 +270,7 @@ class Shrinking {
         faults: { before: listPlayed(this.#original).length, left: faults.length },
         isMinimal: this.#search.isMinimal,
         repeated: { failed, runs: trials.length },
+        ...(failsAtTrueSpeed !== undefined && { failsAtTrueSpeed }),
       },
     );
     // They link to each other.

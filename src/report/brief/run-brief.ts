@@ -12,6 +12,7 @@ import {
 } from '../../run/findings/life-wording.ts';
 import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
 import { describePromise } from '../../run/findings/promise.ts';
+import { describeSpeed } from '../../run/findings/speed-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import { describeLeftOut, describeRefusals, omitVerdict } from '../../run/findings/wording.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
@@ -316,7 +317,9 @@ function listRemarks(verdict: VerdictFile, original?: VerdictFile): readonly Htm
   const isViolation = verdict.verdict === 'violation';
   const exits = isViolation ? [] : describeExits(verdict);
   const errors = isViolation ? 0 : (verdict.logged?.lines.length ?? 0);
+  const speed = describeSpeed(verdict);
   return [
+    speed !== null && [h('strong', null, 'Speed: '), speed],
     silence !== null && [h('strong', null, 'Service: '), `${silence}.`],
     exits.length > 0 && [h('strong', null, 'Exits: '), endSentence(exits.join('; '))],
     errors > 0 &&

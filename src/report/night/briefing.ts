@@ -45,6 +45,8 @@ export function briefBug(bug: BugRow): BugBrief {
     state !== 'open' && ['state', describeState(bug)],
     ['since', describeSince(bug)],
     ['rate', describeRates(bug)],
+    examples[0].speed !== undefined &&
+      !isOver && ['speed', `in this example, all clocks ran ${examples[0].speed} times as fast`],
     simplest !== null && !isOver && ['needs', describeNeeds(simplest)],
     bug.variants.length > 0 && !isOver && ['also', bug.variants.join('; ')],
     link !== null && ['known', link],

@@ -150,6 +150,8 @@ export interface BugRow {
 export interface BugExample
   extends Pick<FailureRow, 'claim' | 'what' | 'sentence' | 'summary' | 'command' | 'href'> {
   readonly seed: number;
+  /** Missing at true speed. */
+  readonly speed?: number;
 }
 
 /** Runs of one claim that ended with the same error, or that showed the same bug. */

@@ -110,9 +110,20 @@ export function runSection(run: RunFile, verdict: VerdictFile, scenario: unknown
         `${countNoun(config.concurrency, 'client')}, up to ${countNoun(config.peakRate ?? config.rate, 'operation')} a second, ${countNoun(config.keys, 'key')} at a time`,
       ],
       ...shortfallFact(verdict),
-      ['Operation timeout', durationOfMs(config.operationTimeoutMs)],
+      [
+        'Operation timeout',
+        durationOfMs(config.fastOperationTimeoutMs ?? config.operationTimeoutMs),
+      ],
       ...(config.system.evidence.includes('leader')
         ? [['Election timeout', durationOfMs(config.electionTimeoutMs)] as const]
+        : []),
+      ...(config.speed
+        ? [
+            [
+              'Speed',
+              `${config.speed}. The election timeout and the times that the store prints are on its fast clock`,
+            ] as const,
+          ]
         : []),
       ['Versions', `splitbrain ${versions.splitbrain}, Node ${versions.node}`],
     ]),

@@ -1,4 +1,5 @@
 import { inflect } from '../../../checker/plural.ts';
+import { describeTrueSpeedTry } from '../../run/findings/speed-wording.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import type { ShrunkFile } from '../../run/shrink/shrunk-folder.ts';
 import { countNoun } from '../format.ts';
@@ -18,7 +19,7 @@ export interface SimplestRun extends ShrunkFile {
  * @param isShown whether the page begins with the simplest run
  */
 export function describeSimplest(simplest: SimplestRun, isShown: boolean): Html {
-  const { run, isThisRun } = simplest;
+  const { run, isThisRun, failsAtTrueSpeed } = simplest;
   const own = h('a', { href: `${run}/report.html` }, 'simplest run');
   const original = h(
     'a',
@@ -28,7 +29,8 @@ export function describeSimplest(simplest: SimplestRun, isShown: boolean): Html 
   const which = isShown
     ? ['This is the ', isThisRun ? 'simplest run' : own, ' that fails like ', original]
     : ['The ', own, ' that fails like this one has a page of its own'];
-  return [which, `. ${needText(simplest)}`];
+  const slowed = failsAtTrueSpeed === undefined ? '' : ` ${describeTrueSpeedTry(failsAtTrueSpeed)}`;
+  return [which, `. ${needText(simplest)}${slowed}`];
 }
 
 /** How many faults it takes, and how many are not needed. */

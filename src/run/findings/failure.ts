@@ -80,6 +80,13 @@ export function toFailure(finding: Finding, isViolation: boolean): Failure {
         output: end.output,
       };
     }
+    case 'fast clock': {
+      const { name, statement: seen, ...facts } = toFailure(finding.finding, false);
+      return {
+        ...facts,
+        statement: { ...seen, claim: `at speed ${finding.speed}, ${seen.claim}` },
+      };
+    }
     default:
       return { kind: 'other', ...(isViolation && { name: finding.kind }), statement };
   }

@@ -106,6 +106,8 @@ type ErrorFinding =
 
 /** The run was too weak to prove anything. */
 type DoubtFinding =
+  /** An outage or an exit that the speed may have caused. */
+  | { readonly kind: 'fast clock'; readonly speed: number; readonly finding: Finding }
   | {
       readonly kind: 'ended early';
       readonly how: string;
@@ -222,6 +224,13 @@ export function findRecoveryProblem(key: string | undefined): RecoveryProblem | 
   return problems.find((one) => one === key) ?? null;
 }
 
+const ON_FAST_CLOCK = 'on a fast clock';
+
+/** Whether the key of a finding stands for an outage or an exit that only true speed can confirm. */
+export function needsTrueSpeed(key: string | undefined): boolean {
+  return key?.endsWith(ON_FAST_CLOCK) === true;
+}
+
 const SEEMED_BROKEN = 'seemed broken';
 
 /** Whether the key of a finding stands for a rule in doubt. */
@@ -284,6 +293,8 @@ function nameFailure(finding: Finding): string {
           : 'the check of the recorded history ended early';
       return `the check during the run found a violation${where} at event …, but ${but}`;
     }
+    case 'fast clock':
+      return `${nameFailure(finding.finding)} ${ON_FAST_CLOCK}`;
     case 'ended early':
       return `the run was ${finding.how} after ….… s of ${finding.plannedNs / NS_PER_S} s`;
     case 'no operations':

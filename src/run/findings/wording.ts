@@ -194,6 +194,8 @@ function chooseWords(finding: Finding): Words {
         `a majority was healthy${fix}; the logs of the other nodes may say what they waited for`,
       );
     }
+    case 'fast clock':
+      return phrase`at speed ${String(finding.speed)}, which may be the cause: ${chooseWords(finding.finding)}`;
     case 'unfinished fault':
       return join(
         `the fault '${finding.fault}' may not have ended on ${finding.name}`,

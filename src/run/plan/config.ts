@@ -58,6 +58,8 @@ export interface RunConfig {
    * those clocks, and all other times of a run are true.
    */
   readonly speed?: number;
+  /** On a fast clock: how long clients waited for an operation, in place of `operationTimeoutMs`. */
+  readonly fastOperationTimeoutMs?: number;
   /** Why the run kept the true time, although it was planned with a speed. */
   readonly speedObstacle?: string;
 }

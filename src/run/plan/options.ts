@@ -56,6 +56,9 @@ export function withScenario(options: RunOptions): MergedOptions {
   }
   const written = sourceOf(options.scenario, options);
   checkCount('--speed', options.speed ?? 1, 1, RUN_OPTIONS.speed.max);
+  const { speed } = written.scenario.run ?? {};
+  if (speed !== undefined)
+    checkCount(written.error(['run', 'speed'], 'speed').message, speed, 1, RUN_OPTIONS.speed.max);
   const source = { ...written, scenario: retimeScenario(written.scenario, options.speed) };
   const needs = source.scenario.run ?? {};
   return {

@@ -14,7 +14,7 @@ import {
   type DrawnOption,
   RUN_OPTIONS,
 } from '../../contract/run-options.ts';
-import { getTraits, RUNTIME_PHRASES } from '../../contract/runtime.ts';
+import { getTraits } from '../../contract/runtime.ts';
 import { clientHostOf, type Settings, type System } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
 import {
@@ -40,6 +40,7 @@ import {
 } from './duration.ts';
 import { type MergedOptions, NODES, type RunOptions, withScenario } from './options.ts';
 import { planPhases } from './phases.ts';
+import { checkSpeed, findFastTimeoutMs } from './speed.ts';
 
 export type { RunOptions };
 
@@ -98,7 +99,7 @@ export function planRun(given: PlanOptions): PlannedRun {
     operationTimeoutMs: system.operationTimeoutMs,
     electionTimeoutMs: system.electionTimeoutMs,
     ...(system.failoverMs === undefined ? {} : { failoverMs: system.failoverMs }),
-    ...(speed > 1 && { speed }),
+    ...(speed > 1 && { speed, fastOperationTimeoutMs: findFastTimeoutMs(timed) }),
     ...peakOf(scenario, drawn.rate),
     system: recordOf(system, settings, findClockDriftPpm(scenario)),
     settings,
@@ -109,18 +110,21 @@ export function planRun(given: PlanOptions): PlannedRun {
     system,
     config,
     scenario: { ...scenario, run: needsOf(config, options, system) },
-    ...(speed > 1 && { planTrueSpeed: () => planRun({ ...given, speed: 1 }) }),
+    ...(speed > 1 && { planTrueSpeed: () => planTrueSpeed(given) }),
   };
+}
+
+/** The same run in true time. It gets longer if its faults need that. */
+function planTrueSpeed(given: PlanOptions): PlannedRun {
+  const { durationMs: chosenMs, system, faults = [] } = given;
+  const durationMs = chosenMs && chooseDurationMs(chosenMs, system.electionTimeoutMs, faults);
+  return planRun({ ...given, durationMs, speed: 1 });
 }
 
 /** The times of a scenario fit only its own speed, so the system's does not apply to it. */
 function chooseSpeed({ speed, source, nameOf }: MergedOptions, system: System): number {
   if (speed === undefined) return source === null ? (system.speed ?? 1) : 1;
-  checkCount(nameOf('speed'), speed, 1, RUN_OPTIONS.speed.max);
-  if (speed === 1 || getTraits(system).usesContainers) return speed;
-  throw new UsageError(
-    `${nameOf('speed')}: clocks can run faster only in containers, and ${system.name} runs ${RUNTIME_PHRASES[system.cluster]}. Remove the option.`,
-  );
+  return checkSpeed(nameOf('speed'), speed, system);
 }
 
 /** @throws UsageError if an option is out of range, or the system cannot have it */

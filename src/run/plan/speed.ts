@@ -1,21 +1,34 @@
+import { checkCount } from '../../base/count.ts';
+import { UsageError } from '../../base/errors.ts';
+import { RUN_OPTIONS } from '../../contract/run-options.ts';
+import { getTraits, RUNTIME_PHRASES } from '../../contract/runtime.ts';
+import type { System } from '../../contract/system.ts';
 import type { Action, Scenario, Step } from '../../nemesis/scenario/scenario.ts';
-import type { RunConfig } from './config.ts';
 import { findTrueElectionMs } from './duration.ts';
 import { planPhases, shortestDurationMs } from './phases.ts';
 
 /** As for a store with quick elections: disks and links are no faster on a fast clock. */
 const MIN_OPERATION_TIMEOUT_MS = 1000;
 
+/** @throws UsageError if the speed is out of range, or the system's runtime has none */
+export function checkSpeed(option: string, speed: number, system: System): number {
+  checkCount(option, speed, 1, RUN_OPTIONS.speed.max);
+  if (speed === 1 || getTraits(system).usesContainers) return speed;
+  throw new UsageError(
+    `${option}: clocks can run faster only in containers, and ${system.name} runs ${RUNTIME_PHRASES[system.cluster]}. Remove the option.`,
+  );
+}
+
 /**
  * How long a client waits for an operation. By default, that is one election timeout, and so it
  * shrinks on a fast clock. Otherwise clients would sit out whole faults.
  */
-export function findClientTimeoutMs(config: RunConfig): number {
-  const { operationTimeoutMs, electionTimeoutMs } = config;
+export function findFastTimeoutMs(system: System): number {
+  const { operationTimeoutMs, electionTimeoutMs } = system;
   if (operationTimeoutMs !== electionTimeoutMs) return operationTimeoutMs;
   return Math.min(
     operationTimeoutMs,
-    Math.max(MIN_OPERATION_TIMEOUT_MS, findTrueElectionMs(config)),
+    Math.max(MIN_OPERATION_TIMEOUT_MS, findTrueElectionMs(system)),
   );
 }
 

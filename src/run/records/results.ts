@@ -285,6 +285,10 @@ export interface VerdictFile {
   readonly withoutServiceMs?: number;
   /** The real time that the run took, without the check. Null if the run was killed. */
   readonly wallDurationMs: number | null;
+  /** How many times as fast the clocks of the store ran. Missing at true speed. */
+  readonly speed?: number;
+  /** Why the run kept the true time, although it was planned with a speed. */
+  readonly speedObstacle?: string;
 }
 
 /**

@@ -24,6 +24,8 @@ export interface ShrunkFile {
   readonly isMinimal: boolean;
   /** How often it failed, if the same run does not always end in the same way. */
   readonly repeated?: { readonly failed: number; readonly runs: number };
+  /** For a run on a fast clock: whether one try at true speed failed too. Missing if none has told. */
+  readonly failsAtTrueSpeed?: boolean;
 }
 
 /** The simplest run, and what is known about it. */

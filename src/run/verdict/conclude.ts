@@ -50,7 +50,8 @@ export function conclude(records: RunRecords, options: HistoryCheckOptions = {})
   };
   const verdict = assembleVerdict(records, gathered, { ...judgement, ...named }, anomaly);
   const { config } = records.run;
-  if (verdict.verdict !== 'violation' || getTraits(config).isRepeatable) return verdict;
+  const hasFailed = verdict.verdict === 'violation' || verdict.findings?.[0]?.kind === 'fast clock';
+  if (!hasFailed || getTraits(config).isRepeatable) return verdict;
   const site = locateFailure(verdict, records.history, config);
   return {
     ...verdict,
@@ -108,6 +109,8 @@ function assembleVerdict(
     runId: run.runId,
     ...judgement,
     ...(judgement.verdict === 'error' && isMistake && { isMistake }),
+    ...(config.speed && { speed: config.speed }),
+    ...(config.speedObstacle && { speedObstacle: config.speedObstacle }),
     ending,
     operations: countsOf(history),
     rateShortfall: rateShortfall(history, phases, config),

@@ -119,6 +119,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
   const facts: RunFacts = {
     evidence: system.evidence,
     nodeNames: system.nodeNames,
+    speed: config.speed,
     ending,
     failure: end?.failure ?? refusal,
     phases,

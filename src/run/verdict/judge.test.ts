@@ -494,3 +494,29 @@ it('a request without a proven effect counts only if an ambush has struck its no
     'inconclusive',
   ]);
 });
+
+describe('on a fast clock', () => {
+  const end = { what: 'n1 gave up', hasExited: true, output: [] };
+  const dead = { node: 1, end, detail: 'n1 gave up' };
+  const serviceProblems = [{ of: 'writes', detail: 'n1 gave up' }] as const;
+
+  it.each<[string, Partial<RunFacts>]>([
+    ['no service', { serviceProblems }],
+    ['unexpected exit', { uncaught: [{ kind: 'unexpected exit', ...dead }] }],
+    ['failed restart', { failedRestarts: [{ kind: 'failed restart', ...dead }] }],
+  ])('%s is shown, and accuses nobody', (key, changes) => {
+    expect(judge(facts(changes)).verdict).toBe('violation');
+    const { sentence, findings, failure } = judge(facts({ ...changes, speed: 5 }));
+    expect(sentence).toMatch(/^inconclusive: at speed 5, .*n1 gave up/);
+    expect(findings).toEqual([{ kind: 'fast clock', key: `${key} on a fast clock` }]);
+    expect(failure?.name).toBeUndefined();
+  });
+
+  it('a wrong answer is a violation, and hides no outage', () => {
+    const wrongAnswers = [{ kind: 'wrong answer', detail: 'x' }] as const;
+    expect(judge(facts({ wrongAnswers, serviceProblems, speed: 5 }))).toMatchObject({
+      verdict: 'violation',
+      findings: [{ kind: 'wrong answer' }, { kind: 'fast clock' }],
+    });
+  });
+});

@@ -70,6 +70,8 @@ export interface RunFacts {
   readonly disturbedNodes?: readonly NodeFacts[];
   /** The error with which the harness or the cluster failed; null if none. */
   readonly failure: string | null;
+  /** How many times as fast the nodes' clocks ran. Default: 1 */
+  readonly speed?: number | undefined;
   readonly ending: Ending;
   readonly phases: readonly PhaseRecord[];
   /** Whether the workload has reads. */
@@ -113,6 +115,8 @@ const VIOLATION_CHECKS: readonly RunCheck[] = [
   findListedLines,
   findOutages,
 ];
+/** On a fast clock, the machine seems slow to a store. A correct one may then give up or stand still. */
+const TRUE_SPEED_CHECKS: readonly RunCheck[] = [findDeadNodes, findOutages];
 const ERROR_CHECKS: readonly RunCheck[] = [
   findHarnessFailure,
   compareChecks,
@@ -162,9 +166,12 @@ export function judge(all: RunFacts): Judgement {
   };
   const run = (checks: readonly RunCheck[]) => checks.flatMap((check) => check(facts));
   const violations = listViolations(all);
-  if (violations.length > 0) return because('violation', [...violations, ...compareChecks(facts)]);
+  const unconfirmed = listUnconfirmed(facts);
+  if (violations.length > 0)
+    return because('violation', [...violations, ...unconfirmed, ...compareChecks(facts)]);
   const errors = run(ERROR_CHECKS);
-  if (errors.length > 0) return because('error', errors);
+  if (errors.length > 0) return because('error', [...errors, ...unconfirmed]);
+  if (unconfirmed.length > 0) return because('inconclusive', unconfirmed);
   if (unfinished.length > 0) return because('inconclusive', unfinished);
   const { how, atNs, ofNs: plannedNs } = facts.ending;
   // One finding is enough for a run that ended early: everything else is missing because of that.
@@ -187,7 +194,17 @@ export function judge(all: RunFacts): Judgement {
 /** All that is wrong with the store in a run, the most serious first. */
 export function listViolations(all: RunFacts): readonly Finding[] {
   const facts = excuseRecovery(all);
-  return VIOLATION_CHECKS.flatMap((check) => check(facts));
+  const { speed = 1 } = facts;
+  return VIOLATION_CHECKS.filter(
+    (check) => speed === 1 || !TRUE_SPEED_CHECKS.includes(check),
+  ).flatMap((check) => check(facts));
+}
+
+/** What would be a violation at true speed, and is none on a fast clock. */
+function listUnconfirmed(facts: RunFacts): readonly Finding[] {
+  const { speed = 1 } = facts;
+  const found = speed === 1 ? [] : TRUE_SPEED_CHECKS.flatMap((check) => check(facts));
+  return found.map((finding) => ({ kind: 'fast clock', speed, finding }));
 }
 
 /**

@@ -1,12 +1,12 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { Skew } from '../../base/clock.ts';
 import { packageFolder } from '../../base/package-folder.ts';
-import { skewVariables } from './clocks.ts';
+import { skewVariables, speedVariables } from './clocks.ts';
 import { buildClocks, canRun, compileC } from './testing/build-clocks.ts';
 
 const hasCompiler = await canRun('gcc');
@@ -133,6 +133,36 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
     for (const line of lines) {
       const shownMs = line.split(' ').slice(1).map(Number);
       expect(Math.min(...shownMs), line).toBeGreaterThan(59_900);
+    }
+  });
+
+  async function setSpeed(speed: number, originMs: number): Promise<void> {
+    const reset = () => writeFileSync(join(folder, 'clock'), Buffer.alloc(4096));
+    reset();
+    onTestFinished(reset);
+    await run('/bin/true', [], speedVariables(speed, originMs));
+  }
+
+  // A deadline that ignores the speed is days away.
+  test('on a fast clock, waits follow the product of the speed and the rate', async () => {
+    await setSpeed(5, Date.now() - 86_400_000);
+    const program = await compileC('waits', folder);
+    await checkWaits(program, 40);
+    await setClocks({ rate: 0.5, offsetMs: -3000 });
+    await checkWaits(program, 80);
+  });
+
+  test('each program finds the fast clock counted from its origin, also after a skew', async () => {
+    const originMs = Date.now() - 3_600_000;
+    await setSpeed(5, originMs);
+    const readSharedMs = () => originMs + 5 * (Date.now() - originMs);
+    for (const offsetMs of [0, -7_200_000, 0]) {
+      const beforeMs = readSharedMs();
+      await setClocks({ rate: 100 });
+      await setClocks({ rate: 1, offsetMs });
+      const shownMs = Number(await run('date', ['+%s%3N'])) - offsetMs;
+      expect(shownMs).toBeGreaterThanOrEqual(beforeMs);
+      expect(shownMs).toBeLessThanOrEqual(readSharedMs() + 5);
     }
   });
 

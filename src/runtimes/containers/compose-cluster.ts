@@ -45,7 +45,7 @@ import { ToxiproxyWatch } from './network/toxiproxy-watch.ts';
 import { NodeProcesses } from './node-processes.ts';
 import { Obstacles } from './project/obstacles.ts';
 import { Restarts } from './restarts.ts';
-import { saveNodes } from './save-nodes.ts';
+import { retimeTrace, saveNodes } from './save-nodes.ts';
 import {
   type ClusterParts,
   findAddress,
@@ -466,6 +466,11 @@ export class ComposeCluster implements Cluster {
     if (!this.#hasContainers) return;
     try {
       await saveNodes(layout, this.#nodesFolder, containers.mask, this.#onMaskedLine);
+      const clocks = this.#running?.clocks;
+      if (!clocks || this.speed === 1) return;
+      for (const node of this.nodes) {
+        await retimeTrace(join(this.#nodesFolder, `${node}.jsonl`), (ms) => clocks.toTrueMs(ms));
+      }
     } finally {
       this.#outside = (await this.#border?.listConnections()) ?? this.#outside;
       this.#border = null;

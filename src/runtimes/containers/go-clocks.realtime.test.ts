@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { Skew } from '../../base/clock.ts';
-import { explainUnusedClocks, skewVariables } from './clocks.ts';
+import { explainUnusedClocks, skewVariables, speedVariables } from './clocks.ts';
 import { buildClocks, buildGoProgram, canRun, compileC } from './testing/build-clocks.ts';
 
 const hasCompilers = (await canRun('gcc')) && (await canRun('go', 'version'));
@@ -69,6 +69,11 @@ describe.skipIf(!hasCompilers)('the clocks of Go programs', () => {
     await nextLine(sleeper);
     await setClocks({ rate: 10_000 });
     expect((await sleeper).exitCode).toBe(0);
+  });
+
+  test('its timers follow the speed of all services', async () => {
+    await execa('/bin/true', { env: { ...env, ...speedVariables(10_000, Date.now()) } });
+    expect((await launch(go, 'sleep', '1h')).exitCode).toBe(0);
   });
 
   test('on a slow clock, it sleeps longer', async () => {

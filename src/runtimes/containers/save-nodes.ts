@@ -1,12 +1,13 @@
 import { spawn } from 'node:child_process';
-import { createWriteStream } from 'node:fs';
-import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { createWriteStream, existsSync } from 'node:fs';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { constants, createGzip } from 'node:zlib';
 import { linkLog } from '../../base/link-log.ts';
 import { wantsNodeFiles } from '../../base/node-files.ts';
 import type { Mask } from '../../base/secrets.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import type { ClusterConfig, NodeId } from '../../contract/system.ts';
 import { CLOCK_FOLDER } from './clocks.ts';
 import { docker, tryDocker } from './engine/docker-cli.ts';
@@ -60,6 +61,16 @@ export async function saveNodes(
       await saveData(node, container, paths, folder);
     }),
   );
+}
+
+/** Gives the lines of a saved trace their true times, in place of those of a fast clock. */
+export async function retimeTrace(
+  file: string,
+  toTrueMs: (sharedMs: number) => number,
+): Promise<void> {
+  if (!existsSync(file)) return;
+  const retime = (ns: string) => `${Math.round(toTrueMs(Number(ns) / NS_PER_MS))}000000`;
+  await writeFile(file, (await readFile(file, 'utf8')).replaceAll(/(?<=^{"time":)\d+/gm, retime));
 }
 
 /** A container whose log is saved under the name of its service. */

@@ -50,11 +50,16 @@ export function describeSteps(incident: Incident, scenario: Scenario): readonly 
 }
 
 function describeStart({ run: { config } }: Incident): readonly string[] {
-  const { nodes, system, concurrency, rate, keys, workload, cluster } = config;
+  const { nodes, system, concurrency, rate, keys, workload, cluster, speed } = config;
   const names = nodes.map((node) => nodeName(node, system.nodeNames));
   const work = workloads.find(({ name }) => name === workload)?.describe ?? workload;
   return [
     `${cluster === 'kubernetes' ? 'connected to' : 'started'} ${countNoun(nodes.length, 'node')}: ${joinWords(names, 'and')}`,
+    ...(speed
+      ? [
+          `ran all clocks and timers of the store ${speed} times as fast, from its start. The times here are true, and those that it prints are not`,
+        ]
+      : []),
     `started ${countNoun(concurrency, 'client')}, with up to ${countNoun(rate, 'operation')} per second in total, on ${countNoun(keys, 'key')} at a time. Their workload: ${work}`,
   ];
 }

@@ -1,6 +1,6 @@
 /** Reads from the records of a run which faults really happened. Its stored scenario is only the plan. */
-import { NS_PER_MS } from '../../../base/time.ts';
 
+import { NS_PER_MS } from '../../../base/time.ts';
 import type { NodeId } from '../../../contract/system.ts';
 import { type FaultRecord, findInterruption } from '../../../nemesis/fault-record.ts';
 import { type Body, getFaultType, isStop } from '../../../nemesis/faults/list.ts';
@@ -16,6 +16,7 @@ import {
 import { getTarget } from '../../../nemesis/targets/fault-aim.ts';
 import type { Target } from '../../../nemesis/targets/target.ts';
 import type { RunConfig } from '../../plan/config.ts';
+import { findTrueElectionMs } from '../../plan/duration.ts';
 import type { VerdictFile } from '../../records/results.ts';
 
 /** What the folder of a run says about its faults. */
@@ -114,7 +115,7 @@ function readFault(
     : { ...planned, ...(hasTarget && { target: aimAt(nodes) }) };
   // A run may end at its failure. Another one needs some time to spare, as its elections differ.
   const endNs =
-    healingNs > untilNs ? untilNs + run.config.electionTimeoutMs * NS_PER_MS : healingNs;
+    healingNs > untilNs ? untilNs + findTrueElectionMs(run.config) * NS_PER_MS : healingNs;
   return {
     fault: fault as Body,
     nodes: isolates ? withoutMajority : nodes,
@@ -153,7 +154,7 @@ function readStrikes(
       startMs: trapNs / NS_PER_MS,
       endMs: startNs / NS_PER_MS,
       injectionMs: 0,
-      healingMs: run.config.electionTimeoutMs,
+      healingMs: findTrueElectionMs(run.config),
     };
     const plain = dropPoint({ ...strike, nodes });
     // A node has one trap, and the one for its recovery must be set before it starts.

@@ -1,10 +1,12 @@
 /** Turns faults that were played into a scenario that plays them again. */
+
 import { listReplicas } from '../../../base/roles.ts';
 import type { NodeId } from '../../../contract/system.ts';
 import { type Body, getFaultType, isStop } from '../../../nemesis/faults/list.ts';
 import { faultActions, type Scenario, type Step } from '../../../nemesis/scenario/scenario.ts';
 import { TARGET_FIELDS } from '../../../nemesis/targets/fault-aim.ts';
 import type { Target } from '../../../nemesis/targets/target.ts';
+import { findTrueElectionMs } from '../../plan/duration.ts';
 import { planPhases, shortestDurationMs } from '../../plan/phases.ts';
 import { type PlayedFault, type RecordedRun, USUAL_CLIENTS } from './played.ts';
 
@@ -59,7 +61,7 @@ export function replayInRounds(
 }
 
 function findRestMs({ config }: RecordedRun): number {
-  return Math.max(MIN_REST_MS, REST_ELECTIONS * config.electionTimeoutMs);
+  return Math.max(MIN_REST_MS, REST_ELECTIONS * findTrueElectionMs(config));
 }
 
 /** When all nodes are back. */

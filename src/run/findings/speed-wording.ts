@@ -1,0 +1,25 @@
+import type { VerdictFile } from '../records/results.ts';
+
+/** What the speed of a run means for its verdict, as sentences. Null if it was planned in true time. */
+export function describeSpeed({
+  speed,
+  speedObstacle,
+  verdict,
+  findings = [],
+}: VerdictFile): string | null {
+  if (speedObstacle !== undefined) return `The run kept the true time, because ${speedObstacle}.`;
+  if (speed === undefined) return null;
+  const fact = `All clocks of the store ran ${speed} times as fast.`;
+  if (verdict === 'violation') {
+    return `${fact} Clients kept the true time, so their leases and sessions ended early.`;
+  }
+  return findings.some(({ kind }) => kind === 'fast clock')
+    ? `${fact} To the store, that is a slow machine, so an outage or an exit counts only at true speed.`
+    : fact;
+}
+
+/** What shrinking has found out about a failure on a fast clock, as a sentence. */
+export function describeTrueSpeedTry(hasFailed: boolean | undefined): string {
+  if (hasFailed === undefined) return 'Whether it fails at true speed is not known.';
+  return hasFailed ? 'It has also failed at true speed.' : 'One run at true speed has passed.';
+}
