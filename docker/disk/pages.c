@@ -6,6 +6,8 @@
  *   tear SEED      writes a part of each file and commits. Prints KEPT UNSYNCED PATH for each, with tabs between them
  *   drop INODE     does what a failed sync does: the pages stay in the cache and count as written, but the disk lacks them
  *   restore INODE  undoes that. Nobody may write to the file meanwhile
+ *
+ * With the variable SPEED, the turns of `age` come so many times as often.
  */
 #include <fts.h>
 #include <stdio.h>
@@ -16,12 +18,12 @@
 /* The default of vm.dirty_expire_centisecs. */
 #define EXPIRE_S 30
 
-static long number, now;
+static long number, now, turn_s = EXPIRE_S;
 
 /* A file's turns count from its creation, so a new one stays unwritten for as long as on a default Linux. */
 static int is_due(const struct statx *facts) {
   long born = facts->stx_btime.tv_sec;
-  return (now - born) / EXPIRE_S != (number - born) / EXPIRE_S;
+  return (now - born) / turn_s != (number - born) / turn_s;
 }
 
 /* `age` has long written the others. */
@@ -103,6 +105,7 @@ int main(int count, char **words) {
   const char *command = words[3];
   number = atol(words[4]);
   now = time(0);
+  if (getenv("SPEED")) turn_s = EXPIRE_S / atol(getenv("SPEED")) ?: 1;
   if (!strcmp(command, "age")) {
     visit_files(is_due, age);
     printf("%ld\n", now);

@@ -42,7 +42,7 @@ export function retimeScenario(scenario: Scenario, speed: number | undefined): S
   const factor = run.speed / speed;
   const scale = (ms: number | undefined) => ms && Math.ceil(ms * factor);
   const retimeAction = (action: Action): Action => {
-    if (action.type === 'repeat') return { ...action, steps: action.steps.map(retimeStep) };
+    if ('steps' in action) return { ...action, steps: action.steps.map(retimeStep) };
     return action.type === 'fault' ? { ...action, forMs: scale(action.forMs) } : action;
   };
   const retimeStep = (step: Step): Step => ({

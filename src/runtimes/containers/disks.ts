@@ -91,6 +91,7 @@ export class Disks {
   #options: DiskOptions | null = null;
   /** The last change. After one has failed, nobody knows what the disks hold, so all later ones fail too. */
   #turn: Promise<unknown> = Promise.resolve();
+  #speed = 1;
   #timer: NodeJS.Timeout | undefined;
 
   private constructor(shell: RemoteShell, disks: readonly Disk[]) {
@@ -149,8 +150,13 @@ export class Disks {
     );
   }
 
-  /** Makes everything durable that was written so far. From then on, the disks are written as by a default Linux. */
-  async sync(): Promise<void> {
+  /**
+   * Makes everything durable that was written so far. From then on, the disks are written as by a default Linux.
+   *
+   * @param speed of the nodes' clocks, by which a store would wait for that
+   */
+  async sync(speed = 1): Promise<void> {
+    this.#speed = speed;
     for (const { device } of this.#disks) await this.#shell.run(`sync --file-system /mnt${device}`);
     for (const { node } of this.#disks) this.#flushes.set(node, await this.#readFlushes(node));
     this.#syncedAt = (await this.#shell.run('date +%s.%N')).trim();
@@ -244,7 +250,8 @@ export class Disks {
     for (const disk of this.#disks) {
       disk.agedAtS = Number(await this.#runPages(disk, 'age', disk.agedAtS));
       // A commit is noticed up to a tick late.
-      if ((await this.#measureJournalAgeMs(disk)) < COMMIT_MS - WRITE_BACK_TICK_MS) continue;
+      if ((await this.#measureJournalAgeMs(disk)) < COMMIT_MS / this.#speed - WRITE_BACK_TICK_MS)
+        continue;
       await this.#withOwnFlushes(disk.node, () => this.#runPages(disk, 'commit'));
     }
   }
@@ -289,7 +296,9 @@ export class Disks {
     command: 'age' | 'commit' | 'tear' | 'drop' | 'restore',
     number = 0,
   ): Promise<string> {
-    return this.#shell.run(`pages ${image} /mnt${device} ${command} ${number}`);
+    return this.#shell.run(
+      `SPEED=${this.#speed} pages ${image} /mnt${device} ${command} ${number}`,
+    );
   }
 
   #inTurn<T>(change: () => Promise<T>): Promise<T> {

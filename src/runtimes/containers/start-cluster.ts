@@ -167,7 +167,7 @@ export async function startCluster(
   await docker(['update', '--restart', 'no', ...nodes]);
   // Entrypoints rarely sync the files that they create. On a real machine, these have long reached
   // the disk.
-  await disks?.sync();
+  await disks?.sync(layout.speed);
   portWatch.onStarted();
   return {
     ...network,
