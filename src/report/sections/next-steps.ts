@@ -81,6 +81,8 @@ export function suggestNextStep(verdict: VerdictFile): string | null {
     case 'violation':
       return null;
     case 'inconclusive':
+      if (verdict.findings?.[0]?.kind === 'fast clock')
+        return 'Try it at true speed: run the scenario.json next to this page with --scenario and --speed 1.';
       if (verdict.ending.how !== 'complete') return 'Let the run finish.';
       if (verdict.invariants?.doubt) return `${adviseOnDoubt(verdict.invariants.doubt)}.`;
       if (verdict.check?.exhausted) return 'Give the check more time and memory.';

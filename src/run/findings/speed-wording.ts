@@ -11,7 +11,7 @@ export function describeSpeed({
   if (speed === undefined) return null;
   const fact = `All clocks of the store ran ${speed} times as fast.`;
   if (verdict === 'violation') {
-    return `${fact} Clients kept the true time, so their leases and sessions ended early.`;
+    return `${fact} Clients kept the true time, so any lease or session of theirs was shorter.`;
   }
   return findings.some(({ kind }) => kind === 'fast clock')
     ? `${fact} To the store, that is a slow machine, so an outage or an exit counts only at true speed.`
