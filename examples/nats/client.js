@@ -3,7 +3,9 @@ import { createConnection } from 'node:net';
 import { createInterface } from 'node:readline';
 
 const NO_MESSAGE = 10037;
-const CONTROL_TIMEOUT_MS = 1500;
+const ORDER_TIMEOUT_MS = 1500;
+/** Faults wait for `leads`, and a server that is cut off does not answer. */
+const QUESTION_TIMEOUT_MS = 300;
 
 /** Each key is a subject of one stream, and its value is the last message. */
 export async function connect(address) {
@@ -35,7 +37,7 @@ export async function lead(address) {
 /** A stream without a leader does not answer. */
 async function askStream(address, action, body) {
   const { request, close } = await open(address);
-  const timer = setTimeout(close, CONTROL_TIMEOUT_MS);
+  const timer = setTimeout(close, action === 'INFO' ? QUESTION_TIMEOUT_MS : ORDER_TIMEOUT_MS);
   try {
     return await request(`$JS.API.STREAM.${action}.store`, body);
   } finally {

@@ -58,7 +58,6 @@ async function openSession(address) {
   await once(socket, 'connect');
   const frames = readFrames(socket.on('error', () => {}));
   async function exchange(...fields) {
-    if (socket.destroyed) throw refusal('connection closed');
     const body = encode(fields);
     socket.write(encode([body.length, body]));
     const { value, done } = await frames.next();

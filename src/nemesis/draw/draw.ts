@@ -12,6 +12,7 @@ import {
   listDrawnNodes,
   placeGroups,
 } from './fault-group.ts';
+import { MAX_HURRY } from './hurried/hurried-outages.ts';
 import { prefixIds } from './hurried/script.ts';
 import { aimAtMoments } from './moments.ts';
 import type { DrawOptions } from './options.ts';
@@ -26,9 +27,7 @@ import { leastMs, type Slot, type Span, type Timing, timingFor } from './timing.
  */
 const JITTER_PERCENT = 30;
 const MOVED_SKEW_PERCENT = 70;
-const SPARED_PERCENT = 60;
-/** No store gets through a hurried schedule more than so many times as quickly as it was planned. */
-const MAX_HURRY = 5;
+const SPARED_PERCENT = 70;
 
 type Placed = Body & Pick<Fault, 'atMs' | 'forMs' | 'until'>;
 

@@ -10,11 +10,6 @@ export interface DrawOptions extends DrawContext {
   readonly faultPhaseMs: number;
   /** Default: calm. */
   readonly pace?: Pace;
-  /**
-   * Whether most outages end with the store's reaction, and the next one begins when it serves again.
-   * Then there are more faults than the phase has time for, unless the store is very quick.
-   */
-  readonly isHurried?: boolean;
   /** What clients do between sequences, and what a sequence may change. Default: nothing. */
   readonly clients?: {
     readonly usual: Omit<ClientsAction, 'type'>;

@@ -26,7 +26,6 @@ const FAR_SIDE_PERCENT = 60;
 /** The part of a run for which leader transfers and changes of members are drawn. */
 interface OrdersPhase extends Phase, DrawContext {
   readonly kinds: readonly FaultKind[];
-  readonly isHurried?: boolean;
 }
 
 /**

@@ -15,7 +15,7 @@ import {
   type Phase,
   placeGroups,
 } from './fault-group.ts';
-import { drawHurriedOutage, endAtReaction } from './hurried/hurried-outage.ts';
+import { drawHurriedOutages } from './hurried/hurried-outages.ts';
 import type { DrawOptions } from './options.ts';
 import { drawShape, isDense, restartsAtOnce } from './shapes.ts';
 import { averageMs, type Slot, type Span, type Timing } from './timing.ts';
@@ -57,11 +57,8 @@ export function drawOutages(
   ].map((group) =>
     isDense(options) || options.isHurried ? { ...group, maxMs: group.minMs } : group,
   );
-  if (options.isHurried) {
-    const outages = groups.map((group) => endAtReaction(random, group));
-    fill(outages, phase, () => drawHurriedOutage(random, options, sources));
-    return placeGroups(random, outages, phase);
-  }
+  if (options.isHurried)
+    return placeGroups(random, drawHurriedOutages(random, phase, sources, groups), phase);
   // Real nodes may be so slow that the run ends before its last outages.
   const kept = restartsAtOnce(options) ? 0 : groups.length;
   let turn = 0;

@@ -180,6 +180,11 @@ export interface DrawContext {
   readonly system?: SystemTraits;
   /** Whether the user allows power cuts. */
   readonly mayCutPower?: boolean;
+  /**
+   * Whether most outages end with the store's reaction, and the next one begins when it serves again.
+   * Then there are more faults than the phase has time for, unless the store is very quick.
+   */
+  readonly isHurried?: boolean;
   /** The kind that is drawn. */
   readonly kind?: string;
 }

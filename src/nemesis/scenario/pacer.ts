@@ -66,7 +66,7 @@ export class Pacer {
         continue;
       }
       if (cue.outage !== null) await this.#waitForStore(cue, last);
-      if (cue.slackMs < Infinity && (this.#isOver || this.#delayMs > cue.slackMs)) continue;
+      if (this.#isTooLate(cue)) continue;
       if (cue.outage === null) this.#beginInTurn(cue.step);
       else last = this.#beginOutage(cue);
     }
@@ -95,6 +95,12 @@ export class Pacer {
     const untilMs = Math.min(this.#nowMs + MAX_WAIT_MS, cue.atMs + cue.maxDelayMs);
     await this.#poll(isReady, () => untilMs);
     this.#delayFrom(cue.atMs, cue);
+  }
+
+  /** A sequence takes an unknown time, so it also gives way to a fault that is in danger. */
+  #isTooLate({ step, slackMs, maxDelayMs }: Beginning): boolean {
+    if (step.action?.type === 'sequence' && this.#delayMs >= maxDelayMs) return true;
+    return slackMs < Infinity && (this.#isOver || this.#delayMs > slackMs);
   }
 
   #beginOutage(cue: Beginning): Outage {
@@ -144,7 +150,7 @@ export class Pacer {
   get #isDisturbed(): boolean {
     const { cluster, changes, faults } = this.#round;
     const isAway = (node: NodeId) => changes.isDown(node) || changes.isRestarting(node);
-    return faults.isInjecting || cluster.nodes.some(isAway);
+    return faults.isInOwnFault || cluster.nodes.some(isAway);
   }
 
   #delayFrom(plannedMs: number, { maxDelayMs }: Beginning): void {

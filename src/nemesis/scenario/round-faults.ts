@@ -44,8 +44,9 @@ export class RoundFaults {
     return outages.filter(({ record }) => record === null);
   }
 
-  get isInjecting(): boolean {
-    return this.#injecting.size > 0;
+  /** Whether the store is working on a fault of its client. */
+  get isInOwnFault(): boolean {
+    return [...this.#injecting].some(({ fault }) => fault.kind === 'own');
   }
 
   /** Lets the fault of an action end as soon as its effect shows, even if it has not begun yet. */

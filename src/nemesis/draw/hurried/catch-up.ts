@@ -9,27 +9,17 @@ import type { DrawOptions } from '../options.ts';
 import { Script } from './script.ts';
 
 /** What can happen to a node that catches up. Teaching takes most luck, so it gets most turns. */
-const TRIALS = [
-  'stop',
-  'stop',
-  'lose source',
-  'lose source',
-  'vote',
-  'teach',
-  'teach',
-  'teach',
-  'teach',
-] as const;
+const TRIALS = ['stop', 'stop', 'lose source', 'vote', 'teach', 'teach', 'teach', 'teach'] as const;
 /** How often the trial waits until the node has caught up. Otherwise it comes meanwhile. */
 const AFTER_PERCENT = 50;
 /** The election timeouts from the node's return, or from its first answer, to the trial. */
 const DELAYS = [0, 0.05, 0.1, 0.2, 0.5];
 /** How often clients only write while the node is away, and only read from then on. */
-const QUIET_PERCENT = 60;
+const QUIET_PERCENT = 75;
 /** How often a node is away for so many writes that it needs a snapshot. */
-const SNAPSHOT_PERCENT = 25;
+const SNAPSHOT_PERCENT = 30;
 /** A tenth more than the limits of stock configurations. The long ones take much of a run. */
-const SNAPSHOT_WRITES = [1100, 1100, 1100, 1100, 5500, 5500, 11_000];
+const SNAPSHOT_WRITES = [1100, 1100, 1100, 1100, 1100, 5500, 5500, 11_000];
 /** An absence ends even if the store takes fewer writes than one in this time. */
 const SLOWEST_WRITE_MS = 10;
 const FAILOVER_ELECTIONS = 6;
@@ -40,22 +30,23 @@ const FAILOVER_ELECTIONS = 6;
  * has to teach nodes that are further behind. Null if the kinds or the nodes do not allow that.
  *
  * @param options with the replicas as its nodes
+ * @param mayBeLong whether the node may be away until it needs a snapshot
  */
 export function drawCatchUp(
   random: Random,
   options: DrawOptions,
   sources: readonly FaultSource[],
+  mayBeLong = true,
 ): FaultGroup | null {
   const isPossible = options.nodes.length > 2 && listAbsences(options).length > 0;
-  return isPossible ? new CatchUp(random, options, sources).draw() : null;
+  return isPossible ? new CatchUp(random, options, sources).draw(mayBeLong) : null;
 }
 
 /** The kinds that keep a node away for as long as they last. A partition costs least time. */
 function listAbsences({ kinds }: DrawOptions): readonly FaultKind[] {
-  return [
-    ...pickKinds(kinds, 'partition', 'crash', 'power-cut', 'pause'),
-    ...pickKinds(kinds, 'partition'),
-  ];
+  return ['partition', 'partition', 'partition', 'pause', 'crash', 'power-cut'].filter((kind) =>
+    kinds.includes(kind),
+  );
 }
 
 /** One such sequence, while it is drawn. */
@@ -84,12 +75,12 @@ class CatchUp {
     this.#isQuiet = options.clients?.mayChangeMix === true && random.chance(QUIET_PERCENT);
   }
 
-  draw(): FaultGroup {
+  draw(mayBeLong: boolean): FaultGroup {
     const trial = this.#random.pick(TRIALS);
     if (this.#isQuiet) this.#script.steer('trickle');
     if (trial === 'teach') this.#teach();
     else {
-      this.#fallBehind();
+      this.#fallBehind(mayBeLong && this.#random.chance(SNAPSHOT_PERCENT));
       this.#waitForMoment(this.#random.chance(AFTER_PERCENT));
       if (trial === 'vote') this.#script.begin(this.#drawAbsence(aimAt(this.#laggards)));
       else this.#stop(trial === 'stop' ? { node: this.#pupil } : this.#source);
@@ -114,10 +105,10 @@ class CatchUp {
     this.#waitForService(this.#random.pick(this.#laggards));
   }
 
-  #fallBehind(): void {
+  #fallBehind(needsSnapshot: boolean): void {
     const { system, electionTimeoutMs } = this.#options;
     const absence = this.#drawAbsence({ node: this.#pupil });
-    if (!this.#random.chance(SNAPSHOT_PERCENT)) {
+    if (!needsSnapshot) {
       this.#script.play(absence, FAILOVER_ELECTIONS, 'reaction');
       return;
     }
@@ -136,6 +127,7 @@ class CatchUp {
   /** Gives clients the time to see what is left. */
   #waitForService(node: NodeId): void {
     this.#waitForAnswer(node);
+    if (this.#isQuiet) this.#script.steer('audit');
     this.#script.wait(0.5);
   }
 

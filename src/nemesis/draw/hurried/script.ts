@@ -15,11 +15,13 @@ const LOADS = {
   usual: {},
   /** Few clients reach this rate, so each works without a pause. */
   burst: { rate: 1000 },
-  flood: { rate: 1000, readers: 0, writers: 100 },
+  flood: { scouts: 0, rate: 1000, readers: 0, writers: 100 },
   /** So few writes that a node which misses them catches up from the log. */
-  trickle: { rate: 50, readers: 0, writers: 100 },
+  trickle: { scouts: 0, rate: 100, readers: 0, writers: 100 },
   /** Nothing overwrites what a node has lost, or makes it sync. */
-  reads: { rate: 50, readers: 100, writers: 0 },
+  reads: { scouts: 0, rate: 50, readers: 100, writers: 0 },
+  /** Reads all keys in use within a moment. */
+  audit: { scouts: 0, rate: 400, readers: 100, writers: 0 },
   idle: { rate: 0 },
 } as const satisfies Record<string, Omit<ClientsAction, 'type'>>;
 

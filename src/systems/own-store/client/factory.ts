@@ -168,6 +168,7 @@ export class UserClientFactory implements ClientFactory {
     if (connectCluster !== undefined && (pinnedTo === undefined || connect === undefined)) {
       return this.#findHost(addresses, onRequest, access).session(timeoutMs);
     }
+    const { connectMs, operationMs } = this.#store.timeouts;
     const session = new ClientSession({
       client: this.#client,
       addresses: addresses.map((address, i) =>
@@ -177,7 +178,8 @@ export class UserClientFactory implements ClientFactory {
       home: pinnedTo ?? home,
       isPinned: pinnedTo !== undefined,
       timeoutMs,
-      connectMs: this.#store.timeouts.connectMs,
+      // By default both are the same, and so they shrink together on a fast clock.
+      connectMs: connectMs === operationMs ? Math.min(connectMs, timeoutMs) : connectMs,
       onRequest,
     });
     this.#sessions.push(session);

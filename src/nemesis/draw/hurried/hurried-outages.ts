@@ -1,9 +1,10 @@
 import type { Random } from '../../../base/random.ts';
 import { listReplicas } from '../../../base/roles.ts';
 import { aimByNumber } from '../aim-by-number.ts';
-import type { FaultGroup, FaultSource } from '../fault-group.ts';
+import { type FaultGroup, type FaultSource, fill, type Phase } from '../fault-group.ts';
 import type { DrawOptions } from '../options.ts';
 import { drawAnyShape } from '../shapes.ts';
+import { leastMs } from '../timing.ts';
 import { drawCatchUp } from './catch-up.ts';
 import { Script } from './script.ts';
 
@@ -23,9 +24,37 @@ const SEQUENCES: readonly (readonly [Sequence, number])[] = [
 ];
 /** The other faults last their whole time, for what a store does only after a while. */
 const REACTION_PERCENT = 85;
+/** The first fault of each kind is planned within this share of the time, so the store may be a little late. */
+const FIRSTS_SHARE = 0.75;
+/** No store gets through a hurried schedule more than so many times as quickly as it was planned. */
+export const MAX_HURRY = 5;
 
-/** Draws the next outage of a hurried schedule. */
-export function drawHurriedOutage(
+/**
+ * Draws the outages of a hurried schedule, in their order.
+ *
+ * @param firsts must fit into the run. They take much of a slow store's time, so sequences come between
+ * them as far as there is room
+ */
+export function drawHurriedOutages(
+  random: Random,
+  all: DrawOptions & Phase,
+  sources: readonly FaultSource[],
+  firsts: readonly FaultGroup[],
+): readonly FaultGroup[] {
+  const options = { ...all, nodes: listReplicas(all.system ?? {}, all.nodes) };
+  const outages = firsts.map((single) => endAtReaction(random, single));
+  for (let at = 2; at < outages.length; at += 2) {
+    const sequence = drawCatchUp(random, options, sources, false);
+    if (sequence === null) break;
+    if (leastMs([...outages, sequence], all.timing) > (FIRSTS_SHARE * all.faultPhaseMs) / MAX_HURRY)
+      break;
+    outages.splice(at, 0, sequence);
+  }
+  fill(outages, all, () => drawOutage(random, options, sources));
+  return outages;
+}
+
+function drawOutage(
   random: Random,
   options: DrawOptions,
   sources: readonly FaultSource[],
@@ -36,15 +65,11 @@ export function drawHurriedOutage(
       lot -= percent;
       return lot < 0;
     }) ?? [];
-  const nodes = listReplicas(options.system ?? {}, options.nodes);
-  return (
-    draw?.(random, { ...options, nodes }, sources) ??
-    endAtReaction(random, drawSingle(random, sources))
-  );
+  return draw?.(random, options, sources) ?? endAtReaction(random, drawSingle(random, sources));
 }
 
 /** Mostly lets a single fault end as soon as the store has reacted. */
-export function endAtReaction(random: Random, single: FaultGroup): FaultGroup {
+function endAtReaction(random: Random, single: FaultGroup): FaultGroup {
   if (!random.chance(REACTION_PERCENT)) return single;
   return { ...single, parts: [{ ...single.parts[0], until: 'reaction' }] };
 }
