@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { scenarioFile, toScenario } from '../../../nemesis/scenario/file-schema.ts';
 import { makeRecordedRun } from '../../testing/recorded-run.ts';
 import { listPlayed } from './played.ts';
+import { listSuspects } from './suspects.ts';
 
 test('what a sequence tells the clients holds for its own faults, and ends with it', () => {
   const body = { kind: 'crash', target: { node: 1 } } as const;
@@ -22,4 +23,20 @@ test('what a sequence tells the clients holds for its own faults, and ends with 
     [3, 1],
     [1, 1],
   ]);
+});
+
+test("the first suspect is the whole sequence of the guilty node's last stop", () => {
+  const crash = (node: number) => [{ kind: 'crash', target: { node } }, [node]] as const;
+  const run = makeRecordedRun([...crash(3), 1, 2], [...crash(1), 10, 15], [...crash(2), 11, 12]);
+  const [first = {}, ...steps] = run.scenario.steps;
+  const scenario = {
+    ...run.scenario,
+    steps: [first, { action: { type: 'sequence', steps } } as const],
+  };
+  const [likeliest] = listSuspects(listPlayed({ ...run, scenario }), {
+    nodes: [1],
+    sinceNs: 11e9,
+    atNs: 16e9,
+  });
+  expect(likeliest?.map(({ nodes }) => nodes)).toEqual([[1], [2]]);
 });

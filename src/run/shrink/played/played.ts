@@ -42,6 +42,8 @@ export interface PlayedFault {
   readonly healingMs: number;
   /** Set if an ambush struck its node while it was being injected: how often nodes came to that point. */
   readonly interruption?: { readonly calls: number };
+  /** The step with the sequence that it was part of. */
+  readonly sequence?: Step | undefined;
   /** What clients did during a stop and after it, if the scenario has steered them. */
   readonly clients?: Clients;
 }
@@ -65,6 +67,11 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
   const byId = new Map(
     steps.flatMap((step) => (step.action?.type === 'fault' ? [[step.action.id, step]] : [])),
   );
+  const sequences = new Map(
+    scenario.steps
+      .filter(({ action }) => action?.type === 'sequence')
+      .flatMap((outer) => withRepeated([outer]).map((step) => [step, outer])),
+  );
   const strikes = verdict.faults.flatMap(({ strikes = [] }) => strikes);
   const played = verdict.faults.flatMap((record): PlayedFault | readonly PlayedFault[] => {
     const { id, kind, startNs, hadEffect, leaderChangeRequired } = record;
@@ -80,7 +87,11 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
     const planned = step?.action?.type === 'fault' ? step.action.fault : findMinority(record, run);
     if (planned === null) return [];
     const clients = step && isStop(record) && { clients: findClients(step, scenario.steps) };
-    const one = { ...readFault(record, planned, run, untilNs), ...clients };
+    const one = {
+      ...readFault(record, planned, run, untilNs),
+      ...clients,
+      sequence: step && sequences.get(step),
+    };
     if (interruption === undefined) return one;
     const calls = verdict.crashPoints?.[interruption.point]?.calls ?? 0;
     const armedMs = interruption.startNs / NS_PER_MS - TRAP_LEAD_MS + ARMING_MS;

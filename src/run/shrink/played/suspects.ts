@@ -11,7 +11,7 @@ export type Suspects = readonly PlayedFault[];
 const FEW = 3;
 
 /**
- * The likely causes of a failure first: the guilty node's last stops, then the faults from the lost write
+ * The likely causes of a failure first: the guilty node's last stops with their sequences, then the faults from the lost write
  * on, then ever longer windows up to all of them. The list may have duplicates.
  *
  * @param played the faults before that failure
@@ -57,7 +57,15 @@ export function listSuspects(
   for (let size = FEW; size < 2 * played.length; size *= 2) {
     windows.push(played.filter(isLate).slice(0, size), own.slice(-size), played.slice(-size));
   }
-  const all = [...likely.map((some) => keepLikeliest(some, FEW)), ...last, ...windows];
+  const sequences = [listStops(own).at(-1), listStops(own).find(isLate)].map((stop) =>
+    played.filter(({ sequence }) => sequence !== undefined && sequence === stop?.sequence),
+  );
+  const all = [
+    ...sequences,
+    ...likely.map((some) => keepLikeliest(some, FEW)),
+    ...last,
+    ...windows,
+  ];
   return [...all.filter(({ length }) => length > 0), played, []];
 }
 
