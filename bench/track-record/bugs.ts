@@ -141,6 +141,17 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
     night: { system: ZOOKEEPER, version: '3.9.3', signs: /^not linearizable/ },
   },
   {
+    id: 'ZOOKEEPER-2354',
+    url: 'https://github.com/apache/zookeeper/pull/1109',
+    what: 'a server that goes down while it catches up with a new epoch cannot start again',
+    optionsOf: () => releaseOf(ZOOKEEPER)('3.9.6'),
+    scenario: `${ZOOKEEPER}/2354-failed-restart.yaml`,
+    controlScenario: `${ZOOKEEPER}/2354-earlier-cut.yaml`,
+    brokenRelease: '3.9.6',
+    fixedRelease: '3.9.6 with an earlier cut',
+    night: { system: ZOOKEEPER, version: '3.9.6', signs: /^failed restart/ },
+  },
+  {
     id: 'nats#6459',
     url: 'https://github.com/nats-io/nats-server/pull/6459',
     what: 'a replica that is shut down while it catches up differs from the others',

@@ -1,0 +1,12 @@
+# yaml-language-server: $schema=../../scenarios/scenario.schema.json
+name: zookeeper-2354-control
+about: The faults of 2354-failed-restart.yaml, but the server loses power before it gets the data. It starts again.
+run: { duration: 45s, concurrency: 6, rate: 50, keys: 5, settings: { version: 3.9.6 } }
+steps:
+  # zk1 misses an election, and some writes after it.
+  - steps:
+      - partition: zk1
+      - wait: 6s
+      - steps: [{ crash: zk2, for: 1s }]
+      - { wait-until: a write succeeds, limit: 20s, wait: 1s }
+      - { ambush: { target: zk1, point: 'sync:version-#/acceptedEpoch.tmp', how: power-cut }, for: 20s, until: reaction }
