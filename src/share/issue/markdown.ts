@@ -14,8 +14,13 @@ export function prose(text: string): string {
   return toOneLine(text, MAX_TEXT_LENGTH)
     .trim()
     .split(/ +/)
-    .map((word) => (PLAIN_WORD.test(word) && !SPECIAL_WORD.test(word) ? word : code(word)))
+    .map((word) => (PLAIN_WORD.test(word) && !SPECIAL_WORD.test(word) ? word : quote(word)))
     .join(' ');
+}
+
+/** The full stop of a sentence is no part of its last word. */
+function quote(word: string): string {
+  return /\w\.$/.test(word) ? `${code(word.slice(0, -1))}.` : code(word);
 }
 
 /** Code within a line. */
