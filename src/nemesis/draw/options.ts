@@ -7,6 +7,8 @@ import type { Pace } from './timing.ts';
 export interface DrawOptions extends DrawContext {
   /** The kinds of fault to draw. If there are none, the scenario has no steps. */
   readonly kinds: readonly FaultKind[];
+  /** Whether the seed has chosen them. A run may then pass although it had no time for one. */
+  readonly areKindsDrawn?: boolean;
   readonly faultPhaseMs: number;
   /** Default: calm. */
   readonly pace?: Pace;

@@ -179,6 +179,7 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
   const schedule = drawScenario(new Random(fixed.seed).fork('schedule'), {
     ...context,
     kinds: faults,
+    areKindsDrawn: fixed.faults === undefined,
     isDirected,
     isHurried: usesContainers,
     clients: { usual: clients, mayChangeRate: fixed.rate === undefined, mayChangeMix: hasKeys },

@@ -44,7 +44,7 @@ export function drawHurriedOutages(
   const options = { ...all, nodes: listReplicas(all.system ?? {}, all.nodes) };
   const outages = firsts.map((single) => endAtReaction(random, single));
   for (let at = 2; at < outages.length; at += 2) {
-    const sequence = drawCatchUp(random, options, sources, false);
+    const sequence = drawCatchUp(random, options, sources, all.areKindsDrawn === true);
     if (sequence === null) break;
     if (leastMs([...outages, sequence], all.timing) > (FIRSTS_SHARE * all.faultPhaseMs) / MAX_HURRY)
       break;
