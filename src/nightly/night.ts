@@ -2,7 +2,9 @@ import { join } from 'node:path';
 import { messageOf } from '../base/errors.ts';
 import { thisProcess } from '../base/process-identity.ts';
 import { getTraits } from '../contract/runtime.ts';
+import type { System } from '../contract/system.ts';
 import { wordVerdict } from '../run/findings/wording.ts';
+import { chooseDurationMs } from '../run/plan/duration.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { Stop } from '../run/stop.ts';
 import { Budget } from './budget.ts';
@@ -281,9 +283,20 @@ class Night {
       isNew &&
       store.speed !== undefined &&
       (this.#followsSpeed === false || isTrueRunDue(claim, ledger.evidence, stored.night));
-    const timed = keepsTrueTime ? { ...job, speed: 1 } : job;
+    const timed = keepsTrueTime
+      ? { ...job, ...this.#planTrueTime(job.durationMs, claim, store) }
+      : job;
+    if (timed.durationMs > job.durationMs && !this.#budget.hasTimeFor(cluster, timed.durationMs))
+      return null;
     const system = { ...store, speed: findSpeed(timed, claim, store) };
-    return this.#journal.begin(timed, wanted && { ...job, wanted, claim, system });
+    return this.#journal.begin(timed, wanted && { ...timed, wanted, claim, system });
+  }
+
+  /** The usual length of a claim's runs fits the fast clock. In true time, its faults may need more. */
+  #planTrueTime(usualMs: number, { durationMs, scenario, faults }: Claim, store: System) {
+    const isFixed = durationMs === undefined || scenario !== undefined;
+    const neededMs = chooseDurationMs(usualMs, store.electionTimeoutMs, isFixed ? [] : faults);
+    return { speed: 1, durationMs: neededMs };
   }
 
   #chooseLengthMs(next: NextJob): number {

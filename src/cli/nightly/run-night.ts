@@ -32,7 +32,10 @@ export async function runAndShow(
   view.prepare('Preparing the store ...');
   const store = await readStore(args, args.docker === 'always').finally(() => view.clear());
   const isChosen = args.duration !== undefined;
-  const claims = fitClaims(store.claims, store.system, { durationMs, isChosen });
+  const claims = fitClaims(store.claims, withSpeed([store.system], args.speed)[0], {
+    durationMs,
+    isChosen,
+  });
   view.prepare(`Preparing ${store.name} ...`);
   const { systems, leftOut } = await chooseSystems(store, args.docker, (line) => view.say(line));
   checkSpeed('--speed', args.speed ?? 1, systems.at(-1) ?? store.system);

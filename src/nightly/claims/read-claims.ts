@@ -22,7 +22,7 @@ import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { parseKinds } from '../../nemesis/kinds.ts';
 import { drawableFaults, possibleFaults } from '../../nemesis/needs.ts';
 import { isScenarioFile, scenarioPath } from '../../nemesis/scenario/named-scenarios.ts';
-import { chooseDurationMs } from '../../run/plan/duration.ts';
+import { chooseDurationMs, findTrueElectionMs } from '../../run/plan/duration.ts';
 import { planPhases } from '../../run/plan/phases.ts';
 import { describeGuarantee, isOwnWorkload, planRun, type RunOptions } from '../../run/plan/plan.ts';
 import {
@@ -134,7 +134,7 @@ export function fitClaims(
     // Some runs of each night keep the true time.
     const options = { seed: 1, system: { ...system, speed: 1 }, ...optionsOf(claim) };
     if (!isChosen && claim.scenario === undefined) {
-      const neededMs = chooseDurationMs(durationMs, system.electionTimeoutMs, claim.faults);
+      const neededMs = chooseDurationMs(durationMs, findTrueElectionMs(system), claim.faults);
       return { ...claim, durationMs: neededMs };
     }
     try {

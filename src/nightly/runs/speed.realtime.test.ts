@@ -9,6 +9,7 @@ import type { System } from '../../contract/system.ts';
 import { Stop } from '../../run/stop.ts';
 import { fakeStore } from '../../run/testing/fake-store.ts';
 import { DEFAULT_CLAIM } from '../claims/claim.ts';
+import { fitClaims } from '../claims/read-claims.ts';
 import { runNight } from '../night.ts';
 import { readNightFolders, saveNight } from '../night-folder.ts';
 
@@ -63,12 +64,16 @@ function makeResults(): string {
 async function playNight(system: System, count: number, results = makeResults()) {
   const stop = new Stop();
   const runs: string[] = [];
+  const lengths: number[] = [];
   let hasSearched = false;
   const outcome = await runNight({
     results,
     systems: [system],
     source: { definition: null },
-    claims: [{ ...DEFAULT_CLAIM, faults: ['crash'] }],
+    claims: fitClaims([{ ...DEFAULT_CLAIM, faults: ['crash'] }], system, {
+      durationMs: 25_000,
+      isChosen: false,
+    }),
     knownBugs: new Map(),
     target: [],
     version: 'v1',
@@ -82,16 +87,21 @@ async function playNight(system: System, count: number, results = makeResults())
     onSearch: () => {
       hasSearched = true;
     },
-    onRun: ({ reproducer }, _, { verdict, speed = 1 }) => {
+    onRun: ({ reproducer, durationMs }, _, { verdict, speed = 1 }) => {
+      lengths.push(durationMs / 1000);
       runs.push(`${reproducer ? 'replay' : 'new'} at ${speed}: ${verdict}`);
       if (runs.length === count || hasSearched) stop.set();
     },
   });
-  return { ...outcome, runs };
+  return { ...outcome, runs, lengths };
 }
 
-test('the fifth new run keeps the true time', async () => {
-  const { runs } = await playNight(makeStore(null, null), 6);
+test('the fifth new run keeps the true time, and only that one is made longer for it', async () => {
+  const { runs, lengths } = await playNight(
+    { ...makeStore(null, null), electionTimeoutMs: 1500 },
+    6,
+  );
+  expect(lengths).toEqual([25, 25, 25, 25, 39, 25]);
   expect(runs).toEqual([5, 5, 5, 5, 1, 5].map((speed) => `new at ${speed}: valid`));
 });
 
