@@ -65,6 +65,7 @@ export function drawScenario(random: Random, all: DrawOptions): Scenario {
       drawParallel(kind, random.fork(kind), options, timing, outages.length === 0),
     ),
     sequences,
+    timing,
   );
   const orders = drawOrders(random.fork('orders'), { ...options, timing }, groups);
   const cuts = outages
@@ -103,13 +104,18 @@ function spareSequences(
   random: Random,
   parallel: readonly Slot<FaultGroup>[],
   sequences: readonly Slot<FaultGroup>[],
+  { gapMs }: Timing,
 ): readonly Slot<FaultGroup>[] {
   const spared = sequences.filter(() => random.chance(SPARED_PERCENT));
   return parallel.flatMap((slot) => {
     if (getFaultType(slot.item.parts[0].body).restartsNodes === undefined) return slot;
-    const next = spared.find(({ atMs, forMs }) => atMs + forMs > slot.atMs);
-    const forMs = Math.min(slot.forMs, (next?.atMs ?? Infinity) - slot.atMs);
-    return forMs > 0 ? { ...slot, forMs } : [];
+    let [fromMs, toMs] = [slot.atMs, slot.atMs + slot.forMs];
+    for (const { atMs, forMs } of spared) {
+      // What is planned shortly before a sequence begins together with it if the store is quick.
+      if (atMs - 2 * gapMs >= fromMs) toMs = Math.min(toMs, atMs - gapMs);
+      else fromMs = Math.max(fromMs, atMs + forMs + gapMs);
+    }
+    return toMs - fromMs >= gapMs ? { ...slot, atMs: fromMs, forMs: toMs - fromMs } : [];
   });
 }
 

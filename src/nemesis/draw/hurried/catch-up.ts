@@ -18,8 +18,8 @@ const DELAYS = [0, 0.05, 0.1, 0.2, 0.5];
 const QUIET_PERCENT = 75;
 /** How often a node is away for so many writes that it needs a snapshot. */
 const SNAPSHOT_PERCENT = 30;
-/** A tenth more than the limits of stock configurations. The long ones take much of a run. */
-const SNAPSHOT_WRITES = [1100, 1100, 1100, 1100, 1100, 5500, 5500, 11_000];
+/** A tenth more than the lowest limit that is common. */
+const SNAPSHOT_WRITES = 1100;
 /** An absence ends even if the store takes fewer writes than one in this time. */
 const SLOWEST_WRITE_MS = 10;
 const FAILOVER_ELECTIONS = 6;
@@ -30,16 +30,16 @@ const FAILOVER_ELECTIONS = 6;
  * has to teach nodes that are further behind. Null if the kinds or the nodes do not allow that.
  *
  * @param options with the replicas as its nodes
- * @param mayBeLong whether the node may be away until it needs a snapshot
+ * @param writes for how many the node is away. With 0, only for a moment. Default: drawn
  */
 export function drawCatchUp(
   random: Random,
   options: DrawOptions,
   sources: readonly FaultSource[],
-  mayBeLong = true,
+  writes?: number,
 ): FaultGroup | null {
   const isPossible = options.nodes.length > 2 && listAbsences(options).length > 0;
-  return isPossible ? new CatchUp(random, options, sources).draw(mayBeLong) : null;
+  return isPossible ? new CatchUp(random, options, sources).draw(writes) : null;
 }
 
 /** The kinds that keep a node away for as long as they last. A partition costs least time. */
@@ -75,12 +75,13 @@ class CatchUp {
     this.#isQuiet = options.clients?.mayChangeMix === true && random.chance(QUIET_PERCENT);
   }
 
-  draw(mayBeLong: boolean): FaultGroup {
-    const trial = this.#random.pick(TRIALS);
+  draw(writes: number | undefined): FaultGroup {
+    // While a teacher is away, the store takes no writes.
+    const trial = this.#random.pick(TRIALS.filter((one) => !writes || one !== 'teach'));
     if (this.#isQuiet) this.#script.steer('trickle');
     if (trial === 'teach') this.#teach();
     else {
-      this.#fallBehind(mayBeLong && this.#random.chance(SNAPSHOT_PERCENT));
+      this.#fallBehind(writes ?? this.#drawWrites());
       this.#waitForMoment(this.#random.chance(AFTER_PERCENT));
       if (trial === 'vote') this.#script.begin(this.#drawAbsence(aimAt(this.#laggards)));
       else this.#stop(trial === 'stop' ? { node: this.#pupil } : this.#source);
@@ -105,14 +106,18 @@ class CatchUp {
     this.#waitForService(this.#random.pick(this.#laggards));
   }
 
-  #fallBehind(needsSnapshot: boolean): void {
-    const { system, electionTimeoutMs } = this.#options;
+  #drawWrites(): number {
+    const writes = this.#options.system?.snapshotWrites ?? SNAPSHOT_WRITES;
+    return this.#random.chance(SNAPSHOT_PERCENT) ? writes : 0;
+  }
+
+  #fallBehind(writes: number): void {
+    const { electionTimeoutMs } = this.#options;
     const absence = this.#drawAbsence({ node: this.#pupil });
-    if (!needsSnapshot) {
+    if (writes === 0) {
       this.#script.play(absence, FAILOVER_ELECTIONS, 'reaction');
       return;
     }
-    const writes = system?.snapshotWrites ?? this.#random.pick(SNAPSHOT_WRITES);
     const elections = FAILOVER_ELECTIONS + (writes * SLOWEST_WRITE_MS) / electionTimeoutMs;
     this.#script.steer('flood');
     this.#script.play(absence, elections, { writes });

@@ -26,6 +26,8 @@ const SEQUENCES: readonly (readonly [Sequence, number])[] = [
 const REACTION_PERCENT = 85;
 /** The first fault of each kind is planned within this share of the time, so the store may be a little late. */
 const FIRSTS_SHARE = 0.75;
+/** A tenth more than the limits of stock configurations. That can take a minute, so few runs have one. */
+const LONG_ABSENCE = { percent: 20, writes: [5500, 5500, 11_000] };
 /** No store gets through a hurried schedule more than so many times as quickly as it was planned. */
 export const MAX_HURRY = 5;
 
@@ -33,7 +35,7 @@ export const MAX_HURRY = 5;
  * Draws the outages of a hurried schedule, in their order.
  *
  * @param firsts must fit into the run. They take much of a slow store's time, so sequences come between
- * them as far as there is room
+ * them as far as there is room, unless a long absence needs it
  */
 export function drawHurriedOutages(
   random: Random,
@@ -43,15 +45,23 @@ export function drawHurriedOutages(
 ): readonly FaultGroup[] {
   const options = { ...all, nodes: listReplicas(all.system ?? {}, all.nodes) };
   const outages = firsts.map((single) => endAtReaction(random, single));
-  for (let at = 2; at < outages.length; at += 2) {
-    const sequence = drawCatchUp(random, options, sources, all.areKindsDrawn === true);
+  const long = drawLongAbsence(random.fork('long'), options, sources);
+  for (let at = 2; long === null && at < outages.length; at += 2) {
+    const sequence = drawCatchUp(random, options, sources, all.areKindsDrawn ? undefined : 0);
     if (sequence === null) break;
     if (leastMs([...outages, sequence], all.timing) > (FIRSTS_SHARE * all.faultPhaseMs) / MAX_HURRY)
       break;
     outages.splice(at, 0, sequence);
   }
+  if (long !== null) outages.push(long);
   fill(outages, all, () => drawOutage(random, options, sources));
   return outages;
+}
+
+/** Null in most runs, and if the user has named the store's limit. */
+function drawLongAbsence(...[random, options, sources]: Parameters<Sequence>): FaultGroup | null {
+  const isDue = options.system?.snapshotWrites === undefined && random.chance(LONG_ABSENCE.percent);
+  return isDue ? drawCatchUp(random, options, sources, random.pick(LONG_ABSENCE.writes)) : null;
 }
 
 function drawOutage(
