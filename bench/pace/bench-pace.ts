@@ -58,21 +58,26 @@ export async function benchPace(root: string, folder: string, isQuick: boolean):
   }
   const publisher = isQuick ? null : await Publisher.begin(root);
   const options = isQuick ? ['--budget', '5m'] : [];
-  const stores = [];
-  for (const { store, older, newer } of pairs) {
-    const [before, now] = await Promise.all([
-      measureNight(peer, older, options, root),
-      measureNight(root, newer, options, root),
-    ]);
-    process.stdout.write(`${formatPace(store, before, now)}\n`);
-    stores.push({ store, before, now });
-  }
+  // Two clusters of ZooKeeper would overload a small machine, so the versions take turns.
+  const earlier = await Promise.all(
+    pairs.map(async (pair) => ({
+      ...pair,
+      before: await measureNight(peer, pair.older, options, root),
+    })),
+  );
+  const stores = await Promise.all(
+    earlier.map(async ({ store, newer, before }) => {
+      const now = await measureNight(root, newer, options, root);
+      process.stdout.write(`${formatPace(store, before, now)}\n`);
+      return { store, before, now };
+    }),
+  );
   await publisher?.writePage({
     name: 'pace',
     title: 'How hard a night hits a store in containers',
     command: 'npm run bench -- pace',
     other: `splitbrain at ${PEER}`,
-    intro: `Each version makes one night of each example, both at the same time: \`npx splitbrain ${NIGHT.join(' ')}\`. The stores have their stock timeouts.
+    intro: `One version after the other makes a night of each example, with both stores on the machine at the same time: \`npx splitbrain ${NIGHT.join(' ')}\`. The stores have their stock timeouts.
 Both versions get today's files, the older one without the key \`speed\`. All runs count, and so does the time to start and stop their clusters.`,
     body: stores.map(({ store, before, now }) => formatPace(store, before, now)).join('\n\n'),
     data: { stores },
