@@ -20,6 +20,9 @@ export const OPERATIONS_PER_KEY = 200;
  */
 export const INFO_WRITES_PER_KEY = 5;
 
+/** What the usual names of keys begin with. */
+export const KEY_PREFIX = 'k';
+
 const READ_PERCENT = 40;
 /**
  * How often a process that only writes draws another operation if the store does not support the
@@ -46,6 +49,8 @@ export interface Mix {
    *   unique, so a read identifies the write that it saw, even if that wrote to another key
    */
   change(key: KeyInUse, count: number, random: Random, process: number): Invocation;
+  /** Whether no further change of its key may follow this one. Default: false */
+  isLast?(change: Invocation, key: KeyInUse): boolean;
 }
 
 /** A key that clients work on. */
@@ -108,12 +113,13 @@ export class KeyedGenerator implements Generator {
       key.openWrites += 1;
       this.#changed.add(key.name);
     }
-    if (key.operations >= OPERATIONS_PER_KEY - 1) this.#replace(slot);
+    if (key.operations >= OPERATIONS_PER_KEY - 1 || this.#mix.isLast?.(operation, key))
+      this.#replace(slot);
     return operation;
   }
 
   completed(operation: Invocation, outcome: Completion): void {
-    if (outcome.error === NOT_SUPPORTED) this.#unsupported.add(operation.f);
+    if (outcome.error === NOT_SUPPORTED) this.#unsupported.add(operation.method ?? operation.f);
     const slot = this.#live.findIndex((key) => key.name === operation.key);
     const key = this.#live[slot];
     if (key === undefined) return;
@@ -150,7 +156,7 @@ export class KeyedGenerator implements Generator {
     for (let attempt = 0; attempt < (only === 'writes' ? MAX_ATTEMPTS : 1); attempt++) {
       this.#changes += 1;
       const change = this.#mix.change(key, this.#changes, this.#random, process);
-      if (!this.#unsupported.has(change.f)) return change;
+      if (!this.#unsupported.has(change.method ?? change.f)) return change;
     }
     return this.readOf(key.name);
   }
@@ -173,7 +179,7 @@ export class KeyedGenerator implements Generator {
   #freshKey(): LiveKey {
     this.#keysMade += 1;
     const number = this.#keysMade;
-    const name = this.#mix.nameOf?.(number) ?? `k${number}`;
+    const name = this.#mix.nameOf?.(number) ?? `${KEY_PREFIX}${number}`;
     return {
       name,
       number,

@@ -1,5 +1,7 @@
 import type { WrongAnswer } from '../checker/guarantees/guarantee-model.ts';
 import type { HistoryEvent, Json } from '../checker/history/event.ts';
+import type { OperationSpec } from '../checker/models/operation-table.ts';
+import type { WatchEnd, WatchItem } from '../checker/watches/records.ts';
 import type { Random } from '../src/base/random.ts';
 
 export type { WrongAnswer };
@@ -13,6 +15,28 @@ export interface Invocation {
   readonly 'final?'?: false;
   /** Set for the store if the operation means what the models of queues say. @internal */
   readonly isForQueue?: true;
+  /** The optional method of a user's client that does it, such as `delete` for a write of null. @internal */
+  readonly method?: OptionalMethod;
+  /** What the built-in model of the user's own operations says about it. @internal */
+  readonly spec?: OperationSpec | undefined;
+}
+
+/** What the workload `register` also uses if a client has it. */
+export const OPTIONAL_METHODS = ['delete', 'watch'] as const;
+
+/** @internal */
+export type OptionalMethod = (typeof OPTIONAL_METHODS)[number];
+
+/** An open watch. @internal */
+export interface WatchStream {
+  /**
+   * Waits for as long as it takes. The first item is `ready`, unless the watch ends or has a gap.
+   *
+   * @throws UsageError if the client violates its contract
+   */
+  next(): Promise<WatchItem | WatchEnd>;
+  /** Also ends a `next` that waits. */
+  close(): void;
 }
 
 /** The error of an operation that the store does not support, such as `cas`. */
@@ -35,6 +59,8 @@ export interface Completion {
    * @internal
    */
   readonly lateAnswer?: Promise<Completion | null>;
+  /** The answer to the method `watch`. @internal */
+  readonly stream?: WatchStream;
 }
 
 /** What the clients know about one queue. @internal */
@@ -129,6 +155,8 @@ export interface GeneratorOptions {
   readonly keys: number;
   /** Whether most of them are there to reach all shards, so that only a few are contended. */
   readonly hasColdKeys?: boolean | undefined;
+  /** Whether the store's client has the method `delete`. */
+  readonly mayDelete?: boolean | undefined;
   /** Operations a second before and after the faults. */
   readonly rate?: number;
   /** For a store that may be too slow for that rate: the time in ns. */
@@ -155,6 +183,8 @@ export interface Workload {
   readonly writes: readonly string[];
   /** Whether correct nodes may answer a final read differently, so only the model judges. @internal */
   readonly mayNodesDiffer?: boolean;
+  /** Whether further clients watch its keys. @internal */
+  readonly hasWatches?: boolean;
   /** Errors that a correct store never causes, with the reason. */
   readonly impossibleErrors?: Readonly<Record<string, string>>;
   generator(random: Random, options: GeneratorOptions): Generator;

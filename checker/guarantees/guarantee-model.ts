@@ -70,6 +70,8 @@ export interface GuaranteeModel<Facts = unknown> {
   /** What holds, for the verdict: `no element is lost`. */
   readonly describe: string;
   readonly operationNames: readonly string[];
+  /** The operation that shows all that a key holds in the end. Default: its read, if it has one */
+  readonly finalRead?: string;
   /** Why an object cannot start with this value; null if it can. Default: it starts empty. */
   objectionToInitial?(value: Json): string | null;
   /** @param operations those of one key, in the order of their calls */

@@ -41,6 +41,7 @@ interface Item {
 export const unorderedQueue: GuaranteeModel<QueueFacts> = {
   name: 'unordered-queue',
   describe: 'no value is lost, made up or dequeued twice',
+  finalRead: 'drain',
   operationNames: ['enqueue', 'dequeue', 'drain'],
   judge: (operations, context) => judge(operations, context, false),
   describeBasis: (facts, isValid) => {

@@ -14,6 +14,7 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
   'scenario.json':
     'The faults and all that the seed decided, as a [scenario file](scenario-files.md). `run --scenario FILE` repeats the run.',
   'history.jsonl': 'What the clients saw, with one {HistoryEvent} per line.',
+  'watches.jsonl': 'What [watches](../watches.md#check-a-file) delivered, if the client has any.',
   'observations.jsonl':
     'What splitbrain saw: faults and their effects, leaders, clocks, and how the run ended. Each line is a {RunObservation}.',
   'operations.mjs':

@@ -45,10 +45,12 @@ const STORE = {
     '`majority` if any majority of the nodes must serve without the others, so that seeds try [bare majorities](../choose-faults.md#bare-majorities) in containers. Default: `other`',
   snapshotAfter:
     'After how many writes a node that is away needs a snapshot. Seeds in containers keep a node away for that long. Default: 1100, 5500 or 11000',
+  maxValueSize:
+    'Clients write [texts of up to this size](../deletes-and-large-values.md#large-values), from `16B` to `16MiB`. Default: they write numbers',
   offersFaults:
     'Only with `command`: the names of [its own faults](../own-faults.md#in-other-languages).',
   offers:
-    'Only with `command`: the optional requests that it answers, from `setup`, `leads`, `lead`, `status`, `state`, `addMember`, `removeMember` and `connectCluster`.',
+    'Only with `command`: the optional requests that it answers, from `delete`, `watch`, `setup`, `leads`, `lead`, `status`, `state`, `addMember`, `removeMember` and `connectCluster`.',
 };
 
 const KUBERNETES = {

@@ -1,7 +1,7 @@
 import type { Json } from '../../checker/history/event.ts';
 import type { Consistency } from '../../checker/transactions/consistency.ts';
 import type { OwnOperations } from '../../workloads/own/own-operations.ts';
-import type { Session, SessionOptions } from '../../workloads/workload.ts';
+import type { OptionalMethod, Session, SessionOptions } from '../../workloads/workload.ts';
 import type { Clock, ClockProfile, Skew } from '../base/clock.ts';
 import type { NodeFacts } from '../base/diagnosis.ts';
 import type { DiskProblem } from '../base/disk-problem.ts';
@@ -287,6 +287,9 @@ export interface FaultList {
   error(index: number, message: string): Error;
 }
 
+/** For each optional method that a client has: why it cannot be used, or null if it can. @internal */
+export type TriedMethods = Readonly<Partial<Record<OptionalMethod, string | null>>>;
+
 /** A store that can be tested. */
 export interface System {
   /** Shown in reports. */
@@ -347,6 +350,10 @@ export interface System {
   readonly servesWithMajority?: boolean;
   /** After how many writes a node that is away needs a snapshot, if that is known. */
   readonly snapshotWrites?: number | undefined;
+  /** The size of the largest value that `register` and `no-lost-writes` write. Default: they write numbers @internal */
+  readonly maxValueBytes?: number | undefined;
+  /** Tries the optional methods of its client on a cluster that has started. Default: it has none @internal */
+  tryMethods?(cluster: Cluster): Promise<TriedMethods>;
   /** Groups of nodes, and how they differ. Default: all nodes have clients and a disk. */
   readonly roles?: Roles | undefined;
   /**

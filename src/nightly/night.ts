@@ -440,6 +440,10 @@ class Night {
     const command = this.#runner.formatCommand(job, claim);
     this.#journal.end({ job, claim, result, command, costMs }, this.#budget.spent);
     this.#noteSpeed(job, claim, result);
+    if (result.leftOut)
+      this.#journal.update({
+        leftOut: { ...result.leftOut, ...this.#journal.stored.night.leftOut },
+      });
     this.#request.onRun(job, claim, result);
   }
 

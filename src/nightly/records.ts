@@ -400,6 +400,8 @@ export interface RunResult {
   readonly obstacle?: 'mistake' | 'failed start';
   /** How many times as fast the clocks ran. Missing at true speed. */
   readonly speed?: number;
+  /** What only the start of its cluster has shown not to work, each with the reason. */
+  readonly leftOut?: Readonly<Record<string, string>>;
   /** Why the store could not follow a fast clock. */
   readonly speedObstacle?: string;
   /** After an outage or an exit on a fast clock: the scenario file that tries it at true speed. */

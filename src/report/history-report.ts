@@ -5,6 +5,7 @@ import { valueText } from '../../checker/history/text.ts';
 import { visible } from '../../checker/history/visible.ts';
 import type { CheckResult, Model } from '../../checker/index.ts';
 import { collectModelWords } from '../../checker/models/model-words.ts';
+import type { WrongEvent } from '../../checker/watches/wrong-event.ts';
 import { type CheckSummary, summarizeCheck } from '../run/findings/check-summary.ts';
 import { describePromise } from '../run/findings/promise.ts';
 import type { VerdictFile } from '../run/records/results.ts';
@@ -13,6 +14,7 @@ import { renderBrief } from './brief/brief.ts';
 import { briefHistory } from './brief/history-brief.ts';
 import { collectPageData } from './data/collect.ts';
 import { type Blame, focusOnAnswers, nameWrongAnswer, narrowBlame } from './data/focus/answers.ts';
+import { addEvents, blameEvent, EVENT_LABELS } from './data/focus/wrong-event.ts';
 import { findHistoryStates } from './data/model-states.ts';
 import {
   addModelWords,
@@ -64,17 +66,18 @@ export function renderReport(
 export function renderExcerpt(
   history: History,
   result: CheckResult,
-  options: HistoryReportOptions,
+  options: HistoryReportOptions & { readonly wrongEvent?: WrongEvent | null | undefined },
   maxDrawn: number,
 ): string {
-  const { name = 'history', model } = options;
+  const { name = 'history', model, wrongEvent } = options;
   const all = paired(history);
   const areEvents = all.clock === 'index';
   const words = model === undefined ? new Map() : collectModelWords(all, [], model);
-  const operations = addModelWords(reportedOperations(all), words);
+  const operations = addEvents(addModelWords(reportedOperations(all), words), wrongEvent);
   const check = summarizeCheck(result, answerTimes(operations, result));
   const [first] = check.counterexamples;
-  const blamed = first ?? findStuck(result);
+  const stuck = first === undefined ? findStuck(result) : undefined;
+  const blamed = wrongEvent ? blameEvent(wrongEvent) : (first ?? stuck);
   const drawn = chooseDrawn(operations, blamed, check, maxDrawn);
   const { orders, possibilities } = findHistoryStates(
     all,
@@ -82,10 +85,13 @@ export function renderExcerpt(
     first && narrowBlame(drawn, first),
     model,
   );
-  const label = first === undefined ? 'unexplained' : nameWrongAnswer(check);
+  const label = wrongEvent
+    ? EVENT_LABELS[wrongEvent.kind]
+    : stuck
+      ? 'unexplained'
+      : nameWrongAnswer(check);
   const found = blamed === undefined ? null : focusOnAnswers(drawn, blamed, label, possibilities);
-  const focus =
-    found && first === undefined ? { ...found, title: 'The unexplained answer' } : found;
+  const focus = found && stuck ? { ...found, title: 'The unexplained answer' } : found;
   const moments = listNotes(all.notes ?? [], areEvents);
   const material = {
     nodes: [],
@@ -100,12 +106,15 @@ export function renderExcerpt(
   const view = drawn.length === 0 ? null : new View(scene);
   const finalNs =
     all.notes?.find(({ f, value }) => f === 'phase' && value === 'final')?.at ?? Infinity;
-  const brief = briefHistory({ result, check, scene, operations, drawn, finalNs }, options);
+  const brief = briefHistory(
+    { result, check, scene, operations, drawn, finalNs, wrongEvent },
+    options,
+  );
   const promise = describePromise(check);
   const answers = answersTable(check.counterexamples, areEvents);
   const checked = `${count(result.operations)} operations on ${countNoun(result.partitions, 'object')}`;
   return renderPage({
-    title: `${result.verdict}: ${name} · splitbrain`,
+    title: `${brief.verdict}: ${name} · splitbrain`,
     styles: [asset('style/report.css')],
     scripts: [asset('browser/copy.js'), ...(view === null ? [] : [asset('browser/history.js')])],
     data: [packData(scene.data)],
@@ -119,7 +128,7 @@ export function renderExcerpt(
           'check',
           'Check',
           facts([
-            ['Result', result.verdict],
+            ['Result', brief.verdict],
             ['Model', result.model],
             ...(promise.fact[0] === 'Model' ? [] : [promise.fact]),
             ['Checked', checked],

@@ -11,6 +11,7 @@ import { collectPageData } from './data/collect.ts';
 import { nameLeaders } from './data/fault-targets.ts';
 import { dropIdleCaveat, narrowBlame } from './data/focus/answers.ts';
 import { focusOnRun } from './data/focus/run.ts';
+import { addEvents } from './data/focus/wrong-event.ts';
 import { findRunStates } from './data/model-states.ts';
 import { addModelWords, operationsOf } from './data/operations.ts';
 import { packData } from './data/packing.ts';
@@ -68,7 +69,10 @@ function prepareRun(input: ReportInput): ShownRun {
     ...upgradeVerdict(input.verdict, run.config),
     faults: nameLeaders(input.verdict, nodeNames),
   };
-  const operations = addModelWords(operationsOf(events), words);
+  const operations = addEvents(
+    addModelWords(operationsOf(events), words),
+    wholeVerdict.watches?.wrong,
+  );
   const verdict = dropIdleCaveat(wholeVerdict, operations);
   const violations = (verdict.check?.counterexamples ?? []).map((one, at) =>
     at === 0 ? narrowBlame(operations, one) : one,

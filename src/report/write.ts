@@ -98,6 +98,7 @@ export async function readRun(folder: string, stored = readVerdict(folder)): Pro
 export function findFailureNs(verdict: VerdictFile): number {
   const { check, clues = [], invariants, ending, failure } = verdict;
   if (failure?.kind === 'exit' || failure?.kind === 'log') return failure.atNs ?? ending.atNs;
+  if (failure?.kind === 'event') return failure.atNs;
   const answeredNs = failure?.kind === 'answer' ? check?.counterexamples[0]?.atNs : undefined;
   return answeredNs ?? clues.at(-1)?.atNs ?? invariants?.findings[0]?.atNs ?? ending.atNs;
 }

@@ -11,11 +11,12 @@ import { runNemesis } from '../nemesis/nemesis.ts';
 import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { type StopSignal, sleepUntil } from '../nemesis/wait.ts';
 import { Client, type ClientContext } from './clients/client.ts';
-import { doFinalOperations } from './clients/final-operations.ts';
+import { doFinalOperations, findPatienceMs } from './clients/final-operations.ts';
 import { makeReadBack } from './clients/read-back.ts';
 import type { Recorder } from './clients/recorder.ts';
 import { Scouts } from './clients/scouts.ts';
 import { Steering } from './clients/steering.ts';
+import { Watchers } from './clients/watchers.ts';
 import { watchMachine } from './machine-watch.ts';
 import type { RunConfig } from './plan/config.ts';
 import { findTrueElectionMs } from './plan/duration.ts';
@@ -85,6 +86,7 @@ export class PhaseRunner {
   readonly #recorder: Recorder;
   readonly #plan: PhasePlan;
   readonly #clients: readonly Client[];
+  readonly #watchers: Watchers | undefined;
   readonly #context: ClientContext;
   readonly #inForce = new Map<string, string>();
   #startNs = 0;
@@ -138,6 +140,9 @@ export class PhaseRunner {
     const sources = { clock: cluster.clock, random: random.fork('read back') };
     const readBack = makeReadBack(config, workload, generator, sources);
     this.#context = { ...shared, operationTimeoutMs, steering, hasSessions, readBack };
+    this.#watchers = workload.hasWatches
+      ? new Watchers(this.#context, random.fork('watchers'))
+      : undefined;
     this.#clients = Array.from(
       { length: concurrency },
       (_, i) => new Client(this.#context, i, random.fork(`worker ${i}`)),
@@ -191,9 +196,10 @@ export class PhaseRunner {
     const working = this.#phases(anyStop)
       .catch(failed)
       .finally(() => ended.set());
-    const [watched, worked] = await Promise.allSettled([watching, working]);
+    const listening = this.#watchers?.run(ended).catch(failed);
+    const parts = await Promise.allSettled([working, watching, listening]);
     if (broken !== null) throw broken;
-    for (const part of [worked, watched]) if (part.status === 'rejected') throw part.reason;
+    for (const part of parts) if (part.status === 'rejected') throw part.reason;
   }
 
   async #phases(stop: Stop): Promise<void> {
@@ -380,11 +386,28 @@ export class PhaseRunner {
       onRead: (counts) => this.#recorder.observe({ type: 'final reads', ...counts }),
     });
     this.#recorder.observe({ type: 'convergence', ...convergence });
+    if (this.#watchers && convergence.reached)
+      await this.#awaitWatches(findDamage(faults)?.node, stop);
     this.#recorder.observe({ type: 'roles', roles: rolesOf(await this.#cluster.observe()) });
     await this.#recordMessages(stop);
     const traffic = this.#cluster.measureClients && (await this.#cluster.measureClients());
     if (traffic) this.#recorder.observe({ type: 'client traffic', ...traffic });
     this.#isComplete = !stop.stopped;
+  }
+
+  async #awaitWatches(victim: number | undefined, stop: StopSignal): Promise<void> {
+    const { cluster, generator } = this.#context;
+    const clients = this.#clients.filter((client) => !client.isPinned);
+    const limits = {
+      patienceMs: findPatienceMs(this.#config),
+      durationMs: this.#config.durationMs,
+      stop,
+    };
+    const silent = await this.#watchers?.findSilent(
+      { cluster, clients, reads: generator.finalOperations(), ...limits },
+      victim,
+    );
+    if (silent) this.#recorder.observe({ type: 'silent watch', ...silent });
   }
 
   async #recordMessages(stop: StopSignal): Promise<void> {

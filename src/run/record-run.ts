@@ -17,6 +17,7 @@ import { faultActions, type Scenario } from '../nemesis/scenario/scenario.ts';
 import { clockProfiles } from '../nemesis/targets/clock-profiles.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
 import { Recorder, type RecorderFiles } from './clients/recorder.ts';
+import { fitWorkload } from './clients/usage.ts';
 import { measureLoad } from './machine-watch.ts';
 import { PhaseRunner, type RunProgress } from './phase-runner.ts';
 import type { RunConfig } from './plan/config.ts';
@@ -49,7 +50,7 @@ export function findOwnOperations({
 }
 
 /** What a run recorded. */
-export interface Recording extends Pick<Recorder, 'events' | 'observations'> {
+export interface Recording extends Pick<Recorder, 'events' | 'observations' | 'watches'> {
   /** Why the system cannot be tested as it is, if that kept it from starting. */
   readonly refusal: UsageError | null;
   /** Without the faults that the cluster turned out not to have. */
@@ -144,7 +145,8 @@ export async function recordRun(
     const copies = cluster.listCopies?.() ?? [];
     if (copies.length > 0) recorder.observe({ type: 'copies', copies });
     if (cluster.obstacles?.size) scenario = leaveOut(orders, cluster.obstacles, recorder);
-    phases = new PhaseRunner(config, scenario, cluster, recorder, onProgress, workload);
+    const used = await fitWorkload(workload, orders, cluster, recorder);
+    phases = new PhaseRunner(config, scenario, cluster, recorder, onProgress, used);
     await phases.connect(stop);
     startNs = cluster.clock.nowNs();
     // The times in traces come from the wall clock in containers, and from the virtual clock in the
@@ -200,8 +202,8 @@ export async function recordRun(
   mayRecordFinding = false;
   cluster.lives?.listen(() => {});
   recorder.close();
-  const { events, observations } = recorder;
-  return { events, observations, scenario, refusal: phases === null ? mistake : null };
+  const { events, observations, watches } = recorder;
+  return { events, observations, watches, scenario, refusal: phases === null ? mistake : null };
 }
 
 /** The scenario without the faults that need a missing ability. The records say which kinds, and why. */

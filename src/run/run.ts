@@ -132,6 +132,7 @@ async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
   const {
     events: history,
     observations,
+    watches,
     refusal,
     scenario: played,
   } = await recordRun(request, cluster, files, checkTraces);
@@ -143,6 +144,7 @@ async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
     run,
     history,
     observations,
+    watches,
     ownOperations,
     checkTraces,
   });

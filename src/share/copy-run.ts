@@ -8,7 +8,7 @@ import type { Origin } from './origin.ts';
 import type { Redactor } from './privacy/redactor.ts';
 
 const RECORD =
-  /^((scenario|verdict|words|states|source)\.json|(history|observations)\.jsonl|operations\.mjs|nodes\/(senders\.json|.*\.(log|jsonl)))$/;
+  /^((scenario|verdict|words|states|source)\.json|(history|observations|watches)\.jsonl|operations\.mjs|nodes\/(senders\.json|.*\.(log|jsonl)))$/;
 const CHUNK_LENGTH = 1_000_000;
 
 /**

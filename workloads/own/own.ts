@@ -91,11 +91,20 @@ export function findWorkload(
   }
   const traits = describeWorkload(name, own);
   const generator: Workload['generator'] = (random, options) => makeGenerator(own, random, options);
-  if (!isQueue(own)) return { ...traits, generator, client: (store) => failReads(store, own) };
+  if (!isQueue(own))
+    return { ...traits, generator, client: (store) => failReads(addSpecs(store, own), own) };
   return {
     ...traits,
     generator: (random, options) => trackQueues(generator(random, options), traits.model),
     client: useQueues,
+  };
+}
+
+/** With the table of a built-in model, a client can have a method for each operation. */
+function addSpecs(store: Session, { model: { operations } }: OwnOperations): Session {
+  if (!(operations instanceof Map)) return store;
+  return {
+    invoke: (operation) => store.invoke({ ...operation, spec: operations.get(operation.f) }),
   };
 }
 

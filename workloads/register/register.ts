@@ -1,8 +1,13 @@
+import type { Json } from '../../checker/history/event.ts';
 import { KeyedGenerator, type Mix } from '../keyed-generator.ts';
-import type { Workload } from '../workload.ts';
+import type { Invocation, Workload } from '../workload.ts';
 
 /** Percentage of writes among the changes. The others are cas. */
 const WRITE_PERCENT = 70;
+/** Percentage of deletes among the changes of a key that has a value, until it has had one. */
+const DELETE_PERCENT = 10;
+/** One of so many keys stays deleted. The others are written again. */
+const KEYS_PER_LASTING_DELETE = 3;
 
 const MIX: Mix = {
   read: 'read',
@@ -11,6 +16,37 @@ const MIX: Mix = {
       ? { f: 'write', key: name, value: count }
       : { f: 'cas', key: name, value: [lastValue, count] },
 };
+
+/** A key is deleted at most once, so that the event of a watch shows which delete it means. */
+function mixWithDeletes(): Mix {
+  const deleted = new Set<string>();
+  return {
+    ...MIX,
+    change: (key, count, random, process) => {
+      const isDue =
+        key.lastValue !== null && !deleted.has(key.name) && random.chance(DELETE_PERCENT);
+      if (!isDue) return MIX.change(key, count, random, process);
+      deleted.add(key.name);
+      return createDelete(key.name);
+    },
+    isLast: ({ method }, { number }) =>
+      method === 'delete' && number % KEYS_PER_LASTING_DELETE === 0,
+  };
+}
+
+/** In the history it is a write of null, which every checker of registers understands. */
+export function createDelete(key: string): Invocation {
+  return { f: 'write', key, value: null, method: 'delete' };
+}
+
+/**
+ * Opens a watch of all keys that begin with this prefix. It is no operation of the history.
+ *
+ * @param after a position. Null: from now on
+ */
+export function createWatch(prefix: string, after: Json = null): Invocation {
+  return { f: 'watch', key: prefix, value: after, method: 'watch' };
+}
 
 /**
  * Each key is a register. This is the strictest test of a single object, and needs only reads and
@@ -22,5 +58,6 @@ export const register: Workload = {
   model: 'cas-register',
   reads: ['read'],
   writes: ['write', 'cas'],
-  generator: (random, options) => new KeyedGenerator(random, options, MIX),
+  generator: (random, options) =>
+    new KeyedGenerator(random, options, options.mayDelete ? mixWithDeletes() : MIX),
 };

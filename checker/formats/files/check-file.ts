@@ -2,6 +2,7 @@ import { appendArgument, isRegularFile, STANDARD_INPUT } from '../bytes/standard
 import { EventStream } from '../event-stream.ts';
 import { CHECK_COMMAND, extendError, FileFormatError, hasKind } from '../file-format-error.ts';
 import { readPart } from '../file-part.ts';
+import { addWatches } from '../watches/add-watches.ts';
 import { checkSource } from './check-source.ts';
 import { findHistory, findOlderLogs } from './find-history.ts';
 import { keptFiles } from './kept-files.ts';
@@ -37,7 +38,11 @@ async function readAndCheck(file: string, settings: CheckSettings): Promise<File
   const source = part
     ? keptFiles([part], settings)
     : (await import('./streamed-file.ts')).streamedFile(file, settings);
-  const result = await checkSource(source, settings);
+  const result = await addWatches(
+    await checkSource(source, settings),
+    part ? [part] : [],
+    settings,
+  );
   if (part?.isSorted === false) {
     return { ...result, reading: part.times.isLocal ? UNSORTED_LOCAL_TIMES : UNSORTED };
   }

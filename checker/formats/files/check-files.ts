@@ -1,5 +1,6 @@
 import { ArgumentError } from '../../criteria.ts';
 import { parseOptions } from '../event-stream.ts';
+import { addWatches } from '../watches/add-watches.ts';
 import { checkFile } from './check-file.ts';
 import { checkSource } from './check-source.ts';
 import { canReadAgain, expandPath } from './find-history.ts';
@@ -88,7 +89,8 @@ async function checkGroup(
   const source = { reading, ...(files.length > 1 && { files }) };
   try {
     if ('error' in parts) throw parts.error;
-    return { ...(await checkSource(keptFiles(parts, settings), settings)), file, ...source };
+    const checked = await checkSource(keptFiles(parts, settings), settings);
+    return { ...(await addWatches(checked, parts, settings)), file, ...source };
   } catch (error) {
     return { ...toFailure(file, error), ...(files.length > 1 && source) };
   }

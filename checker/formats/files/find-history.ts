@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { ArgumentError } from '../../criteria.ts';
+import { WATCHES_FILE } from '../../watches/records.ts';
 import { STANDARD_INPUT } from '../bytes/standard-input.ts';
 
 const JEPSEN_HISTORIES = ['history.edn', 'history.txt', 'jepsen.log'];
@@ -125,6 +126,7 @@ function listFiles(folders: readonly string[], pattern: RegExp): string[] {
     readdirSync(folder)
       .sort()
       .filter((name) => pattern.test(stripRotation(name)) && !name.startsWith('.'))
+      .filter((name) => !name.startsWith(WATCHES_FILE))
       .map((name) => join(folder, name))
       .filter((file) => !isFolder(file)),
   );

@@ -8,6 +8,7 @@ import type {
   StreamViolation,
 } from '../../index.ts';
 import { ModelError } from '../../models/custom-model.ts';
+import type { WatchResult } from '../../watches/check-watches.ts';
 import { FileFormatError } from '../file-format-error.ts';
 import type { ReadingNotes } from '../reading/notes.ts';
 import type { FormatName } from '../records/format.ts';
@@ -39,11 +40,13 @@ export interface Failure {
 /** A history that was read and checked. */
 export interface CheckedHistory {
   /**
-   * Equals `result.verdict`, with one exception: `valid` becomes `inconclusive` if no operation was
-   * answered or if all events have the same time.
+   * Equals `result.verdict`, with two exceptions: `valid` becomes `inconclusive` if no operation was
+   * answered or if all events have the same time, and `violation` if a watch got a wrong event.
    */
   readonly verdict: CheckVerdict;
   readonly result: CheckResult | StreamResult;
+  /** Only if the folder of the history has watches, and they were checked. @internal */
+  readonly watches?: WatchResult;
   /** The operations that were checked. Null with `stream`, which does not keep them. */
   readonly history: Paired | null;
   readonly format: FormatName;

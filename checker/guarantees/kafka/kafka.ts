@@ -42,6 +42,7 @@ const WITHOUT_EFFECT = ['crash', 'debug-topic-partitions'];
 export const kafka: GuaranteeModel<KafkaFacts> = {
   name: 'kafka',
   describe: 'each message has an offset of its own, and polls skip none',
+  finalRead: 'poll',
   operationNames: [...WITH_STEPS, 'assign', 'subscribe', COMMIT, LIST_COMMITTED, ...WITHOUT_EFFECT],
   judge,
   describeBasis: (facts, isValid) => {

@@ -13,6 +13,7 @@ import type { Counterexample } from '../../../checker/index.ts';
 import { namedModels } from '../../../checker/models/index.ts';
 import { findExplainingValue } from '../../../checker/partition/explaining-value.ts';
 import { plural } from '../../../checker/plural.ts';
+import { describeWrongEvent } from '../../../checker/watches/wrong-event.ts';
 import { describePromise, listLevelFacts } from '../../run/findings/promise.ts';
 import { verdictLines } from '../terminal/verdict-lines.ts';
 import type { PathResult } from './path-result.ts';
@@ -160,7 +161,8 @@ function describeViolatingKeys({ result }: CheckedFile): string[] {
   return keys.length < 2 ? [] : [`${keys.length} keys have a violation: ${listed}${more}`];
 }
 
-function explain({ files, details, result }: CheckedFile): string[] {
+function explain({ files, details, result, watches }: CheckedFile): string[] {
+  if (watches?.wrong) return [`${watches.wrong.kind}: ${describeWrongEvent(watches.wrong)}`];
   const { anomaly, consistency, model, anomalies: all }: ShownResult = result;
   const violation = findViolation(result);
   if (!anomaly) return violation === null ? [] : [violation.explanation];
@@ -295,17 +297,17 @@ function describeReading({
 }
 
 /** For a valid history, says how many answers actually tested the store. */
-function describeEvidence({ result, evidence }: CheckedHistory): string[] {
+function describeEvidence({ result, evidence, watches }: CheckedHistory): string[] {
   const { answers, writtenValues, acquisitions } = evidence;
-  if (result.verdict !== 'valid' || writtenValues + acquisitions === 0) return [];
+  if (result.verdict !== 'valid' || watches?.wrong || writtenValues + acquisitions === 0) return [];
   const what = acquisitions > 0 ? 'granted a lock' : 'showed a written value';
   return [`${acquisitions || writtenValues} of ${plural(answers, 'answer')} ${what}`];
 }
 
 /** Lists the reasons why a history without a violation may prove less than it seems to. */
-function describeWeakness({ result, evidence, notes, format }: CheckedHistory): string[] {
+function describeWeakness({ verdict, result, evidence, notes, format }: CheckedHistory): string[] {
   const lines = describeUncheckedCas(result);
-  if (result.verdict === 'violation') return lines;
+  if (verdict === 'violation') return lines;
   const { answers, writtenValues, acquisitions, order } = evidence;
   const timeouts = listCounts(notes.timeouts);
   const ignored = listCounts(evidence.ignoredCas ?? {});

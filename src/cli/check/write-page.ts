@@ -75,7 +75,13 @@ async function renderPage(
   // Loading the renderer takes longer than checking a small history.
   const { renderExcerpt } = await import('../../report/history-report.ts');
   const remarks = describeForPage(entry);
-  const options = { name: formatName(entry), command, remarks, ...(model && { model }) };
+  const options = {
+    name: formatName(entry),
+    command,
+    remarks,
+    wrongEvent: entry.watches?.wrong,
+    ...(model && { model }),
+  };
   return renderExcerpt(history, result, options, isRequested ? MAX_OPERATIONS : MAX_UNREQUESTED);
 }
 

@@ -11,6 +11,7 @@ import { describePoints } from '../../run/findings/point-wording.ts';
 import { describeBlindness } from '../../run/findings/rule-wording.ts';
 import { describeSpeed } from '../../run/findings/speed-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
+import { describeUsage } from '../../run/findings/usage-wording.ts';
 import { describeLeftOut } from '../../run/findings/wording.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { quoteLines } from './text.ts';
@@ -41,6 +42,9 @@ export function verdictLines(verdict: VerdictFile): string[] {
       ? []
       : quoteLines(`  restarts    ${verdict.disturbance}`)),
     ...lifeLines(verdict),
+    ...describeUsage(verdict).flatMap(([name, phrase]) =>
+      quoteLines(`  ${name.padEnd(12)}${phrase}`),
+    ),
     ...describeLastStops(verdict).flatMap((one) => quoteLines(`  before      ${one}`)),
     ...(crashPoints === undefined
       ? []

@@ -99,7 +99,11 @@ export function summarizeRun(
   // Several symptoms may be several bugs, and only the first one has a time.
   const failedNs = (file.symptoms?.length ?? 1) > 1 ? Infinity : findFailedNs(file);
   const { speed, speedObstacle, sites: [site] = [] } = file;
+  const leftOut = Object.entries(file.leftOut ?? {}).filter(
+    ([name]) => config.leftOut?.[name] === undefined,
+  );
   return {
+    ...(leftOut.length > 0 && { leftOut: Object.fromEntries(leftOut) }),
     ...(speed && { speed }),
     ...(speedObstacle && { speedObstacle }),
     ...(verdict === 'inconclusive' &&

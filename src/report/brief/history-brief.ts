@@ -1,4 +1,5 @@
 import type { CheckResult } from '../../../checker/index.ts';
+import type { WrongEvent } from '../../../checker/watches/wrong-event.ts';
 import { UNNAMED } from '../../run/findings/answers/anomaly.ts';
 import type { CheckSummary } from '../../run/findings/check-summary.ts';
 import { describePromise, listLevelFacts } from '../../run/findings/promise.ts';
@@ -24,6 +25,7 @@ interface HistoryEvidence {
   readonly drawn: readonly ReportedOperation[];
   /** When the final reads began, if a run has recorded the history. Otherwise Infinity. */
   readonly finalNs: number;
+  readonly wrongEvent?: WrongEvent | null | undefined;
 }
 
 /** The first screen of a history. */
@@ -31,7 +33,8 @@ export function briefHistory(
   evidence: HistoryEvidence,
   options: { readonly command?: string; readonly remarks?: readonly string[] },
 ): Brief {
-  const { result, check, scene, operations, drawn, finalNs } = evidence;
+  const { result, check, scene, operations, drawn, finalNs, wrongEvent } = evidence;
+  const verdict = wrongEvent ? 'violation' : result.verdict;
   const { command, remarks = [] } = options;
   const { headline, rest } = wordResult(evidence);
   const [first, ...others] = check.counterexamples;
@@ -48,13 +51,16 @@ export function briefHistory(
   const why = result.unexplained?.explanation ?? result.exhausted;
   const notes = remarks.filter((remark) => remark !== why);
   return {
-    verdict: result.verdict,
-    kind: first === undefined ? result.verdict : (first.anomaly?.name ?? first.kind ?? name),
+    verdict,
+    kind:
+      first === undefined
+        ? (wrongEvent?.kind ?? verdict)
+        : (first.anomaly?.name ?? first.kind ?? name),
     headline,
     columns: [
       [
         [
-          result.verdict === 'valid' ? 'What was checked' : RECORDS,
+          verdict === 'valid' ? 'What was checked' : RECORDS,
           [paragraph(rest, ...levels), linkFindings(others.length)],
         ],
       ],
@@ -76,7 +82,8 @@ export function briefHistory(
   };
 }
 
-function wordResult({ result, check, scene, operations }: HistoryEvidence): Headline {
+function wordResult({ result, check, scene, operations, wrongEvent }: HistoryEvidence): Headline {
+  if (wrongEvent) return toHeadline(wrongEvent, 'A watch got a wrong event');
   if (check.counterexamples.length > 0) return wordCounterexample(check, scene);
   const { verdict, exhausted } = result;
   const promise = describePromise(check);

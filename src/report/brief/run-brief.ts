@@ -14,6 +14,7 @@ import { describeOutside, listOutside } from '../../run/findings/outside-wording
 import { describePromise } from '../../run/findings/promise.ts';
 import { describeSpeed } from '../../run/findings/speed-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
+import { describeUsage } from '../../run/findings/usage-wording.ts';
 import { describeLeftOut, describeRefusals, omitVerdict } from '../../run/findings/wording.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import type { ReportedOperation } from '../data/operations.ts';
@@ -214,6 +215,7 @@ function renderSourceLine(source: SourceLine): Html {
 /** What clients saw, if the headline is about the nodes; and the other way round. */
 function describeAnswers(verdict: VerdictFile, original = verdict): string | undefined {
   const { check, invariants, failure } = verdict;
+  if (failure?.kind === 'event') return 'The reads and writes alone are linearizable.';
   if (failure?.kind !== 'answer') {
     const { broken } = describePromise(original.check);
     const where = original === verdict ? 'Clients' : 'In the original run, clients';
@@ -222,7 +224,7 @@ function describeAnswers(verdict: VerdictFile, original = verdict): string | und
     const isRight = (one: VerdictFile) =>
       one.check?.verdict === 'valid' &&
       !isOrderProblem(one) &&
-      readFindings(one).every(({ kind }) => kind !== 'disagreement');
+      readFindings(one).every(({ kind }) => kind !== 'disagreement' && kind !== 'wrong event');
     return isRight(verdict) && isRight(original) ? 'No client got a wrong answer.' : undefined;
   }
   const broken = invariants?.findings.find(({ invariant }) => isInvariant(invariant));
@@ -320,6 +322,10 @@ function listRemarks(verdict: VerdictFile, original?: VerdictFile): readonly Htm
   const speed = describeSpeed(verdict);
   return [
     speed !== null && [h('strong', null, 'Speed: '), speed],
+    ...describeUsage(verdict).map(([name, phrase]) => [
+      h('strong', null, `${name.charAt(0).toUpperCase()}${name.slice(1)}: `),
+      `${phrase}.`,
+    ]),
     silence !== null && [h('strong', null, 'Service: '), `${silence}.`],
     exits.length > 0 && [h('strong', null, 'Exits: '), endSentence(exits.join('; '))],
     errors > 0 &&

@@ -3,6 +3,7 @@ import {
   FAILED_RESTART,
   LOG_FINDING,
   OUTAGE,
+  SILENT_WATCH,
   UNCAUGHT,
   UNEXPECTED_EXIT,
 } from '../../run/findings/finding.ts';
@@ -81,6 +82,7 @@ export function describeOtherRuns({
     [recoveryProblems[LOG_FINDING] ?? 0, 'with a log finding'],
     [recoveryProblems[FAILED_RESTART] ?? 0, 'with a failed restart'],
     [recoveryProblems[OUTAGE] ?? 0, 'with an outage'],
+    [recoveryProblems[SILENT_WATCH] ?? 0, 'with a silent watch'],
     [inconclusiveRuns, 'inconclusive'],
   ] as const;
   return counts.flatMap(([runs, text]) => (runs === 0 ? [] : `${runs} ${text}`)).join(', ');

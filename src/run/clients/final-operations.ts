@@ -73,6 +73,13 @@ export async function doFinalOperations(options: FinalOptions): Promise<Converge
   return own.diverged ? own : convergence;
 }
 
+/** How long a healed store has for an answer. */
+export function findPatienceMs({
+  operationTimeoutMs,
+}: Pick<FinalOptions, 'operationTimeoutMs'>): number {
+  return Math.max(FINAL_MS, FINAL_TIMEOUTS * operationTimeoutMs);
+}
+
 /** Whether a victim that serves has shown its own copy: by its state, or by reads as the leader. */
 async function checkOwnCopy(options: FinalOptions, victim: NodeId): Promise<boolean> {
   const { system, workload, generator } = options;
@@ -124,7 +131,7 @@ async function readHealthyNodes(
     // A workload that builds on a store reads it like any other, because replicas may refuse.
     if (needs === undefined) return await askUntilDone(options, nodes);
   }
-  const finalMs = Math.max(FINAL_MS, FINAL_TIMEOUTS * options.operationTimeoutMs);
+  const finalMs = findPatienceMs(options);
   const { findBalance } = generator;
   if (findBalance !== undefined)
     return await emptyQueues({ ...options, nodes, finalMs, findBalance });

@@ -1,4 +1,12 @@
+import { dirname, join } from 'node:path';
 import type { HistoryEvent, Json } from '../../../checker/history/event.ts';
+import {
+  WATCHES_FILE,
+  type WatchEnd,
+  type WatchItem,
+  type WatchRecord,
+  type WatchRequest,
+} from '../../../checker/watches/records.ts';
 import type { Completion, Invocation } from '../../../workloads/index.ts';
 import { JsonLines } from '../records/json-lines.ts';
 import type { RunObservation } from '../records/records.ts';
@@ -23,9 +31,12 @@ export interface RecorderFiles {
 export class Recorder {
   readonly events: HistoryEvent[] = [];
   readonly observations: RunObservation[] = [];
+  readonly watches: WatchRecord[] = [];
   readonly counts: Counts = { ok: 0, fail: 0, info: 0 };
   readonly #history: JsonLines | null;
   readonly #observed: JsonLines | null;
+  readonly #files: RecorderFiles | null;
+  #watched: JsonLines | null = null;
   readonly #nowNs: () => number;
   readonly #onEvent: (event: HistoryEvent) => void;
 
@@ -42,6 +53,7 @@ export class Recorder {
   ) {
     this.#history = files && new JsonLines(files.history);
     this.#observed = files && new JsonLines(files.observations);
+    this.#files = files;
     this.#nowNs = nowNs;
     this.#onEvent = onEvent;
   }
@@ -68,6 +80,15 @@ export class Recorder {
     this.#write({ process: 'nemesis', type: 'info', f, value });
   }
 
+  /** Watches have a file of their own beside the history, which so stays one that other checkers read. */
+  noteWatch(watch: number, item: WatchRequest | WatchItem | WatchEnd): void {
+    const record = { watch, time: this.#nowNs(), ...item };
+    this.watches.push(record);
+    this.#watched ??=
+      this.#files && new JsonLines(join(dirname(this.#files.history), WATCHES_FILE));
+    this.#watched?.write(record);
+  }
+
   observe(observation: RunObservation): void {
     this.observations.push(observation);
     this.#observed?.write(observation);
@@ -76,6 +97,7 @@ export class Recorder {
   close(): void {
     this.#history?.close();
     this.#observed?.close();
+    this.#watched?.close();
   }
 
   #write(event: Omit<HistoryEvent, 'index' | 'time'>): void {

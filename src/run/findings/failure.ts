@@ -25,6 +25,8 @@ export type Failure = {
   readonly statement: Statement;
 } & (
   | /** The first counterexample of the check has the operations. */ { readonly kind: 'answer' }
+  /** The `watches` of the verdict have the wrong event. */
+  | { readonly kind: 'event'; readonly node?: number | undefined; readonly atNs: number }
   | { readonly kind: 'outage'; readonly of: Outage['of'] }
   | ({ readonly kind: 'exit'; readonly isAtStart: boolean } & Exit)
   | { readonly kind: 'log'; readonly node: number; readonly atNs: number; readonly text: string }
@@ -52,6 +54,10 @@ export function toFailure(finding: Finding, isViolation: boolean): Failure {
       const name = isInvariant(invariant) ? `broken rule: ${invariant}` : invariant;
       const told = finding.statement ?? statement;
       return { kind: 'other', name: isAtStart ? FAILED_RESTART : name, statement: told };
+    }
+    case 'wrong event': {
+      const { kind: name, event } = finding.wrong;
+      return { kind: 'event', name, statement, node: event.node, atNs: event.time };
     }
     case 'disagreement': {
       const { key, answers } = finding;

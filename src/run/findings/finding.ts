@@ -1,5 +1,6 @@
 import type { Statement } from '../../../checker/counterexample/statement.ts';
 import type { Words } from '../../../checker/models/phrase.ts';
+import type { WrongEvent } from '../../../checker/watches/wrong-event.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';
 import type { NodeNames } from '../../base/network.ts';
@@ -37,6 +38,13 @@ type ViolationFinding =
   | { readonly kind: 'divergence'; readonly nodeNames: readonly string[]; readonly detail: string }
   | ({ readonly kind: 'disagreement'; readonly nodeNames: NodeNames } & Disagreement)
   | WrongAnswer
+  | { readonly kind: 'wrong event'; readonly wrong: WrongEvent }
+  /** It is only a doubt if the machine may be to blame. */
+  | ({
+      readonly kind: 'silent watch';
+      readonly nodeNames: NodeNames;
+      readonly isCertain: boolean;
+    } & SilentWatch)
   | ({ readonly kind: typeof OUTAGE } & Outage)
   | DeadNode
   | ({ readonly kind: typeof LOG_FINDING; readonly name: string } & LoggedLine);
@@ -51,6 +59,15 @@ export interface LoggedLine {
   readonly nodes: readonly number[];
   /** The one of `logFindings` that it matches. */
   readonly pattern?: string;
+}
+
+/** A watch that reported no error, and never got a value that was written after the faults. @internal */
+export interface SilentWatch {
+  readonly watch: number;
+  readonly node?: number | undefined;
+  readonly key: string;
+  readonly value: number;
+  readonly waitedNs: number;
 }
 
 /** A time in which the store did not serve. */
@@ -116,7 +133,7 @@ type DoubtFinding =
       /** The check of what was recorded until then. */
       readonly check: PartialCheck | null;
     }
-  | { readonly kind: 'no operations' | 'no traces' }
+  | { readonly kind: 'no operations' | 'no traces' | 'no events' }
   | { readonly kind: 'check inconclusive'; readonly exhausted: string | null }
   | {
       readonly kind: 'weak phase';
@@ -211,16 +228,28 @@ export const OUTAGE = 'no service';
 export const UNCAUGHT = 'uncaught exception';
 export const UNEXPECTED_EXIT = 'unexpected exit';
 export const LOG_FINDING = 'log finding';
+export const SILENT_WATCH = 'silent watch';
 
 /**
  * A store failed to stay up or to recover, or logged a problem. That is a violation, but its answers may be right.
  * @internal
  */
-export type RecoveryProblem = DeadNode['kind'] | typeof OUTAGE | typeof LOG_FINDING;
+export type RecoveryProblem =
+  | DeadNode['kind']
+  | typeof OUTAGE
+  | typeof LOG_FINDING
+  | typeof SILENT_WATCH;
 
 /** The recovery problem that the key of a finding stands for, or null. */
 export function findRecoveryProblem(key: string | undefined): RecoveryProblem | null {
-  const problems = [FAILED_RESTART, OUTAGE, UNCAUGHT, UNEXPECTED_EXIT, LOG_FINDING] as const;
+  const problems = [
+    FAILED_RESTART,
+    OUTAGE,
+    UNCAUGHT,
+    UNEXPECTED_EXIT,
+    LOG_FINDING,
+    SILENT_WATCH,
+  ] as const;
   return problems.find((one) => one === key) ?? null;
 }
 
@@ -264,6 +293,10 @@ function nameFailure(finding: Finding): string {
       return 'the nodes disagree at the end';
     case 'divergence':
       return `nodes ${finding.nodeNames.join(' and ')} both applied … entries but have different states`;
+    case 'wrong event':
+      return finding.wrong.kind;
+    case 'silent watch':
+    case 'no events':
     case 'wrong answer':
     case 'outdated state':
     case 'answers out of order':

@@ -62,6 +62,12 @@ function chooseWords(finding: Finding): Words {
       return describeDisagreement(finding);
     case 'divergence':
       return finding.detail;
+    case 'wrong event':
+      return label(finding.wrong.kind, join(finding.wrong.claim, ': ', finding.wrong.proof));
+    case 'silent watch':
+      return label(finding.kind, describeSilentWatch(finding));
+    case 'no events':
+      return join('no watch delivered an event', '; ', 'their errors are in watches.jsonl');
     case 'wrong answer':
     case 'outdated state':
     case 'answers out of order':
@@ -213,6 +219,17 @@ function chooseWords(finding: Finding): Words {
       );
     }
   }
+}
+
+function describeSilentWatch(finding: Extract<Finding, { kind: 'silent watch' }>): Phrase {
+  const { watch, node, nodeNames, key, value, waitedNs, isCertain } = finding;
+  const where = node === undefined ? '' : ` on ${nodeName(node, nodeNames)}`;
+  const doubt = isCertain ? '' : '; a busy machine may be the cause';
+  return join(
+    `watch ${watch}${where} reported no error, but never got ${keyText(key)} = ${value}`,
+    ': ',
+    `that was written after all faults had healed, and the run waited ${formatSeconds(waitedNs, 0)} for it${doubt}`,
+  );
 }
 
 function describeDisagreement(finding: Extract<Finding, { kind: 'disagreement' }>): Phrase {

@@ -1,4 +1,5 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
+import type { WatchRecord } from '../../../checker/watches/records.ts';
 import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import type { LifeEvent } from '../../base/exits/life-events.ts';
@@ -7,12 +8,13 @@ import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
 import type { UnfinishedFault } from '../../contract/own-faults.ts';
 import type { Situations } from '../../contract/situations.ts';
-import type { ClientTraffic, RepeatedRequest } from '../../contract/system.ts';
+import type { ClientTraffic, RepeatedRequest, TriedMethods } from '../../contract/system.ts';
 import type { TraceCheck, TraceContext } from '../../contract/trace-check.ts';
 import type { UncutFiles } from '../../contract/uncut-files.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { MajorityRecord } from '../../nemesis/majorities.ts';
 import type { RoundRecord } from '../../nemesis/nemesis.ts';
+import type { SilentWatch } from '../findings/finding.ts';
 import type { MachineRecord } from '../machine-watch.ts';
 import type { Convergence, FinalReads } from '../verdict/convergence.ts';
 import type { VictimRecord } from '../verdict/damage.ts';
@@ -34,6 +36,8 @@ export interface RunRecords {
   readonly run: RunFile;
   readonly history: readonly HistoryEvent[];
   readonly observations: readonly RunObservation[];
+  /** Default: none @internal */
+  readonly watches?: readonly WatchRecord[];
   /** Required if the workload is the user's own. */
   readonly ownOperations?: OwnOperations | undefined;
   /** Checks the nodes' traces. Null if the system has no traces. */
@@ -97,6 +101,13 @@ export type RunObservation =
   | { readonly type: 'refusal'; readonly what: string }
   /** The final reads are over. */
   | ({ readonly type: 'final reads' } & FinalReads)
+  /** Only if the client has optional methods, or the store has asked for large values. */
+  | {
+      readonly type: 'usage';
+      readonly methods: TriedMethods;
+      readonly maxValueBytes?: number | undefined;
+    }
+  | ({ readonly type: 'silent watch' } & SilentWatch)
   | ({ readonly type: 'victim' } & VictimRecord)
   | ({ readonly type: 'convergence' } & Convergence)
   /** What each node was doing at the end. */

@@ -1,3 +1,4 @@
+import type { WatchResult } from '../../../checker/watches/check-watches.ts';
 import type { LifeEvent } from '../../base/exits/life-events.ts';
 import type { ProcessIdentity } from '../../base/process-identity.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
@@ -269,7 +270,11 @@ export interface VerdictFile {
   readonly story?: readonly StoryLine[];
   /** What the verdict rests on and the run could not test, each in a sentence. Missing if nothing. */
   readonly assumptions?: readonly string[];
-  /** The kinds of fault that the seed could not draw here, each with the reason. Missing if none. */
+  /** How many deletes succeeded, and the size of the largest value. Missing without either. @internal */
+  readonly usage?: { readonly deletes?: number; readonly maxValueBytes?: number };
+  /** What watches have delivered. Missing without any, or if the history is not linearizable. @internal */
+  readonly watches?: WatchResult;
+  /** The kinds of fault that the seed could not draw here, and the methods of the client that did not work, each with the reason. Missing if none. */
   readonly leftOut?: Readonly<Record<string, string>>;
   /** The few events that decide that violation. Missing if no traces show them. */
   readonly clues?: readonly ClueLine[];

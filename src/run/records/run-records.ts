@@ -1,6 +1,8 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { readHistory } from '../../../checker/formats/history-file.ts';
+import { readWatches } from '../../../checker/formats/watches/read-watches.ts';
+import { WATCHES_FILE } from '../../../checker/watches/records.ts';
 import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
 import { UsageError } from '../../base/errors.ts';
 import { isRunning } from '../../base/process-identity.ts';
@@ -42,8 +44,10 @@ export async function readRecords(
   const nodesFolder = join(folder, RUN_FILES.nodes);
   const history = join(folder, RUN_FILES.history);
   const observations = join(folder, RUN_FILES.observations);
+  const watches = join(folder, WATCHES_FILE);
   return {
     run,
+    watches: isEmpty(watches) ? [] : await readWatches(watches, Number, true),
     ownOperations,
     // A run that was killed before its first event has an empty history, or none.
     history: isEmpty(history) ? [] : (await readHistory(history, { allowTruncated: true })).events,

@@ -35,10 +35,11 @@ export async function simulate(
   const {
     events: history,
     observations,
+    watches,
     refusal,
   } = await recordRun(orders, cluster, null, checkTraces);
   if (refusal !== null) throw refusal;
   const ownOperations = findOwnOperations(orders);
   const run = runFileOf({ runId, config, command: '', startedAt: '' }, ownOperations);
-  return conclude({ run, history, observations, ownOperations, checkTraces });
+  return conclude({ run, history, observations, watches, ownOperations, checkTraces });
 }

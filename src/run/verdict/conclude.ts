@@ -28,6 +28,7 @@ import { nameAnomalies } from './symptom/anomaly-symptom.ts';
 import { findSymptom, listSymptoms } from './symptom/find-symptom.ts';
 import { findLastingAnomaly } from './symptom/lasting-symptom.ts';
 import { listDiskAssumptions } from './uncut-files.ts';
+import { summarizeUsage } from './usage.ts';
 
 /**
  * Turns the records of a run into its verdict. Every verdict is made here: for a run that ended,
@@ -98,7 +99,8 @@ function assembleVerdict(
   const knowsLeaders = config.system.evidence.includes('leader');
   const { reads } = workload;
   const crashPoints = countPoints(records, faults);
-  const leftOut = { ...config.leftOut, ...findLast(observations, 'left out')?.reasons };
+  const { leftOut: unused, ...usage } = summarizeUsage(records);
+  const leftOut = { ...config.leftOut, ...unused, ...findLast(observations, 'left out')?.reasons };
   const hasToldRestarts =
     judgement.verdict === 'valid' || judgement.findings?.[0]?.kind === 'disturbed nodes';
   const disturbance = hasToldRestarts
@@ -142,6 +144,8 @@ function assembleVerdict(
       detail: convergence?.detail ?? 'the run ended before this was checked',
     },
     check,
+    ...usage,
+    ...(facts.watches && { watches: facts.watches.result }),
     ...(story.length === 0 ? {} : { story }),
     ...(assumptions.length === 0 ? {} : { assumptions }),
     ...(Object.keys(leftOut).length > 0 && { leftOut }),

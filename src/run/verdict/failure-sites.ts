@@ -16,9 +16,9 @@ export function locateFailure(
 ): FailureSite {
   const [answer] = check?.counterexamples.toSorted((a, b) => a.atNs - b.atNs) ?? [];
   if (answer !== undefined) return locateAnswer(answer, history, config);
-  if (failure?.kind === 'exit' || failure?.kind === 'log') {
+  if (failure?.kind === 'exit' || failure?.kind === 'log' || failure?.kind === 'event') {
     const atNs = failure.atNs ?? ending.atNs;
-    return { nodes: [failure.node], sinceNs: atNs, atNs };
+    return { nodes: failure.node === undefined ? [] : [failure.node], sinceNs: atNs, atNs };
   }
   if (failure?.kind === 'outage') {
     const sinceNs = history.findLast(({ type }) => type === 'ok')?.time ?? 0;

@@ -42,6 +42,7 @@ import { countRounds } from './statistics.ts';
 import { findStall } from './symptom/outage-symptom.ts';
 import { findTimeouts } from './timeouts.ts';
 import { qualifyPowerCuts } from './uncut-files.ts';
+import { checkRunWatches } from './usage.ts';
 import { wrongAnswers } from './wrong-answers.ts';
 
 /** What the checks have found in the records of a run. */
@@ -126,6 +127,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
     hasReads,
     warmUpError: findCommonestError(history, 0, phases[0]?.endNs),
     check,
+    watches: checkRunWatches(records, check),
     // The check during the run says nothing about a check for something else.
     stream: options.checked === undefined ? (end?.stream ?? null) : null,
     wrongAnswers: [...wrongAnswers(history, impossibleErrors), ...contradiction.misordered],

@@ -36,6 +36,7 @@ import type {
 } from '../records/results.ts';
 import type { Convergence, FinalReads } from './convergence.ts';
 import { takesDown } from './restarts.ts';
+import type { WatchFacts } from './usage.ts';
 
 /** Everything that the verdict depends on. */
 export interface RunFacts {
@@ -43,6 +44,7 @@ export interface RunFacts {
   readonly evidence: readonly Evidence[];
   /** Null if the history could not be checked. */
   readonly check: CheckSummary | null;
+  readonly watches?: WatchFacts | undefined;
   /** The check during the run; null if there was none. */
   readonly stream: StreamRecord | null;
   /** The check of the nodes' traces; null if there are none. */
@@ -111,12 +113,14 @@ const VIOLATION_CHECKS: readonly RunCheck[] = [
   findBrokenSafety,
   findDivergence,
   findWrongAnswers,
+  findWrongEvent,
   findDeadNodes,
   findListedLines,
   findOutages,
+  findSilentWatch,
 ];
 /** On a fast clock, the machine seems slow to a store. A correct one may then give up or stand still. */
-const TRUE_SPEED_CHECKS: readonly RunCheck[] = [findDeadNodes, findOutages];
+const TRUE_SPEED_CHECKS: readonly RunCheck[] = [findDeadNodes, findOutages, findSilentWatch];
 const ERROR_CHECKS: readonly RunCheck[] = [
   findHarnessFailure,
   compareChecks,
@@ -135,6 +139,7 @@ const DOUBT_CHECKS: readonly RunCheck[] = [
   findMissedScenario,
   findMissingTraces,
   findMissingAgreement,
+  findUntestedWatches,
   findMissingEffects,
 ];
 
@@ -232,6 +237,19 @@ function listTraceFindings({ invariants }: RunFacts) {
 
 function findWrongAnswers({ wrongAnswers }: RunFacts): readonly Finding[] {
   return wrongAnswers;
+}
+
+function findWrongEvent({ watches }: RunFacts): Finding[] {
+  return watches?.result.wrong ? [{ kind: 'wrong event', wrong: watches.result.wrong }] : [];
+}
+
+function findSilentWatch({ watches, unfinished = [] }: RunFacts): Finding[] {
+  return watches?.silence?.isCertain && unfinished.length === 0 ? [watches.silence] : [];
+}
+
+function findUntestedWatches({ watches }: RunFacts): Finding[] {
+  if (watches?.silence) return [watches.silence];
+  return watches?.result.events === 0 ? [{ kind: 'no events' }] : [];
 }
 
 function findDeadNodes(facts: RunFacts): Finding[] {

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../base/network.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { nameLeaders } from '../../report/data/fault-targets.ts';
+import { addEvents, blameEvent } from '../../report/data/focus/wrong-event.ts';
 import {
   addModelWords,
   operationsOf,
@@ -31,12 +32,14 @@ export function findIncident(input: ReportInput): Incident {
   const { run, verdict, events, words = new Map() } = input;
   const { failure, check, clues } = verdict;
   const atNs = findFailureNs(verdict);
-  const example = failure?.kind === 'answer' ? check?.counterexamples[0] : undefined;
+  const event = failure?.kind === 'event' ? verdict.watches?.wrong : undefined;
+  const example =
+    failure?.kind === 'answer' ? check?.counterexamples[0] : event && blameEvent(event);
   const { violatingOperation, namedOperations = [], conflictingOperations = [] } = example ?? {};
   const all = new Set([violatingOperation, ...namedOperations, ...conflictingOperations]);
   const shown = [...all].slice(0, MAX_OPERATIONS);
   const operations = addModelWords(
-    operationsOf(events).filter(({ index }) => shown.includes(index)),
+    addEvents(operationsOf(events), event).filter(({ index }) => shown.includes(index)),
     words,
   );
   const wrong = operations.find(({ index }) => index === violatingOperation);

@@ -16,6 +16,7 @@ import type { ReportInput } from '../../report/report.ts';
 import { expectedIn } from '../../report/sections/expected-violation.ts';
 import { systemPhrase } from '../../report/sections/frame.ts';
 import { headline } from '../../report/sections/headline.ts';
+import { SILENT_WATCH } from '../../run/findings/finding.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { REPEAT_COMMAND } from '../contents.ts';
 import type { Rate, Release } from '../origin.ts';
@@ -139,6 +140,8 @@ function describeExpected({ verdict: { failure, check, advice } }: Incident): st
         ' Each takes effect at one moment between its call and its answer, so it sees all that were acknowledged before its call.';
       return `All ${unit}s are ${name}.${isLinearizability ? meaning : ''}`;
     }
+    case 'event':
+      return 'A watch delivers the changes that it promises, in the order of their writes.';
     case 'exit':
       return failure.isAtStart
         ? 'A node starts again after a fault.'
@@ -148,6 +151,7 @@ function describeExpected({ verdict: { failure, check, advice } }: Incident): st
     case 'log':
       return 'No node logs a line that reports a broken promise.';
     default:
+      if (failure?.name === SILENT_WATCH) return 'A watch goes on, or reports an error.';
       return (
         advice?.rule ?? 'The nodes agree with each other, and keep the rules of their protocol.'
       );

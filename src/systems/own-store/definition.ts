@@ -3,6 +3,7 @@ import {
   isForSingleOperations,
 } from '../../../checker/transactions/consistency.ts';
 import type { QUEUE_GUARANTEES } from '../../../workloads/collections/queues.ts';
+import type { OptionalMethod } from '../../../workloads/workload.ts';
 import type { Roles } from '../../base/roles.ts';
 import type { Timeouts } from '../../contract/client-factory.ts';
 import type { AllowedAddress } from '../../contract/outside.ts';
@@ -41,10 +42,11 @@ export interface StoreDefinition {
   readonly folder: string;
   readonly client:
     | { readonly module: string }
-    /** `offers` lists the optional messages that the command answers, and `faults` its own. */
+    /** `offers` and `methods` list the optional messages that the command answers, and `faults` its own. */
     | {
         readonly command: string;
         readonly offers: readonly OptionalMessage[];
+        readonly methods?: readonly OptionalMethod[] | undefined;
         readonly faults?: readonly string[] | undefined;
       };
   /** The kinds of fault that seeds may draw. */
@@ -56,6 +58,7 @@ export interface StoreDefinition {
   readonly logFindings?: readonly string[] | undefined;
   /** As in `System`. */
   readonly snapshotWrites?: number | undefined;
+  readonly maxValueBytes?: number | undefined;
   /** The shortest time after which nodes replace a lost leader. */
   readonly electionTimeoutMs: number;
   readonly timeouts: Timeouts;

@@ -1,6 +1,7 @@
 import { dirname, resolve } from 'node:path';
 import { z } from 'zod';
 import { QUEUE_GUARANTEES } from '../../../workloads/collections/queues.ts';
+import { OPTIONAL_METHODS } from '../../../workloads/workload.ts';
 import { durationMsOf } from '../../base/duration.ts';
 import { messageOf } from '../../base/errors.ts';
 import { compilePattern } from '../../base/exits/log-lines.ts';
@@ -12,18 +13,23 @@ import { isFaultName, OPTIONAL_MESSAGES, type StoreDefinition } from './definiti
 import { defineRoles, ROLES_FIELD } from './roles.ts';
 import { deriveTimeouts, TIMEOUTS_FIELD } from './timeouts.ts';
 
+const OFFERS = [...OPTIONAL_MESSAGES, ...OPTIONAL_METHODS] as const;
+/** A value begins with its number. All clients may have one of the largest size in memory at once. */
+const VALUE_BYTES = { min: 16, max: 16 * 2 ** 20 };
+
 /** Describes the value of each key, as the end of the sentence "expected …". */
 const EXPECTED = {
   nodes: 'a list of services or pods, such as [etcd1, etcd2, etcd3]',
   port: 'the port on which a node serves clients, such as 2379',
   client: 'the path of a client module, such as client.js',
   command: 'a command that starts a client, such as: python3 client.py',
-  offers: `the optional messages that the command answers, some of [${OPTIONAL_MESSAGES.join(', ')}]`,
+  offers: `the optional messages that the command answers, some of [${OFFERS.join(', ')}]`,
   offersFaults:
     'a list of the faults that the command offers, in lower case with dashes, such as [compact]',
   faults: 'a list of the kinds of fault that seeds may draw, such as [partition, crash, ambush]',
   quorum: 'majority if any majority of the nodes must serve, or other',
   snapshotAfter: 'after how many writes a node that is away needs a snapshot, such as 1000',
+  maxValueSize: 'the size of the largest value, from 16B to 16MiB, such as 100kB',
   operations: 'the path of a module with a generator and a model, such as operations.mjs',
   workload: `no-lost-writes; or ${QUEUE_GUARANTEES.join(' or ')}, for a client with enqueue, dequeue and drain`,
   patterns: "a list of regular expressions in single quotes, such as ['lost the lease']",
@@ -38,7 +44,7 @@ export const STORE_FIELDS = {
   roles: ROLES_FIELD.optional(),
   client: textField(EXPECTED.client).optional(),
   command: textField(EXPECTED.command).optional(),
-  offers: z.array(z.enum(OPTIONAL_MESSAGES, EXPECTED.offers), EXPECTED.offers).optional(),
+  offers: z.array(z.enum(OFFERS, EXPECTED.offers), EXPECTED.offers).optional(),
   offersFaults: z
     .array(textField(EXPECTED.offersFaults, isFaultName), EXPECTED.offersFaults)
     .optional(),
@@ -46,6 +52,10 @@ export const STORE_FIELDS = {
   quorum: z.enum(['majority', 'other'], EXPECTED.quorum).optional(),
   snapshotAfter: textField(EXPECTED.snapshotAfter, (text) =>
     /^[1-9]\d{0,5}$/.test(text),
+  ).optional(),
+  maxValueSize: textField(
+    EXPECTED.maxValueSize,
+    (text) => parseValueSize(text) !== undefined,
   ).optional(),
   operations: textField(EXPECTED.operations).optional(),
   workload: z.enum([...QUEUE_GUARANTEES, 'no-lost-writes'], EXPECTED.workload).optional(),
@@ -100,11 +110,22 @@ export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
     },
     servesWithMajority: keys.quorum && keys.quorum === 'majority',
     snapshotWrites: keys.snapshotAfter === undefined ? undefined : Number(keys.snapshotAfter),
+    maxValueBytes: parseValueSize(keys.maxValueSize ?? ''),
     outside: keys.outside?.flatMap((text) => parseAllowedAddress(text) ?? []),
     allowedExits: checkPatterns(yaml, 'allowedExits', keys.allowedExits),
     logFindings: checkPatterns(yaml, 'logFindings', keys.logFindings),
     timeouts: deriveTimeouts(electionTimeoutMs, keys.timeouts),
   };
+}
+
+/** In bytes. Undefined if the text is no size, or out of range. */
+function parseValueSize(text: string): number | undefined {
+  const [, number, prefix = '', binary] =
+    /^(\d+(?:\.\d+)?) ?(?:([km])(i)?)?b?$/.exec(text.toLowerCase()) ?? [];
+  const bytes = Math.round(
+    Number(number) * (binary ? 1024 : 1000) ** ['', 'k', 'm'].indexOf(prefix),
+  );
+  return bytes >= VALUE_BYTES.min && bytes <= VALUE_BYTES.max ? bytes : undefined;
 }
 
 function checkPatterns(yaml: YamlFile, key: string, patterns: readonly string[] | undefined) {
@@ -133,7 +154,16 @@ function clientOf(
   if (client !== undefined && command !== undefined) {
     throw yaml.error(['command'], "there is both 'client' and 'command'. Remove one.");
   }
-  if (command !== undefined) return { command, offers: offers ?? [], faults: offersFaults };
+  if (command !== undefined) {
+    const isOffered = (name: (typeof OFFERS)[number]) => offers?.includes(name);
+    const methods = OPTIONAL_METHODS.filter(isOffered);
+    return {
+      command,
+      offers: OPTIONAL_MESSAGES.filter(isOffered),
+      ...(methods.length > 0 && { methods }),
+      faults: offersFaults,
+    };
+  }
   if (offersFaults !== undefined) {
     const fix = "A module exports 'faults' instead. Remove this line.";
     throw yaml.error(['offersFaults'], `'offersFaults' is only for a command. ${fix}`);

@@ -3,6 +3,7 @@ import type { Ability, Evidence, System } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
 import { readObservedEvents } from '../../invariants/observed-events.ts';
 import type { UserClient } from './client/index.ts';
+import { MethodTrial } from './client/try-methods.ts';
 import {
   getQueueGuarantee,
   type OptionalMessage,
@@ -54,6 +55,8 @@ export async function describeStore(
     ...(client.faults && { ownFaults: Object.keys(client.faults) }),
     ...(definition.servesWithMajority && { servesWithMajority: true }),
     snapshotWrites: definition.snapshotWrites,
+    maxValueBytes: definition.maxValueBytes,
+    tryMethods: (cluster) => new MethodTrial(cluster, definition).tryMethods(),
     chooseSettings: (chosen) => chooseSettings(definition, chosen),
     ...listClientCapabilities(client, runtime),
     obstacles: client.lead ? {} : { transfer: "its client has no 'lead'" },

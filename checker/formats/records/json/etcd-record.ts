@@ -1,4 +1,5 @@
 import type { TimedOperation } from '../../../history/timed-operation.ts';
+import type { Write } from '../../../watches/accesses.ts';
 import type { EtcdAnswer, EtcdPair, EtcdRequest, EtcdStep } from './etcd-model.ts';
 
 /**
@@ -99,6 +100,25 @@ export function convertEtcdRecord(record: EtcdRecord, isWhole = false): TimedOpe
     process: `lease of ${ClientId} at ${Call}`,
   };
   return [...operations, ...leased.map((key) => ({ ...expiry, key }))];
+}
+
+/** The changes that a request may have made, with their revision if it was answered. */
+export function listEtcdWrites(record: EtcdRecord): Omit<Write, 'id'>[] {
+  const { ClientId: process, Call: callAt, Return, Output } = record;
+  if (Output.ClientError) return [];
+  const isLost = (Output.Error ?? '') !== '';
+  const unanswered = { process, callAt, returnAt: Infinity };
+  const position = Math.max(0, Output.Revision ?? 0) || undefined;
+  const answer = isLost ? unanswered : { process, callAt, returnAt: Return, position };
+  return listExecutedSteps(record, isLost).flatMap(
+    ([{ Type, Put, Delete }, result]): Omit<Write, 'id'>[] => {
+      if (Type === 'delete-operation' && Delete && (isLost || result?.Deleted))
+        return [{ ...answer, key: Delete.Key, value: null }];
+      if (Type !== 'put-operation' || !Put) return [];
+      const endOfLease = Put.LeaseID ? [{ ...unanswered, key: Put.Key, value: null }] : [];
+      return [{ ...answer, key: Put.Key, value: formatValue(Put.Value) }, ...endOfLease];
+    },
+  );
 }
 
 function convertWhole(record: EtcdRecord, isLost: boolean): TimedOperation[] {
@@ -205,6 +225,6 @@ function listAccesses({ Type, Range, Put, Delete }: Step, result: Result | undef
   return found.filter(({ output }) => output !== '');
 }
 
-function formatValue({ Value = '', Hash = 0 }: Value): string {
+export function formatValue({ Value = '', Hash = 0 }: Value): string {
   return Hash === 0 ? Value : `hash ${Hash}`;
 }

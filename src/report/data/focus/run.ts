@@ -12,6 +12,7 @@ import {
 } from './answers.ts';
 import { focusOnOutage, hasStoppedWrites } from './outage.ts';
 import { listLastEvents, listToldEvents } from './told-events.ts';
+import { blameEvent, EVENT_LABELS } from './wrong-event.ts';
 
 /** How much is shown before a failure without steps, and before one whose steps are at one moment. */
 const LAST_MOMENTS_NS = 3e9;
@@ -52,6 +53,12 @@ export function focusOnRun(
     const name = nameWrongAnswer(verdict.check);
     return { focus: focusOnAnswers(operations, counterexample, name, possibilities), notes };
   }
+  const wrong = failure?.kind === 'event' && verdict.watches?.wrong;
+  if (wrong)
+    return {
+      focus: focusOnAnswers(operations, blameEvent(wrong), EVENT_LABELS[wrong.kind], null),
+      notes,
+    };
   if (failure?.kind === 'other' && failure.dispute)
     return { focus: focusOnDispute(operations, failure.dispute), notes };
   if (hasStoppedWrites(verdict) || verdict.advice?.loop !== undefined) {

@@ -19,6 +19,7 @@ export const VALUE_MODELS: readonly string[] = [
 export const STALE_READ: Symptom = { kind: 'stale read' };
 export const MISSED_WRITE: Symptom = { kind: 'missed write' };
 export const LOST_WRITE: Symptom = { kind: 'lost write' };
+const RETURNED_VALUE: Symptom = { kind: 'deleted value came back' };
 export const UNNAMED: Symptom = { kind: 'not linearizable' };
 
 /** The names and values in the text of a message, which may be cut off. */
@@ -45,6 +46,8 @@ export function nameProblems(
   if (isRepeated || problems.some((key) => key.hasDuplicateElement)) {
     return { kind: 'write executed twice' };
   }
+  if (misses.every(lacksDelete) && misses.some((miss) => isFinalRead(miss, finalNs)))
+    return RETURNED_VALUE;
   const isSeen = misses.some(({ missed }) => missed.some(({ sightings }) => sightings.length > 0));
   // One wrong read is all that a rare stale read leaves, so a loss needs a second answer.
   const confirmed = misses.filter(
@@ -52,7 +55,7 @@ export function nameProblems(
   );
   // A node that answers reads from an old copy still gets a cas and its last final read right.
   const isLasting = confirmed.some(
-    ({ sighting: { call, isLast } }) => call.f === 'cas' || (isLast && (call.time ?? 0) >= finalNs),
+    (miss) => miss.sighting.call.f === 'cas' || isFinalRead(miss, finalNs),
   );
   // Without a read that agrees, a cas may just have compared wrongly.
   const isRead = misses.some(({ sighting }) => sighting.call.f !== 'cas');
@@ -69,6 +72,14 @@ export function nameProblems(
   if (confirmed.length === 0 || mayBeSeen) return MISSED_WRITE;
   const isOnlyCas = misses.every(({ missed }) => missed.every(({ call }) => call.f === 'cas'));
   return { ...LOST_WRITE, detail: isOnlyCas ? 'of a cas' : 'that nobody saw' };
+}
+
+function lacksDelete({ missed, source }: Miss): boolean {
+  return source !== undefined && missed.at(-1)?.value === null;
+}
+
+function isFinalRead({ sighting: { call, isLast } }: Miss, finalNs: number): boolean {
+  return isLast && (call.time ?? 0) >= finalNs;
 }
 
 function nameStaleReads(misses: readonly Miss[], leaders: readonly LeaderRecord[]): Symptom {

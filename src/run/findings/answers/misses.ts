@@ -9,7 +9,7 @@ interface Sighting {
   readonly answer: HistoryEvent;
   /** The value of a register, or the elements of a list, and how often it has each. */
   readonly shown: ReadonlyMap<JsonKey, number>;
-  /** Whether its node has given no later answer. */
+  /** Whether its node has given no later answer that shows the value. */
   readonly isLast: boolean;
 }
 
@@ -66,11 +66,14 @@ export function findKeyProblems(
     typeof value === 'string' && pieces.length > 0 && !pieces.includes(value)
       ? [...new Set(pieces.filter((piece) => value.includes(piece)))]
       : listParts(value);
+  const showsValue = ({ f }: HistoryEvent) => reads.includes(f) || f === 'cas';
   const lastAnswers = new Map(
-    pairs.flatMap(({ answer }) => (answer?.type === 'ok' ? [[answer.node, answer]] : [])),
+    pairs.flatMap(({ answer }) =>
+      answer?.type === 'ok' && showsValue(answer) ? [[answer.node, answer]] : [],
+    ),
   );
   const sightings = pairs.flatMap(({ call, answer }): Sighting[] => {
-    if (answer?.type !== 'ok' || !(reads.includes(call.f) || call.f === 'cas')) return [];
+    if (answer?.type !== 'ok' || !showsValue(call)) return [];
     const value = call.f === 'cas' ? expectedBy(call) : (answer.value ?? null);
     return [
       {

@@ -77,6 +77,8 @@ export function findSymptom(
   switch (first.kind) {
     case 'counterexample':
       return anomaly;
+    case 'wrong event':
+      return { kind: first.key };
     case 'trace finding':
       return nameStop(
         traced[0]?.invariant ?? first.key,
@@ -139,6 +141,10 @@ export function listSymptoms(
         return [nameCrash(finding.kind, finding.end, facts.nodeNames, true)];
       case OUTAGE:
         return [{ kind: 'outage' }];
+      // They have no group, so that a known bug of watches excuses no wrong answer.
+      case 'wrong event':
+      case 'silent watch':
+        return [{ kind: makeFindingKey(finding) }];
       case 'divergence':
       case 'disagreement':
         return [{ kind: DIVERGED, group: 'answer', isLasting: true }];

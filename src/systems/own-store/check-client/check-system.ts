@@ -30,6 +30,7 @@ import { listClusterNodes } from '../client/driver/cluster-nodes.ts';
 import { withNames } from '../client/driver/names.ts';
 import { UserClientFactory } from '../client/factory.ts';
 import { anyWrite, waitForFirstWrite } from '../client/first-write.ts';
+import { MethodTrial } from '../client/try-methods.ts';
 import type { ConnectOptions, UserClient } from '../client/user-client.ts';
 import { getQueueGuarantee, type StoreDefinition, usesTransactions } from '../definition.ts';
 import { checkOperations } from '../operations/check-operations.ts';
@@ -41,6 +42,7 @@ import {
   type TrialFinding,
 } from './check-client.ts';
 import { addGuardFindings } from './check-guard.ts';
+import { checkMethods } from './check-methods.ts';
 import { checkAddresses, Detours } from './check-names.ts';
 import { checkConnect, checkLeads, checkState } from './check-nodes.ts';
 
@@ -191,6 +193,12 @@ async function checkRunningStore(
   const findings = (await knowsWrites(cluster, definition))
     ? await checkConnections(store, toOptions(served))
     : [];
+  // With fewer findings, reads or writes do not work.
+  const hasRegisters =
+    findings.length > 1 && !usesTransactions(definition) && !getQueueGuarantee(definition);
+  const methods = hasRegisters
+    ? await checkMethods(new MethodTrial(cluster, definition), definition.maxValueBytes)
+    : [];
   const own = await checkOperations(cluster, definition);
   const cutOff = (i: number) => isolate(cluster, served[i] ?? 1);
   const connect =
@@ -201,7 +209,7 @@ async function checkRunningStore(
           finder.access,
         )
       : null;
-  return [...findings, own, connect, leads, state].filter((each) => each !== null);
+  return [...findings, ...methods, own, connect, leads, state].filter((each) => each !== null);
 }
 
 /** Checks each way in which the client connects. */

@@ -1,5 +1,7 @@
 import type { Json } from '../../../../checker/history/event.ts';
 import type { TransactionStep } from '../../../../checker/history/steps.ts';
+import { findMethod, KEYED_METHODS } from './methods.ts';
+import { isAsyncIterable } from './session/watch.ts';
 import type { Connection, UserClient } from './user-client.ts';
 
 /**
@@ -19,10 +21,15 @@ export function withKeyPrefix(client: UserClient, prefix: string): UserClient {
 }
 
 function prefixKeys(connection: Connection, prefix: string): Connection {
-  const methods: Required<Connection> = {
-    read: (key) => connection.read(prefix + key),
-    write: (key, value) => connection.write(prefix + key, value),
-    cas: async (key, from, to) => (await connection.cas?.(prefix + key, from, to)) as boolean,
+  const keyed = KEYED_METHODS.map(
+    (name) =>
+      [
+        name,
+        (key: string, ...values: unknown[]) =>
+          findMethod(connection, name)?.(prefix + key, ...values),
+      ] as const,
+  );
+  const others: Partial<Connection> = {
     transact: async (steps) => {
       const prefixed = (steps as readonly TransactionStep[]).map(([f, key, value]) => [
         f,
@@ -32,14 +39,15 @@ function prefixKeys(connection: Connection, prefix: string): Connection {
       const answer = await connection.transact?.(prefixed as Json);
       return Array.isArray(answer) ? answer.map((step) => removePrefix(step, prefix)) : answer;
     },
-    enqueue: async (key, value) => connection.enqueue?.(prefix + key, value),
-    dequeue: async (key) => connection.dequeue?.(prefix + key),
-    drain: async (key) => (await connection.drain?.(prefix + key)) as readonly Json[],
+    watch: async (start, options) => {
+      const items = await connection.watch?.(prefix + start, options);
+      return isAsyncIterable(items) ? removePrefixes(items, prefix) : items;
+    },
     perform: async ({ key = '', ...rest }) => connection.perform?.({ ...rest, key: prefix + key }),
     close: () => connection.close?.(),
   };
-  const offered = Object.entries(methods).filter(
-    ([name]) => typeof connection?.[name as keyof Connection] === 'function',
+  const offered = [...keyed, ...Object.entries(others)].filter(([name]) =>
+    findMethod(connection, name),
   );
   return Object.fromEntries(offered) as unknown as Connection;
 }
@@ -48,4 +56,18 @@ function prefixKeys(connection: Connection, prefix: string): Connection {
 function removePrefix(step: unknown, prefix: string): unknown {
   if (!Array.isArray(step) || !String(step[1]).startsWith(prefix)) return step;
   return step.with(1, String(step[1]).slice(prefix.length));
+}
+
+/** The same for the events of a watch. */
+async function* removePrefixes(
+  items: AsyncIterable<unknown>,
+  prefix: string,
+): AsyncIterable<unknown> {
+  const shorten = (event: unknown) => {
+    const { key, value, position } = Object(event);
+    return typeof key === 'string' && key.startsWith(prefix)
+      ? { key: key.slice(prefix.length), value, position }
+      : event;
+  };
+  for await (const item of items) yield Array.isArray(item) ? item.map(shorten) : item;
 }

@@ -27,6 +27,10 @@ export interface Connection {
   write(key: string, value: Json): Promise<unknown>;
   /** True if the value was swapped, false if it was not `from`. A missing key counts as null. */
   cas?(key: string, from: Json, to: Json): Promise<boolean>;
+  /** Removes the value of a key. It is no error if there is none. */
+  delete?(key: string): Promise<unknown>;
+  /** An async generator of the changes to all keys with this prefix: see docs/watches.md. */
+  watch?(prefix: string, options: { readonly after?: Json; readonly signal: AbortSignal }): unknown;
   /**
    * Does these steps in one transaction, and returns them with the lists that were read. A
    * connection that has it needs none of the methods above.
@@ -45,7 +49,7 @@ export interface Connection {
    * Does every operation for which there is no method above, and returns its result. Undefined
    * stands for the operation's own value. A connection that has it needs no other method.
    */
-  perform?(operation: Invocation): Promise<Json | undefined>;
+  perform?(operation: Pick<Invocation, 'f' | 'key' | 'value'>): Promise<Json | undefined>;
   close?(): unknown;
 }
 

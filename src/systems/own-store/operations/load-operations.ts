@@ -3,8 +3,10 @@ import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { guaranteeModels } from '../../../../checker/guarantees/index.ts';
+import { KNOWN_OPERATIONS } from '../../../../checker/models/known-operations.ts';
 import type { Model } from '../../../../checker/models/model.ts';
 import { explainWithOwnWords } from '../../../../checker/models/model-words.ts';
+import type { OperationSpec } from '../../../../checker/models/operation-table.ts';
 import {
   importUserModule,
   OWN_PACKAGE,
@@ -87,9 +89,9 @@ function listOperations({ guaranteeName, operations }: Model): readonly string[]
 function findUsualRead(model: Model): string | null {
   const known = listOperations(model);
   if (known === undefined) return 'read';
-  // A client of a guarantee must have a drain, but may lack a dequeue.
-  const take = model.guaranteeName === undefined ? 'dequeue' : 'drain';
-  return ['read', 'get', 'poll', take].find((f) => known.includes(f)) ?? null;
+  const showsValue = (spec?: OperationSpec) => spec?.arguments === 0 && spec.answer === 'value';
+  const guarantee = guaranteeModels.find(({ name }) => name === model.guaranteeName);
+  return guarantee?.finalRead ?? known.find((f) => showsValue(KNOWN_OPERATIONS.get(f))) ?? null;
 }
 
 /** @throws UsageError unless a guarantee can use this read. Its final operations depend on that. */

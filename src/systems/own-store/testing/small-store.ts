@@ -60,7 +60,7 @@ async function ask({ host, port }: ConnectOptions, request: Request): Promise<Js
 /** A correct client of the small store. */
 export function connectToStore(
   options: ConnectOptions,
-): Required<Omit<Connection, 'perform' | 'enqueue' | 'dequeue' | 'drain'>> {
+): Required<Pick<Connection, 'read' | 'write' | 'cas' | 'transact' | 'close'>> {
   return {
     read: (key) => ask(options, { f: 'read', key }),
     write: (key, value) => ask(options, { f: 'write', key, value }),

@@ -1,4 +1,4 @@
-async function ask({ host, port }, body) {
+export async function ask({ host, port }, body) {
   const response = await fetch(`http://${host}:${port}`, {
     method: 'POST',
     body: JSON.stringify(body),

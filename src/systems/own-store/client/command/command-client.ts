@@ -2,6 +2,7 @@ import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import type { Json } from '../../../../../checker/history/event.ts';
+import type { OptionalMethod } from '../../../../../workloads/workload.ts';
 import { UsageError } from '../../../../base/errors.ts';
 import { killGroup } from '../../../../base/process-groups.ts';
 import { maskKnownSecrets } from '../../../../base/secrets.ts';
@@ -38,6 +39,7 @@ export interface CommandOptions {
   readonly folder: string;
   /** The optional messages that it answers. */
   readonly offers: readonly (OptionalMessage | 'connectCluster')[];
+  readonly methods?: readonly OptionalMethod[] | undefined;
   /** The names of its own faults. */
   readonly faults?: readonly string[] | undefined;
   readonly timeouts: Timeouts;
@@ -128,7 +130,21 @@ export class CommandClient implements UserClient {
       this.#hasWorked.set(process, this.#hasWorked.get(process) || !isError(reply));
       return reply;
     };
+    const { methods = [] } = this.#command;
+    let hasWatched = false;
+    const optional: Pick<Connection, OptionalMethod> = {
+      delete: async (key) => {
+        const reply = await request({ type: 'delete', key });
+        if (!isMissingKey(reply)) assertSuccess(reply);
+      },
+      async *watch(prefix, { after = null }) {
+        hasWatched = true;
+        yield assertSuccess(await request({ type: 'watch', prefix, after })).value;
+        for (;;) yield assertSuccess(await request({ type: 'next' })).value;
+      },
+    };
     return {
+      ...Object.fromEntries(methods.map((name) => [name, optional[name]])),
       read: async (key) => {
         const reply = await request({ type: 'read', key });
         return isMissingKey(reply) ? null : (assertSuccess(reply).value ?? null);
@@ -142,7 +158,8 @@ export class CommandClient implements UserClient {
       },
       transact: async (txn) => assertSuccess(await request({ type: 'txn', txn })).txn,
       perform: async ({ f, ...rest }) => assertSuccess(await request({ ...rest, type: f })).value,
-      close: () => this.#release(options, process),
+      // No message ends a watch, because its process may be waiting for an event.
+      close: () => (hasWatched ? this.#end(process) : this.#release(options, process)),
     };
   }
 

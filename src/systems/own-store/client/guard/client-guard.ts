@@ -5,23 +5,15 @@ import type { LinkSharing } from '../../../../contract/link-sharing.ts';
 import type { OutsideConnection } from '../../../../contract/outside.ts';
 import type { StoreDefinition } from '../../definition.ts';
 import { installTranslation } from '../driver/names.ts';
+import { findMethod, KEYED_METHODS } from '../methods.ts';
 import { errorText } from '../session/client-error.ts';
+import { keepContext } from '../session/watch.ts';
 import type { Connection, UserClient } from '../user-client.ts';
 import { AddressGuard, type FindOwnCopy, type GuardedStore } from './address-guard.ts';
 import { type Destination, formatAddress, type Scope, scopes } from './scope.ts';
 import { catchStrayErrors, suspects } from './stray-errors.ts';
 
-const METHODS = [
-  'read',
-  'write',
-  'cas',
-  'transact',
-  'enqueue',
-  'dequeue',
-  'drain',
-  'perform',
-  'close',
-] as const;
+const METHODS = [...KEYED_METHODS, 'transact', 'perform', 'close'];
 
 const STRAY_ERROR_FIX =
   "Handle it in the client, as in socket.on('error', () => {}). If only the driver could, " +
@@ -123,8 +115,13 @@ export class ClientGuard {
       const call = () => client[method]?.(options as never);
       const connection = (await scopes.run(scope, call)) as Connection;
       if (typeof connection !== 'object' || connection === null) return connection;
-      const methods = METHODS.filter((one) => connection[one] !== undefined);
-      return bindMethods(connection, methods, () => scope);
+      const methods = METHODS.filter((one) => findMethod(connection, one));
+      const watch: Connection['watch'] = (...args) =>
+        scopes.run(scope, async () => keepContext(await connection.watch?.(...args)));
+      return {
+        ...bindMethods(connection, methods, () => scope),
+        ...(findMethod(connection, 'watch') && { watch }),
+      };
     };
     const findControl = (options: unknown) => this.#give(this.#control, listAddresses(options));
     return {

@@ -2,6 +2,7 @@ import { onlyReads, TXN } from '../../../../../checker/history/steps.ts';
 import type { Completion, Invocation } from '../../../../../workloads/workload.ts';
 import { UsageError } from '../../../../base/errors.ts';
 import { within } from '../../../../base/within.ts';
+import { findSpec } from '../methods.ts';
 import { type Connection, NoConnectionError } from '../user-client.ts';
 import { errorText, isDefinite } from './client-error.ts';
 
@@ -53,11 +54,12 @@ class LateAnswerError extends Error {
  * @throws the error of the client, or `timeout`. Pass either to `toFailure`
  */
 export async function awaitAnswer(
-  { f, isForQueue }: Invocation,
+  operation: Invocation,
   answer: Promise<Completion>,
   timeoutMs: number,
 ): Promise<Completion> {
-  if (!isForQueue || f === 'enqueue') return await within(answer, timeoutMs);
+  const takesValues = operation.isForQueue && findSpec(operation)?.answer === 'value';
+  if (!takesValues) return await within(answer, timeoutMs);
   const settled = Promise.allSettled([answer]);
   await within(settled, timeoutMs).catch(() => {
     throw new LateAnswerError(answer);
@@ -77,9 +79,10 @@ export async function closeQuietly(connection: Connection): Promise<void> {
  *
  * @throws UsageError if it is one
  */
-export function toFailure({ f, value }: Invocation, error: unknown): Completion {
+export function toFailure(operation: Invocation, error: unknown): Completion {
   if (error instanceof UsageError) throw error;
-  const isRead = f === TXN ? onlyReads(value) : f === 'read';
+  const { f, value } = operation;
+  const isRead = f === TXN ? onlyReads(value) : findSpec(operation)?.isReadOnly;
   const type = isRead || isDefinite(error) ? 'fail' : 'info';
   const isRefused = isDefinite(error) && !(error instanceof NoConnectionError);
   const late = error instanceof LateAnswerError && { lateAnswer: error.lateAnswer };

@@ -1,14 +1,19 @@
-import { inspect } from 'node:util';
-import type { Json } from '../../../../../checker/history/event.ts';
+import { isList } from '../../../../../checker/history/json.ts';
 import { TXN } from '../../../../../checker/history/steps.ts';
+import { QUEUE_OPERATIONS } from '../../../../../checker/models/fifo-queue/operations.ts';
+import type { AnswerKind } from '../../../../../checker/models/operation-table.ts';
 import { answeredSteps } from '../../../../../workloads/transactions/answer.ts';
 import {
   type Completion,
   type Invocation,
   NOT_SUPPORTED,
+  OPTIONAL_METHODS,
 } from '../../../../../workloads/workload.ts';
 import { UsageError } from '../../../../base/errors.ts';
+import { findMethod, findSpec, isBasic, KEYED_METHODS } from '../methods.ts';
 import { type Connection, DefiniteError, type UserClient } from '../user-client.ts';
+import { showAnswer, toValue } from './answers.ts';
+import { openWatch } from './watch.ts';
 
 /**
  * An operation for clients that may know nothing but the user's own operations. It connects, and
@@ -17,15 +22,8 @@ import { type Connection, DefiniteError, type UserClient } from '../user-client.
  */
 export const PROBE = 'splitbrain:probe';
 
-const METHODS = new Map<string, keyof Connection>([
-  ['read', 'read'],
-  ['write', 'write'],
-  ['cas', 'cas'],
-  [TXN, 'transact'],
-]);
-
-const QUEUE_METHODS = ['enqueue', 'dequeue', 'drain'] as const;
-type QueueMethod = (typeof QUEUE_METHODS)[number];
+/** An operation that only connects. Its result is the list of the optional methods that the connection has. */
+export const LIST_METHODS = 'splitbrain:methods';
 
 /** What to do if a client has queues, but the run asks for something else. */
 export const QUEUE_FIX = "To test a queue, add 'workload: total-queue' to splitbrain.yaml";
@@ -40,126 +38,128 @@ export async function perform(
   connection: Connection,
   operation: Invocation,
 ): Promise<Completion> {
-  const { f, key, value } = operation;
-  const queueMethod = QUEUE_METHODS.find((name) => name === f);
-  // In a model of the user's, these names may mean anything, so `perform` gets them if it exists.
-  if (queueMethod && (operation.isForQueue || connection?.perform === undefined)) {
-    return await useQueue(client, connection, queueMethod, operation);
-  }
-  checkConnection(client, connection, f);
-  if (f === PROBE) {
-    const writes = key !== undefined && typeof connection.write === 'function';
-    if (writes) await connection.write(key, value);
-    else if (key !== undefined && !connection.perform) await connection.enqueue?.(key, value);
-    return { type: 'ok', value: writes };
-  }
-  const method = METHODS.get(f);
-  if (connection.perform === undefined || (method && connection[method])) {
-    return await callMethod(client, connection, operation);
-  }
-  const result = await connection.perform(structuredClone(operation));
-  return {
-    type: 'ok',
-    value: result === undefined ? value : copyJson(client, 'perform', f, result),
-  };
+  const { f, method, value } = operation;
+  const has = (name: string) => findMethod(connection, name) !== undefined;
+  if (f === LIST_METHODS) return { type: 'ok', value: OPTIONAL_METHODS.filter(has) };
+  if (method !== undefined && !has(method)) throw new DefiniteError(NOT_SUPPORTED);
+  if (method === 'watch')
+    return { type: 'ok', value, stream: await openWatch(client, connection, operation) };
+  if (!has('perform')) requireMethods(client, has, operation);
+  if (f === PROBE) return await probe(connection, operation);
+  if (f === TXN && has('transact')) return await transact(client, connection, operation);
+  return await callMethod(client, connection, operation);
 }
 
-/** Does an operation of a queue with the method of its name, or else with `perform`. */
-async function useQueue(
+async function probe(connection: Connection, { key, value }: Invocation): Promise<Completion> {
+  const writes = key !== undefined && typeof connection.write === 'function';
+  if (writes) await connection.write(key, value);
+  else if (key !== undefined && !connection.perform) await connection.enqueue?.(key, value);
+  return { type: 'ok', value: writes };
+}
+
+async function transact(
   client: UserClient,
   connection: Connection,
-  f: QueueMethod,
-  { key = '', value, isForQueue }: Invocation,
+  { value }: Invocation,
 ): Promise<Completion> {
-  const hasMethod = (name: keyof Connection) => typeof connection?.[name] === 'function';
-  // Without a drain, a run would fail only at its end.
-  const needed = isForQueue ? ([f, 'drain'] as const) : [f];
-  const missing = hasMethod('perform') ? undefined : needed.find((name) => !hasMethod(name));
-  if (missing !== undefined) {
-    throw new UsageError(
-      `${client.name}: connect returned no object with a method '${missing}'. A queue needs enqueue(key, value), dequeue(key) and drain(key), or perform({ f, key, value }).`,
-    );
-  }
-  const method = hasMethod(f) ? f : 'perform';
-  const result = await (method === 'perform'
-    ? connection.perform?.({ f, key, value: structuredClone(value) })
-    : method === 'enqueue'
-      ? connection.enqueue?.(key, structuredClone(value))
-      : connection[method]?.(key));
-  if (f === 'enqueue') return { type: 'ok', value };
-  if (f === 'drain' && !Array.isArray(result)) {
-    throw new UsageError(
-      `${client.name}: drain returned ${show(result)}. Return the list of all values that it took, or [].`,
-    );
-  }
-  return { type: 'ok', value: copyJson(client, method, f, result ?? null) };
+  const answer = await connection.transact?.(structuredClone(value));
+  const steps = answeredSteps(value, answer);
+  if (steps !== undefined) return { type: 'ok', value: steps };
+  throw new UsageError(
+    `${client.name}: transact returned ${showAnswer(answer)}. Return all ` +
+      "operations in their order, each read with its list of numbers: [['append', 'x', 3], ['r', 'y', [1, 2]]]",
+  );
 }
 
-/** The history must hold what the checker sees, whatever the client does with its result later. */
-function copyJson(client: UserClient, method: string, f: string, result: unknown): Json {
-  try {
-    return JSON.parse(JSON.stringify(result));
-  } catch {
-    throw new UsageError(
-      `${client.name}: ${method} returned ${show(result)}${method === f ? '' : ` for '${f}'`}. Return a value that JSON can hold.`,
-    );
-  }
-}
-
-const show = (value: unknown) => inspect(value, { breakLength: Infinity, compact: true });
-
+/** Does an operation with the method of its name, or else with `perform`. */
 async function callMethod(
   client: UserClient,
   connection: Connection,
-  { f, key = '', value }: Invocation,
+  operation: Invocation,
 ): Promise<Completion> {
-  switch (f) {
-    case 'read':
-      return { type: 'ok', value: (await connection.read(key)) ?? null };
-    case 'write':
-      await connection.write(key, value);
+  const { spec: _, isForQueue, method, ...call } = operation;
+  const { f, key = '', value } = call;
+  const spec = findSpec(operation);
+  const own = findMethod(connection, method ?? f);
+  const general = findMethod(connection, 'perform');
+  // A client with `perform` may have a helper that happens to have the name of one of its operations.
+  const isMeant = isBasic(f) || isForQueue || method !== undefined || general === undefined;
+  if (own && spec && isMeant) {
+    const values = spec.arguments === 2 && isList(value) ? value : [value].slice(0, spec.arguments);
+    const answer = await own(key, ...structuredClone(values));
+    const kind = method === undefined ? spec.answer : 'none';
+    return readAnswer(operation, kind, answer, (shown) => `${client.name}: ${f} returned ${shown}`);
+  }
+  if (general === undefined) {
+    if (isBasic(f)) throw new DefiniteError(NOT_SUPPORTED);
+    throw new UsageError(
+      `${client.name} has no operation '${f}'. Add a method to its connection: perform({ f, key, value })`,
+    );
+  }
+  const tell = (shown: string) =>
+    `${client.name}: ${isForQueue ? `${f} returned ${shown}` : `perform returned ${shown} for '${f}'`}`;
+  return readAnswer(
+    operation,
+    isForQueue && spec?.answer,
+    await general(structuredClone(call)),
+    tell,
+  );
+}
+
+/** @param kind undefined if only the model knows what the answer means */
+function readAnswer(
+  { f, value }: Invocation,
+  kind: AnswerKind | undefined,
+  answer: unknown,
+  tell: (shown: string) => string,
+): Completion {
+  const refuse = (fix: string) => new UsageError(`${tell(showAnswer(answer))}. ${fix}.`);
+  switch (kind) {
+    case 'none':
       return { type: 'ok', value };
-    case 'cas': {
-      const [from, to] = value as readonly [Json, Json];
-      if (connection.cas === undefined) throw new DefiniteError(NOT_SUPPORTED);
-      const isSwapped: unknown = await connection.cas(key, from, to);
-      if (isSwapped === true) return { type: 'ok', value };
-      if (isSwapped === false) return { type: 'fail', value, error: 'mismatch' };
-      throw new UsageError(
-        `${client.name}: cas returned ${String(isSwapped)}. Return true if the value was swapped, and ` +
-          'false if the key had another value.',
-      );
-    }
-    case TXN: {
-      const answer = await connection.transact?.(structuredClone(value));
-      const steps = answeredSteps(value, answer);
-      if (steps !== undefined) return { type: 'ok', value: steps };
-      throw new UsageError(
-        `${client.name}: transact returned ${show(answer)}. Return all ` +
-          "operations in their order, each read with its list of numbers: [['append', 'x', 3], ['r', 'y', [1, 2]]]",
-      );
-    }
+    case 'swapped':
+      if (typeof answer !== 'boolean')
+        throw refuse(
+          'Return true if the value was swapped, and false if the key had another value',
+        );
+      return answer ? { type: 'ok', value } : { type: 'fail', value, error: 'mismatch' };
+    case 'value':
+    case 'before':
+      if (f === 'drain' && !Array.isArray(answer))
+        throw refuse('Return the list of all values that it took, or []');
+      return { type: 'ok', value: toValue(answer ?? null, tell) };
     default:
-      throw new UsageError(
-        `${client.name} has no operation '${f}'. Add a method to its connection: perform({ f, key, value })`,
-      );
+      return { type: 'ok', value: answer === undefined ? value : toValue(answer, tell) };
   }
 }
 
-/** @throws UsageError if what `connect` returned cannot do operations such as `f` */
-function checkConnection(client: UserClient, connection: Connection, f: string): void {
-  if (typeof connection?.perform === 'function') return;
-  const hasQueues = typeof connection?.enqueue === 'function';
-  if (hasQueues && f === PROBE) return;
-  const methods = f === TXN ? (['transact'] as const) : (['read', 'write'] as const);
-  const missing = methods.find((name) => typeof connection?.[name] !== 'function');
-  if (missing === undefined) return;
-  const fix = hasQueues
-    ? QUEUE_FIX
-    : typeof connection?.transact === 'function'
-      ? "To test transactions instead, add 'consistency: serializable' to splitbrain.yaml"
-      : `It needs ${methods.join(' and ')}, or perform for your own operations`;
-  throw new UsageError(
-    `${client.name}: connect returned no object with a method '${missing}'. ${fix}.`,
-  );
+/** @throws UsageError if a connection without `perform` cannot do operations such as this one */
+function requireMethods(
+  client: UserClient,
+  has: (name: string) => boolean,
+  { f, spec, isForQueue }: Invocation,
+): void {
+  const need = (names: readonly string[], fix: string) => {
+    const missing = names.find((name) => !has(name));
+    if (missing === undefined) return;
+    throw new UsageError(
+      `${client.name}: connect returned no object with a method '${missing}'. ${fix}.`,
+    );
+  };
+  const isForOwnModel =
+    f === PROBE ? KEYED_METHODS.some((name) => has(name) && !isBasic(name)) : spec && has(f);
+  if (isForOwnModel) return;
+  if (QUEUE_OPERATIONS.has(f)) {
+    // Without a drain, a run would fail only at its end.
+    need(
+      isForQueue ? [f, 'drain'] : [f],
+      'A queue needs enqueue(key, value), dequeue(key) and drain(key), or perform({ f, key, value })',
+    );
+    return;
+  }
+  const names = f === TXN ? ['transact'] : spec && !has('write') ? [f] : ['read', 'write'];
+  const usualFix = has('transact')
+    ? "To test transactions instead, add 'consistency: serializable' to splitbrain.yaml"
+    : `It needs ${names.join(' and ')}, or perform for your own operations`;
+  need(names, has('enqueue') ? QUEUE_FIX : usualFix);
 }

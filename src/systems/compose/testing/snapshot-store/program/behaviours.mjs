@@ -9,6 +9,10 @@ const { MISTAKE, NAME } = process.env;
 const CORRECT = {
   syncs: true,
   readsStale: false,
+  level: 'every',
+  delayS: 0,
+  resumeAfter: (position) => position,
+  deliver: (events) => events,
   takesSnapshots: true,
   snapshotSteps: ['sync', 'rename', 'remove'],
   lineBytes: 0,
@@ -23,6 +27,8 @@ const CORRECT = {
 };
 
 const isOlder = (entry, seconds) => Date.now() - entry?.atMs > 1000 * seconds;
+const keepLatest = (events) =>
+  events.filter((one) => events.findLast(({ key }) => key === one.key) === one);
 const onlyAt = (name, changes) => (name === NAME ? changes : {});
 const print = (line) => fs.writeSync(2, `${line}\n`);
 const segfault = () => process.kill(process.pid, 'SIGSEGV');
@@ -75,6 +81,29 @@ const CHANGES = {
   'forgets-first-key': spoilFirstKey(() => null),
   'rots-first-key': spoilFirstKey((value) => -Math.abs(value)),
   'expires-keys': { read: (entry) => (isOlder(entry, 50) ? null : entry?.value) },
+
+  'keeps-tombstones': {},
+  'drops-tombstones': {
+    beforeSnapshot: (entries) => {
+      for (const { key, value } of entries.values()) if (value === null) entries.delete(key);
+    },
+  },
+  'cuts-large-values': {
+    beforeSnapshot: (entries) => {
+      for (const entry of entries.values())
+        if (entry.value?.length > 2000) entry.value = entry.value.slice(0, 2000);
+    },
+  },
+
+  'skips-events': { deliver: keepLatest },
+  'coalesces-events': { deliver: keepLatest, level: 'latest' },
+  'repeats-on-resume': { resumeAfter: (position) => position - 1 },
+  'sorts-events-by-key': { deliver: (events) => events.sort((a, b) => a.key.localeCompare(b.key)) },
+  'invents-delete': {
+    deliver: (events) => events.map((one) => (one.position === 20 ? { ...one, value: null } : one)),
+  },
+  'watch-falls-silent': { deliver: (events) => events.filter(({ position }) => position <= 200) },
+  'delays-events': { delayS: 1.5 },
 
   'replica-forgets': onlyAt(
     'n3',

@@ -9,6 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { behaviour } from './behaviours.mjs';
 import { append, entries, lastIndex } from './disk.mjs';
+import { announce, listChanges } from './watches.mjs';
 
 const { PRIMARY } = process.env;
 const PORT = 7000;
@@ -38,6 +39,7 @@ async function catchUp() {
 async function write(key, value) {
   if (PRIMARY === undefined) {
     append(behaviour.store({ key, value, index: lastIndex + 1, atMs: Date.now() }));
+    announce({ key, value, index: lastIndex });
     return value;
   }
   const answer = await askPrimary({ key, value });
@@ -46,7 +48,9 @@ async function write(key, value) {
 }
 
 /** Undefined if the primary has not answered. */
-async function answer({ key, value, after }) {
+async function answer({ key, value, after, watch }) {
+  if (watch !== undefined)
+    return PRIMARY === undefined ? listChanges(watch) : await askPrimary({ watch });
   if (after !== undefined)
     return [...entries.values()]
       .filter(({ index }) => index > after)

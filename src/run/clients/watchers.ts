@@ -1,0 +1,239 @@
+import type { Json } from '../../../checker/history/event.ts';
+import type { WatchItem } from '../../../checker/watches/records.ts';
+import { KEY_PREFIX } from '../../../workloads/keyed-generator.ts';
+import { createWatch } from '../../../workloads/register/register.ts';
+import type { Completion, WatchStream } from '../../../workloads/workload.ts';
+import type { Random } from '../../base/random.ts';
+import { listNodesWithClients } from '../../base/roles.ts';
+import { NS_PER_MS } from '../../base/time.ts';
+import type { NodeId } from '../../contract/system.ts';
+import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
+import type { SilentWatch } from '../findings/finding.ts';
+import { Stop } from '../stop.ts';
+import type { ClientContext } from './client.ts';
+import { type ReadOptions, readKeys } from './read-keys.ts';
+
+/** The last value of each key. The workload counts from 1. */
+const MARKER = 0;
+/** Each watcher gets every event, so a large cluster has some nodes without one that stays. */
+const MAX_STAYING = 5;
+const REOPEN_MS = [100, 1000] as const;
+/** For how long a watcher that roams keeps a watch, and a slow one reads. */
+const LISTEN_MS = [200, 4000] as const;
+const SLOW_PAUSE_MS = [1000, 20_000] as const;
+const LOOK_MS = 100;
+
+/** How a watcher behaves. All but one that roams go on after their own last position. */
+type Habit = 'stays' | 'reads slowly' | 'roams';
+
+/** What is known of a watch while it is open. */
+interface OpenWatch {
+  readonly watch: number;
+  readonly node: NodeId | undefined;
+  readonly habit: Habit;
+  /** The keys whose marker has arrived. */
+  readonly marked: Set<string>;
+  position: Json;
+  lastEventNs: number;
+}
+
+/** The clients that watch all keys of a run: one at each node, one that reads slowly, and one that roams. */
+export class Watchers {
+  readonly #context: ClientContext;
+  readonly #random: Random;
+  readonly #nodes: readonly NodeId[];
+  readonly #ready = new Set<OpenWatch>();
+  /** The positions that watchers have seen, the latest last. */
+  readonly #positions: Json[] = [];
+  /** From the markers on, nobody pauses or leaves. */
+  #isEnding = false;
+  #count = 0;
+
+  constructor(context: ClientContext, random: Random) {
+    this.#context = context;
+    this.#random = random;
+    this.#nodes = listNodesWithClients(context, context.cluster.nodes);
+  }
+
+  /** Watches until it is stopped. @throws UsageError if the client violates its contract */
+  async run(parent: StopSignal): Promise<void> {
+    const stop = new Stop(parent);
+    const homes = this.#random.shuffle(this.#nodes).slice(0, MAX_STAYING);
+    const habits: readonly Habit[] = [
+      ...homes.map(() => 'stays' as const),
+      'reads slowly',
+      'roams',
+    ];
+    const watchers = habits.map((habit, index) =>
+      this.#keepWatching(index, habit, homes[index], stop).finally(() => stop.set()),
+    );
+    for (const one of await Promise.allSettled(watchers))
+      if (one.status === 'rejected') throw one.reason;
+  }
+
+  /**
+   * Writes a marker to each key, and waits until each watch has them all or has ended. Call it after the
+   * final reads, because a marker would hide a lost write.
+   *
+   * @param victim a damaged node, which may stay behind
+   * @returns a watch that has gone without an event for `patienceMs`, and lacks a marker
+   */
+  async findSilent(options: ReadOptions, victim: NodeId | undefined): Promise<SilentWatch | null> {
+    const {
+      cluster: { clock },
+      reads,
+      patienceMs,
+      durationMs,
+      stop,
+    } = options;
+    this.#isEnding = true;
+    const watches = [...this.#ready].filter(
+      ({ node }) => victim === undefined || (node ?? victim) !== victim,
+    );
+    const markers = reads.map((read) => ({ ...read, f: 'write', value: MARKER }));
+    const { answers } = await readKeys(null, { ...options, reads: markers });
+    const keys = [...answers.keys()].flatMap(({ key }) => key ?? []);
+    const writtenNs = clock.nowNs();
+    for (const open of watches) {
+      while (this.#ready.has(open) && !stop.stopped) {
+        const key = keys.find((one) => !open.marked.has(one));
+        if (key === undefined) break;
+        // A watch that only repeats old values must not keep the run going.
+        const sinceNs = Math.min(
+          Math.max(writtenNs, open.lastEventNs),
+          writtenNs + durationMs * NS_PER_MS,
+        );
+        if (clock.nowNs() - sinceNs >= patienceMs * NS_PER_MS)
+          return {
+            watch: open.watch,
+            node: open.node,
+            key,
+            value: MARKER,
+            waitedNs: clock.nowNs() - writtenNs,
+          };
+        await clock.sleep(LOOK_MS);
+      }
+    }
+    return null;
+  }
+
+  /** @param home default: another node for each watch */
+  async #keepWatching(
+    index: number,
+    habit: Habit,
+    home: NodeId | undefined,
+    stop: StopSignal,
+  ): Promise<void> {
+    const {
+      cluster,
+      workload,
+      recorder,
+      concurrency,
+      operationTimeoutMs: timeoutMs,
+    } = this.#context;
+    const random = this.#random.fork(`watcher ${index}`);
+    for (
+      let after: Json = null;
+      !stop.stopped;
+      await this.#sleep(random.between(...REOPEN_MS), stop)
+    ) {
+      if (habit === 'roams') after = this.#drawPosition(random);
+      const pinnedTo = home ?? random.pick(this.#nodes);
+      const store = cluster.session(index % concurrency, {
+        pinnedTo,
+        home: pinnedTo,
+        timeoutMs,
+        random,
+      });
+      try {
+        const { stream, node }: Completion = await (
+          workload.client?.(store, index) ?? store
+        ).invoke(createWatch(KEY_PREFIX, after));
+        if (stream === undefined) continue;
+        const open: OpenWatch = {
+          watch: ++this.#count,
+          node,
+          habit,
+          marked: new Set(),
+          position: after,
+          lastEventNs: 0,
+        };
+        recorder.noteWatch(open.watch, {
+          type: 'open',
+          prefix: KEY_PREFIX,
+          ...(after !== null && { after }),
+          ...(node && { node }),
+        });
+        await this.#listen(open, stream, random, stop);
+        after = open.position;
+      } finally {
+        store.disconnect?.();
+      }
+    }
+  }
+
+  /** Mostly a recent one, because a store must send all that has happened since. */
+  #drawPosition(random: Random): Json {
+    const { length } = this.#positions;
+    const bits = 33 - Math.clz32(length);
+    const reach = Math.min(length, 2 ** Math.min(random.int(bits), random.int(bits)));
+    return length === 0 ? null : (this.#positions[length - 1 - random.int(reach)] ?? null);
+  }
+
+  async #listen(
+    open: OpenWatch,
+    stream: WatchStream,
+    random: Random,
+    parent: StopSignal,
+  ): Promise<void> {
+    const {
+      cluster: { clock },
+      recorder,
+    } = this.#context;
+    const stop = new Stop(parent);
+    const drawEndNs = () => clock.nowNs() + random.between(...LISTEN_MS) * NS_PER_MS;
+    let untilNs = drawEndNs();
+    const closing = this.#waitToLeave(open.habit === 'roams' ? untilNs : Infinity, stop).then(() =>
+      stream.close(),
+    );
+    try {
+      for (;;) {
+        const item = await stream.next();
+        recorder.noteWatch(open.watch, item);
+        if (item.type === 'gap') open.position = null;
+        if (item.type === 'gap' || item.type === 'end') return;
+        this.#note(open, item);
+        if (open.habit !== 'reads slowly' || clock.nowNs() < untilNs) continue;
+        for (let ms = random.between(...SLOW_PAUSE_MS); ms > 0 && !this.#isEnding; ms -= LOOK_MS)
+          await this.#sleep(LOOK_MS, stop);
+        untilNs = drawEndNs();
+      }
+    } finally {
+      this.#ready.delete(open);
+      stop.set();
+      await closing;
+    }
+  }
+
+  async #waitToLeave(untilNs: number, stop: StopSignal): Promise<void> {
+    const { clock } = this.#context.cluster;
+    await sleepUntil(clock, untilNs, stop);
+    if (this.#isEnding) await sleepUntil(clock, Infinity, stop);
+  }
+
+  #note(open: OpenWatch, item: WatchItem): void {
+    if (item.type === 'ready') this.#ready.add(open);
+    if (item.type === 'progress') open.position = item.position;
+    for (const { key, value, position = null } of item.type === 'events' ? item.events : []) {
+      if (value === MARKER) open.marked.add(key);
+      open.lastEventNs = this.#context.cluster.clock.nowNs();
+      open.position = position;
+      if (position !== null && open.habit === 'stays') this.#positions.push(position);
+    }
+  }
+
+  #sleep(ms: number, stop: StopSignal): Promise<void> {
+    const { clock } = this.#context.cluster;
+    return sleepUntil(clock, clock.nowNs() + ms * NS_PER_MS, stop);
+  }
+}
