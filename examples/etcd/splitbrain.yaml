@@ -7,6 +7,8 @@ outside: []
 quorum: majority
 # The compose file lowers etcd's limits, so that runs reach them.
 snapshotAfter: 1200
+# Values span pages.
+maxValueSize: 8kB
 # What seeds may draw. The last two are in client.js.
 faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew, compact, defragment]
 settings:
