@@ -48,7 +48,7 @@ const STORE = {
   offersFaults:
     'Only with `command`: the names of [its own faults](../own-faults.md#in-other-languages).',
   offers:
-    'Only with `command`: the optional requests that it answers, from `setup`, `leads`, `lead`, `status`, `state`, `addMember`, `removeMember` and `connectCluster`.',
+    'Only with `command`: the optional requests that it answers, from `setup`, `leads`, `lead`, `status`, `state`, `addMember`, `removeMember`, `retireNode`, `enrollNode`, `promoteNode` and `connectCluster`.',
 };
 
 const KUBERNETES = {
@@ -85,6 +85,8 @@ const CLAIM = {
   workload:
     "What the clients do, such as [`set-full` or `bank`](../models.md#weaker-guarantees). The claim is then about what this workload checks. Default: the store's usual workloads",
   faults: 'The kinds of fault in each run: `[partition, crash]`. Default: drawn from each seed',
+  upgrade:
+    'Each run [moves the nodes](../test-an-upgrade.md) from one value of a setting to another: `version=1.4..1.5`. With `1.4..1.5..1.4`, they also go back.',
   scenario: 'Instead of `faults`: the name or the path of a [scenario](scenario-files.md).',
   evidence: 'The [evidence](#evidence) that the claim needs before it counts as upheld.',
   expect:

@@ -2,16 +2,16 @@ name: etcd
 compose: compose.yaml
 nodes: [etcd1, etcd2, etcd3]
 port: 2379
-client: client.js
+client: members.js
 outside: []
 quorum: majority
 # The compose file lowers etcd's limits, so that runs reach them.
 snapshotAfter: 1200
 # What seeds may draw. The last two are in client.js.
-faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew, compact, defragment]
+faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew, transfer, replace-node, compact, defragment]
 settings:
   # The compose file uses it as the tag of the image.
-  version: [v3.6.16, v3.6.12, v3.6.8, v3.5.4, v3.5.0]
+  version: [v3.6.16, v3.6.12, v3.6.8, v3.6.0-rc.2, v3.5.26, v3.5.4, v3.5.0]
   # Serializable reads come from the node that is asked, which may be behind.
   reads: [linearizable, serializable]
 

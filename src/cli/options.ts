@@ -49,7 +49,14 @@ const VERDICT_CODES: readonly (readonly [string, string])[] = [
 /** The groups of the help page, in its order. Any other flag is in the last one. */
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Options:': ['node', 'system', 'faults', 'duration', 'seed', 'seeds', 'jobs'],
-  'Options of the store and its faults:': ['set', 'nodes', 'latency', 'speed', 'scenario'],
+  'Options of the store and its faults:': [
+    'set',
+    'upgrade',
+    'nodes',
+    'latency',
+    'speed',
+    'scenario',
+  ],
   'Options of the clients:': ['workload', 'consistency', 'concurrency', 'rate', 'keys'],
   'Options of the bundled store:': ['cluster', ...Object.keys(SETTING_OPTIONS), 'default-faults'],
 };

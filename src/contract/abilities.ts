@@ -20,6 +20,8 @@ const METHODS: Readonly<Record<Ability, readonly (keyof Cluster)[]>> = {
   'skew-rate': ['skew'],
   transfer: ['order'],
   membership: ['order'],
+  replace: ['replaceNode', 'crash', 'restart'],
+  upgrade: ['setRelease', 'shutDown', 'restart'],
   'own-faults': [],
 };
 

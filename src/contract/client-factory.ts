@@ -3,6 +3,7 @@ import type { NodeFacts } from '../base/diagnosis.ts';
 import type { ClusterAccess } from './cluster-description.ts';
 import type { LinkSharing } from './link-sharing.ts';
 import type { OutsideConnection } from './outside.ts';
+import type { ReplacementStep, StepReply } from './replacement.ts';
 import type {
   AdminCommand,
   AdminCommandReply,
@@ -112,6 +113,8 @@ export interface ClientFactory {
   state?(control: NodeAddress): Promise<Pick<NodeReport, 'appliedIndex' | 'stateHash'> | null>;
   /** Null if the node does not answer in time; undefined if this order is given through `lead`. */
   order?(control: NodeAddress, order: AdminCommand): Promise<AdminCommandReply | null | undefined>;
+  /** Asks `peer` for one step of the replacement of `node`. It has no timeout, and never rejects. */
+  askToReplace?(step: ReplacementStep, peer: NodeAddress, node: NodeAddress): Promise<StepReply>;
   readonly faults?: ClientFaults | undefined;
   /** For `ClientTraffic`. Only if the client is the user's, which may connect anywhere. */
   listOtherAddresses?(): readonly string[];

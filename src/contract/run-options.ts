@@ -83,6 +83,11 @@ export const SCENARIO_OPTIONS = {
     describe:
       'In containers: how many times as fast the clocks of all services run; 1 is true time',
   },
+  upgrade: {
+    type: 'string',
+    describe:
+      'For a compose file: move the nodes in turn from one value of a setting to another, such as version=1.4..1.5; with 1.4..1.5..1.4 also back',
+  },
 } as const satisfies OptionTable;
 
 export const RUN_OPTIONS = {

@@ -14,12 +14,14 @@ import type { NodePoints } from './crash-points.ts';
 import type { LinkSharing } from './link-sharing.ts';
 import type { OutsideConnection } from './outside.ts';
 import type { OwnFaults } from './own-faults.ts';
+import type { Replacement, ReplacementOrders } from './replacement.ts';
 import type { RuntimeName } from './runtime.ts';
 import type { Situations } from './situations.ts';
 import type { Culprit, FoundLines, SourceLine } from './source-line.ts';
 import type { TornFile } from './torn-file.ts';
 import type { TraceCheck, TraceContext } from './trace-check.ts';
 import type { UncutFiles } from './uncut-files.ts';
+import type { Upgrade } from './upgrade.ts';
 
 export { clientHostOf } from '../base/network.ts';
 export type {
@@ -65,6 +67,8 @@ export type Ability =
   | 'skew-rate'
   | 'transfer'
   | 'membership'
+  | 'replace'
+  | 'upgrade'
   | 'own-faults';
 
 /**
@@ -241,6 +245,8 @@ export interface ClusterConfig {
   readonly areFaultsDrawn?: boolean;
   /** The kinds of fault that the run may inject. Default: none that need preparation. */
   readonly faults?: readonly string[];
+  /** `settings` has its first release. @internal */
+  readonly upgrade?: Upgrade | undefined;
   /**
    * An existing folder for the nodes' logs and traces: `<folder>/<node>.log` and `<node>.jsonl`,
    * with the node's number. The run gives each log the name of its node, too.
@@ -343,6 +349,8 @@ export interface System {
   nameNodes?(count: number): readonly string[];
   /** The highest latency that a seed may draw. Default: none */
   readonly maxLatency?: Latency;
+  /** Whether a run may name an upgrade. Only such a run has the ability `upgrade`. @internal */
+  readonly canUpgrade?: boolean;
   /** Whether any majority of its nodes must be able to serve without the others. */
   readonly servesWithMajority?: boolean;
   /** After how many writes a node that is away needs a snapshot, if that is known. */
@@ -420,8 +428,10 @@ export interface System {
   /**
    * The version of the store under test, such as a hash of its code or the digest of its image.
    * Starts nothing.
+   *
+   * @param releases the settings of other releases that upgrades use
    */
-  version(settings: Settings): Promise<string>;
+  version(settings: Settings, releases?: readonly Settings[]): Promise<string>;
   /** Does not start anything; `Cluster.start` does. */
   makeCluster(config: ClusterConfig): Cluster;
   /** Makes a cluster that writes no files. Only in the simulator. */
@@ -539,6 +549,10 @@ export interface Cluster {
    * `restart`. A runtime that cannot keep it down resolves when it has started again.
    */
   shutDown?(node: NodeId): Promise<'exited' | 'killed'>;
+  /** Replaces a node by an empty one of the same name. Required for the ability `replace`. @internal */
+  replaceNode?(node: NodeId, orders: ReplacementOrders): Promise<Replacement>;
+  /** Gives a node that is down another release. Required for the ability `upgrade`. @internal */
+  setRelease?(node: NodeId, release: string): Promise<void>;
   /** Freezes the node's process until `resume` or `heal`. */
   pause(node: NodeId): Promise<void>;
   resume(node: NodeId): Promise<void>;

@@ -256,6 +256,8 @@ function unmeasuredRecord(fault: Fault, plan: Plan): FaultRecord {
     ...(plan.cutClients && { cutClients: plan.cutClients }),
     ...(plan.strikes?.length && { strikes: [...plan.strikes] }),
     ...(plan.damage && { damage: plan.damage }),
+    ...(plan.releases?.length && { releases: [...plan.releases] }),
+    ...(plan.isUnfinished && { isUnfinished: true }),
     aimedAtLeader: isAimedAtLeader(fault),
     leaderChangeRequired: false,
     startNs: null,

@@ -1,5 +1,6 @@
 import type { Strike } from '../contract/crash-points.ts';
 import type { ClientHost, Link, NodeId } from '../contract/system.ts';
+import type { ReleaseChange } from '../contract/upgrade.ts';
 import type { FaultKind } from './faults/list.ts';
 
 export type { ByKind, Fault, FaultKind } from './faults/list.ts';
@@ -25,6 +26,10 @@ export interface FaultRecord {
   readonly damage?: { readonly isDataLost: boolean };
   /** Where and when an ambush has killed nodes at crash points. Missing if it has not. */
   readonly strikes?: readonly Strike[];
+  /** The nodes that it moved to another release, and when. Missing if there are none. */
+  readonly releases?: readonly ReleaseChange[];
+  /** Set if a replacement ran out of time, so that its node may be no member. */
+  readonly isUnfinished?: true;
   readonly aimedAtLeader: boolean;
   /**
    * Whether the fault counts only if another leader was elected. This is so if it stopped the

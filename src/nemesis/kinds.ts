@@ -42,3 +42,14 @@ export function parseKinds(text: string, own: readonly string[] = []): readonly 
 export function listFaultKinds(scenario: Scenario): readonly FaultKind[] {
   return sortKinds(faultActions(scenario).map(({ fault }) => getKind(fault)));
 }
+
+/** Two of these kinds that no run may have together, and why. Undefined if there are none. */
+export function findConflict(
+  kinds: readonly FaultKind[],
+): { readonly pair: readonly [FaultKind, FaultKind]; readonly reason: string } | undefined {
+  return kinds.flatMap((kind) =>
+    Object.entries(getFaultType({ kind }).excludes ?? {})
+      .filter(([other]) => kinds.includes(other))
+      .map(([other, reason]) => ({ pair: [kind, other] as const, reason })),
+  )[0];
+}

@@ -3,9 +3,12 @@ import type { WithRoles } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster } from '../contract/system.ts';
 import { Changes } from './changes/changes.ts';
+import type { MaintenanceRun } from './changes/maintenance.ts';
 import type { FaultRecord, NemesisNote } from './fault-record.ts';
+import { listFaultKinds } from './kinds.ts';
 import { type MajorityRecord, tryMajorities } from './majorities.ts';
 import { type ClientOrders, type Clients, NO_SERVICE } from './scenario/clients.ts';
+import { rollOut } from './scenario/rollout.ts';
 import { Round, type RoundContext, type RoundRecord } from './scenario/round.ts';
 import type { Scenario } from './scenario/scenario.ts';
 import { type StopSignal, sleepUntil } from './wait.ts';
@@ -13,7 +16,7 @@ import { type StopSignal, sleepUntil } from './wait.ts';
 export type { ClientOrders, NemesisNote, RoundRecord, StopSignal };
 
 /** What the nemesis needs to run a scenario on a cluster. */
-export interface NemesisOptions extends WithRoles, Partial<Clients> {
+export interface NemesisOptions extends WithRoles, MaintenanceRun, Partial<Clients> {
   readonly cluster: Cluster;
   /** For the descriptions in notes and records. */
   readonly nodeNames?: NodeNames;
@@ -56,23 +59,25 @@ export function latestRecords(records: readonly FaultRecord[]): readonly FaultRe
 
 /**
  * Runs a scenario, round after round until the fault phase ends. Resolves when all faults are
- * healed and measured.
+ * healed and measured. A replacement and an upgrade are finished first, even if that takes longer.
  *
  * @throws HarnessError if the cluster failed. Faults are healed first, as far as that still works.
  */
 export async function runNemesis(options: NemesisOptions): Promise<void> {
   const { cluster, scenario, startNs, endNs } = options;
   let failed = false;
-  const stop: StopSignal = {
+  const orFailure = (signal: StopSignal | undefined): StopSignal => ({
     get stopped() {
-      return failed || (options.stop?.stopped ?? false);
+      return failed || (signal?.stopped ?? false);
     },
-  };
+  });
+  const stop = orFailure(options.stop);
+  const abort = orFailure(options.abort ?? options.stop);
   const background: Promise<void>[] = [];
   const { seed = 0, keptValues: values = [], electionTimeoutMs } = options;
   const { measureService = () => NO_SERVICE } = options;
-  const { runStartNs = 0 } = options;
-  const run = { seed, values, electionTimeoutMs, measureService, runStartNs };
+  const { runStartNs = 0, releases } = options;
+  const run = { seed, values, electionTimeoutMs, measureService, runStartNs, releases, abort };
   const context: RoundContext = {
     cluster,
     nodeNames: options.nodeNames,
@@ -95,6 +100,10 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
     },
   };
   await sleepUntil(cluster.clock, startNs, stop);
+  // If the scenario moves nodes itself, the rollout waits for what it leaves over.
+  const hasMoves = listFaultKinds(scenario).includes('upgrade-node');
+  const rollout = releases && !hasMoves ? rollOut(startNs, context) : null;
+  if (rollout !== null) context.onBackground(rollout);
   for (let round = 1, nextNs = startNs; nextNs < endNs && !stop.stopped; round++) {
     const record = await new Round(scenario, round, context).run();
     options.onRound?.(record);
@@ -102,6 +111,7 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
     nextNs = Math.max(nextNs + scenario.everyMs * NS_PER_MS, cluster.clock.nowNs());
     if (nextNs < endNs) await sleepUntil(cluster.clock, nextNs, stop);
   }
+  if (releases) await (rollout ?? rollOut(endNs, context));
   if (scenario.majorities !== undefined && !stop.stopped) {
     await tryMajorities(scenario.majorities, context, (one) => options.onMajority?.(one));
   }

@@ -14,6 +14,7 @@ import { focusOnRun } from './data/focus/run.ts';
 import { findRunStates } from './data/model-states.ts';
 import { addModelWords, operationsOf } from './data/operations.ts';
 import { packData } from './data/packing.ts';
+import { collectReleases } from './data/releases.ts';
 import { Scene } from './explorer/scene.ts';
 import { View } from './explorer/view.ts';
 import { type Html, h } from './html.ts';
@@ -89,7 +90,10 @@ function prepareRun(input: ReportInput): ShownRun {
     ...(records && { records }),
   };
   const focus = focusOnRun(verdict, operations, nodeNames, possibilities, records);
-  const scene = new Scene(collectPageData({ ...material, ...focus }, verdict));
+  const scene = new Scene({
+    ...collectPageData({ ...material, ...focus }, verdict),
+    ...collectReleases(run.config, verdict),
+  });
   const isEmpty = operations.length === 0 && scene.data.records.output.length === 0;
   return {
     folder: input.folder ?? `results/${run.runId}`,

@@ -4,6 +4,7 @@ import { Random } from '../base/random.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { Cluster } from '../contract/system.ts';
+import { parseUpgrade } from '../contract/upgrade.ts';
 import { restoreMembers } from '../nemesis/changes/roster.ts';
 import type { ElectionRun } from '../nemesis/election.ts';
 import { listFaultKinds } from '../nemesis/kinds.ts';
@@ -90,8 +91,8 @@ export class PhaseRunner {
   #startNs = 0;
   /** By how much the warm-up is longer than planned. */
   #delayMs = 0;
-  /** By how much bare majorities make the faults longer. Infinite until they are over. */
-  #majoritiesNs = 0;
+  /** By how much bare majorities, a replacement or an upgrade make the faults longer. Infinite until they are over. */
+  #overtimeNs = 0;
   /** When the faults were ended early, on the cluster's clock. */
   #woundDownNs: number | null = null;
   #faultsEnd = new Stop();
@@ -209,7 +210,7 @@ export class PhaseRunner {
     const faultsOver = new Stop(stop);
     const scouts = new Scouts(this.#clients, this.#context).run(faultsOver);
     scouts.catch(() => stop.set());
-    await this.#faults(this.#faultsEnd).finally(() => faultsOver.set());
+    await this.#faults(this.#faultsEnd, stop).finally(() => faultsOver.set());
     await sleepUntil(this.#cluster.clock, this.#getEndsNs().faults, this.#faultsEnd);
     await this.#cluster.heal();
     const { faults: healedNs, healed: finalNs } = this.#getEndsNs();
@@ -302,7 +303,7 @@ export class PhaseRunner {
       const faults = Math.max(warmUp, this.#woundDownNs);
       return { warmUp, faults, healed: faults + SHORT_RECOVERY_MS * NS_PER_MS };
     }
-    const faults = warmUp + faultsMs * NS_PER_MS + this.#majoritiesNs;
+    const faults = warmUp + faultsMs * NS_PER_MS + this.#overtimeNs;
     return { warmUp, faults, healed: faults + healedMs * NS_PER_MS };
   }
 
@@ -322,25 +323,29 @@ export class PhaseRunner {
     await restoreMembers(this.#cluster, RESTORE_MS, stop, this.#config.system);
   }
 
-  async #faults(stop: StopSignal): Promise<void> {
+  async #faults(stop: StopSignal, abort: StopSignal): Promise<void> {
     const { clock } = this.#cluster;
     const { warmUp: startNs, faults: endNs } = this.#getEndsNs();
     const records = { history: this.#recorder.events, reads: this.#context.workload.reads };
-    const hasMajorities = this.#scenario.majorities !== undefined;
-    if (hasMajorities) this.#majoritiesNs = Infinity;
+    const { upgrade, faults } = this.#config;
+    const mayTakeLonger =
+      (this.#scenario.majorities ?? upgrade) !== undefined || faults.includes('replace-node');
+    if (mayTakeLonger) this.#overtimeNs = Infinity;
     await runNemesis({
       ...this.#describeForFaults(stop),
       scenario: this.#scenario,
       startNs,
       endNs,
       seed: this.#config.seed,
+      abort,
+      releases: upgrade === undefined ? undefined : parseUpgrade(upgrade).releases,
       keptValues: KEPT_NUMBERS.map(String),
       steerClients: (orders) => this.#steering.steer(orders),
       onRound: (round) => this.#recorder.observe({ type: 'round', ...round }),
       measureService: (sinceNs) => measureService(records, sinceNs - this.#startNs),
       onMajority: (majority) => this.#recorder.observe({ type: 'majority', ...majority }),
     });
-    if (hasMajorities) this.#majoritiesNs = Math.max(0, clock.nowNs() - endNs);
+    if (mayTakeLonger) this.#overtimeNs = Math.max(0, clock.nowNs() - endNs);
   }
 
   /** What every fault needs to know about the run, and where it is recorded. */

@@ -11,6 +11,7 @@ import { requireAbilities } from '../contract/abilities.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { Ability, Cluster, ClusterConfig, System } from '../contract/system.ts';
 import type { TraceContext } from '../contract/trace-check.ts';
+import { parseUpgrade } from '../contract/upgrade.ts';
 import { listFaultKinds } from '../nemesis/kinds.ts';
 import { usesAbility, whyUnsupported, withoutAbilities } from '../nemesis/needs.ts';
 import { faultActions, type Scenario } from '../nemesis/scenario/scenario.ts';
@@ -62,7 +63,7 @@ export interface Recording extends Pick<Recorder, 'events' | 'observations'> {
  * @throws UsageError if the scenario skews the clock of one node in two ways
  */
 export function clusterOptionsOf(
-  { seed, nodes, concurrency, workload, settings, latency, speed, drawn }: RunConfig,
+  { seed, nodes, concurrency, workload, settings, latency, speed, drawn, upgrade }: RunConfig,
   scenario: Scenario,
 ): Omit<ClusterConfig, 'nodesFolder' | 'runId'> {
   const uses = (ability: Ability) =>
@@ -75,6 +76,7 @@ export function clusterOptionsOf(
     settings,
     latency,
     speed,
+    ...(upgrade !== undefined && { upgrade: parseUpgrade(upgrade) }),
     clockProfiles: clockProfiles(scenario, nodes),
     faults: listFaultKinds(scenario),
     powerCuts: uses('power-cut'),

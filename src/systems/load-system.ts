@@ -34,9 +34,9 @@ function withFullVersion(system: System, file: string): System {
   const words = client === undefined ? splitWords(command) : [client];
   const paths = words.map((word) => resolve(dirname(file), word));
   const config = describeDefinition(file);
-  const version = async (settings: Settings) => {
+  const version = async (settings: Settings, releases?: readonly Settings[]) => {
     const code = await describeCode(paths);
-    const parts = [await system.version(settings), code && `client ${code}`, config];
+    const parts = [await system.version(settings, releases), code && `client ${code}`, config];
     return parts.filter(Boolean).join(', ');
   };
   return { ...system, version };

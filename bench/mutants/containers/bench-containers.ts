@@ -84,7 +84,7 @@ function makePage(trials: readonly Trial[]): Page {
     other: `the store in ${STORE}`,
     intro: `Each mistake is planted in a small store with a primary and two replicas.
 It gets default runs, one seed after another, until one is a violation or ${SEEDS.mistake} have passed. ${JOBS} runs share the machine.
-Variants with † allow stale reads, and run with \`--workload no-lost-writes\`. We wrote the store and its mistakes together with the checks.`,
+Variants with † allow stale reads, and run with \`--workload no-lost-writes\`. Those about upgrades and replacements ask for these. We wrote the store and its mistakes together with the checks.`,
     body: [
       `${found} of ${MISTAKES.length} mistakes were found. ${alarms} of ${TWINS.length * SEEDS.twin} runs of correct stores were false alarms.`,
       '## Mistakes',

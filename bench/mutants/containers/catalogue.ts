@@ -7,12 +7,24 @@ export interface Variant {
   readonly what: string;
   /** Whether its replicas answer without asking the primary. It then claims only `no-lost-writes`. */
   readonly readsStale?: true;
+  /** What its runs need besides the defaults. */
+  readonly options?: readonly string[];
 }
 
 /** A mistake that is easy to cause, and easy to overlook. */
 export interface Mistake extends Variant {
-  readonly area: 'old data' | 'one replica' | 'a start' | 'an exit' | 'silence' | 'the disk';
+  readonly area:
+    | 'old data'
+    | 'one replica'
+    | 'a start'
+    | 'an exit'
+    | 'silence'
+    | 'the disk'
+    | 'a new container';
 }
+
+const UPGRADE = ['--upgrade', 'release=1..2..1'];
+const REPLACEMENT = ['--faults', 'replace-node'];
 
 export const MISTAKES: readonly Mistake[] = [
   { id: 'forgets-first-key', area: 'old data', what: 'Snapshots lose the oldest key.' },
@@ -94,6 +106,24 @@ export const MISTAKES: readonly Mistake[] = [
     area: 'the disk',
     what: 'A node goes on after a sync of its log has failed.',
   },
+  {
+    id: 'reads-only-new-format',
+    area: 'a new container',
+    what: 'After an upgrade, a node cannot read what the old release wrote.',
+    options: UPGRADE,
+  },
+  {
+    id: 'cannot-roll-back',
+    area: 'a new container',
+    what: 'After a rollback, the old release refuses the files of the new one.',
+    options: UPGRADE,
+  },
+  {
+    id: 'joins-without-old-keys',
+    area: 'a new container',
+    what: 'After a replacement, a replica gets only what is written from then on.',
+    options: REPLACEMENT,
+  },
 ];
 
 /** Correct stores that look like one of the mistakes. */
@@ -109,10 +139,33 @@ export const TWINS: readonly Variant[] = [
   },
   { id: 'trusts-old-files', what: 'A start needs unsynced files that are 45 s old.' },
   { id: 'repeats-failed-write', what: 'After a failed sync, a node writes the same bytes again.' },
+  {
+    id: 'reads-both-formats',
+    what: 'An upgrade changes the format, and each release reads that of the other.',
+    options: UPGRADE,
+  },
+  {
+    id: 'exits-when-retired',
+    what: 'In a replacement, the replica that leaves exits by itself.',
+    options: REPLACEMENT,
+  },
 ];
 
 /** The arguments of a default run of a variant. */
-export function listArguments({ id, readsStale }: Variant, seed: number): readonly string[] {
+export function listArguments(
+  { id, readsStale, options = [] }: Variant,
+  seed: number,
+): readonly string[] {
   const claim = readsStale ? ['--workload', 'no-lost-writes'] : [];
-  return ['run', '--system', STORE, '--set', `mistake=${id}`, ...claim, '--seed', `${seed}`];
+  return [
+    'run',
+    '--system',
+    STORE,
+    '--set',
+    `mistake=${id}`,
+    ...claim,
+    ...options,
+    '--seed',
+    `${seed}`,
+  ];
 }

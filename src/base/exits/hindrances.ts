@@ -15,6 +15,8 @@ type NodeProblem =
   | 'away'
   | 'paused'
   | 'stalled disk'
+  /** It leaves the cluster, or has not yet joined it again. */
+  | 'replaced'
   /** A lasting fault of the user's client, which may do anything. */
   | `own ${string}`;
 
@@ -93,8 +95,8 @@ export class Hindrances {
       voters?.includes(node) &&
       !lost.includes(OTHER_SERVICES) &&
       voters.filter((one) => !lost.includes(one)).length > voters.length / 2;
-    // Nodes that have exited must not wait for each other, and a client heals only a node that runs.
-    const endsByItself = ({ problem }: Hindrance) => !/^(away|own)/.test(problem);
+    // Nodes that have exited must not wait for each other, and only a node that runs is healed by a client, or joins.
+    const endsByItself = ({ problem }: Hindrance) => !/^(away|own|replaced)/.test(problem);
     const awaited = stalls.length > 0 ? stalls : cuts.filter(endsByItself);
     return {
       isKeptFromDisk: stalls.length > 0,

@@ -6,6 +6,7 @@ import { addCases, listCheckedRules } from '../../contract/rule-cases.ts';
 import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import { countSituations, SITUATION_NAMES } from '../../contract/situations.ts';
 import type { TraceSource } from '../../contract/trace-check.ts';
+import { showSettings } from '../../contract/upgrade.ts';
 import { describeChecked, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
 import { findFailoverMs, fitElectionTimeoutMs, neededDurationMs } from '../../run/plan/duration.ts';
@@ -60,12 +61,13 @@ function describeShortFaults(config: RunConfig): string[] {
  * report, because most were drawn from the seed, and only the authors of the store know what they
  * do.
  */
-function describeSettingLines({ settings, system }: RunConfig): readonly string[] {
+function describeSettingLines(config: RunConfig): readonly string[] {
+  const { settings, system } = config;
   const { meanings } = system.settingsNotes ?? {};
   if (meanings !== undefined) {
     return Object.entries(meanings).map(([name, text]) => line(name, `${settings[name]}: ${text}`));
   }
-  const values = Object.entries(settings).map(([name, value]) => `${name}=${value}`);
+  const values = showSettings(config).map(([name, value]) => `${name}=${value}`);
   return values.length === 0 ? [] : [line('settings', values.join(', '))];
 }
 

@@ -35,6 +35,13 @@ test('a crash may undo a term or a vote that was only logged', () => {
   expect(rules).toEqual({ logs: ['terms never decrease', 'one vote per term'] });
 });
 
+test('a replaced node starts again at term 0 under another id, and fewer members need fewer votes', () => {
+  const replaced = [START, { id: 'old' }, vote('b'), START, { id: 'new', term: 0 }, vote('c')];
+  const alone = [START, { term: 3, role: 'candidate', votedFor: 'b' }, { term: 3, role: 'leader' }];
+  const later = { term: 4, votedFor: 'new' };
+  expect(check([[...replaced, later], alone, [START, later]]).findings).toEqual([]);
+});
+
 test('if the function reports no starts, only leaders are checked', () => {
   const leads = { term: 2, role: 'leader' };
   const { findings, rules } = check([[vote('b'), vote('c')], [leads], [{ term: 1 }, leads]]);

@@ -7,6 +7,7 @@ import { Snapshot } from '../cluster-snapshot.ts';
 import { NO_SERVICE } from '../scenario/clients.ts';
 import { type DamageContext, Damages } from './damages.ts';
 import { LinkChanges } from './link-changes.ts';
+import { Maintenance, type MaintenanceRun } from './maintenance.ts';
 import { type Deadline, Operator } from './operator.ts';
 import { Overlaps } from './overlaps.ts';
 import { type AmbushGround, type AmbushOrders, PointAmbush } from './point-ambush.ts';
@@ -31,6 +32,7 @@ export class Changes {
   readonly disks: DiskChanges;
   readonly ambushes: Ambushes;
   readonly damages: Damages;
+  readonly maintenance: Maintenance;
   readonly #cluster: Cluster;
   readonly #system: WithRoles;
   readonly #deadline: Deadline;
@@ -51,7 +53,7 @@ export class Changes {
     cluster: Cluster,
     deadline: Deadline = NO_DEADLINE,
     system: WithRoles = {},
-    run: Omit<DamageContext, 'stop'> & { readonly runStartNs?: number } = NO_RUN,
+    run: Omit<DamageContext, 'stop'> & MaintenanceRun = NO_RUN,
   ) {
     this.#cluster = cluster;
     this.#system = system;
@@ -62,6 +64,14 @@ export class Changes {
     this.disks = new DiskChanges(cluster);
     this.ambushes = new Ambushes(cluster);
     this.damages = new Damages(cluster, { ...run, stop: deadline.stop });
+    this.maintenance = new Maintenance({
+      ...run,
+      ...deadline,
+      cluster,
+      isBusy: (node) =>
+        this.isDown(node) || this.#paused.isAffected(node) || this.isRestarting(node),
+      whileDown: (...args) => this.#whileDown(...args),
+    });
     this.#tears = new Map(
       cluster.nodes.map((node) => [node, new Random(run.seed).fork(`tears of ${node}`)]),
     );
@@ -152,6 +162,22 @@ export class Changes {
     });
     await this.bringUp(fault);
     return end ?? null;
+  }
+
+  /** Stops a node, and keeps all faults from starting it until `work` is done. */
+  async #whileDown<T>(
+    fault: string,
+    node: NodeId,
+    how: 'crash' | 'shutDown',
+    work: () => Promise<T>,
+  ): Promise<T> {
+    this.#down.begin(fault, [node], how);
+    await this.#each('life', [node], async () => {
+      await this.#cluster[how]?.(node);
+    });
+    const result = await work();
+    await this.bringUp(fault);
+    return result;
   }
 
   /** Whether the node answers, and there is still time for faults. */

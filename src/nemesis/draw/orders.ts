@@ -57,9 +57,21 @@ export function drawOrders(
   );
   const isBefore = (a: Slot<FaultGroup>, b: Slot<FaultGroup>) =>
     a.atMs + a.forMs + timing.gapMs <= b.atMs;
-  return makeSwaps(random, moveToOutages(random, placed, outages, phase)).filter((order) =>
+  const orders = makeSwaps(random, moveToOutages(random, placed, outages, phase)).filter((order) =>
     taken.every((outage) => isBefore(order, outage) || isBefore(outage, order)),
   );
+  return outages.length === 0 ? orders : thinOut(orders);
+}
+
+/** See `Drawing.oneIn`. */
+function thinOut(orders: readonly Slot<FaultGroup>[]): readonly Slot<FaultGroup>[] {
+  const counts = new Map<FaultKind, number>();
+  return orders.filter(({ item }) => {
+    const [{ body }] = item.parts;
+    const earlier = counts.get(body.kind) ?? 0;
+    counts.set(body.kind, earlier + 1);
+    return earlier % (getFaultType(body).drawing.oneIn ?? 1) === 0;
+  });
 }
 
 /**

@@ -4,6 +4,7 @@ import type { Random } from '../../base/random.ts';
 import type { Roles } from '../../base/roles.ts';
 import type { Strike } from '../../contract/crash-points.ts';
 import type { Ability, Endpoint, Evidence, Link, NodeId, System } from '../../contract/system.ts';
+import type { ReleaseChange } from '../../contract/upgrade.ts';
 import type { Changes } from '../changes/changes.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
 import type { Span, Timing } from '../draw/timing.ts';
@@ -38,6 +39,8 @@ export interface FaultType<F extends AnyFault> {
   readonly leavesNodes?: 'down' | 'hidden';
   /** What a node has been through when it is over, after the node's name: `had restarted`. */
   readonly aftermath?: string;
+  /** The kinds that must not be in the same run, each with the reason as a phrase. */
+  readonly excludes?: Readonly<Record<string, string>>;
   /** Whether nodes may stop because their disks fail. */
   readonly failsDisks?: boolean;
   /** The abilities that this fault needs because of its fields. */
@@ -108,6 +111,8 @@ export interface Plan {
   readonly withoutMajority?: readonly NodeId[];
   readonly cutClients?: CutClients | undefined;
   readonly damage?: { readonly isDataLost: boolean } | undefined;
+  readonly releases?: readonly ReleaseChange[];
+  readonly isUnfinished?: boolean;
   /**
    * Whether the fault stops the current leader from leading, so that another one must be elected.
    */
@@ -205,6 +210,8 @@ export interface Drawing<F> {
   readonly schedule: 'outages' | 'orders' | 'parallel' | 'last';
   /** Whether it rarely does anything without other faults. Then the seed never draws it alone. */
   readonly needsOthers?: boolean;
+  /** For `orders` beside outages: only the first of every so many is kept. Default: 1 */
+  readonly oneIn?: number;
   /** A kind that the seed draws with it. */
   readonly companion?: string;
   /** Whether most mistakes in a Raft need it. A program has time for few seeds, so it then gets more. */

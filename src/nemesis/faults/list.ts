@@ -10,6 +10,8 @@ import { lossy } from './links/lossy.ts';
 import { partition } from './links/partition.ts';
 import { slow } from './links/slow.ts';
 import { membership } from './membership.ts';
+import { replaceNode } from './nodes/replace-node.ts';
+import { upgradeNode } from './nodes/upgrade-node.ts';
 import { own } from './own.ts';
 import { pause } from './pause.ts';
 import { powerCut } from './power-cut.ts';
@@ -39,6 +41,8 @@ const TYPES = {
   skew,
   transfer,
   membership,
+  'replace-node': replaceNode,
+  'upgrade-node': upgradeNode,
   own,
 };
 

@@ -32,6 +32,8 @@ export interface RunNeeds {
    * system's, but 1 with a scenario.
    */
   readonly speed?: number | undefined;
+  /** Only for a compose file: the values of a setting that the nodes move through, such as `version=1.4..1.5`. */
+  readonly upgrade?: string | undefined;
   /** Only in the simulator. With a scenario, the default is none. */
   readonly latency?: Latency | undefined;
   /** The store's own settings. */

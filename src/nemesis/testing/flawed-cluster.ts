@@ -1,4 +1,5 @@
 import { NS_PER_MS } from '../../base/time.ts';
+import type { Replacement, ReplacementOrders } from '../../contract/replacement.ts';
 import type {
   AdminCommand,
   DiskProblem,
@@ -23,6 +24,8 @@ export interface Flaws {
   readonly slowToStartMs?: number;
   /** Nodes that went down stay down. */
   readonly dead?: boolean;
+  /** How long a replaced node needs to join. Default: 1 s */
+  readonly joinMs?: number;
   /** Paused nodes still answer. */
   readonly awake?: boolean;
   /** When client host `c1` writes to every node. Default: never. */
@@ -109,6 +112,22 @@ export class FlawedCluster extends SimCluster {
     this.calls.push(`shut down ${id}`);
     await super.crash(id);
     return id === 5 ? 'killed' : 'exited';
+  }
+
+  async setRelease(id: NodeId, release: string): Promise<void> {
+    this.#call(`give ${id} ${release}`);
+  }
+
+  async replaceNode(id: NodeId, orders: ReplacementOrders): Promise<Replacement> {
+    await orders.whileDown(async () => this.#call(`wipe ${id}`));
+    const joinedMs = this.nowMs + (this.#flaws.joinMs ?? 1000);
+    while (this.nowMs < joinedMs) {
+      if (orders.isOutOfTime())
+        return { outcome: 'unfinished', step: 'promoteNode', reason: 'threw' };
+      await this.clock.sleep(100);
+    }
+    this.#call(`joined ${id}`);
+    return { outcome: 'replaced' };
   }
 
   override async crash(id: NodeId): Promise<void> {

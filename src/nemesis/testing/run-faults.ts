@@ -28,6 +28,7 @@ interface Setup extends WithRoles {
   readonly flaws?: Flaws;
   readonly hasOnlyDriver?: boolean;
   readonly endMs?: number;
+  readonly releases?: readonly string[];
   readonly stopAtMs?: number;
   /** Called before time begins to pass. */
   readonly meanwhile?: (cluster: FlawedCluster) => void;
@@ -48,6 +49,7 @@ export async function runFaults(faults: readonly Fault[], setup: Setup = {}): Pr
   await runNemesis({
     cluster,
     roles: setup.roles,
+    releases: setup.releases,
     hasOnlyDriver: setup.hasOnlyDriver,
     scenario: timedScenario('test', faults),
     startNs,

@@ -123,8 +123,8 @@ function listSamples(
 export function findAffectedClaims(bug: Bug, claims: readonly Claim[]): readonly Claim[] {
   const isRefuting = refutesClaim({ verdict: 'violation', what: bug.what });
   const promises = claims.filter(({ expect }) => !isRefuting || expect === 'linearizable');
-  const describe = ({ settings, consistency, workload }: Partial<Claim>) =>
-    JSON.stringify([Object.entries(settings ?? {}).sort(), consistency, workload]);
+  const describe = ({ settings, consistency, workload, upgrade }: Partial<Claim>) =>
+    JSON.stringify([Object.entries(settings ?? {}).sort(), consistency, workload, upgrade]);
   const found = bug.reproducers.flatMap(({ claim: name, conditions }) => {
     const alike = promises.filter((claim) => describe(claim) === describe(JSON.parse(conditions)));
     return alike.find((claim) => claim.name === name) ?? alike;

@@ -9,6 +9,8 @@ export interface Claim {
   readonly name: string;
   /** The system's own settings. */
   readonly settings: Settings;
+  /** The values of a setting that the nodes of each run move through: `version=1.4..1.5`. */
+  readonly upgrade?: string;
   /**
    * If there is one, the claim is about transactions, which must be this instead of linearizable.
    */
@@ -104,6 +106,7 @@ export function conditionsOf({
   consistency,
   workload,
   operations,
+  upgrade,
 }: Claim): string {
   return JSON.stringify({
     settings,
@@ -114,5 +117,6 @@ export function conditionsOf({
     consistency,
     workload,
     operations,
+    upgrade,
   });
 }

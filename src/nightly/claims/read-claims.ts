@@ -17,12 +17,14 @@ import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { RULE_NAMES } from '../../contract/rule-cases.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
-import type { System } from '../../contract/system.ts';
+import type { Settings, System } from '../../contract/system.ts';
+import { listReleaseSettings } from '../../contract/upgrade.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { parseKinds } from '../../nemesis/kinds.ts';
 import { drawableFaults, possibleFaults } from '../../nemesis/needs.ts';
 import { isScenarioFile, scenarioPath } from '../../nemesis/scenario/named-scenarios.ts';
 import { chooseDurationMs, findTrueElectionMs } from '../../run/plan/duration.ts';
+import { withScenario } from '../../run/plan/options.ts';
 import { planPhases } from '../../run/plan/phases.ts';
 import { describeGuarantee, isOwnWorkload, planRun, type RunOptions } from '../../run/plan/plan.ts';
 import {
@@ -42,6 +44,7 @@ const EXPECTED = {
   claims: 'a list of claims, each with a name',
   name: 'what is claimed to be linearizable, such as: Linearizable reads',
   set: 'settings of the store, such as { reads: linearizable }',
+  upgrade: 'a setting and two of its values, such as version=1.4..1.5',
   consistency: `one of ${CONSISTENCIES.join(', ')}`,
   workload: 'a workload, such as set-full',
   faults: 'a list of faults, such as [partition, crash]',
@@ -168,6 +171,16 @@ export function withOwnKinds(
   return { ...claim, faults: config.faults };
 }
 
+/** The settings of each release in the upgrades of these claims, and of their scenarios. */
+export function listReleases(claims: readonly Claim[], system: System): readonly Settings[] {
+  if (!system.canUpgrade) return [];
+  return claims.flatMap((claim) => {
+    const { upgrade, settings = {} } = withScenario({ seed: 1, system, ...optionsOf(claim) });
+    if (upgrade === undefined) return [];
+    return listReleaseSettings({ settings, upgrade }).map((one) => system.chooseSettings(one));
+  });
+}
+
 /** What a claim decides about each of its runs. */
 export function optionsOf({
   settings,
@@ -177,12 +190,14 @@ export function optionsOf({
   consistency,
   workload,
   guarantee,
+  upgrade,
 }: Claim): Pick<
   RunOptions,
-  'settings' | 'consistency' | 'workload' | 'faults' | 'scenario' | 'stopOnViolation'
+  'settings' | 'upgrade' | 'consistency' | 'workload' | 'faults' | 'scenario' | 'stopOnViolation'
 > {
   return {
     settings,
+    ...(upgrade && { upgrade }),
     ...(consistency && { consistency }),
     ...(workload && { workload }),
     ...(faults === undefined ? {} : { faults }),
@@ -203,7 +218,7 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
     }
   };
   const { name, set: settings = {}, expect = 'linearizable', scenario } = entry;
-  const { workload } = entry;
+  const { workload, upgrade } = entry;
   const plan = (options: Partial<RunOptions>) =>
     planRun({
       ...options,
@@ -216,6 +231,7 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
     workload === undefined ? system.consistency : at(['workload'], () => plan({})).consistency;
   const { consistency = usual } = entry;
   at(['consistency'], () => consistency && plan({ consistency }));
+  if (upgrade !== undefined) at(['upgrade'], () => plan({ upgrade }));
   const guarantee = describeGuarantee(workload ?? system.workloads[0] ?? 'register', system);
   const faults = at(
     ['faults'],
@@ -225,6 +241,7 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
     name,
     settings,
     expect,
+    ...(upgrade && { upgrade }),
     ...(consistency && { consistency }),
     ...(workload && { workload }),
     ...(guarantee && { guarantee }),
@@ -306,6 +323,7 @@ const claim = z.strictObject(
   {
     name: z.string(EXPECTED.name).overwrite(nameOnOneLine).min(1, EXPECTED.name),
     set: z.record(z.string(), z.json(), EXPECTED.set).optional(),
+    upgrade: z.string(EXPECTED.upgrade).optional(),
     faults: z.array(z.string(EXPECTED.faults), EXPECTED.faults).optional(),
     consistency: z.enum(CONSISTENCIES, EXPECTED.consistency).optional(),
     workload: z.string(EXPECTED.workload).optional(),

@@ -47,10 +47,11 @@ export function listPlannedFaults(
 ): readonly FaultKind[] {
   try {
     const options = optionsOf(withOwnKinds(claim, system, { seed, durationMs }));
-    const { scenario } = planRun({ seed, system, durationMs, ...options });
+    const { scenario, config } = planRun({ seed, system, durationMs, ...options });
     const { faultsMs } = planPhases(durationMs);
     const steps = scenario.steps.filter(({ atMs }) => (atMs ?? 0) < faultsMs);
-    return faultActions({ ...scenario, steps }).map(({ fault }) => getKind(fault));
+    const moves = config.upgrade === undefined ? [] : config.nodes.map(() => 'upgrade-node');
+    return [...faultActions({ ...scenario, steps }).map(({ fault }) => getKind(fault)), ...moves];
   } catch (error) {
     // The run itself reports that.
     if (error instanceof UsageError) return [];

@@ -4,6 +4,7 @@ import { nodeName } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
 import { CULPRIT_PHRASES, describeFrame, type SourceLine } from '../../contract/source-line.ts';
+import { showSettings } from '../../contract/upgrade.ts';
 import { isInvariant, UNCAUGHT, WRONG_ANSWER_KINDS } from '../../run/findings/finding.ts';
 import {
   describeExits,
@@ -192,7 +193,7 @@ function explainViolation(
 }
 
 function describeSettings({ config }: RunFile): string | undefined {
-  const settings = Object.entries(config.settings).map(([name, value]) => `${name}=${value}`);
+  const settings = showSettings(config).map(([name, value]) => `${name}=${value}`);
   return settings.length === 0 || settings.length > MAX_SETTINGS
     ? undefined
     : `The run had ${joinWords(settings, 'and')}.`;

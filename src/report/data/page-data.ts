@@ -121,6 +121,13 @@ export interface PageData {
   readonly orders: readonly Order[];
   /** In the order of their starts. */
   readonly bands: readonly Band[];
+  /** Only with an upgrade: from when on a node has a release; rising. Its longest label comes first. */
+  readonly releases?: readonly {
+    readonly node: number;
+    readonly atNs: number;
+    readonly texts: readonly string[];
+    readonly isFirst: boolean;
+  }[];
   /** The starts of the phases of a run, or the events of a history's nemesis; rising. */
   readonly moments: readonly { readonly name: string; readonly atNs: number }[];
   readonly leaders: VerdictFile['leaders'];

@@ -1,4 +1,5 @@
 import { nodeName } from '../../base/network.ts';
+import { showSettings } from '../../contract/upgrade.ts';
 import { describeCopies } from '../../run/findings/copy-wording.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { describeLatencies, describeMessages } from '../../run/findings/propagation-wording.ts';
@@ -135,9 +136,9 @@ export function runSection(run: RunFile, verdict: VerdictFile, scenario: unknown
 }
 
 /** Settings that the system explains come first, each with its meaning. */
-function settingsFacts({ settings, system }: RunFile['config']): Fact[] {
-  const meanings = system.settingsNotes?.meanings ?? {};
-  const entries = Object.entries(settings);
+function settingsFacts(config: RunFile['config']): Fact[] {
+  const meanings = config.system.settingsNotes?.meanings ?? {};
+  const entries = showSettings(config);
   const explained = entries.flatMap(([name, value]): Fact[] =>
     meanings[name] === undefined ? [] : [[`Setting: ${name}`, `${value} (${meanings[name]})`]],
   );

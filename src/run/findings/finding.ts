@@ -159,6 +159,13 @@ type DoubtFinding =
       readonly name: string;
       readonly detail: string;
     }
+  | { readonly kind: 'unfinished replacement'; readonly name: string; readonly detail: string }
+  | {
+      readonly kind: 'incomplete upgrade';
+      readonly moves: number;
+      readonly needed: number;
+      readonly detail: string;
+    }
   | { readonly kind: 'fault not injected'; readonly fault: FaultKind }
   | {
       readonly kind: 'fault without effect';
@@ -331,6 +338,10 @@ function nameFailure(finding: Finding): string {
       return 'the store stood still without its leader';
     case 'unfinished fault':
       return `the fault '${finding.fault}' may not have ended`;
+    case 'unfinished replacement':
+      return 'a replacement did not finish';
+    case 'incomplete upgrade':
+      return 'the upgrade did not finish';
     case 'fault not injected':
       return `no '${finding.fault}' fault was injected`;
     case 'fault without effect':

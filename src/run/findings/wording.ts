@@ -202,6 +202,18 @@ function chooseWords(finding: Finding): Words {
         ', ',
         `so nobody knows whether the store recovers: ${finding.detail}; fix it in the client, or raise 'timeouts.fault' in splitbrain.yaml`,
       );
+    case 'unfinished replacement':
+      return join(
+        `the replacement of ${finding.name} did not finish`,
+        ', ',
+        `so nobody knows whether the store recovers: ${finding.detail}; the nodes' logs may show whether the client or the store is to blame`,
+      );
+    case 'incomplete upgrade':
+      return join(
+        `the upgrade ended after ${finding.moves} of ${finding.needed} moves`,
+        ': ',
+        finding.detail,
+      );
     case 'fault not injected':
       return `no '${finding.fault}' fault was injected`;
     case 'fault without effect': {

@@ -25,6 +25,8 @@ export interface RunConfig {
   readonly consistency?: Consistency;
   /** The system's own settings. */
   readonly settings: Settings;
+  /** The values of a setting that the nodes move through: `version=1.4..1.5`. `settings` has the first. */
+  readonly upgrade?: string;
   readonly faults: readonly FaultKind[];
   /**
    * The options that were drawn from the seed. A run may be valid even if clients miss a drawn

@@ -14,7 +14,7 @@ import type { DrawOptions } from '../../nemesis/draw/options.ts';
 import type { Pace } from '../../nemesis/draw/timing.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { getFaultType, pickKinds } from '../../nemesis/faults/list.ts';
-import { listFaultKinds } from '../../nemesis/kinds.ts';
+import { findConflict, listFaultKinds } from '../../nemesis/kinds.ts';
 import { drawableFaults } from '../../nemesis/needs.ts';
 import type { Majorities, RunNeeds, Scenario } from '../../nemesis/scenario/scenario.ts';
 import { findClockDriftPpm } from '../../nemesis/targets/clock-profiles.ts';
@@ -282,7 +282,9 @@ function drawMoreKinds(random: Random, options: DrawOptions, seeds: number): rea
     options.kinds.includes(one),
   );
   while (kinds.length > first.length && !hasTimeFor(kinds, options)) kinds.pop();
-  return options.kinds.filter((kind) => kinds.includes(kind));
+  const conflict = findConflict(kinds);
+  const dropped = conflict && random.fork('conflict').pick(conflict.pair);
+  return options.kinds.filter((kind) => kinds.includes(kind) && kind !== dropped);
 }
 
 /**

@@ -17,6 +17,7 @@ import {
 import { getTraits } from '../../contract/runtime.ts';
 import { clientHostOf, type Settings, type System } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
+import { findConflict, listFaultKinds, sortKinds } from '../../nemesis/kinds.ts';
 import {
   checkKindNames,
   describeObstacle,
@@ -41,6 +42,7 @@ import {
 import { type MergedOptions, NODES, type RunOptions, withScenario } from './options.ts';
 import { planPhases } from './phases.ts';
 import { checkSpeed, findFastTimeoutMs } from './speed.ts';
+import { withUpgrade } from './upgrade.ts';
 
 export type { RunOptions };
 
@@ -67,8 +69,8 @@ export interface PlannedRun {
  */
 export function planRun(given: PlanOptions): PlannedRun {
   checkKindNames(given.system, STEP_KEYS);
-  const options = withScenario(given);
-  const { nameOf, source } = options;
+  const options = withUpgrade(withScenario(given), given);
+  const { nameOf, source, upgrade } = options;
   const speed = chooseSpeed(options, given.system);
   const timed = { ...given.system, speed };
   const fixed = checkOptions(options, timed);
@@ -76,7 +78,7 @@ export function planRun(given: PlanOptions): PlannedRun {
   const { scenario, ...drawn } = drawRun(timed, fixed);
   const { nodes, concurrency } = drawn;
   const nodeNames = given.system.nameNodes?.(nodes.length);
-  const system = nodeNames === undefined ? given.system : { ...given.system, nodeNames };
+  const system = nodeNames === undefined ? options.system : { ...options.system, nodeNames };
   const work = checkWorkload(drawn.workload, options, system);
   if (source !== null) {
     const clientHosts = Array.from({ length: concurrency }, (_, i) => clientHostOf(i));
@@ -95,6 +97,7 @@ export function planRun(given: PlanOptions): PlannedRun {
     durationMs,
     ...drawn,
     ...work,
+    ...(upgrade !== undefined && { upgrade, faults: sortKinds([...drawn.faults, 'upgrade-node']) }),
     ...(options.stopOnViolation === true ? { stopOnViolation: true } : {}),
     operationTimeoutMs: system.operationTimeoutMs,
     electionTimeoutMs: system.electionTimeoutMs,
@@ -146,6 +149,7 @@ function checkOptions(options: MergedOptions, system: System): FixedOptions {
     );
   }
   refuseImpossible(faults ?? [], system);
+  refuseConflict(source === null ? (faults ?? []) : listFaultKinds(source.scenario));
   if (faults !== undefined) refuseShort(durationMs, findFailoverMs(system), faults);
   const workload = options.workload ?? findImpliedWorkload(options, system);
   return { ...options, seed, nodes, durationMs, workload, scenario: source?.scenario };
@@ -220,6 +224,15 @@ function refuseShort(
     `--duration: the run is too short for faults of the kind ${kinds.join(', ')}. ` +
       `Make it at least ${neededMs / 1000}s long, ` +
       `because faults last several times as long as the election timeout of ${electionTimeoutMs / 1000}s.`,
+  );
+}
+
+function refuseConflict(kinds: readonly FaultKind[]): void {
+  const conflict = findConflict(kinds);
+  if (conflict === undefined) return;
+  const { pair, reason } = conflict;
+  throw new UsageError(
+    `a run with '${pair[0]}' cannot have '${pair[1]}', because ${reason}. Test them in two runs.`,
   );
 }
 

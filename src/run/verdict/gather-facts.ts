@@ -42,6 +42,7 @@ import { countRounds } from './statistics.ts';
 import { findStall } from './symptom/outage-symptom.ts';
 import { findTimeouts } from './timeouts.ts';
 import { qualifyPowerCuts } from './uncut-files.ts';
+import { measureUpgrade } from './upgrade.ts';
 import { wrongAnswers } from './wrong-answers.ts';
 
 /** What the checks have found in the records of a run. */
@@ -151,6 +152,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
     faults,
     disproved,
     canSetElectionTimeout: !system.evidence.includes('traces'),
+    upgrade: measureUpgrade(config, faults),
     kinds: config.faults,
     areKindsDrawn: config.drawn?.includes('faults') === true,
   };

@@ -68,6 +68,23 @@ function facts(changes: Partial<RunFacts> = {}): RunFacts {
   };
 }
 
+describe('a run that changes its nodes', () => {
+  it('is valid only after the last move of its upgrade', () => {
+    const judgeMoves = (moves: number) =>
+      judge(facts({ upgrade: { releases: ['1', '2'], moves, needed: 3 } })).sentence;
+    expect(judgeMoves(3)).toMatch(/^valid: .*, and all nodes moved from 1 to 2$/);
+    expect(judgeMoves(2)).toMatch(/^inconclusive: the upgrade ended after 2 of 3 moves/);
+  });
+
+  it('is inconclusive if a replacement did not finish', () => {
+    const faults = [
+      fault('crash', true),
+      { ...fault('replace-node', null), isUnfinished: true } as const,
+    ];
+    expect(judge(facts({ faults })).sentence).toMatch(/^inconclusive: the replacement of n1/);
+  });
+});
+
 describe('the sentence of a run', () => {
   it('names the timeout to raise, if a weak run mostly timed out', () => {
     const judgeErrors = (unreadKeys: number, ...errors: readonly string[]) => {

@@ -36,6 +36,7 @@ import type {
 } from '../records/results.ts';
 import type { Convergence, FinalReads } from './convergence.ts';
 import { takesDown } from './restarts.ts';
+import type { UpgradeProgress } from './upgrade.ts';
 
 /** Everything that the verdict depends on. */
 export interface RunFacts {
@@ -81,6 +82,7 @@ export interface RunFacts {
   /** The rounds of the scenario. */
   readonly rounds: VerdictFile['rounds'];
   readonly faults: readonly FaultRecord[];
+  readonly upgrade?: UpgradeProgress | undefined;
   /** Default: none was. */
   readonly disproved?: readonly DisprovedFault[];
   /** Whether the store has a `splitbrain.yaml` that says how long its elections take. */
@@ -126,6 +128,7 @@ const ERROR_CHECKS: readonly RunCheck[] = [
 /** For a run that was completed. */
 const DOUBT_CHECKS: readonly RunCheck[] = [
   findDoubtfulRule,
+  findIncompleteUpgrade,
   findBypass,
   findDisprovedFaults,
   findStandstill,
@@ -328,13 +331,26 @@ function findCause({ disturbedNodes: nodes = [], timeouts }: RunFacts): Finding[
   return timeouts ? [timeouts] : [];
 }
 
-function findUnfinishedFaults({ unfinished = [], nodeNames }: RunFacts): Finding[] {
-  return unfinished.map(({ name: fault, node, reason: detail }) => ({
-    kind: 'unfinished fault',
-    fault,
-    name: nodeName(node, nodeNames),
-    detail,
-  }));
+function findUnfinishedFaults({ unfinished = [], faults, nodeNames }: RunFacts): Finding[] {
+  const own = unfinished.map(
+    ({ name: fault, node, reason: detail }): Finding => ({
+      kind: 'unfinished fault',
+      fault,
+      name: nodeName(node, nodeNames),
+      detail,
+    }),
+  );
+  const open = faults.find(({ isUnfinished }) => isUnfinished);
+  if (open === undefined) return own;
+  const name = nodeName(open.nodes[0] ?? 0, nodeNames);
+  return [...own, { kind: 'unfinished replacement', name, detail: open.evidence }];
+}
+
+function findIncompleteUpgrade({ upgrade, faults }: RunFacts): Finding[] {
+  if (upgrade === undefined || upgrade.moves >= upgrade.needed) return [];
+  const detail =
+    faults.findLast(({ kind }) => kind === 'upgrade-node')?.evidence ?? 'no move was tried';
+  return [{ kind: 'incomplete upgrade', moves: upgrade.moves, needed: upgrade.needed, detail }];
 }
 
 function findDoubtfulRule({ invariants }: RunFacts): Finding[] {
@@ -455,6 +471,7 @@ function describeValidRun(facts: RunFacts): string {
   const effective = faults.filter((fault) => fault.hadEffect).length;
   const events = [
     ...(faults.length === 0 ? [] : [`${plural(effective, 'fault')} hit the cluster`]),
+    ...(facts.upgrade ? [`all nodes moved from ${facts.upgrade.releases.join(' to ')}`] : []),
     ...[describeOtherRestarts(otherRestarts, disturbedNodes) ?? []].flat(),
   ];
   const under = events.length === 0 ? 'without any fault' : `while ${events.join(', and ')}`;

@@ -15,6 +15,7 @@ import type { ClientFactory } from '../../contract/client-factory.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { NodePoints } from '../../contract/crash-points.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
+import type { Replacement, ReplacementOrders } from '../../contract/replacement.ts';
 import type {
   Ability,
   AdminCommand,
@@ -44,6 +45,7 @@ import { type Border, runIn } from './network/border.ts';
 import { ToxiproxyWatch } from './network/toxiproxy-watch.ts';
 import { NodeProcesses } from './node-processes.ts';
 import { Obstacles } from './project/obstacles.ts';
+import { Recreation } from './recreation/recreation.ts';
 import { Restarts } from './restarts.ts';
 import { retimeTrace, saveNodes } from './save-nodes.ts';
 import {
@@ -79,6 +81,7 @@ export class ComposeCluster implements Cluster {
   #running: RunningCluster | null = null;
   #restarts: Restarts | null = null;
   #diskFaults: DiskFaults | null = null;
+  #recreation: Recreation | null = null;
   #hasContainers = false;
   /** Null before the network exists, and once its connections were saved for good. */
   #border: Border | null = null;
@@ -99,6 +102,8 @@ export class ComposeCluster implements Cluster {
     this.#parts = {
       definition,
       settings: config.settings,
+      upgrade: config.upgrade,
+      mayReplace: config.faults?.includes('replace-node') === true,
       layout,
       containers,
       clients,
@@ -165,9 +170,23 @@ export class ComposeCluster implements Cluster {
     this.#toxiproxyWatch.start();
     const { disks, listeners } = running;
     this.#diskFaults = disks && new DiskFaults(disks, listeners, this.#parts.processes);
-    if (!this.#mayDamage) return;
-    const { layout, definition } = this.#parts;
-    this.#volumes = await VolumeFiles.find(layout, listReplicas(definition, this.nodes));
+    const logs = { nodesFolder: this.#nodesFolder, onMaskedLine: this.#onMaskedLine };
+    this.#recreation = new Recreation(this.#parts, running, logs);
+    const { layout, definition, obstacles, mayReplace } = this.#parts;
+    const findVolumes = async (fault: string) => {
+      this.#volumes = await VolumeFiles.find(layout, listReplicas(definition, this.nodes), fault);
+    };
+    if (this.#mayDamage) await findVolumes('damage');
+    if (mayReplace) await obstacles.attempt(['replace'], () => findVolumes('replace-node'));
+  }
+
+  /**
+   * Does a first write.
+   *
+   * @throws UsageError if the run has an upgrade, and that would lose the write
+   */
+  protected async checkFiles(write: () => Promise<void>): Promise<void> {
+    await (this.#parts.upgrade ? this.#recreation?.checkFiles(write) : write());
   }
 
   /** Also saves the nodes' logs and data to `nodesFolder`. */
@@ -208,6 +227,19 @@ export class ComposeCluster implements Cluster {
   async restart(node: NodeId): Promise<void> {
     await this.#stopAfterFailedSync(node);
     await this.#restarts?.restart(node);
+  }
+
+  async setRelease(node: NodeId, release: string): Promise<void> {
+    this.#requireRunning();
+    await this.#recreation?.recreate(node, { release });
+  }
+
+  /** @throws HarnessError unless `ClusterConfig.faults` had `replace-node` */
+  async replaceNode(node: NodeId, orders: ReplacementOrders): Promise<Replacement> {
+    this.#requireRunning();
+    const disk = this.#volumes.get(node);
+    if (disk && this.#recreation) return await this.#recreation.replace(node, disk, orders);
+    throw new HarnessError('this cluster was started without replacements');
   }
 
   async pause(node: NodeId): Promise<void> {

@@ -17,8 +17,8 @@ const RIGHTS = [
 
 /** What is needed to search a node for files that no power cut affects. */
 interface Search {
-  /** The node's volumes that are disks, by their names in the run's project. */
-  readonly volumes: readonly string[];
+  /** The node's volumes that are disks, by their names in the run's project. Default: all mounts count as disks. */
+  readonly volumes?: readonly string[];
   /** Seconds since 1970, on the engine's clock. */
   readonly since: string;
   /** Has GNU find. */
@@ -54,6 +54,7 @@ export async function findUncutFiles(
     RW &&
     Type !== 'tmpfs' &&
     !ours.includes(Destination) &&
+    volumes !== undefined &&
     !volumes.some((volume) => Name === `${layout.project}_${volume}`);
   const searched = ['/', ...mounts.filter(isUncut).map((one) => one.Destination)];
   const skipped = [...NOT_DATA, ...mounts.flatMap((one) => (isUncut(one) ? [] : one.Destination))];

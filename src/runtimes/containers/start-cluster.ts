@@ -25,7 +25,12 @@ import type { NodeProcesses } from './node-processes.ts';
 import { listFastOthers, TOXIPROXY_SERVICE } from './project/derive-project.ts';
 import type { Host } from './project/hosts.ts';
 import { NAME_SERVICE } from './project/name-server.ts';
-import { type ProjectParts, prepareProject, startServices } from './project/prepare-project.ts';
+import {
+  type PreparedProject,
+  type ProjectParts,
+  prepareProject,
+  startServices,
+} from './project/prepare-project.ts';
 
 /**
  * Some stores need a minute to start, and even longer on a busy machine. `timeouts.start` can raise
@@ -72,6 +77,7 @@ export interface StartHooks {
 
 /** The parts of a cluster that exist once it has started. */
 export interface RunningCluster extends Network {
+  readonly project: Pick<PreparedProject, 'createNode' | 'helper'>;
   readonly observer: Observer;
   readonly portWatch: PortWatch;
   /** Services that have a restart policy. */
@@ -171,6 +177,7 @@ export async function startCluster(
   portWatch.onStarted();
   return {
     ...network,
+    project,
     observer,
     portWatch,
     restarting,

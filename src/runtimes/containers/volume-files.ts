@@ -40,11 +40,13 @@ export class VolumeFiles implements NodeDisk {
 
   /**
    * @param nodes those that have a disk. Their containers must exist
+   * @param fault the kind that needs them
    * @throws UsageError if one has no volume for itself
    */
   static async find(
     layout: ClusterLayout,
     nodes: readonly NodeId[],
+    fault = 'damage',
   ): Promise<ReadonlyMap<NodeId, VolumeFiles>> {
     const containers = layout.nodes.map((node) => nodeContainer(layout, node));
     const [lines, image] = await Promise.all([
@@ -64,7 +66,7 @@ export class VolumeFiles implements NodeDisk {
         if (volumes.length > 0) return [node, new VolumeFiles(image.trim(), volumes)];
         const name = layout.services.get(node);
         throw new UsageError(
-          `damage needs to know the data of ${name}. Mount a volume that no other node uses where it keeps its data, such as ${name}-data:/data.`,
+          `${fault} needs to know the data of ${name}. Mount a volume that no other node uses where it keeps its data, such as ${name}-data:/data.`,
         );
       }),
     );

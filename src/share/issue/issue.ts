@@ -1,6 +1,7 @@
 import { nodeName } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { CULPRIT_PHRASES, describeFrame } from '../../contract/source-line.ts';
+import { showSettings } from '../../contract/upgrade.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { keepOwnFrames } from '../../report/brief/own-frames.ts';
 import {
@@ -114,9 +115,7 @@ function describeRelease(
   { run }: Incident,
   { images, commit, version }: Release,
 ): readonly string[] {
-  const settings = Object.entries(run.config.settings).map(([name, value]) =>
-    code(`${name}=${value}`),
-  );
+  const settings = showSettings(run.config).map(([name, value]) => code(`${name}=${value}`));
   const known = [
     ...images.map((image) => `Image: ${code(image)}`),
     ...(commit ? [`Commit of the tested repository: ${code(commit)}`] : []),

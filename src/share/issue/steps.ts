@@ -1,6 +1,8 @@
 /** Tells what a run did, for a reader who does not know splitbrain. */
+
 import { workloads } from '../../../workloads/index.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
+import { parseUpgrade } from '../../contract/upgrade.ts';
 import { FAULT_TYPES, getFaultType } from '../../nemesis/faults/list.ts';
 import {
   type ClientsAction,
@@ -50,7 +52,7 @@ export function describeSteps(incident: Incident, scenario: Scenario): readonly 
 }
 
 function describeStart({ run: { config } }: Incident): readonly string[] {
-  const { nodes, system, concurrency, rate, keys, workload, cluster, speed } = config;
+  const { nodes, system, concurrency, rate, keys, workload, cluster, speed, upgrade } = config;
   const names = nodes.map((node) => nodeName(node, system.nodeNames));
   const work = workloads.find(({ name }) => name === workload)?.describe ?? workload;
   return [
@@ -58,6 +60,11 @@ function describeStart({ run: { config } }: Incident): readonly string[] {
     ...(speed
       ? [
           `ran all clocks and timers of the store ${speed} times as fast, from its start. The times here are true, and those that it prints are not`,
+        ]
+      : []),
+    ...(upgrade
+      ? [
+          `planned a rolling upgrade from ${parseUpgrade(upgrade).releases.join(' to ')}, beside the steps below`,
         ]
       : []),
     `started ${countNoun(concurrency, 'client')}, with up to ${countNoun(rate, 'operation')} per second in total, on ${countNoun(keys, 'key')} at a time. Their workload: ${work}`,

@@ -1,3 +1,4 @@
+import { listReleaseSettings } from '../../contract/upgrade.ts';
 import { dirname, join } from 'node:path';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
@@ -71,7 +72,7 @@ export async function listStore(store: StoreLocation, config: RunConfig): Promis
 async function addDefinition(
   inventory: Inventory,
   file: string,
-  { settings }: RunConfig,
+  config: RunConfig,
 ): Promise<void> {
   const { name, compose, client, operations, command, node, kubernetes } = Object(
     new YamlFile(file).text,
@@ -84,7 +85,8 @@ async function addDefinition(
   inventory.addRoot(dirname(file));
   inventory.add(file, 'definition');
   inventory.publicWords.add(name);
-  addCompose(inventory, follow(compose), toEnvironment(settings));
+  for (const settings of listReleaseSettings(config))
+    addCompose(inventory, follow(compose), toEnvironment(settings));
   for (const module of follow(client, operations)) await addCode(inventory, module);
   if (command ?? node) await addCommand(inventory, file, String(command ?? node));
   if (kubernetes) {

@@ -20,6 +20,7 @@ import { chooseSettings } from '../own-store/settings.ts';
 import { type Capabilities, describeStore } from '../own-store/system.ts';
 import { describeProject } from '../version/describe-project.ts';
 import { hashValue } from '../version/hash.ts';
+import { canReplace, checkReplacement } from './check-replacement.ts';
 import type { SystemDefinition } from './definition.ts';
 import { readDefinition } from './read-definition.ts';
 import { adviseTiming } from './timing/advise-timing.ts';
@@ -37,21 +38,24 @@ export { initSystem } from './init-system.ts';
 export async function loadComposeSystem(path: string): Promise<System> {
   const definition = readDefinition(path);
   const client = await loadComposeClient(definition);
+  const store = await describeStore(definition, client, CONTAINER_CAPABILITIES);
   return {
-    ...(await describeStore(definition, client, CONTAINER_CAPABILITIES)),
+    ...store,
+    ...(canReplace(client) && { abilities: new Set<Ability>([...store.abilities, 'replace']) }),
+    canUpgrade: true,
     cluster: 'docker',
     speed: definition.speed,
     uncertainAbilities: new Set<Ability>(['power-cut', 'skew-wall', 'skew-rate', 'crash-points']),
     checkFiles: async (settings) => {
       await checkProject(await findCompose(), definition, settings);
     },
-    version: (settings) => describeVersion(definition, settings),
+    version: (settings, releases = []) => describeVersion(definition, [settings, ...releases]),
     makeCluster: (config) => new WritableCluster(config, definition, client),
   };
 }
 
 /**
- * Starts a user's store, checks its client, measures a failover, and tries a speed.
+ * Starts a user's store, checks its client, measures a failover, and tries a replacement and a speed.
  *
  * @param path the system's folder, or its `splitbrain.yaml`
  * @throws UsageError if the definition of the system is wrong
@@ -64,17 +68,22 @@ export async function checkComposeSystem(
   const definition = readDefinition(path);
   const client = await loadComposeClient(definition);
   let failover: Failover | undefined;
+  let replacement: readonly ClientFinding[] = [];
+  const needs = canReplace(client) && { faults: ['replace-node'], areFaultsDrawn: true };
   const findings = await checkStore(definition, client, check, {
-    makeCluster: (config, clients) => new ComposeCluster(config, definition, clients),
+    makeCluster: (config, clients) =>
+      new ComposeCluster({ ...config, ...needs }, definition, clients),
     mayInjectFaults: true,
     onPassed: async (cluster) => {
       check.onDelay('measuring a failover');
       failover = await measureFailover(cluster, definition, knowsLeader(client)).catch(toObstacle);
+      if (needs) check.onDelay('replacing a node');
+      replacement = await checkReplacement(cluster, definition, client);
     },
   });
   if (failover === undefined) return findings;
   const measureAt = (speed: number) => trySpeed(definition, client, check, speed);
-  return [...findings, ...(await adviseTiming(definition, failover, measureAt))];
+  return [...findings, ...replacement, ...(await adviseTiming(definition, failover, measureAt))];
 }
 
 /** Starts the store on a fast clock, as a run would, and measures a failover. */
@@ -138,7 +147,9 @@ class WritableCluster extends ComposeCluster {
 
   override async start(): Promise<void> {
     await super.start();
-    await requireFirstWrite(this, this.#definition, this.#config, this.#refusals);
+    await this.checkFiles(() =>
+      requireFirstWrite(this, this.#definition, this.#config, this.#refusals),
+    );
     await this.checkClocks();
   }
 
@@ -172,9 +183,13 @@ export const CONTAINER_CAPABILITIES: Capabilities = {
  *
  * @throws HarnessError if an image cannot be pulled
  */
-async function describeVersion(definition: SystemDefinition, settings: Settings): Promise<string> {
-  const { services } = await checkProject(await findCompose(), definition, settings);
-  const used = definition.nodes.map((node) => services[node]);
+async function describeVersion(
+  definition: SystemDefinition,
+  releases: readonly Settings[],
+): Promise<string> {
+  const tool = await findCompose();
+  const projects = await Promise.all(releases.map((one) => checkProject(tool, definition, one)));
+  const used = projects.flatMap(({ services }) => definition.nodes.map((node) => services[node]));
   const images = new Map(
     used.flatMap((service) =>
       service?.image === undefined || service.build !== undefined
@@ -183,7 +198,8 @@ async function describeVersion(definition: SystemDefinition, settings: Settings)
     ),
   );
   const versions = await Promise.all([...images].map((image) => describeImage(...image)));
-  return [...versions, describeProject(definition, Object.values(services))].join(', ');
+  const services = projects.flatMap((one) => Object.values(one.services));
+  return [...versions, describeProject(definition, services)].join(', ');
 }
 
 async function describeImage(image: string, platform: string | undefined): Promise<string> {

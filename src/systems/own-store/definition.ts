@@ -20,6 +20,9 @@ export const OPTIONAL_MESSAGES = [
   'state',
   'addMember',
   'removeMember',
+  'retireNode',
+  'enrollNode',
+  'promoteNode',
 ] as const;
 
 export type OptionalMessage = (typeof OPTIONAL_MESSAGES)[number];

@@ -49,14 +49,16 @@ export function drawNodes(drawing: Drawing): ReadonlyMap<number, number> {
     const own = shown.filter((band) => band.nodes.includes(node) && !isShared(band));
     const rows = [...listAmbushes(drawing, node), ...arrange(drawing, own, node)];
     const labels = listArrowLabels(drawing, node);
-    const heightPx = ROLE_PX + (rows.length + Math.sign(labels.length)) * (FAULT_PX + 1);
-    return { node, rows, labels, heightPx };
+    const releases = listReleaseBars(drawing, node);
+    const rowCount = rows.length + Math.sign(releases.length) + Math.sign(labels.length);
+    const heightPx = ROLE_PX + rowCount * (FAULT_PX + 1);
+    return { node, rows, releases, labels, heightPx };
   });
   const freePx = lanes.reduce((free, lane) => free - lane.heightPx, WANTED_HEIGHT_PX - drawing.y);
   const wantedPx = scene.data.records.messages.length > 0 ? MAX_GAP_PX : MAX_GAP_PX / 2;
   const gapPx = Math.max(MIN_GAP_PX, Math.min(wantedPx, Math.floor(freePx / lanes.length)));
   const lanesY = new Map<number, number>();
-  for (const [at, { node, rows, labels, heightPx }] of lanes.entries()) {
+  for (const [at, { node, rows, releases, labels, heightPx }] of lanes.entries()) {
     const box = { x: 0, y: drawing.y, width: widthPx, height: heightPx + gapPx };
     if (at % 2 === 0) drawing.add('back', h('rect', { ...box, class: 'lane' }));
     drawing.y += Math.floor(gapPx / 2);
@@ -67,6 +69,8 @@ export function drawNodes(drawing: Drawing): ReadonlyMap<number, number> {
     drawing.path('back', 'rule', `M${plot.left} ${middleY}H${plot.right}`);
     drawing.barRow(listRoleBars(drawing, node), drawing.y, ROLE_PX, true);
     drawing.y += ROLE_PX;
+    drawing.barRow(releases, drawing.y + 1, FAULT_PX, true);
+    drawing.y += Math.sign(releases.length) * (FAULT_PX + 1);
     drawing.labelBars(labels, drawing.y + FAULT_PX / 2 + 4);
     drawing.y += Math.sign(labels.length) * (FAULT_PX + 1) + Math.ceil(gapPx / 2);
   }
@@ -145,6 +149,17 @@ function listRoleBars(drawing: Drawing, node: number): readonly Bar[] {
       return { ...drawing.clip(fromNs, toNs), class: name, texts: [title, role, ...short], title };
     });
   return [...downs, ...roles].sort((a, b) => a.left - b.left);
+}
+
+function listReleaseBars(drawing: Drawing, node: number): readonly Bar[] {
+  const { releases = [], endNs } = drawing.scene.data;
+  const own = releases.filter((one) => one.node === node);
+  return own.flatMap(({ atNs, texts, isFirst }, at) => {
+    const toNs = own[at + 1]?.atNs ?? endNs;
+    if (!drawing.isVisible(atNs, toNs)) return [];
+    const name = isFirst ? 'first-release' : 'later-release';
+    return { ...drawing.clip(atNs, toNs), class: name, texts, title: texts[0] ?? '' };
+  });
 }
 
 type FaultBar = Bar & Pick<Band, 'inForceNs'>;

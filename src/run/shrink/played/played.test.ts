@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { scenarioFile, toScenario } from '../../../nemesis/scenario/file-schema.ts';
 import { makeRecordedRun } from '../../testing/recorded-run.ts';
 import { listPlayed } from './played.ts';
+import { replayInRounds } from './replay.ts';
 import { listSuspects } from './suspects.ts';
 
 test('what a sequence tells the clients holds for its own faults, and ends with it', () => {
@@ -39,4 +40,19 @@ test("the first suspect is the whole sequence of the guilty node's last stop", (
     atNs: 16e9,
   });
   expect(likeliest?.map(({ nodes }) => nodes)).toEqual([[1], [2]]);
+});
+
+test('the moves of a rollout are replayed once, in their order, and on the same nodes', () => {
+  const move = (node: number) => ({ kind: 'upgrade-node', target: { node } }) as const;
+  const recorded = makeRecordedRun([move(1), [1], 10, 12], [move(2), [2], 50, 52]);
+  const run = {
+    ...recorded,
+    scenario: { ...recorded.scenario, steps: [], run: { upgrade: 'v=1..2' } },
+  };
+  const replay = replayInRounds(listPlayed(run), run, 60_000);
+  expect(replay).toMatchObject({
+    run: { upgrade: 'v=1..2' },
+    steps: [1, 2].map((node) => ({ action: { fault: move(node) } })),
+  });
+  expect(replay.everyMs).toBeUndefined();
 });

@@ -84,7 +84,10 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
     const step = [id, id.replace(/-\d+$/, ''), id.replace(/\.\d+(-\d+)?$/, '')].flatMap(
       (one) => byId.get(one) ?? [],
     )[0];
-    const planned = step?.action?.type === 'fault' ? step.action.fault : findMinority(record, run);
+    const planned =
+      step?.action?.type === 'fault'
+        ? step.action.fault
+        : (findMove(record) ?? findMinority(record, run));
     if (planned === null) return [];
     const clients = step && isStop(record) && { clients: findClients(step, scenario.steps) };
     const one = {
@@ -111,7 +114,9 @@ function readFault(
   const inForceNs = record.inForceNs ?? startNs;
   const healingNs = record.healingNs ?? record.endNs ?? run.verdict.ending.atNs;
   // The store works on a request from its start. Any other fault begins when it is in force.
-  const isRequest = planned.kind === 'own' || getFaultType(planned).drawing.schedule === 'orders';
+  const isRequest =
+    ['own', 'upgrade-node'].includes(planned.kind) ||
+    getFaultType(planned).drawing.schedule === 'orders';
   const beganNs = isRequest ? startNs : Math.min(inForceNs, untilNs);
   const isSplit = planned.kind === 'partition' && (planned.split ?? planned.groups) !== undefined;
   const isolates = isSplit && withoutMajority.length === 1 && cutClients === undefined;
@@ -181,6 +186,11 @@ export function dropPoint(played: PlayedFault): PlayedFault {
   const { how = 'crash', torn } = fault;
   const plain = { kind: how, target: aimAt(nodes), ...(torn && { torn }) };
   return { ...played, fault: plain, startMs: endMs, endMs: endMs + ARMING_MS };
+}
+
+/** The moves of a rollout have no steps. */
+function findMove({ kind, nodes }: FaultRecord): Body | null {
+  return kind === 'upgrade-node' ? { kind: 'upgrade-node', target: aimAt(nodes) } : null;
 }
 
 /** Bare majorities have no steps. An outage needs their patience, so its scenarios keep them as they are. */

@@ -45,7 +45,7 @@ export function replayInRounds(
   const restMs = findRestMs(run);
   const close = closeGaps(trimToStops(faults, restMs), restMs);
   const everyMs = 1000 * Math.ceil((findBackMs(close) + restMs) / 1000);
-  // A second damage could take more copies than the store can lose.
+  // A second damage could take more copies than the store can lose, and an upgrade happens once.
   const isOnce = faults.some(({ fault }) => getFaultType(fault).drawing.schedule === 'last');
   const rounds = isOnce ? 1 : Math.ceil(faultsMs / everyMs);
   const scenario = toScenario(close, run, rounds * everyMs - restMs);
@@ -146,7 +146,8 @@ function toStep(
     const waitMs = forMs + round(findRestMs(run));
     return { atMs, action: { type: 'fault', id, fault, forMs: waitMs, until: 'reaction' } };
   }
-  if (fault.kind === 'own' && forMs <= 2 * GRAIN_MS)
+  const endsByItself = fault.kind === 'replace-node' || fault.kind === 'upgrade-node';
+  if (endsByItself || (fault.kind === 'own' && forMs <= 2 * GRAIN_MS))
     return { atMs, action: { type: 'fault', id, fault } };
   // A transfer is over when it has worked, and gives up after its length.
   return {
@@ -194,6 +195,8 @@ function recast(
   all: readonly PlayedFault[],
   findRole: (node: NodeId) => Target | null,
 ): PlayedFault {
+  // Each node moves once, whoever leads.
+  if (one.fault.kind === 'upgrade-node') return one;
   const { takes } = getFaultType(one.fault);
   const isMeanwhile = ({ startMs, endMs }: PlayedFault) =>
     startMs <= one.endMs && one.startMs <= endMs;

@@ -35,6 +35,7 @@ export class Containers {
   mask: Mask = (text) => text;
   hooks: ReadonlyMap<NodeId, Hooks> = new Map();
   readonly #layout: Layout;
+  #turn: Promise<unknown> = Promise.resolve();
 
   constructor(layout: Layout) {
     this.#layout = layout;
@@ -62,13 +63,34 @@ export class Containers {
     throw new HarnessError(`'docker ${command} ${name}' failed: ${lastLine(result)}`);
   }
 
+  /**
+   * Removes the container of a node that is down, and lets `create` make the next one.
+   *
+   * @throws HarnessError if the engine fails
+   */
+  async recreate(node: NodeId, create: () => Promise<void>): Promise<void> {
+    const name = nodeContainer(this.#layout, node);
+    await this.#inTurn(async () => {
+      await docker(['rm', '--force', name]);
+      await create();
+      // Only faults decide when a node is down.
+      await docker(['update', '--restart', 'no', name]);
+    });
+  }
+
+  /** Keeps `states` from asking while a node has no container. */
+  #inTurn<T>(action: () => Promise<T>): Promise<T> {
+    const done = this.#turn.then(action, action);
+    this.#turn = done;
+    return done;
+  }
+
   /** @throws HarnessError if the engine fails, or somebody removed a container */
   async states(): Promise<ReadonlyMap<NodeId, ContainerState>> {
     const { nodes } = this.#layout;
     const names = nodes.map((node) => nodeContainer(this.#layout, node));
-    const lines = (await docker(['inspect', '--format', '{{.State.Status}}', ...names])).split(
-      '\n',
-    );
+    const inspect = () => docker(['inspect', '--format', '{{.State.Status}}', ...names]);
+    const lines = (await this.#inTurn(inspect)).split('\n');
     return new Map(nodes.map((node, i) => [node, asState(lines[i])]));
   }
 

@@ -15,6 +15,8 @@ import { type EngineRun, findRuns, whyInUse } from './engine-runs.ts';
 
 /** The errors of `docker cp` if the node died before it wrote a trace. */
 const NO_SUCH_FILE = /no such container:path|could not find the file/i;
+/** Ends the name of the file with the output of a node's earlier containers. */
+const EARLIER = '.earlier';
 
 /**
  * Saves the traces of a run whose harness was killed, so that they exist only in Docker. Does
@@ -74,7 +76,7 @@ function nodeIn(name: string): string {
 
 /**
  * Saves a container's output, without secrets. Each line begins with its time, such as
- * 2026-01-02T03:04:05.123456789Z.
+ * 2026-01-02T03:04:05.123456789Z. What `keepLog` has kept comes first.
  */
 export async function saveLog(
   container: string,
@@ -82,6 +84,8 @@ export async function saveLog(
   mask: Mask,
   onMaskedLine?: ClusterConfig['onMaskedLine'],
 ): Promise<void> {
+  const hasEarlier = existsSync(file + EARLIER);
+  if (hasEarlier) await rename(file + EARLIER, file);
   // Both streams share a pipe, so they stay in order. They may be larger than this process's memory.
   // The name of a container needs no quotes.
   const command = `docker logs --timestamps ${container} 2>&1`;
@@ -99,9 +103,18 @@ export async function saveLog(
       if (end > 0) yield (open + chunk.slice(0, end)).split('\n').map(maskLine).join('\n');
       open = (end > 0 ? '' : open) + chunk.slice(end);
     }
-    yield maskLine(open);
+    // The output of another container may follow.
+    if (open !== '') yield `${maskLine(open)}\n`;
   };
-  await pipeline(logs.stdout.setEncoding('utf8'), maskLines, createWriteStream(file));
+  const saved = createWriteStream(file, { flags: hasEarlier ? 'a' : 'w' });
+  await pipeline(logs.stdout.setEncoding('utf8'), maskLines, saved);
+}
+
+/** Keeps the output of a container that is about to be removed, for the `saveLog` of its successor. */
+export async function keepLog(...args: Parameters<typeof saveLog>): Promise<void> {
+  const [, file] = args;
+  await saveLog(...args);
+  await rename(file, file + EARLIER);
 }
 
 /** The mask that a killed run had. Null if the container that knows its secrets is gone. */

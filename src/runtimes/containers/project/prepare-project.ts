@@ -4,7 +4,8 @@ import { thisProcess } from '../../../base/process-identity.ts';
 import { hasDisk } from '../../../base/roles.ts';
 import { createMask, type Mask, rememberSecrets } from '../../../base/secrets.ts';
 import type { OwnCopy } from '../../../contract/cluster-description.ts';
-import type { Settings } from '../../../contract/system.ts';
+import type { NodeId, Settings } from '../../../contract/system.ts';
+import type { Upgrade } from '../../../contract/upgrade.ts';
 import type { ComposeProject } from '../compose-project.ts';
 import {
   type CopyOptions,
@@ -23,6 +24,12 @@ import { makeComposeLabels, makeLabels } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
 import type { BorderPolicy } from '../network/border.ts';
 import { askEngine } from '../network/engine-names.ts';
+import {
+  type ContainerChanges,
+  changeNode,
+  checkRelease,
+  requireVolumes,
+} from '../recreation/releases.ts';
 import { checkServices, openComposeFiles } from './check-services.ts';
 import { checkKeys } from './compose-keys.ts';
 import { type DerivedInputs, deriveImageName, deriveProject } from './derive-project.ts';
@@ -47,6 +54,10 @@ const START_TIMEOUT_MS = 300_000;
 export interface PreparedProject extends Hosts, BorderPolicy {
   /** Runs the compose tool on it. */
   compose(args: readonly string[], timeoutMs: number, signal: AbortSignal): Promise<void>;
+  /** Creates the container of a node that has none, and does not start it. */
+  createNode(node: NodeId, changes: ContainerChanges): Promise<void>;
+  /** For a short-lived container of ours. */
+  readonly helper: Pick<CopyOptions, 'image' | 'labels'>;
   /** Services that Docker restarts when they exit. */
   readonly restarting: ReadonlySet<string>;
   /** Null if the power will not be cut. */
@@ -93,6 +104,9 @@ export interface ProjectParts {
   /** In the run's results folder, for the compose file. Created if it is missing. */
   readonly workFolder: string;
   readonly obstacles: Obstacles;
+  readonly upgrade?: Upgrade | undefined;
+  /** Whether the run may replace nodes. */
+  readonly mayReplace?: boolean;
 }
 
 /**
@@ -103,7 +117,7 @@ export interface ProjectParts {
  * @throws HarnessError if an image cannot be pulled or built
  */
 export async function prepareProject(
-  { definition, settings, layout, workFolder, obstacles }: ProjectParts,
+  { definition, settings, layout, workFolder, obstacles, upgrade, mayReplace }: ProjectParts,
   {
     signal,
     onDelay,
@@ -118,7 +132,10 @@ export async function prepareProject(
   const environment = toEnvironment(settings);
   const project = await checkProject(tool, definition, settings);
   const files = openComposeFiles(listFiles(definition));
-  const secrets = findSecrets(project, files.text, folder, settings);
+  const later = upgrade ? await readReleases(tool, definition, { project, settings }, upgrade) : [];
+  const secrets = [{ project, settings }, ...later].flatMap((one) =>
+    findSecrets(one.project, files.text, folder, one.settings),
+  );
   rememberSecrets(secrets);
   const mask = createMask(secrets);
   const { hosts, subnet } = planHosts(project, layout);
@@ -139,23 +156,44 @@ export async function prepareProject(
     systemName: definition.name,
     disks: new Map(),
   };
-  const run: PreparedProject['compose'] = async (args, timeoutMs, signal) => {
-    const input = Buffer.from(JSON.stringify(deriveProject(inputs)));
+  const run = async (
+    args: readonly string[],
+    timeoutMs: number,
+    signal: AbortSignal,
+    changed: Partial<DerivedInputs> = {},
+  ) => {
+    const input = Buffer.from(JSON.stringify(deriveProject({ ...inputs, ...changed })));
     // With a file on its standard input, the old tool looks for `.env` in its working directory.
     const options = { timeoutMs, signal, environment, input, cwd: folder };
     await compose(tool, layout.project, '-', args, options, mask);
   };
-  const services = Object.entries(project.services);
-  if (services.some(([, { build }]) => build !== undefined)) {
-    onDelay('building the images of the compose file');
-    await run(['build'], BUILD_TIMEOUT_MS, signal);
+  const buildImages = async (one: Project) => {
+    if (Object.values(one.services).some(({ build }) => build !== undefined)) {
+      onDelay('building the images of the compose file');
+      await run(['build'], BUILD_TIMEOUT_MS, signal, { project: one });
+    }
+    return { project: one, ...(await inspectImages(one, definition, layout)) };
+  };
+  const first = await buildImages(project);
+  const { imageCommands, users } = first;
+  const releases = new Map([[upgrade?.releases[0], first]]);
+  for (const one of later) {
+    await ensureClusterImages(one.project, { hasLauncher, signal, onDelay });
+    releases.set(one.name, await buildImages(one.project));
   }
-  const { imageCommands, users } = await inspectImages(project, definition, layout);
 
-  const withDisks = new Map(
-    [...layout.services].filter(([node]) => layout.hasPowerCuts && hasDisk(definition, node)),
+  const replicas = [...layout.services].filter(([node]) => hasDisk(definition, node));
+  const withDisks = new Map(layout.hasPowerCuts ? replicas : []);
+  const withNames = upgrade || mayReplace ? definition.nodes : [...withDisks.values()];
+  const named = [...releases.values()].reduce(
+    (before, one) => nameVolumes(before, withNames, one.imageCommands),
+    project,
   );
-  const named = nameVolumes(project, [...withDisks.values()], imageCommands);
+  if (upgrade)
+    requireVolumes(
+      named,
+      replicas.map(([, name]) => name),
+    );
   const planned = planCopies(named);
   const volumes =
     layout.hasPowerCuts &&
@@ -185,9 +223,20 @@ export async function prepareProject(
   const shown = hideSecrets(safe, files.text, secrets);
   await saveProject(workFolder, { ...inputs, project: shown, secrets: [] });
 
+  const createNode: PreparedProject['createNode'] = async (node, { release, variables }) => {
+    const name = layout.services.get(node) ?? '';
+    const chosen = releases.get(release) ?? first;
+    await run(['up', '--no-start', '--no-deps', '--no-build', name], START_TIMEOUT_MS, signal, {
+      project: await addNoProxy(changeNode(safe, name, chosen.project, variables), hosts),
+      imageCommands: chosen.imageCommands,
+    });
+  };
+  const services = Object.entries(project.services);
   const restarting = services.filter(([, service]) => restartPolicy(service) !== 'no');
   return {
     compose: run,
+    createNode,
+    helper: { image: images.holderImage, labels },
     hosts,
     subnet,
     outside: definition.outside,
@@ -199,6 +248,32 @@ export async function prepareProject(
     mask,
     copies,
   };
+}
+
+/** The user's project with some settings. */
+interface Release {
+  readonly project: Project;
+  readonly settings: Settings;
+}
+
+/**
+ * Reads the project for each release of an upgrade but the first.
+ *
+ * @throws UsageError if the nodes cannot move to one
+ */
+async function readReleases(
+  tool: ComposeTool,
+  definition: ComposeProject,
+  first: Release,
+  { setting, releases }: Upgrade,
+): Promise<readonly (Release & { readonly name: string })[]> {
+  const read = async (name: string) => {
+    const settings = { ...first.settings, [setting]: name };
+    const project = await checkProject(tool, definition, settings);
+    checkRelease(first.project, project, definition.nodes, `${setting}=${name}`);
+    return { name, project, settings };
+  };
+  return await Promise.all([...new Set(releases)].slice(1).map(read));
 }
 
 /** What the images say about the nodes, and about other services that mount something or get a fast clock. */

@@ -14,6 +14,7 @@ import type {
 import type { ClusterAccess } from '../../../contract/cluster-description.ts';
 import type { LinkSharing } from '../../../contract/link-sharing.ts';
 import type { OutsideConnection } from '../../../contract/outside.ts';
+import type { ReplacementStep, StepReply } from '../../../contract/replacement.ts';
 import type {
   AdminCommand,
   AdminCommandReply,
@@ -29,6 +30,7 @@ import { withKeyPrefix } from './key-prefix.ts';
 import { errorText } from './session/client-error.ts';
 import { ClientSession } from './session/session.ts';
 import { setUpStore } from './set-up-store.ts';
+import { readStepReply } from './step-reply.ts';
 import type { ConnectOptions, UserClient, UserState, UserStatus } from './user-client.ts';
 
 type Store = Pick<StoreDefinition, 'nodes' | 'port' | 'roles' | 'timeouts' | 'outside'> &
@@ -236,6 +238,11 @@ export class UserClientFactory implements ClientFactory {
     if (change === null) return null;
     const ask = change.isAdded ? addMember : removeMember;
     return await this.#runAdminCall(() => ask(this.#optionsFor(control), change.node));
+  }
+
+  askToReplace(step: ReplacementStep, peer: NodeAddress, node: NodeAddress): Promise<StepReply> {
+    const ask = () => this.#client[step]?.({ ...this.#optionsFor(peer), node });
+    return readStepReply(step, () => withNames([], ask, this.#control));
   }
 
   async close(): Promise<void> {

@@ -67,6 +67,11 @@ export interface UserState {
   readonly hash: string | number;
 }
 
+/** The node to ask, and the `node` that is being replaced. */
+export interface ReplaceOptions extends ConnectOptions {
+  readonly node: NodeAddress;
+}
+
 /** One step of a client's own fault. */
 export interface FaultOrder extends Pick<FaultPlace, 'exec'> {
   readonly step: 'inject' | 'effect' | 'heal';
@@ -102,6 +107,12 @@ export interface UserClient {
   /** Asks this node, which leads, to change the members of the cluster. */
   readonly addMember?: (options: ConnectOptions, node: string) => Promise<unknown>;
   readonly removeMember?: (options: ConnectOptions, node: string) => Promise<unknown>;
+  /** Asks this node to remove another one for good. True once that is certain. */
+  readonly retireNode?: (options: ReplaceOptions) => Promise<unknown>;
+  /** Announces its successor. True, or the variables with which that must start. */
+  readonly enrollNode?: (options: ReplaceOptions) => Promise<unknown>;
+  /** True once the successor has caught up, and is a full member. */
+  readonly promoteNode?: (options: ReplaceOptions) => Promise<unknown>;
   /** Its own faults, by name: whether each lasts until it is healed. Missing if it has none. */
   readonly faults?: Readonly<Record<string, { readonly isLasting: boolean }>>;
   /** Does one step of such a fault. */

@@ -4,7 +4,7 @@ import { afterAll, afterEach, describe, expect, test } from 'vitest';
 import { UsageError } from '../../../../base/errors.ts';
 import { temporaryFolder } from '../../../../cli/testing/command.ts';
 import { deriveTimeouts } from '../../timeouts.ts';
-import type { ClusterOptions, Connection, ConnectOptions } from '../user-client.ts';
+import type { ClusterOptions, Connection, ConnectOptions, UserClient } from '../user-client.ts';
 import { CommandClient, type CommandOptions } from './command-client.ts';
 
 const { path: folder, remove } = temporaryFolder();
@@ -14,7 +14,8 @@ afterAll(remove);
 const CLIENT = `
 const values = new Map([['port', process.env.SPLITBRAIN_PORT], ['pid', process.pid]]);
 values.set('reads', process.env.SPLITBRAIN_SET_READS);
-const answer = ({ type, key, value, from, to, nodes, fault, exec }) => {
+const answer = ({ type, key, value, from, to, nodes, fault, exec, node }) => {
+  if (type === 'enrollNode') return { type: 'enrollNode_ok', value: { NAME: node.name } };
   if (fault !== undefined) return { type: type + '_ok', value: [type, fault, exec, value] };
   if (type === 'connectCluster') return values.set('nodes', nodes) && { type: type + '_ok' };
   if (type === 'lease') return { type: 'lease_ok', value: [key, value] };
@@ -165,4 +166,10 @@ test('a command gets each step of its own faults, with the way into the containe
   expect(client.faults).toEqual({ compact: { isLasting: true } });
   expect(await ask('inject')).toEqual(['inject', 'compact', order.exec, null]);
   expect(await ask('effect', 7)).toEqual(['effect', 'compact', order.exec, 7]);
+});
+
+test('a step of a replacement gets the node, and returns its value', async () => {
+  const client = start(undefined, ['enrollNode']) as Pick<UserClient, 'enrollNode'>;
+  const node = { name: 'db2', host: '127.0.0.1', port: 8 };
+  expect(await client.enrollNode?.({ ...ADDRESS, node })).toEqual({ NAME: 'db2' });
 });

@@ -23,6 +23,7 @@ import {
   type Connection,
   type ConnectOptions,
   DefiniteError,
+  type ReplaceOptions,
   type UserClient,
 } from '../user-client.ts';
 
@@ -72,6 +73,8 @@ export class CommandClient implements UserClient {
     this.name = `'${command.command}'`;
     this.#command = command;
     const { setupMs, operationMs } = command.timeouts;
+    const toStep = (type: string) => async (options: ReplaceOptions) =>
+      (await this.#ask(options, { type, node: { ...options.node } }, null)).value;
     const all: Omit<UserClient, 'name' | 'close'> = {
       connect: async (options) => {
         return this.#toConnection(await this.#acquire(options), options);
@@ -87,6 +90,9 @@ export class CommandClient implements UserClient {
       addMember: (options, node) => this.#ask(options, { type: 'addMember', node }, operationMs),
       removeMember: (options, node) =>
         this.#ask(options, { type: 'removeMember', node }, operationMs),
+      retireNode: toStep('retireNode'),
+      enrollNode: toStep('enrollNode'),
+      promoteNode: toStep('promoteNode'),
     };
     const { offers } = command;
     const offered = offers.includes('connectCluster') ? offers : (['connect', ...offers] as const);

@@ -241,7 +241,11 @@ function bindMethods<T extends object>(
 
 /** The addresses in the options that a function of the client gets. */
 function listAddresses(options: unknown): readonly string[] {
-  const given = (options ?? {}) as NodeAddress & { leader?: NodeAddress; nodes?: NodeAddress[] };
-  const all = [given, given.leader, ...(given.nodes ?? [])];
+  const given = (options ?? {}) as NodeAddress & {
+    leader?: NodeAddress;
+    node?: NodeAddress;
+    nodes?: NodeAddress[];
+  };
+  const all = [given, given.leader, given.node, ...(given.nodes ?? [])];
   return all.flatMap((one) => (one?.host === undefined ? [] : formatAddress(one)));
 }

@@ -4,7 +4,7 @@
  */
 import fs from 'node:fs';
 
-const { MISTAKE, NAME } = process.env;
+const { MISTAKE, NAME, RELEASE, JOINING } = process.env;
 
 const CORRECT = {
   syncs: true,
@@ -70,6 +70,11 @@ function trustNotesAfter(seconds) {
   };
 }
 
+/** Release 2 keeps a value in `data`, and also where release 1 looks for it. */
+function changeFormat(read) {
+  return RELEASE === '2' ? { store: (entry) => [{ ...entry, data: entry.value }], read } : {};
+}
+
 const CHANGES = {
   none: {},
   'forgets-first-key': spoilFirstKey(() => null),
@@ -125,6 +130,19 @@ const CHANGES = {
   'exits-when-cut-off': { onCutOff: () => exit(1, 'lost the primary, shutting down') },
   'exits-on-purpose': atWrite(100, () => exit(3, 'restarting to apply the new settings')),
   'logs-errors': { onCutOff: () => print('ERROR the primary does not answer') },
+
+  'reads-only-new-format': changeFormat((entry) => entry?.data),
+  'reads-both-formats': changeFormat((entry) => entry?.data ?? entry?.value),
+  'cannot-roll-back': {
+    onStart: () => {
+      if (RELEASE === '2') fs.writeFileSync('format-2', '');
+      else if (fs.existsSync('format-2')) exit(1, 'FATAL the data have an unknown format');
+    },
+  },
+  'joins-without-old-keys': {
+    accept: (news) => news.filter((entry) => !(JOINING && isOlder(entry, process.uptime()))),
+  },
+  'exits-when-retired': { onRetired: () => exit(0, 'this node is no member') },
 };
 
 export const behaviour = { ...CORRECT, ...CHANGES[MISTAKE] };

@@ -59,6 +59,7 @@ async function answer({ key, value, after }) {
 createServer(async (incoming, response) => {
   const body = await json(incoming).catch(() => null);
   if (body === null) return;
+  if (body.retire) behaviour.onRetired?.();
   if (body.value !== undefined && fs.existsSync('/tmp/read-only'))
     return response.writeHead(503).end();
   const result = await answer(body);

@@ -1,1 +1,2 @@
 export { connect } from '../client.mjs';
+export { enrollNode, promoteNode, retireNode } from './members.mjs';

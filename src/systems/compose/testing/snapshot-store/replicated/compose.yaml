@@ -5,6 +5,7 @@ x-node: &node
 
 x-environment: &environment
   MISTAKE: ${SPLITBRAIN_SET_MISTAKE:-none}
+  RELEASE: ${SPLITBRAIN_SET_RELEASE:-1}
 
 services:
   n1:

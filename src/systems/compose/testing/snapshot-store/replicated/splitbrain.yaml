@@ -8,6 +8,7 @@ faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-d
 allowedExits: [restarting to apply the new settings]
 logFindings: [digest mismatch]
 settings:
+  release: [1, 2]
   mistake:
     - none
     - forgets-first-key
@@ -37,3 +38,8 @@ settings:
     - exits-when-cut-off
     - exits-on-purpose
     - logs-errors
+    - reads-only-new-format
+    - cannot-roll-back
+    - joins-without-old-keys
+    - reads-both-formats
+    - exits-when-retired

@@ -1,0 +1,129 @@
+import { NS_PER_MS } from '../../base/time.ts';
+import { NODE_CHANGE_PATIENCE_MS, type Replacement } from '../../contract/replacement.ts';
+import type { Cluster, NodeId } from '../../contract/system.ts';
+import type { ReleaseChange } from '../../contract/upgrade.ts';
+import { Snapshot } from '../cluster-snapshot.ts';
+import type { StopSignal } from '../wait.ts';
+import type { Deadline } from './operator.ts';
+
+const POLL_MS = 100;
+
+/** What replacements and upgrades need to know about their run. */
+export interface MaintenanceRun {
+  readonly runStartNs?: number;
+  /** Those of its upgrade, if it has one. */
+  readonly releases?: readonly string[] | undefined;
+  /** Set when no final reads will follow. Until then, an open replacement goes on. Default: the faults' stop */
+  readonly abort?: StopSignal | undefined;
+}
+
+/** How they share the nodes with other faults. */
+interface MaintenanceGround extends MaintenanceRun, Deadline {
+  readonly cluster: Cluster;
+  /** Whether another fault keeps the node down or paused, or is starting it. */
+  isBusy(node: NodeId): boolean;
+  whileDown<T>(
+    fault: string,
+    node: NodeId,
+    how: 'crash' | 'shutDown',
+    work: () => Promise<T>,
+  ): Promise<T>;
+}
+
+/**
+ * Replaces and upgrades nodes as a careful operator does: one at a time, and none after one that did
+ * not come back. So at most one copy of the data is ever missing. Other faults do not wait for it.
+ */
+export class Maintenance {
+  readonly #ground: MaintenanceGround;
+  /** For each node, the position of its release. */
+  readonly #stages: Map<NodeId, number>;
+  #turn: Promise<unknown> = Promise.resolve();
+  /** The node that was upgraded last, until it has answered. */
+  #awaited: NodeId | null = null;
+  #isStuck = false;
+
+  constructor(ground: MaintenanceGround) {
+    this.#ground = ground;
+    this.#stages = new Map(ground.cluster.nodes.map((node) => [node, 0]));
+  }
+
+  /** The moves that the upgrade still needs, in their order. */
+  listMoves(): readonly NodeId[] {
+    const { releases = [], cluster } = this.#ground;
+    return releases.flatMap((_, stage) =>
+      cluster.nodes.filter((node) => this.#getStage(node) < stage),
+    );
+  }
+
+  /** @returns a phrase that says why, if it did not begin. Null if the run was aborted meanwhile */
+  replace(fault: string, node: NodeId): Promise<Replacement | string | null> {
+    const { cluster, endNs, stop, abort = stop, whileDown } = this.#ground;
+    return this.#inTurn(async () => {
+      if (cluster.clock.nowNs() >= endNs) return 'the fault phase was over';
+      // Without its last old node, a cluster may turn to a format that this node cannot join.
+      if (new Set(this.#stages.values()).size > 1) return 'the nodes had different releases';
+      const result = await cluster.replaceNode?.(node, {
+        isOutOfTime: this.#startPatience(abort),
+        whileDown: (work) => whileDown(fault, node, 'crash', work),
+      });
+      this.#isStuck = result?.outcome === 'unfinished';
+      return result === undefined || (this.#isStuck && abort.stopped) ? null : result;
+    });
+  }
+
+  /** Moves a node to its next release. Returns a phrase that says why, if it did not. */
+  upgrade(fault: string, node: NodeId): Promise<ReleaseChange | string> {
+    const { cluster, releases = [], runStartNs = 0, isBusy, whileDown } = this.#ground;
+    return this.#inTurn(async () => {
+      const stage = this.#getStage(node);
+      const release = releases[stage + 1];
+      if (release === undefined) return 'it already had the last release';
+      if (stage > Math.min(...this.#stages.values())) return 'it was ahead of other nodes';
+      if (!(await this.#waitUntil(() => !isBusy(node)))) return 'another fault had stopped it';
+      return await whileDown(fault, node, 'shutDown', async () => {
+        await cluster.setRelease?.(node, release);
+        this.#stages.set(node, stage + 1);
+        this.#awaited = node;
+        return { node, release, atNs: cluster.clock.nowNs() - runStartNs };
+      });
+    });
+  }
+
+  #inTurn<T>(change: () => Promise<T>): Promise<T | string> {
+    const done = this.#turn.then(async () => {
+      this.#isStuck ||= !(await this.#waitUntil(() => this.#hasAnswered()));
+      this.#awaited = null;
+      if (this.#ground.stop.stopped) return 'the run ended first';
+      return this.#isStuck ? 'the node before it had not come back' : await change();
+    });
+    this.#turn = done;
+    return done;
+  }
+
+  async #hasAnswered(): Promise<boolean> {
+    if (this.#awaited === null) return true;
+    const status = (await Snapshot.of(this.#ground.cluster)).status(this.#awaited);
+    return status !== null && status.role !== 'unknown';
+  }
+
+  async #waitUntil(holds: () => boolean | Promise<boolean>): Promise<boolean> {
+    const isOutOfTime = this.#startPatience(this.#ground.stop);
+    while (!(await holds())) {
+      if (isOutOfTime()) return false;
+      await this.#ground.cluster.clock.sleep(POLL_MS);
+    }
+    return true;
+  }
+
+  /** Returns a test for its end. Other faults may be in the way, so only the time after them counts. */
+  #startPatience(stop: StopSignal): () => boolean {
+    const { cluster, endNs } = this.#ground;
+    const untilNs = Math.max(cluster.clock.nowNs(), endNs) + NODE_CHANGE_PATIENCE_MS * NS_PER_MS;
+    return () => stop.stopped || cluster.clock.nowNs() >= untilNs;
+  }
+
+  #getStage(node: NodeId): number {
+    return this.#stages.get(node) ?? 0;
+  }
+}

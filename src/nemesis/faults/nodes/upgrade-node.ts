@@ -1,0 +1,56 @@
+import { z } from 'zod';
+import type { ReleaseChange } from '../../../contract/upgrade.ts';
+import { endpointName } from '../../targets/links.ts';
+import { nodesPhrase, resolve, type Target } from '../../targets/target.ts';
+import type { FaultType, Timed } from '../fault-type.ts';
+import { target } from '../fields.ts';
+
+/** Moves nodes to the next release of the run's upgrade, one after the other. @internal */
+export interface UpgradeNodeFault extends Timed {
+  readonly kind: 'upgrade-node';
+  readonly target: Target;
+}
+
+/** No seed draws it. `rollOut` makes the moves for which a scenario has no steps. */
+export const upgradeNode: FaultType<UpgradeNodeFault> = {
+  describe:
+    'In a run with an upgrade, a node shuts down, and starts with the next release on its data.',
+  label: 'release change',
+  aftermath: 'had changed its release',
+  fields: z.strictObject({ target }),
+  abilities: ['upgrade'],
+  evidence: [],
+  // It waits for its turn.
+  takes: null,
+  restartsNodes: 'once',
+  plan: (fault, scene, { maintenance }) => {
+    const nodes = resolve(fault.target, scene);
+    const releases: ReleaseChange[] = [];
+    const phrases: string[] = [];
+    return {
+      get what() {
+        const names = nodesPhrase(nodes, fault.target, scene);
+        if (releases.length < nodes.length) return `tried to move ${names} to the next release`;
+        return `moved ${names} to ${[...new Set(releases.map((one) => one.release))].join(' and ')}`;
+      },
+      nodes,
+      releases,
+      unseatsLeader: false,
+      apply: async () => {
+        for (const node of nodes) {
+          const result = await maintenance.upgrade(fault.id, node);
+          const name = endpointName(node, scene.nodeNames);
+          if (typeof result === 'string') phrases.push(`${name} was left out, because ${result}`);
+          else {
+            releases.push(result);
+            phrases.push(`${name} got a new container with ${result.release}`);
+          }
+        }
+      },
+      heal: async () => {},
+      isInstant: () => true,
+      effect: () => ({ hadEffect: releases.length > 0, evidence: phrases.join('; ') }),
+    };
+  },
+  drawing: { schedule: 'last', begin: () => () => ({ kind: 'upgrade-node', target: 'all' }) },
+};
