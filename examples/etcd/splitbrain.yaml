@@ -13,7 +13,7 @@ maxValueSize: 8kB
 faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew, transfer, replace-node, compact, defragment]
 settings:
   # The compose file uses it as the tag of the image.
-  version: [v3.6.16, v3.6.12, v3.6.8, v3.6.0-rc.2, v3.5.26, v3.5.4, v3.5.0]
+  version: [v3.6.16, v3.6.12, v3.6.8, v3.6.0-rc.2, v3.5.26, v3.5.7, v3.5.4, v3.5.0]
   # Serializable reads come from the node that is asked, which may be behind.
   reads: [linearizable, serializable]
 

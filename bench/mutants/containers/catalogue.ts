@@ -1,5 +1,7 @@
 /** The folder of the small store whose setting `mistake` plants each entry, from the package's root. */
 export const STORE = 'src/systems/compose/testing/snapshot-store/replicated';
+/** The same store, with a client that deletes, watches, and writes large values. */
+const WATCHED = 'src/systems/compose/testing/snapshot-store/watched';
 
 /** A variant of that store. */
 export interface Variant {
@@ -7,6 +9,8 @@ export interface Variant {
   readonly what: string;
   /** Whether its replicas answer without asking the primary. It then claims only `no-lost-writes`. */
   readonly readsStale?: true;
+  /** Default: `STORE` */
+  readonly store?: string;
   /** What its runs need besides the defaults. */
   readonly options?: readonly string[];
 }
@@ -20,6 +24,7 @@ export interface Mistake extends Variant {
     | 'an exit'
     | 'silence'
     | 'the disk'
+    | 'a watch'
     | 'a new container';
 }
 
@@ -124,6 +129,48 @@ export const MISTAKES: readonly Mistake[] = [
     what: 'After a replacement, a replica gets only what is written from then on.',
     options: REPLACEMENT,
   },
+  {
+    id: 'drops-tombstones',
+    area: 'old data',
+    what: 'Snapshots drop deletes that a replica has yet to fetch.',
+    store: WATCHED,
+  },
+  {
+    id: 'cuts-large-values',
+    area: 'old data',
+    what: 'Snapshots keep only the first 2,000 bytes of a value.',
+    store: WATCHED,
+  },
+  {
+    id: 'skips-events',
+    area: 'a watch',
+    what: 'A watch of every change gets only the latest of each key.',
+    store: WATCHED,
+  },
+  {
+    id: 'repeats-on-resume',
+    area: 'a watch',
+    what: 'A watch that resumes gets its last event again.',
+    store: WATCHED,
+  },
+  {
+    id: 'sorts-events-by-key',
+    area: 'a watch',
+    what: 'The events of a batch are sorted by their keys.',
+    store: WATCHED,
+  },
+  {
+    id: 'invents-delete',
+    area: 'a watch',
+    what: 'One write is announced as a delete.',
+    store: WATCHED,
+  },
+  {
+    id: 'watch-falls-silent',
+    area: 'a watch',
+    what: 'After 200 writes, watches get nothing more, and no error.',
+    store: WATCHED,
+  },
 ];
 
 /** Correct stores that look like one of the mistakes. */
@@ -149,18 +196,29 @@ export const TWINS: readonly Variant[] = [
     what: 'In a replacement, the replica that leaves exits by itself.',
     options: REPLACEMENT,
   },
+  {
+    id: 'keeps-tombstones',
+    what: 'The store with deletes, large values and watches. After a start, a watch has a gap.',
+    store: WATCHED,
+  },
+  {
+    id: 'coalesces-events',
+    what: 'A watch gets only the latest change of each key, and promises no more.',
+    store: WATCHED,
+  },
+  { id: 'delays-events', what: 'Events come 1.5 s late.', store: WATCHED },
 ];
 
 /** The arguments of a default run of a variant. */
 export function listArguments(
-  { id, readsStale, options = [] }: Variant,
+  { id, readsStale, store = STORE, options = [] }: Variant,
   seed: number,
 ): readonly string[] {
   const claim = readsStale ? ['--workload', 'no-lost-writes'] : [];
   return [
     'run',
     '--system',
-    STORE,
+    store,
     '--set',
     `mistake=${id}`,
     ...claim,

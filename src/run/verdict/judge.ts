@@ -246,8 +246,9 @@ function findWrongEvent({ watches }: RunFacts): Finding[] {
   return watches?.result.wrong ? [{ kind: 'wrong event', wrong: watches.result.wrong }] : [];
 }
 
-function findSilentWatch({ watches, unfinished = [] }: RunFacts): Finding[] {
-  return watches?.silence?.isCertain && unfinished.length === 0 ? [watches.silence] : [];
+function findSilentWatch(facts: RunFacts): Finding[] {
+  const silence = facts.watches?.silence;
+  return silence?.isCertain && findUnfinishedFaults(facts).length === 0 ? [silence] : [];
 }
 
 function findUntestedWatches({ watches }: RunFacts): Finding[] {
