@@ -7,6 +7,7 @@ interface Changes {
   /** The only value of the setting `version`. A night tests the first value of each setting. */
   readonly version: string;
   readonly speed?: undefined;
+  readonly workload?: undefined;
 }
 
 /**

@@ -21,6 +21,8 @@ import { formatRatio, Publisher, table } from '../page.ts';
 const PEER = 'c1d8e473';
 /** Examples whose elections take seconds, with their releases. */
 const STORES = { nats: '2.15.3', zookeeper: '3.9.6' };
+/** What the peer does not know. */
+const NEWER_KEYS = { speed: undefined, workload: undefined };
 const NIGHT = ['nightly', '--jobs', '1'];
 const FIRST_RUN = `name: first
 run: { duration: 10s }
@@ -49,7 +51,7 @@ export async function benchPace(root: string, folder: string, isQuick: boolean):
   await execa('npm', ['ci'], { cwd: peer });
   const pairs = Object.entries(STORES).map(([name, version]) => {
     const example = join(root, 'examples', name);
-    const older = copyExample(example, join(folder, name, 'before'), { version, speed: undefined });
+    const older = copyExample(example, join(folder, name, 'before'), { version, ...NEWER_KEYS });
     const newer = copyExample(example, join(folder, name, 'now'), { version });
     return { store: `${name} ${version}`, older, newer };
   });
@@ -78,7 +80,7 @@ export async function benchPace(root: string, folder: string, isQuick: boolean):
     command: 'npm run bench -- pace',
     other: `splitbrain at ${PEER}`,
     intro: `One version after the other makes a night of each example, with both stores on the machine at the same time: \`npx splitbrain ${NIGHT.join(' ')}\`. The stores have their stock timeouts.
-Both versions get today's files, the older one without the key \`speed\`. All runs count, and so does the time to start and stop their clusters.`,
+Both versions get today's files, the older one without the keys \`speed\` and \`workload\`, so it checks NATS for linearizability. All runs count, and so does the time to start and stop their clusters.`,
     body: stores.map(({ store, before, now }) => formatPace(store, before, now)).join('\n\n'),
     data: { stores },
   });
