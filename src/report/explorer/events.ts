@@ -199,6 +199,7 @@ export class EventList {
 
   #fits({ kind, at }: EventId, { key, node }: EventFilter): boolean {
     const { operations, records, bands, notes } = this.#scene.data;
+    if (kind === 'call' && this.#scene.isWatchEvent(at)) return false;
     if (kind === 'call' || kind === 'answer') {
       return (
         (key === null || operations.key[at] === key) &&

@@ -80,6 +80,11 @@ export class Scene {
     return typeof process === 'number' ? `process ${process}` : process;
   }
 
+  /** Whether an operation stands for the event of a watch, which has no call and is not in the history. */
+  isWatchEvent(operation: number): boolean {
+    return (this.data.operations.index[operation] ?? 0) < 0;
+  }
+
   /** `12.640 s`, with enough digits to tell apart moments that are `apartNs` apart. */
   formatTime(ns: number, apartNs: number = this.#resolutionNs): string {
     if (this.data.areEvents) return `event ${Math.round(ns / EVENT_NS)}`;

@@ -20,13 +20,14 @@ export function addEvents(
   wrong: WrongEvent | null | undefined,
 ): Operations {
   if (!wrong) return operations;
+  const hasKeys = operations.some(({ key }) => key !== null);
   const events = [wrong.event, ...wrong.others].map(
     ({ watch, node = null, time, key, text }, at): ReportedOperation => ({
       index: WRONG_INDEX - at,
       process: `watch ${watch}`,
       f: 'poll',
-      key,
-      text,
+      key: hasKeys ? key : null,
+      text: hasKeys || key === null ? text : `${text} on ${key}`,
       node,
       startNs: time,
       endNs: time,

@@ -96,7 +96,9 @@ function renderOperation(scene: Scene, operation: number): Html {
       !isKeyless && [' on ', code(keys[operations.key[operation] ?? 0] ?? '')],
     ),
     line(
-      `Called at ${scene.formatTime(callNs)}${areEvents || (operations.index[operation] ?? 0) < 0 ? '' : ` (event ${operations.index[operation]})`}, ${end}.`,
+      scene.isWatchEvent(operation)
+        ? `Arrived at ${scene.formatTime(callNs)}.`
+        : `Called at ${scene.formatTime(callNs)}${areEvents ? '' : ` (event ${operations.index[operation]})`}, ${end}.`,
     ),
     origin.length > 0 && line(`Answer: ${origin.join(', ')}.`),
     renderPlace(scene, operation),
