@@ -10,14 +10,14 @@ steps:
   # It logs some writes that nobody else gets.
   - { wait: 2s, clients: { writers: 100, only: zk3 } }
   - { wait: 1s, pause: [zk1, zk2] }
-  # After 500 more transactions, zk3 would get a snapshot, which repairs it. A write would hide what it has kept.
-  - { wait: 500ms, clients: { readers: 100, rate: 5 } }
+  # After any transaction of the next leader, zk3 would get a snapshot, which repairs it.
+  - { wait: 500ms, clients: { rate: 0 } }
   - { id: first, crash: zk1 }
   - { id: second, crash: zk2 }
   - heal: pause
   - crash: zk3
   - heal: first
   - heal: second
-  - { wait-until: zk1 serves, limit: 15s, heal: all }
-  - { wait-until: zk3 serves, limit: 15s, clients: { readers: 100 } }
+  - { wait-until: a node leads, limit: 15s, heal: all }
+  - { wait: 7s, clients: { readers: 100 } }
   - wait: 3s

@@ -53,6 +53,11 @@ export class Steering {
     return (1000 * this.workers) / (this.#orders.rate ?? this.#options.rate);
   }
 
+  /** Whether the scenario has stopped all clients. */
+  get isIdle(): boolean {
+    return this.#orders.rate === 0;
+  }
+
   /** How many clients do their usual work. Those with higher numbers are scouts. */
   get workers(): number {
     const { concurrency } = this.#options;
@@ -76,7 +81,7 @@ export class Steering {
   /** Whether a client may read through this node now. Null stands for its usual node. */
   mayRead(index: number, node: NodeId | null): boolean {
     const isReader = index < this.workers && this.workOf(index) !== 'writes';
-    return isReader && this.#orders.rate !== 0 && this.nodeFor(index, node) !== null;
+    return isReader && !this.isIdle && this.nodeFor(index, node) !== null;
   }
 
   /**

@@ -137,6 +137,8 @@ export class Watchers {
       !stop.stopped;
       await this.#sleep(random.between(...REOPEN_MS), stop)
     ) {
+      // For some stores, a new connection is a write.
+      if (this.#context.steering.isIdle) continue;
       if (habit === 'roams') after = this.#drawPosition(random);
       const pinnedTo = home ?? random.pick(this.#nodes);
       const store = cluster.session(index % concurrency, {
