@@ -37,7 +37,8 @@ export function keyText(key: string | null, withoutKey = 'the register'): string
 /** An operation's name and argument: `write(9)`, `cas(7→8)`, `read`. */
 export function callText({ f, input }: Operation): string {
   if (f === 'cas' && isList(input)) return `cas(${valueText(input[0])}→${valueText(input[1])})`;
-  return input === undefined || input === null ? f : `${f}(${valueText(input)})`;
+  // A write of null stands for a delete.
+  return input === undefined || (input === null && f !== 'write') ? f : `${f}(${valueText(input)})`;
 }
 
 /**

@@ -20,6 +20,7 @@ import {
   joinWords,
   moment,
 } from '../../report/format.ts';
+import { describeUsage } from '../../run/findings/usage-wording.ts';
 import type { Incident, PlayedFault } from './incident.ts';
 import { bullets, prose } from './markdown.ts';
 
@@ -51,7 +52,7 @@ export function describeSteps(incident: Incident, scenario: Scenario): readonly 
   ];
 }
 
-function describeStart({ run: { config } }: Incident): readonly string[] {
+function describeStart({ run: { config }, verdict }: Incident): readonly string[] {
   const { nodes, system, concurrency, rate, keys, workload, cluster, speed, upgrade } = config;
   const names = nodes.map((node) => nodeName(node, system.nodeNames));
   const work = workloads.find(({ name }) => name === workload)?.describe ?? workload;
@@ -68,6 +69,7 @@ function describeStart({ run: { config } }: Incident): readonly string[] {
         ]
       : []),
     `started ${countNoun(concurrency, 'client')}, with up to ${countNoun(rate, 'operation')} per second in total, on ${countNoun(keys, 'key')} at a time. Their workload: ${work}`,
+    ...describeUsage(verdict).map(([name, phrase]) => `used these ${name}: ${phrase}`),
   ];
 }
 
