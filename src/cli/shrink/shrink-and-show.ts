@@ -82,14 +82,17 @@ export async function shrinkAndShow(request: ShownRequest): Promise<PlayedOutcom
 
 function printSimplest(
   original: string,
-  { folder, shrunk: { faults, repeated } }: ShrunkOutcome,
+  { folder, scenario, shrunk: { faults, repeated } }: ShrunkOutcome,
 ): void {
   const enough =
     faults.left === 0
       ? 'it fails without any fault'
       : `${plural(faults.left, 'fault')} ${inflect(faults.left, 'is', 'are')} enough`;
   const file = locateShrunkScenario(original);
-  print(`  simplest    ${enough}, in ${repeated?.failed} of ${repeated?.runs} repetitions`);
+  const besides = scenario.run?.upgrade === undefined ? '' : ' besides the upgrade';
+  print(
+    `  simplest    ${enough}${besides}, in ${repeated?.failed} of ${repeated?.runs} repetitions`,
+  );
   printLine(`              ${forReader.path(join(folder, RUN_FILES.report))}`);
   printLine(`  scenario    ${forReader.path(file)}`);
   for (const line of readFileSync(file, 'utf8').trimEnd().split('\n')) printLine(`    ${line}`);

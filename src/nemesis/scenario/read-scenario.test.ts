@@ -135,7 +135,9 @@ steps:
   test('keeps everything about a scenario that was drawn from a seed', () => {
     for (let seed = 0; seed < 5; seed++) {
       const drawn = drawScenario(new Random(seed), {
-        kinds: faultKinds.filter((kind) => kind !== (seed % 2 === 0 ? 'damage' : 'membership')),
+        kinds: faultKinds.filter(
+          (kind) => !['upgrade-node', seed % 2 === 0 ? 'damage' : 'membership'].includes(kind),
+        ),
         nodes: NODES,
         faultPhaseMs: 30_000,
         electionTimeoutMs: 150,

@@ -38,14 +38,17 @@ function needText({ faults, isMinimal, repeated, done: injected }: SimplestRun):
   // A run that no seed repeats plays its faults in rounds.
   const done = repeated === undefined ? injected.length : faults.left;
   const others = faults.before - faults.left;
+  // Its moves happen whether or not the scenario has steps for them.
+  const hasUpgrade = injected.some(({ kind }) => kind === 'upgrade-node');
+  const besides = hasUpgrade ? ' besides the upgrade' : '';
   const rest =
-    others <= 0
+    others <= 0 || hasUpgrade
       ? ''
       : ` ${countNoun(others, done === 0 ? 'fault' : 'other fault')} of the original run ${inflect(others, 'is', 'are')} not needed for that.`;
   const often =
     repeated === undefined ? '' : `, in ${repeated.failed} of ${repeated.runs} repetitions`;
-  if (done === 0) return `It needs no fault${often}.${rest}`;
-  const enough = `${countNoun(done, 'fault')} ${inflect(done, 'is', 'are')} enough${often}`;
+  if (done === 0) return `It needs no fault${besides}${often}.${rest}`;
+  const enough = `${countNoun(done, 'fault')} ${inflect(done, 'is', 'are')} enough${besides}${often}`;
   if (repeated !== undefined) return `${enough}.${rest}`;
   if (!isMinimal) return `${enough}. Fewer may be: the search was stopped.${rest}`;
   return `${enough}, and without ${inflect(done, 'it', 'any of them')} this failure did not happen.${rest}`;

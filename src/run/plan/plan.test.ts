@@ -33,7 +33,9 @@ describe('the plan of a run', () => {
     const plan = (cluster: 'sim' | 'docker', faults: readonly FaultKind[]) =>
       planRun({ seed: 1, system: bundledSystem(cluster), faults }).config.faults;
     const simulated = ['lossy', 'ambush', 'slow-disk', 'stalled-disk', 'full-disk', 'disk-error'];
-    const others = faultKinds.filter((kind) => ![...simulated, 'damage', 'replace-node', 'upgrade-node'].includes(kind));
+    const others = faultKinds.filter(
+      (kind) => ![...simulated, 'damage', 'replace-node', 'upgrade-node'].includes(kind),
+    );
     expect(plan('sim', SIMULATED_KINDS)).toEqual(SIMULATED_KINDS);
     expect(() => plan('sim', ['restart'])).toThrow("raft-kv does not support 'restart'");
     expect(plan('docker', others)).toEqual(others);

@@ -20,7 +20,7 @@ export interface WholeScenario extends Scenario {
 }
 
 type Needs = RunNeeds & {
-  readonly [K in Exclude<keyof RunNeeds, 'consistency' | 'latency' | 'speed'>]: Exclude<
+  readonly [K in Exclude<keyof RunNeeds, 'consistency' | 'latency' | 'speed' | 'upgrade'>]: Exclude<
     RunNeeds[K],
     undefined
   >;

@@ -1,6 +1,6 @@
-import { listReleaseSettings } from '../../contract/upgrade.ts';
 import { dirname, join } from 'node:path';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import { listReleaseSettings } from '../../contract/upgrade.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
 import { toEnvironment } from '../../runtimes/containers/project/environment.ts';
 import { findLiteralSecrets } from '../privacy/find-secrets.ts';
@@ -69,11 +69,7 @@ export async function listStore(store: StoreLocation, config: RunConfig): Promis
   return { inventory, workingFolder, target: latency ? [...target, '--latency', latency] : target };
 }
 
-async function addDefinition(
-  inventory: Inventory,
-  file: string,
-  config: RunConfig,
-): Promise<void> {
+async function addDefinition(inventory: Inventory, file: string, config: RunConfig): Promise<void> {
   const { name, compose, client, operations, command, node, kubernetes } = Object(
     new YamlFile(file).text,
   );

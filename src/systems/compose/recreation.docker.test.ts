@@ -16,10 +16,7 @@ function run(mistake: string, store = STORE) {
   const scenario = join(results, 'scenario.yaml');
   const steps = [{ wait: '2s', 'replace-node': 'n3' }, { 'upgrade-node': 'n3' }];
   const options = { seed: 1, duration: '20s', rate: 150, keys: 1, upgrade: 'release=1..2' };
-  writeFileSync(
-    scenario,
-    JSON.stringify({ name: mistake, run: options, steps }),
-  );
+  writeFileSync(scenario, JSON.stringify({ name: mistake, run: options, steps }));
   const target = ['--system', join(store, 'replicated'), '--set', `mistake=${mistake}`];
   const args = ['run', ...target, '--scenario', scenario, '--results', results, '--json'];
   return execa(process.execPath, [BIN, ...args], { reject: false });

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { ReleaseChange } from '../../../contract/upgrade.ts';
-import { endpointName } from '../../targets/links.ts';
+import { endpointName, endpointNames } from '../../targets/links.ts';
 import { nodesPhrase, resolve, type Target } from '../../targets/target.ts';
 import type { FaultType, Timed } from '../fault-type.ts';
 import { target } from '../fields.ts';
@@ -29,8 +29,12 @@ export const upgradeNode: FaultType<UpgradeNodeFault> = {
     const phrases: string[] = [];
     return {
       get what() {
-        const names = nodesPhrase(nodes, fault.target, scene);
-        if (releases.length < nodes.length) return `tried to move ${names} to the next release`;
+        if (releases.length === 0)
+          return `tried to upgrade ${nodesPhrase(nodes, fault.target, scene)}`;
+        const names = endpointNames(
+          releases.map(({ node }) => node),
+          scene.nodeNames,
+        );
         return `moved ${names} to ${[...new Set(releases.map((one) => one.release))].join(' and ')}`;
       },
       nodes,
