@@ -14,7 +14,10 @@ const STORE = fileURLToPath(new URL('testing/snapshot-store', import.meta.url));
 /** Replaces n3, and then upgrades all nodes. */
 function run(mistake: string, store = STORE) {
   const scenario = join(results, 'scenario.yaml');
-  const steps = [{ wait: '2s', 'replace-node': 'n3' }, { 'upgrade-node': 'n3' }];
+  const steps = [
+    { at: '2s', 'replace-node': 'n3' },
+    { at: '9s', 'upgrade-node': 'n3' },
+  ];
   const options = { seed: 1, duration: '20s', rate: 150, keys: 1, upgrade: 'release=1..2' };
   writeFileSync(scenario, JSON.stringify({ name: mistake, run: options, steps }));
   const target = ['--system', join(store, 'replicated'), '--set', `mistake=${mistake}`];
