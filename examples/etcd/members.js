@@ -1,3 +1,5 @@
+import { post } from './client.js';
+
 // The client of client.js, and what an operator does to the members of a cluster.
 export * from './client.js';
 
@@ -38,10 +40,6 @@ async function findMember(peer, node) {
 const toUrl = ({ name }) => `http://${name}:2380`;
 
 /** Gives up soon, so that another peer can be asked. */
-async function ask({ host, port }, path, body = {}) {
-  const request = { method: 'POST', body: JSON.stringify(body), signal: AbortSignal.timeout(2000) };
-  const response = await fetch(`http://${host}:${port}/v3/${path}`, request);
-  const answer = await response.json();
-  if (!response.ok) throw new Error(answer.message);
-  return answer;
+function ask({ host, port }, path, body = {}) {
+  return post(`http://${host}:${port}/v3/${path}`, body, AbortSignal.timeout(2000));
 }
