@@ -41,6 +41,7 @@ test("README's results are the figures of the benchmarks", () => {
     `#${issue} in ${find('track-record', new RegExp(`#${issue}\\].+?\\| (\\d+ of \\d+ nights?) `))}`;
   for (const figure of [
     ...['14370', '14685', '13766'].map(inNights),
+    `ZOOKEEPER-4925 in ${find('track-record', /ZOOKEEPER-4925\].+?\| (\d+ of \d+ nights?) /)}`,
     `${find('mutants', /^(\d+ of \d+) bugs were found/m)} bugs`,
     `${find('container-mutants', /^(\d+ of \d+) mistakes were found/m)} mistakes`,
     `no false alarm in ${find('false-alarms', /\*\*0 of (\d+) runs/)} runs`,

@@ -1,6 +1,6 @@
+// The client of client.js, and what an operator does to the members of a cluster.
 import { post } from './client.js';
 
-// The client of client.js, and what an operator does to the members of a cluster.
 export * from './client.js';
 
 /** Hands leadership to this node. */

@@ -3,6 +3,7 @@ import type { Ability, Evidence, System } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
 import { readObservedEvents } from '../../invariants/observed-events.ts';
 import type { UserClient } from './client/index.ts';
+import { renameKinds } from './client/taken-names.ts';
 import { MethodTrial } from './client/try-methods.ts';
 import {
   getQueueGuarantee,
@@ -51,7 +52,10 @@ export async function describeStore(
     hasDriver: client.connectCluster !== undefined,
     hasOnlyDriver: client.connect === undefined,
     logFindings: definition.logFindings,
-    faultList: definition.faultList,
+    faultList: definition.faultList && {
+      ...definition.faultList,
+      kinds: renameKinds(definition.faultList.kinds, client),
+    },
     ...(client.faults && { ownFaults: Object.keys(client.faults) }),
     ...(definition.servesWithMajority && { servesWithMajority: true }),
     snapshotWrites: definition.snapshotWrites,
