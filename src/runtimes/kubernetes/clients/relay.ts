@@ -2,6 +2,8 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import type { Part } from '../agent/rules.ts';
 
+const LINGER_MS = 2000;
+
 /**
  * The address of a node for one client host. It stays the same when the node's pod is replaced.
  * Links between clients and nodes are cut here, so these faults end with the harness.
@@ -69,7 +71,11 @@ export class Relay {
       if (part === 'requests') this.requests += 1;
       to.write(bytes);
     };
-    client.on('data', forward('requests', node)).on('close', () => node.destroySoon());
+    client.on('data', forward('requests', node)).on('close', () => {
+      // A watch may still be sending. If its bytes met a closed socket, kubectl could end the whole forward.
+      node.end().unref();
+      setTimeout(() => node.destroy(), LINGER_MS).unref();
+    });
     node.on('data', forward('replies', client)).on('close', () => client.destroySoon());
     node.on('error', () => {});
   }

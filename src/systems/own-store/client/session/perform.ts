@@ -113,7 +113,8 @@ function readAnswer(
   answer: unknown,
   tell: (shown: string) => string,
 ): Completion {
-  const refuse = (fix: string) => new UsageError(`${tell(showAnswer(answer))}. ${fix}.`);
+  const shown = () => (kind === 'swapped' ? String(answer) : showAnswer(answer));
+  const refuse = (fix: string) => new UsageError(`${tell(shown())}. ${fix}.`);
   switch (kind) {
     case 'none':
       return { type: 'ok', value };
