@@ -273,7 +273,7 @@ function measuredRecord(
   plan: Plan,
   seen: FaultSnapshots,
   lastedNs: number,
-  { cluster, roles, nodeNames, electionTimeoutMs, hasOnlyDriver }: FaultContext,
+  { cluster, changes, roles, nodeNames, electionTimeoutMs, hasOnlyDriver }: FaultContext,
 ): FaultRecord {
   const changed = leaderChanged(seen.before, seen.during);
   const longestElectionNs = 2 * electionTimeoutMs * NS_PER_MS;
@@ -282,6 +282,8 @@ function measuredRecord(
     plan.unseatsLeader &&
     // Nobody knows which nodes could take over a shard.
     !seen.before.hasShards &&
+    // Nor who votes during a replacement.
+    !changes.maintenance.hasReplacedSince(seen.before.atNs) &&
     canElect(seen.before, replicas, plan.nodes) &&
     lastedNs >= 3 * longestElectionNs;
   const { hadEffect, evidence } = plan.effect(seen);

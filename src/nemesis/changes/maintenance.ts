@@ -42,6 +42,8 @@ export class Maintenance {
   /** The node that was upgraded last, until it has answered. */
   #awaited: NodeId | null = null;
   #isStuck = false;
+  /** When the last replacement ended. Infinite during one. */
+  #replacedNs = -Infinity;
 
   constructor(ground: MaintenanceGround) {
     this.#ground = ground;
@@ -56,6 +58,11 @@ export class Maintenance {
     );
   }
 
+  /** Whether the cluster may have lacked a member at some moment since this time of its clock. */
+  hasReplacedSince(timeNs: number): boolean {
+    return this.#replacedNs > timeNs;
+  }
+
   /** @returns a phrase that says why, if it did not begin. Null if the run was aborted meanwhile */
   replace(fault: string, node: NodeId): Promise<Replacement | string | null> {
     const { cluster, endNs, stop, abort = stop, whileDown } = this.#ground;
@@ -63,10 +70,12 @@ export class Maintenance {
       if (cluster.clock.nowNs() >= endNs) return 'the fault phase was over';
       // Without its last old node, a cluster may turn to a format that this node cannot join.
       if (new Set(this.#stages.values()).size > 1) return 'the nodes had different releases';
+      this.#replacedNs = Infinity;
       const result = await cluster.replaceNode?.(node, {
         isOutOfTime: this.#startPatience(abort),
         whileDown: (work) => whileDown(fault, node, 'crash', work),
       });
+      this.#replacedNs = cluster.clock.nowNs();
       this.#isStuck = result?.outcome === 'unfinished';
       return result === undefined || (this.#isStuck && abort.stopped) ? null : result;
     });

@@ -57,3 +57,9 @@ test('a rollout ends at a node that does not come back', async () => {
 test('no node is replaced while the releases differ', async () => {
   expect((await run([step('replace-node', 5, 1200)], UPGRADE)).calls).not.toContain('wipe 5');
 });
+
+test('during a replacement, a fault of the leader counts without an election', async () => {
+  const pause = { ...at(300, 1000), kind: 'pause', target: 'leader' } as const;
+  const { records } = await run([step('replace-node', 1, 100), pause]);
+  expect(records.find(({ id }) => id === pause.id)?.leaderChangeRequired).toBe(false);
+});
