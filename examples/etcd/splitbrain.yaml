@@ -7,15 +7,15 @@ outside: []
 quorum: majority
 # A known bug, which would end many runs: a member that was just removed panics if it is asked for its status.
 allowedExits: [failed to find local ID in cluster members]
-# The compose file lowers etcd's limits, so that runs reach them.
-snapshotAfter: 1200
+# The compose file lowers etcd's limits, so that runs reach them. Releases 3.5 keep 5,000 more entries anyway.
+snapshotAfter: 6100
 # Values span pages.
 maxValueSize: 8kB
 # What seeds may draw. The last two are in client.js.
 faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew, transfer, replace-node, compact, defragment]
 settings:
   # The compose file uses it as the tag of the image.
-  version: [v3.6.16, v3.6.12, v3.6.8, v3.5.37, v3.5.7, v3.5.4, v3.5.0]
+  version: [v3.6.16, v3.6.12, v3.6.8, v3.5.37, v3.5.16, v3.5.12, v3.5.7, v3.5.4, v3.5.0]
   # Serializable reads come from the node that is asked, which may be behind.
   reads: [linearizable, serializable]
 

@@ -12,7 +12,7 @@ import {
   listDrawnNodes,
   placeGroups,
 } from './fault-group.ts';
-import { MAX_HURRY } from './hurried/hurried-outages.ts';
+import { drawLongAbsence, MAX_HURRY } from './hurried/hurried-outages.ts';
 import { prefixIds } from './hurried/script.ts';
 import { aimAtMoments } from './moments.ts';
 import type { DrawOptions } from './options.ts';
@@ -95,8 +95,20 @@ export function drawScenario(random: Random, all: DrawOptions): Scenario {
       action: { type: 'sequence', steps: prefixIds(item.steps ?? [], `s${i + 1}`) },
     });
   }
+  if (isHurried) steps.push(...drawOpening(random.fork('opening'), all, timing));
   steps.sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0));
   return { ...scenario, steps, ...(!restartsAtOnce(options) && { followsCluster: true }) };
+}
+
+/** A long absence, or nothing. The first outage waits for its end, and so does all that is planned later. */
+function drawOpening(random: Random, options: DrawOptions, timing: Timing): readonly Step[] {
+  const span = () => ({ minMs: timing.faultMs, maxMs: timing.faultMs });
+  const sources = kindsIn('outages', options.kinds).map((kind) =>
+    faultSourceFor(kind, random, options, timing, span),
+  );
+  const neededMs = options.areKindsDrawn ? 0 : shortestFaultPhaseMs(options);
+  const steps = drawLongAbsence(random, options, sources, neededMs)?.steps;
+  return steps ? [{ atMs: 0, action: { type: 'sequence', steps: prefixIds(steps, 's0') } }] : [];
 }
 
 /** Keeps ambushes away from some sequences, because a restart may undo what these have prepared. */

@@ -16,12 +16,12 @@ const AFTER_PERCENT = 50;
 const DELAYS = [0, 0.05, 0.1, 0.2, 0.5];
 /** How often clients only write while the node is away, and only read from then on. */
 const QUIET_PERCENT = 75;
-/** How often a node is away for so many writes that it needs a snapshot. */
+/** How often a node is away for so many writes that it needs a snapshot. A higher limit than the next takes longer, so it is rarer. */
 const SNAPSHOT_PERCENT = 30;
 /** A tenth more than the lowest limit that is common. */
 const SNAPSHOT_WRITES = 1100;
 /** An absence ends even if the store takes fewer writes than one in this time. */
-const SLOWEST_WRITE_MS = 10;
+export const SLOWEST_WRITE_MS = 10;
 const FAILOVER_ELECTIONS = 6;
 
 /**
@@ -108,7 +108,8 @@ class CatchUp {
 
   #drawWrites(): number {
     const writes = this.#options.system?.snapshotWrites ?? SNAPSHOT_WRITES;
-    return this.#random.chance(SNAPSHOT_PERCENT) ? writes : 0;
+    const percent = Math.ceil(SNAPSHOT_PERCENT * Math.min(1, SNAPSHOT_WRITES / writes));
+    return this.#random.chance(percent) ? writes : 0;
   }
 
   #fallBehind(writes: number): void {
@@ -120,6 +121,8 @@ class CatchUp {
     }
     const elections = FAILOVER_ELECTIONS + (writes * SLOWEST_WRITE_MS) / electionTimeoutMs;
     this.#script.steer('flood');
+    // Even at the start of a run, the node has data that a snapshot must replace.
+    this.#script.wait(1);
     this.#script.play(absence, elections, { writes });
   }
 

@@ -5,7 +5,7 @@ import { type FaultGroup, type FaultSource, fill, type Phase } from '../fault-gr
 import type { DrawOptions } from '../options.ts';
 import { drawAnyShape } from '../shapes.ts';
 import { leastMs } from '../timing.ts';
-import { drawCatchUp } from './catch-up.ts';
+import { drawCatchUp, SLOWEST_WRITE_MS } from './catch-up.ts';
 import { Script } from './script.ts';
 
 /** Draws a sequence. Null if the kinds, the system or the user's options do not allow it. */
@@ -35,7 +35,7 @@ export const MAX_HURRY = 5;
  * Draws the outages of a hurried schedule, in their order.
  *
  * @param firsts must fit into the run. They take much of a slow store's time, so sequences come between
- * them as far as there is room, unless a long absence needs it
+ * them as far as there is room
  */
 export function drawHurriedOutages(
   random: Random,
@@ -45,23 +45,35 @@ export function drawHurriedOutages(
 ): readonly FaultGroup[] {
   const options = { ...all, nodes: listReplicas(all.system ?? {}, all.nodes) };
   const outages = firsts.map((single) => endAtReaction(random, single));
-  const long = drawLongAbsence(random.fork('long'), options, sources);
-  for (let at = 2; long === null && at < outages.length; at += 2) {
+  for (let at = 2; at < outages.length; at += 2) {
     const sequence = drawCatchUp(random, options, sources, all.areKindsDrawn ? undefined : 0);
     if (sequence === null) break;
     if (leastMs([...outages, sequence], all.timing) > (FIRSTS_SHARE * all.faultPhaseMs) / MAX_HURRY)
       break;
     outages.splice(at, 0, sequence);
   }
-  if (long !== null) outages.push(long);
   fill(outages, all, () => drawOutage(random, options, sources));
   return outages;
 }
 
-/** Null in most runs, and if the user has named the store's limit. */
-function drawLongAbsence(...[random, options, sources]: Parameters<Sequence>): FaultGroup | null {
-  const isDue = options.system?.snapshotWrites === undefined && random.chance(LONG_ABSENCE.percent);
-  return isDue ? drawCatchUp(random, options, sources, random.pick(LONG_ABSENCE.writes)) : null;
+/**
+ * Draws the absence with which a run opens. It comes before all other faults, because they would slow its
+ * writes down. Null if there is no time, and in most runs unless the user has named the store's limit.
+ *
+ * @param neededMs the time that the other faults need
+ */
+export function drawLongAbsence(
+  random: Random,
+  all: DrawOptions,
+  sources: readonly FaultSource[],
+  neededMs: number,
+): FaultGroup | null {
+  const limit = all.system?.snapshotWrites;
+  if (limit === undefined && !random.chance(LONG_ABSENCE.percent)) return null;
+  const writes = limit ?? random.pick(LONG_ABSENCE.writes);
+  if (writes * SLOWEST_WRITE_MS + neededMs > FIRSTS_SHARE * all.faultPhaseMs) return null;
+  const nodes = listReplicas(all.system ?? {}, all.nodes);
+  return drawCatchUp(random, { ...all, nodes }, sources, writes);
 }
 
 function drawOutage(

@@ -88,8 +88,20 @@ test("absences pass the limits of stock configurations, or the store's own", () 
         ({ until }) => Object(until).writes ?? [],
       ),
     );
-  expect(listWrites()).toEqual(new Set([1100, 5500, 11_000]));
+  expect(listWrites({ areKindsDrawn: true })).toEqual(new Set([1100, 5500, 11_000]));
   expect(listWrites({ system: { ...system, snapshotWrites: 70 } })).toEqual(new Set([70]));
+});
+
+test("a run opens with an absence past the store's limit, if it has the time", () => {
+  const drawOpening = (seed: number, snapshotWrites: number) => {
+    const options = { ...OPTIONS, system: { ...system, snapshotWrites } };
+    const steps = drawScenario(new Random(seed), options).steps.filter(({ atMs }) => atMs === 0);
+    return faultActions({ steps })[0]?.until;
+  };
+  for (let seed = 0; seed < 10; seed++) {
+    expect(drawOpening(seed, 6000)).toEqual({ writes: 6000 });
+    expect(drawOpening(seed, 100_000)).toBeUndefined();
+  }
 });
 
 test('clients are sometimes idle, but keep a rate that the user chose, and a mix that the workload needs', () => {
