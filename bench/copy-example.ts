@@ -4,7 +4,7 @@ import { parse, stringify } from 'yaml';
 
 /** What differs in a copy. A key that is undefined is left out. */
 interface Changes {
-  /** The only value of the setting `version`. A night tests the first value of each setting. */
+  /** The only value of the setting `version`. A night tests the first value of each setting. `a..b` is the upgrade of its claims. */
   readonly version: string;
   readonly speed?: undefined;
   readonly workload?: undefined;
@@ -22,7 +22,10 @@ export function copyExample(source: string, copy: string, { version, ...keys }: 
     ...keys,
     compose: join(source, definition.compose),
     client: join(source, definition.client),
-    settings: { ...definition.settings, version: [version] },
+    settings: { ...definition.settings, version: version.split('..') },
+    claims: definition.claims?.map((claim: object) =>
+      'upgrade' in claim ? { ...claim, upgrade: `version=${version}` } : claim,
+    ),
   });
   mkdirSync(copy, { recursive: true });
   writeFileSync(join(copy, 'splitbrain.yaml'), text);

@@ -17,13 +17,20 @@ test.each(IN_CONTAINERS)('the scenario for $id can run on both releases', async 
   const scenario = join(packageFolder(), bug.scenario);
   for (const release of [bug.brokenRelease, bug.fixedRelease]) {
     const assignments = bug.optionsOf(release).filter((word) => word.includes('='));
+    if (bug.optionsOf(release).includes('--upgrade')) {
+      const { config } = planRun({ seed: 1, system, scenario, upgrade: `version=${release}` });
+      expect(config.settings.version).toBe(release.split('..')[0]);
+      continue;
+    }
     const settings = Object.fromEntries(assignments.map((word) => word.split('=')));
     const { config } = planRun({ seed: 1, system, scenario, settings });
     expect(config.settings).toMatchObject({ ...settings, version: release.split(' ')[0] });
   }
   // A scenario that finds bugs of several releases cannot name one.
   if (IN_CONTAINERS.some((other) => other !== bug && other.scenario === bug.scenario)) return;
-  expect(planRun({ seed: 1, system, scenario }).config.settings.version).toBe(bug.brokenRelease);
+  expect(planRun({ seed: 1, system, scenario }).config.settings.version).toBe(
+    bug.brokenRelease.split('..')[0],
+  );
 });
 
 test.each(IN_CONTAINERS)(
@@ -38,7 +45,8 @@ test.each(IN_CONTAINERS)(
       expect(faults).not.toContain('damage');
     } else {
       expect(bug.night).toMatchObject({ system: folder, version: bug.brokenRelease });
-      expect(settings.version).toContain(bug.brokenRelease);
+      for (const release of bug.brokenRelease.split('..'))
+        expect(settings.version).toContain(release);
     }
   },
 );

@@ -2,7 +2,7 @@
 export interface NightStore {
   /** The folder of an example. */
   readonly system: string;
-  /** The value of its setting `version`, if it has one. */
+  /** The value of its setting `version`, if it has one. For claims about an upgrade: `a..b`. */
   readonly version?: string | undefined;
 }
 
@@ -97,7 +97,11 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
     controlScenario: `${ETCD}/track-record/snapshot-crash.yaml`,
     brokenRelease: 'v3.6.16',
     fixedRelease: 'v3.6.16 with a crash instead',
-    night: { system: ETCD, version: 'v3.6.16', signs: MISSING_WRITE },
+    night: {
+      system: ETCD,
+      version: 'v3.6.16',
+      signs: /^(lost write|missed write|stale read)|member unknown/,
+    },
   },
   {
     id: 'etcd#15271',
@@ -108,6 +112,36 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
     brokenRelease: 'v3.5.7',
     fixedRelease: 'v3.6.16',
     night: { system: ETCD, version: 'v3.5.7', signs: /^repeated event/ },
+  },
+  {
+    id: 'etcd#17529',
+    url: 'https://github.com/etcd-io/etcd/issues/17529',
+    what: 'after a compaction, a slow watch skips events without an error',
+    optionsOf: releaseOf(ETCD),
+    scenario: `${ETCD}/track-record/17529-starved-watch.yaml`,
+    brokenRelease: 'v3.5.12',
+    fixedRelease: 'v3.6.16',
+    night: { system: ETCD, version: 'v3.5.12', signs: /^missing event/ },
+  },
+  {
+    id: 'etcd#19179',
+    url: 'https://github.com/etcd-io/etcd/issues/19179',
+    what: 'after a crash in a compaction at a delete, a watch from that revision misses the delete',
+    optionsOf: releaseOf(ETCD),
+    scenario: `${ETCD}/track-record/19179-lost-delete.yaml`,
+    brokenRelease: 'v3.5.16',
+    fixedRelease: 'v3.6.16',
+    night: { system: ETCD, version: 'v3.5.16', signs: /^missing event/ },
+  },
+  {
+    id: 'etcd#19557',
+    url: 'https://github.com/etcd-io/etcd/issues/19557',
+    what: 'after an upgrade, members that were promoted count as learners again',
+    optionsOf: (releases) => ['--system', `${ETCD}/upgrade`, '--upgrade', `version=${releases}`],
+    scenario: `${ETCD}/track-record/19557-learners-again.yaml`,
+    brokenRelease: 'v3.5.4..v3.6.16',
+    fixedRelease: 'v3.5.37..v3.6.16',
+    night: { system: `${ETCD}/upgrade`, version: 'v3.5.4..v3.6.16', signs: /learner/ },
   },
   {
     id: 'etcd#20418',

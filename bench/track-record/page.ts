@@ -19,10 +19,10 @@ export interface TrackRecord {
 
 const WITHOUT_SCENARIO = `## Without a scenario
 
-A *default night* is \`npx splitbrain nightly\` in the example's folder, with the release first under \`version\` in its \`splitbrain.yaml\`. It lasts ten
+A *default night* is \`npx splitbrain nightly\` in the example's folder, with the release first under \`version\` in its \`splitbrain.yaml\`. For an upgrade, its claim names both releases. It lasts ten
 minutes. It has found a bug if a violation has that bug's symptom, and for etcd#14685 follows a crash during a defragmentation. That does not prove the cause.
 The time counts from the start of the night until it reports the violation. We developed the crash points with etcd#14370 and etcd#14685 in view,
-and the sequences with ZOOKEEPER-4925 and etcd's bug after a snapshot.`;
+and the sequences with ZOOKEEPER-4925, etcd#15271 and etcd's bug after a snapshot.`;
 
 const WITH_SCENARIO = `## With a scenario
 
