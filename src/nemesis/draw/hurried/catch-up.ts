@@ -120,7 +120,11 @@ class CatchUp {
       return;
     }
     const elections = FAILOVER_ELECTIONS + (writes * SLOWEST_WRITE_MS) / electionTimeoutMs;
-    this.#script.steer('flood');
+    // Clients that asked the absent node would spend most of their time waiting.
+    const canAvoid = this.#options.nodes.some(
+      (node) => node !== this.#pupil && this.#isAsked(node),
+    );
+    this.#script.steer('flood', canAvoid ? this.#pupil : undefined);
     // Even at the start of a run, the node has data that a snapshot must replace.
     this.#script.wait(1);
     this.#script.play(absence, elections, { writes });
@@ -140,10 +144,14 @@ class CatchUp {
   }
 
   #waitForAnswer(node: NodeId): void {
-    const { system } = this.#options;
-    const isAsked = !system?.hasOnlyDriver && hasClients(system ?? {}, node);
-    if (isAsked) this.#script.waitUntil(`n${node} serves`);
+    if (this.#isAsked(node)) this.#script.waitUntil(`n${node} serves`);
     else this.#script.wait(2);
+  }
+
+  /** Whether clients can be sent to this node. */
+  #isAsked(node: NodeId): boolean {
+    const { system } = this.#options;
+    return !system?.hasOnlyDriver && hasClients(system ?? {}, node);
   }
 
   get #source(): Target {

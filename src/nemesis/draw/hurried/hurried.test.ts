@@ -104,6 +104,12 @@ test("a run opens with an absence past the store's limit, if it has the time", (
   }
 });
 
+test('clients avoid a node that must miss many writes, unless their driver chooses the nodes', () => {
+  const hasAvoid = (changes = {}) => JSON.stringify(drawSequences(changes)).includes('"avoid"');
+  expect(hasAvoid()).toBe(true);
+  expect(hasAvoid({ system: { ...system, hasOnlyDriver: true } })).toBe(false);
+});
+
 test('clients are sometimes idle, but keep a rate that the user chose, and a mix that the workload needs', () => {
   const listOrders = (changes = {}) =>
     drawSequences(changes)

@@ -1,3 +1,4 @@
+import type { NodeId } from '../../../contract/system.ts';
 import type { Until } from '../../faults/fault-type.ts';
 import type { Body } from '../../faults/list.ts';
 import type { ConditionName } from '../../scenario/conditions.ts';
@@ -62,13 +63,18 @@ export class Script {
     this.#steps.push({ waitUntil, limitMs: this.#toMs(PATIENCE_ELECTIONS) });
   }
 
-  /** Leaves out what the user or the workload does not allow. */
-  steer(load: keyof typeof LOADS): void {
+  /**
+   * Leaves out what the user or the workload does not allow.
+   *
+   * @param avoided a node to which clients send nothing
+   */
+  steer(load: keyof typeof LOADS, avoided?: NodeId): void {
     const { usual, mayChangeRate, mayChangeMix } = this.#options.clients ?? {};
     const { rate, ...mix } = { rate: undefined, ...LOADS[load] };
     const changes = {
       ...(mayChangeRate && rate !== undefined && { rate }),
       ...(mayChangeMix && mix),
+      ...(mayChangeRate && avoided !== undefined && { avoid: { node: avoided } }),
     };
     this.#steps.push({ action: { type: 'clients', ...usual, ...changes } });
   }
