@@ -1,7 +1,12 @@
 import type { Json } from '../history/event.ts';
 import { sameJson } from '../history/json.ts';
 import { isConfirmation } from './objections.ts';
-import { type AnswerKind, isChanged, type OperationTable } from './operation-table.ts';
+import {
+  type AnswerKind,
+  isChanged,
+  type OperationSpec,
+  type OperationTable,
+} from './operation-table.ts';
 
 /** The sorts of answers, as bits of a set. */
 export const SORT = {
@@ -31,12 +36,17 @@ const EMPTY = SORT.nothing | SORT.zero | SORT.emptyText;
 /** A stream must not remember every value. */
 const RECENT_VALUES = 1_024;
 
+/** The meaning of answers that are a yes or a no in another spelling than the model's. */
+export const FLAG = 'flag';
+
 /** What the operations of one name have answered. */
 interface Answers {
   readonly f: string;
   readonly isPair: boolean;
   readonly isRead: boolean;
   sorts: number;
+  /** The answers, as long as each spells yes or no. Null after any other, and if the store cannot say no. */
+  flags: Set<unknown> | null;
   /** True for a write until it has answered with a value that another one wrote. */
   needsProof: boolean;
   /** True for a delete until it has answered with a number that nobody wrote. */
@@ -49,6 +59,17 @@ export function parseYesNo(answer: unknown): boolean | undefined {
   return answer === false || answer === 0 || answer === '0' ? false : undefined;
 }
 
+/** Like `parseYesNo`, but also reads "OK" as yes and null as no. Alone, each of these only acknowledges. */
+export function parseFlag(answer: unknown): boolean | undefined {
+  if (answer === 'OK' || answer === 'ok') return true;
+  return answer === null ? false : parseYesNo(answer);
+}
+
+/** Whether the store may answer this operation with yes or no. */
+export function canSayNo({ answer, refusal }: OperationSpec): boolean {
+  return refusal !== undefined || ['changed', 'swapped', 'granted', 'present'].includes(answer);
+}
+
 /**
  * Says what the answers of writes mean in one history. That depends on which sorts of answers occur
  * anywhere in it, and never on how often: one delete that answers `false` makes every `true` a yes.
@@ -58,6 +79,8 @@ export class AnswerSummary {
   readonly recentValues: unknown[] = [];
   readonly #table: OperationTable;
   readonly #answers: Answers[];
+  /** How many operations may have stored each value that also spells yes or no. */
+  readonly #storedFlags = new Map<unknown, number>();
   #writes = 0;
 
   constructor(table: OperationTable) {
@@ -69,6 +92,7 @@ export class AnswerSummary {
         isPair: spec.arguments === 2,
         isRead: spec.answer === 'value',
         sorts: 0,
+        flags: canSayNo(spec) ? new Set() : null,
         needsProof,
         areNumbersWritten: spec.answer === 'changed',
       };
@@ -78,7 +102,9 @@ export class AnswerSummary {
   addCall(f: string, input: unknown): void {
     if (input === undefined || input === null) return;
     const isPair = Array.isArray(input) && this.#find(f)?.isPair;
-    this.recentValues[this.#writes++ % RECENT_VALUES] = isPair ? input[1] : input;
+    const value = isPair ? input[1] : input;
+    this.recentValues[this.#writes++ % RECENT_VALUES] = value;
+    this.#countStored(value, 1);
   }
 
   /** Adds the answer of an operation that completed with `ok`. */
@@ -88,6 +114,11 @@ export class AnswerSummary {
     // Go writes 0 as the argument of a read, whose answer is never an echo.
     const sort = classifyAnswer(answers.isRead ? null : input, output);
     answers.sorts |= sort;
+    if (answers.flags !== null && output !== undefined) {
+      answers.flags = parseFlag(output) === undefined ? null : answers.flags.add(output);
+      // If this is the value that a `put-if-absent` found, it has not stored its own.
+      if (output !== null && this.#table.get(f)?.answer === 'before') this.#countStored(input, -1);
+    }
     if (sort === SORT.number) answers.areNumbersWritten &&= this.isWritten(output);
     if (answers.needsProof && sort & (VALUES | SORT.one) && this.isWritten(output))
       answers.needsProof = false;
@@ -95,14 +126,16 @@ export class AnswerSummary {
 
   /** Adds another file of the same history. */
   merge(other: AnswerSummary): void {
-    for (const { f, sorts, needsProof, areNumbersWritten } of other.#answers) {
+    for (const { f, sorts, flags, needsProof, areNumbersWritten } of other.#answers) {
       const answers = this.#find(f);
       if (answers === undefined) continue;
       answers.sorts |= sorts;
+      answers.flags &&= flags && new Set([...answers.flags, ...flags]);
       answers.needsProof &&= needsProof;
       answers.areNumbersWritten &&= areNumbersWritten;
     }
     for (const value of other.recentValues) this.recentValues.push(value);
+    for (const [value, count] of other.#storedFlags) this.#countStored(value, count);
   }
 
   /** Whether one of the recent writes had this value. A no proves nothing. */
@@ -117,11 +150,13 @@ export class AnswerSummary {
   }
 
   /**
-   * Lists what the answers of a write can mean: `acknowledgement`, `yes or no`, or the names of
+   * Lists what the answers of a write can mean: `acknowledgement`, `yes or no`, `flag`, or the names of
    * operations that answer so, such as `add-and-get`. The list is empty if nothing fits.
    */
   listMeanings(f: string): string[] {
     const kind = this.#table.get(f)?.answer;
+    // A value that nobody stored may still be the initial one.
+    if (this.isFlag(f)) return kind === 'before' ? [FLAG, f] : [FLAG];
     if (kind !== 'none' && kind !== 'changed' && kind !== 'swapped') return [f];
     if (this.#isSum(f)) {
       if (this.has(f, SORT.text | SORT.object | SORT.false)) return [];
@@ -135,11 +170,30 @@ export class AnswerSummary {
     return kind !== 'none' && this.#saysYesOrNo(f, kind) ? ['yes or no'] : ['acknowledgement'];
   }
 
+  /** Whether all answers of an operation are a yes or a no, which its model would not take as such. */
+  isFlag(f: string): boolean {
+    const flags = this.#find(f)?.flags;
+    if (!flags) return false;
+    const { answer, refusal } = this.#table.get(f) ?? {};
+    const words = [...flags].filter((one) => one !== null);
+    // A value that was stored may be the one that the operation found.
+    const mayBeValue = answer === 'before' || answer === 'changed';
+    if (words.every((one) => mayBeValue && (this.#storedFlags.get(one) ?? 0) > 0)) return false;
+    if (flags.has(null))
+      return words.every((one) => isConfirmation(one as Json) && (one !== true || refusal));
+    return answer === 'before' || (answer === 'present' && this.has(f, YES_OR_NO & ~SORT.false));
+  }
+
   /** Lists the operations that do the same as `f`, and answer with the object's value. */
   listForms(f: string): string[] {
     return [...this.#table].flatMap(([name, { formOf, answer }]) =>
       formOf === f && (answer === 'before' || answer === 'after') ? name : [],
     );
+  }
+
+  #countStored(value: unknown, count: number): void {
+    if (parseFlag(value) === undefined) return;
+    this.#storedFlags.set(value, (this.#storedFlags.get(value) ?? 0) + count);
   }
 
   /** Every event needs this, and a short list is faster than a `Map`. */

@@ -4,7 +4,7 @@ import type { Json } from '../history/event.ts';
 import { sameJson } from '../history/json.ts';
 import type { Meaning, Operation } from '../history/operation.ts';
 import type { Paired } from '../history/paired.ts';
-import { AnswerSummary, parseYesNo } from './answer-meanings.ts';
+import { AnswerSummary, canSayNo, FLAG, parseFlag, parseYesNo } from './answer-meanings.ts';
 import { isBuiltIn } from './index.ts';
 import type { Model } from './model.ts';
 import { isConfirmation } from './objections.ts';
@@ -68,15 +68,20 @@ export function applyMeaning(
     // Go writes 0 where there is no answer.
     return output === 0 && input !== 0 ? { outcome, output: undefined } : operation;
   }
-  if (meaning !== YES_OR_NO) {
+  if (meaning !== YES_OR_NO && meaning !== FLAG) {
     const isMissing = output === null && operations.get(meaning)?.answer === 'after';
     return isMissing ? operation : { f: meaning, outcome, output };
   }
-  const isYes = parseYesNo(output);
+  const isYes = meaning === FLAG ? parseFlag(output) : parseYesNo(output);
   if (isYes === undefined) return operation;
-  if (operations.get(f)?.answer === 'swapped') {
+  const { answer, refusal } = operations.get(f) ?? {};
+  if (answer === 'swapped') {
     return output === true ? operation : { outcome: isYes ? 'ok' : 'mismatch', output: undefined };
   }
+  if (answer === 'before')
+    return isYes ? { outcome, output: null } : { outcome: 'mismatch', output: undefined };
+  if (answer === 'present' || refusal !== undefined) return { outcome, output: isYes };
+  if (answer === 'granted') return { outcome: isYes ? 'ok' : 'fail', output: undefined };
   // The model takes either as a no, unless it repeats the argument.
   const no = input === false ? 0 : false;
   return { outcome, output: isYes ? CHANGED : no };
@@ -90,10 +95,21 @@ export function listReadings(history: Paired, model: Model): Paired[] {
   const { table } = history;
   const operations = getOperations(model);
   const writes = listOpenWrites(operations);
-  if (!table.someAnswer(writes, needsMeaning)) return [history];
+  const mayHaveFlags = [...operations].some(
+    ([f, spec]) =>
+      canSayNo(spec) &&
+      table.someAnswer([f], (_, output) => {
+        // Most histories have only answers that their model knows, and are spared the summary.
+        const isKnown = output === null || (typeof output === 'boolean' && !spec.refusal);
+        return !isKnown && parseFlag(output) !== undefined;
+      }),
+  );
+  if (!mayHaveFlags && !table.someAnswer(writes, needsMeaning)) return [history];
   const summary = new AnswerSummary(operations);
   summarizeHistory(summary, history);
-  const fitting = writes.filter((f) => summary.listMeanings(f).length > 0);
+  const fitting = [...operations.keys()].filter((f) =>
+    writes.includes(f) ? summary.listMeanings(f).length > 0 : summary.isFlag(f),
+  );
   return combineMeanings(fitting, (f) => summary.listMeanings(f)).map((reading) => ({
     ...history,
     table: table.interpret((operation) => {

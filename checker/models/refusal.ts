@@ -2,6 +2,7 @@ import type { Operation } from '../history/operation.ts';
 import { getOperations } from './answer-readings.ts';
 import { isBuiltIn, models } from './index.ts';
 import { interpret } from './interpret.ts';
+import { KNOWN_OPERATIONS } from './known-operations.ts';
 import type { Model } from './model.ts';
 
 /**
@@ -18,7 +19,9 @@ export function describeRefusal(model: Model, operation: Operation, problem: str
     ? models.filter((one) => one.objection(interpret(one, operation)) === null)
     : [];
   const names = others.map((one) => one.name).join(', ');
-  return `${problem}${suggestForms(model, operation)} (model ${model.name}${names === '' ? '' : `; models that take it: ${names}`})`;
+  const isOwn = isUnknown && names === '' && !KNOWN_OPERATIONS.has(operation.f);
+  const guide = isOwn ? '; for an operation of your own, write a model: docs/write-a-model.md' : '';
+  return `${problem}${suggestForms(model, operation)} (model ${model.name}${names === '' ? '' : `; models that take it: ${names}`})${guide}`;
 }
 
 /** Names the operations that would accept a write's answer, such as `get-and-put` for `put`. */

@@ -1,7 +1,7 @@
 import type { Json, RecordedEvent } from '../history/event.ts';
 import { isPlainObject, jsonKey } from '../history/json.ts';
 import { areSteps, TXN } from '../history/steps.ts';
-import { parseYesNo } from '../models/answer-meanings.ts';
+import { parseFlag } from '../models/answer-meanings.ts';
 import { KNOWN_OPERATIONS } from '../models/known-operations.ts';
 import type { OperationSpec } from '../models/operation-table.ts';
 
@@ -94,7 +94,7 @@ export function toCompletion(method: Method, answer: unknown): Completion {
     const value = isVariant(method) ? tryCopy(answer) : copyAsJson(answer);
     return value === undefined ? { type: 'info' } : { type: 'ok', value };
   }
-  const hasSwapped = parseYesNo(answer);
+  const hasSwapped = parseFlag(answer);
   if (hasSwapped === undefined) {
     const expected = 'true if the value was swapped, or false if another value was found';
     throw new TypeError(`expected cas to return ${expected}, got ${String(answer)}`);

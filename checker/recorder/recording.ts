@@ -1,6 +1,6 @@
 import type { Json, RecordedEvent } from '../history/event.ts';
 import { jsonKey, sameJson } from '../history/json.ts';
-import { AnswerSummary, parseYesNo } from '../models/answer-meanings.ts';
+import { AnswerSummary, parseFlag, parseYesNo } from '../models/answer-meanings.ts';
 import {
   ACKNOWLEDGEMENT,
   applyMeaning,
@@ -94,7 +94,8 @@ function saysMore({ event, answer }: Entry): boolean {
 /** Lists the operations whose optional answers the model can check. */
 function listCheckedAnswers(entries: readonly Entry[], model: Model): string[] {
   const optional = entries.filter(isOptionalAnswer);
-  if (!optional.some(saysMore)) return [];
+  const mayBeYes = ({ method, answer }: Entry) => method.answer !== 'none' && parseFlag(answer);
+  if (!optional.some((one) => saysMore(one) || mayBeYes(one))) return [];
   const operations = getOperations(model);
   const summary = new AnswerSummary(operations);
   for (const entry of entries) {
@@ -106,7 +107,7 @@ function listCheckedAnswers(entries: readonly Entry[], model: Model): string[] {
     .filter(([f, spec]) => {
       const answers = optional.filter(({ event }) => event.f === f);
       // A lock may return a handle or a count. Only its refusals say something.
-      if (spec.answer === 'granted') return spec.isTranslated === true;
+      if (spec.answer === 'granted') return spec.isTranslated === true || summary.isFlag(f);
       return summary.listMeanings(f).some((meaning) => {
         if (meaning === ACKNOWLEDGEMENT || !answers.every((one) => fits(one, meaning, model)))
           return false;

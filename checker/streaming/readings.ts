@@ -1,6 +1,6 @@
 import { HistoryError } from '../history/history-error.ts';
 import type { Meaning, Operation } from '../history/operation.ts';
-import { AnswerSummary } from '../models/answer-meanings.ts';
+import { AnswerSummary, parseFlag } from '../models/answer-meanings.ts';
 import {
   ACKNOWLEDGEMENT,
   applyMeaning,
@@ -45,6 +45,8 @@ export class Readings {
   readonly #choices = new Map<string, readonly Choice[]>();
   /** In the order in which they happened. */
   readonly #endings: Ending[] = [];
+  /** An operation whose answers may be flags. A violation is then in doubt. */
+  #flag: { readonly f: string; readonly error: HistoryError } | undefined;
 
   constructor(model: Model) {
     this.#model = model;
@@ -91,7 +93,8 @@ export class Readings {
   interpret(invocation: Invocation): void {
     const { operation: recorded, line } = invocation;
     const choices = this.#choices.get(recorded.f);
-    if (choices !== undefined) summarizeAnswer(this.#summary, recorded);
+    summarizeAnswer(this.#summary, recorded);
+    if (parseFlag(recorded.output) !== undefined) this.#refuseFlag(invocation);
     if (choices === undefined || this.#isPlain(recorded, choices)) {
       const operation = this.#validate(invocation, recorded);
       if (operation instanceof HistoryError) throw operation;
@@ -135,12 +138,25 @@ export class Readings {
   findViolation(): PartitionStream | null {
     const { chosen } = this;
     if ((chosen & this.open) !== 0) return null;
+    if (this.#flag && this.#summary.isFlag(this.#flag.f)) throw this.#flag.error;
     const ending =
       this.#endings.findLast(({ readings }) => (readings & chosen) !== 0) ??
       this.#endings.findLast(({ cause }) => cause instanceof HistoryError) ??
       this.#endings.at(-1);
     if (ending?.cause instanceof HistoryError) throw ending.cause;
     return ending?.cause ?? null;
+  }
+
+  /**
+   * No reading of a stream takes answers as flags: that would make too many readings.
+   *
+   * @throws HistoryError if they can mean nothing else
+   */
+  #refuseFlag({ operation: { f, id }, line }: Invocation): void {
+    if (!this.#summary.isFlag(f)) return;
+    const problem = `${f} answers yes or no in a way that only the whole history shows; check the history as a whole`;
+    this.#flag ??= { f, error: new HistoryError(line, id, problem) };
+    if (!this.#summary.listMeanings(f).includes(f)) throw this.#flag.error;
   }
 
   /** Whether all open readings take a write as it was recorded, as they do for most. */

@@ -27,11 +27,12 @@ export function askAboutAnswers(history: ReadHistory): Question[] {
   return [
     ...askAboutStructs(history),
     ...askAboutZeros([...profile.answered.keys()], profile),
-    ...open.flatMap((f) =>
-      ACQUIRES.includes(f) && table.get(f)?.answer === 'granted'
+    ...open.flatMap((f) => {
+      if (summary.isFlag(f)) return askAboutSpelling(f, profile);
+      return ACQUIRES.includes(f) && table.get(f)?.answer === 'granted'
         ? askAboutGrants(f, profile)
-        : askAboutWrite(f, history),
-    ),
+        : askAboutWrite(f, history);
+    }),
     ...askAboutNull(history),
   ];
 }
@@ -56,6 +57,17 @@ function askAboutZeros(names: readonly string[], { summary }: Profile): Question
   return entries.length === 0 ? [] : [{ subject: 'zeros', usual, alternatives: [] }];
 }
 
+/** The check itself would read such a yes or no, but a stream would not, and the user should see it. */
+function askAboutSpelling(f: string, { summary, paths }: Profile): Question {
+  const entries = [entry(`${f}.answer`, paths.output)];
+  const found = { claim: `${f} answers with the value that it found`, entries: [entry(f, f)] };
+  return {
+    subject: `answers of ${f}`,
+    usual: { claim: `${f} answers yes or no`, entries, effect: 'corrects' },
+    alternatives: summary.listMeanings(f).includes(f) ? [{ ...found, standing: 'equal' }] : [],
+  };
+}
+
 function askAboutWrite(f: string, { profile, table }: ReadHistory): Question[] {
   const { summary, paths } = profile;
   const subject = `answers of ${f}`;
@@ -72,14 +84,17 @@ function askAboutWrite(f: string, { profile, table }: ReadHistory): Question[] {
   const [form, ...otherForms] = summary.listForms(f).map(toClaim);
   // The check itself reads a yes or a no.
   if (meaning === 'yes or no') {
-    // A delete's 1 may be the old value if it also answers null, or if other writes return theirs.
+    // A delete's 1 or 0 may be the old value if it also answers null, or if other writes return theirs.
     const hasOldValues = [...profile.answered.keys()].some(
       (one) =>
         table?.get(one)?.answer === 'before' ||
         summary.listForms(one).includes(summary.listMeanings(one)[0] ?? ''),
     );
-    const mayBeOld = summary.has(f, SORT.nothing) || (hasOldValues && summary.isWritten(1));
-    return form && mayBeOld ? [mentionAside(form)] : [];
+    if (form === undefined) return [];
+    if (!hasOldValues || !(summary.isWritten(1) || summary.isWritten(0)))
+      return summary.has(f, SORT.nothing) ? [mentionAside(form)] : [];
+    const usual = { claim: `${f} answers whether it changed something`, entries: [entry(f, f)] };
+    return [{ subject, usual, alternatives: [{ ...form, standing: 'weaker' }], asides: [form] }];
   }
   if (meaning === f)
     return isAttempt(f) && table?.get(f)?.answer === 'before'
@@ -116,8 +131,8 @@ function askAboutFoundValues(f: string, { summary, paths, shows }: Profile): Que
     entries: [entry(`${f}.answer`, paths.output)],
   };
   const other = summary.has(f, VALUES | SORT.echo) ? leaveUnchecked(f) : yesOrNo;
-  // In standard events, anything but `true` has its declared meaning, as it has for `check`.
-  if (!shows.wholeOperations && !summary.has(f, SORT.true))
+  // In standard events, a value has its declared meaning, as it has for `check`.
+  if (!shows.wholeOperations && other !== yesOrNo && !summary.has(f, SORT.true))
     return [mentionAside({ ...other, isWeaker: true })];
   return [{ subject: `answers of ${f}`, usual, alternatives: [{ ...other, standing: 'weaker' }] }];
 }

@@ -3,11 +3,12 @@ import { EventOrder } from '../../history/event-order.ts';
 import { isList, sameJson } from '../../history/json.ts';
 import { areSteps, kindOf, READ } from '../../history/steps.ts';
 import type { HistoryEvent, Json, Operation } from '../../index.ts';
+import { parseYesNo } from '../../models/answer-meanings.ts';
 import { findingInFailure } from '../../models/failures.ts';
 import { namedModels } from '../../models/index.ts';
 import { isChanged } from '../../models/operation-table.ts';
 import { countError } from '../reading/notes.ts';
-import { ACQUIRES, findAnswerKind, READS } from '../reading/vocabulary.ts';
+import { ACQUIRES, findAnswerKind, isAttempt, READS } from '../reading/vocabulary.ts';
 import { NameCache } from '../values/name-cache.ts';
 import type { CheckFilesOptions } from './options.ts';
 
@@ -95,7 +96,8 @@ export class EvidenceCounter {
     this.#firstReturn = Math.min(this.#firstReturn, returnAt);
     this.#lastReturn = Math.max(this.#lastReturn, returnAt);
     if (outcome !== 'ok') return;
-    if (this.#kinds.get(f).isAcquire) this.#acquisitions += 1;
+    if (this.#kinds.get(f).isAcquire)
+      this.#acquisitions += Number(!isAttempt(f) || parseYesNo(output) !== false);
     else if (this.#showsWritten(f, key, input, output ?? null)) this.#writtenValues += 1;
     if (this.#model !== 'kv') return;
     if (f === 'append' && typeof input === 'string') this.#keysWithStringAppends.add(key);

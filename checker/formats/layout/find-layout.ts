@@ -6,9 +6,16 @@ import { checkEachFile } from '../files/check-files.ts';
 import { expandPath } from '../files/find-history.ts';
 import type { CheckSettings } from '../files/options.ts';
 import { type Failure, toFailure } from '../files/result.ts';
-import { DEFAULT_READING, entry, extendReading, formatFields } from '../reading/reading.ts';
+import {
+  DEFAULT_READING,
+  entry,
+  extendReading,
+  formatFields,
+  type Reading,
+  splitExpression,
+} from '../reading/reading.ts';
 import { type Guess, guessFields } from './guess-fields.ts';
-import { readSample } from './sample.ts';
+import { readSample, type Sample } from './sample.ts';
 
 /** A layout is tried to see whether the files can be read, so its readings get little time. */
 const TRIAL_TIME_LIMIT_MS = 5_000;
@@ -64,15 +71,21 @@ export async function findLayout(
   return { ...best, trial: { kind: 'refused', problem: problems[0] ?? '' } };
 }
 
-/** Lists layouts that keep the user's `--fields`, and then those without, in case it is wrong. */
+/** Lists layouts that keep the user's `--fields`, and then those that correct the paths which do not exist. */
 async function listLayouts(
   source: readonly string[] | string | undefined,
-  { reading: given = DEFAULT_READING, model }: CheckSettings,
+  { reading: given = DEFAULT_READING, model, initialValue, initialValues = {} }: CheckSettings,
 ): Promise<Layout[]> {
+  const options = {
+    model,
+    initialValues: [initialValue ?? null, ...Object.values(initialValues)].filter(
+      (one) => one !== null,
+    ),
+  };
   try {
     const sample = await readSample(source ?? []);
-    return [...new Set([given, DEFAULT_READING])]
-      .flatMap((reading) => guessFields(sample, reading, model).slice(0, MAX_GUESSES))
+    return [...new Set([given, dropMissingPaths(given, sample)])]
+      .flatMap((reading) => guessFields(sample, reading, options).slice(0, MAX_GUESSES))
       .map((guess) => ({
         ...guess,
         reading: guess.reading === DEFAULT_READING ? SKIPPING : guess.reading,
@@ -84,6 +97,14 @@ async function listLayouts(
     if (error instanceof FileFormatError || error instanceof SyntaxError) return [];
     throw error;
   }
+}
+
+function dropMissingPaths(given: Reading, { rows }: Sample): Reading {
+  const exists = (path: string) => path === '' || rows.some((row) => row.has(path));
+  const kept = given.entries.filter(
+    ({ name, word }) => !given.paths.has(name) || splitExpression(word).some(exists),
+  );
+  return kept.length === given.entries.length ? given : extendReading(DEFAULT_READING, kept);
 }
 
 async function findFailure(

@@ -78,6 +78,42 @@ export function findValueFields(
 }
 
 /**
+ * Tests that a choice of fields keeps what writes wrote.
+ *
+ * @returns all fields that writes fill, if it may be in another of them. Otherwise none
+ */
+export function listPossibleInputs(
+  all: readonly SampledOperation[],
+  columns: readonly string[],
+  kinds: Kinds,
+  { input, output = '', reads }: ValueFields,
+): string[] {
+  const writes = all.filter(({ word }) => {
+    const f = kinds.get(word);
+    return !reads.has(word) && f !== 'cas' && (WRITES.includes(f) || isCode(f));
+  });
+  const filled = columns.filter((path) => writes.some(({ call }) => call.get(path)));
+  if (input === undefined) return filled;
+  // Sums and appended texts are not what any write wrote.
+  if (writes.some(({ word }) => !['write', 'put', 'enqueue'].includes(kinds.get(word) ?? '')))
+    return [];
+  const answers = all.flatMap(({ word, end }) =>
+    reads.has(word) && end?.get(output) ? toText(end.get(output)) : [],
+  );
+  const countHits = (path: string) => {
+    const sent = new Set(writes.map(({ call }) => toText(call.get(path))));
+    return answers.filter((answer) => sent.has(answer)).length;
+  };
+  const hits = countHits(input);
+  const isNamed = hasName(input, INPUT);
+  if (isNamed && hits > 0) return [];
+  const hasRival = filled.some(
+    (path) => path !== input && (countHits(path) > hits || (hits === 0 && !isNamed)),
+  );
+  return hasRival ? filled : [];
+}
+
+/**
  * Recognizes a counter whose two operations have codes: one sends small numbers, and the other
  * gets numbers that grow far beyond those. Returns null for anything else.
  */
@@ -139,7 +175,7 @@ function isSum(
 function ratePair(input: Candidate, output: Candidate, sent: ReadonlySet<string> | null): number {
   const isOne = input.path === output.path;
   // A field that every operation has, such as the node, seems to be read back.
-  if (isOne && !input.isNamed) return 0;
+  if (isOne && !input.isNamed && input.isShared) return 0;
   const hits = output.values.filter((value) => sent?.has(value)).length;
   // An object that is never read back is a struct around the value.
   if (hits === 0 && output.values.some((value) => value.startsWith('{'))) return 0;

@@ -4,7 +4,7 @@ import { entry, extendReading, getLastName, isObject, type Reading } from '../re
 import { parseUnitSuffix, toSortableTime } from '../reading/time-fields.ts';
 import { classifyWord, TIME_NAME } from '../reading/vocabulary.ts';
 import { Entries } from './entries.ts';
-import { guessValues } from './guess-values.ts';
+import { type GivenOptions, guessValues } from './guess-values.ts';
 import {
   F_NAME,
   hasName,
@@ -45,7 +45,7 @@ const MAX_KINDS = 10;
  * @param reading the `--fields` of the user, which stay as they are
  * @returns the guesses to try, best first. None if the records do not describe operations.
  */
-export function guessFields(sample: Sample, reading: Reading, model: string | undefined): Guess[] {
+export function guessFields(sample: Sample, reading: Reading, given: GivenOptions): Guess[] {
   const f = reading.paths.get('f') ?? findName(sample.rows);
   if (f === undefined) return [];
   const entries = new Entries();
@@ -64,7 +64,7 @@ export function guessFields(sample: Sample, reading: Reading, model: string | un
   if (key !== undefined && operations.some(({ call }) => !call.has(key)))
     entries.others.push(entry('optional', 'key'));
   if (operations.some(({ call }) => !call.has(f))) entries.others.push(entry('optional', 'f'));
-  const variants = guessValues(operations, entries, reading, model);
+  const variants = guessValues(operations, entries, reading, given);
   return variants.map((variant) => {
     const paths = [...entries.paths].filter(([field, path]) => {
       const isUsual = isBeside(path) === 1 && spellField(field).includes(getLastName(path));

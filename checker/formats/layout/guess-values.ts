@@ -11,7 +11,13 @@ import {
   WRITES,
 } from '../reading/vocabulary.ts';
 import type { Entries } from './entries.ts';
-import { findCounter, findValueFields, OUTPUT, type ValueFields } from './find-value-fields.ts';
+import {
+  findCounter,
+  findValueFields,
+  listPossibleInputs,
+  OUTPUT,
+  type ValueFields,
+} from './find-value-fields.ts';
 import { type Kinds, nameOperations, type Variant } from './guess-operations.ts';
 import { guessOutcomes, hasTrouble, isEnding } from './guess-outcomes.ts';
 import {
@@ -21,6 +27,12 @@ import {
   listValues,
   type SampledOperation,
 } from './sample.ts';
+
+/** What the user has said beside `--fields`. No guess may contradict it. */
+export interface GivenOptions {
+  readonly model: string | undefined;
+  readonly initialValues: readonly unknown[];
+}
 
 /** Each pair of fields is compared, so their number is limited. */
 const MAX_COLUMNS = 60;
@@ -34,7 +46,7 @@ export function guessValues(
   all: readonly SampledOperation[],
   entries: Entries,
   reading: Reading,
-  model: string | undefined,
+  { model, initialValues }: GivenOptions,
 ): Variant[] {
   const ends = all.map(({ end }) => end);
   const columns = listColumns(all.flatMap(({ call, end }) => [call, end]));
@@ -84,7 +96,13 @@ export function guessValues(
   const hasElements = all.some(
     ({ call }) => call.get(found.input ?? '') && typeof call.get(found.input ?? '') !== 'boolean',
   );
-  const fields = isSet && !hasElements ? { ...found, input: entries.paths.get('key') } : found;
+  const chosen = isSet && !hasElements ? { ...found, input: entries.paths.get('key') } : found;
+  const isGiven = reading.entries.some(({ name }) => /^value$|input$/.test(name));
+  const inputs = isGiven ? [] : listPossibleInputs(all, free.slice(0, MAX_COLUMNS), kinds, chosen);
+  const isUnclear = inputs.some((path) => path !== chosen.output);
+  const fields = isUnclear
+    ? { ...chosen, input: undefined, output: undefined }
+    : { ...chosen, input: inputs[0] ?? chosen.input };
   const { input, output } = fields;
   const isOne =
     input === output || (output === undefined && /^value$/i.test(getLastName(input ?? '')));
@@ -94,7 +112,11 @@ export function guessValues(
     if (output !== undefined) entries.paths.set('output', output);
   }
   if ((input ?? output) === undefined && ![...kinds.values()].every((f) => LOCKS.includes(f)))
-    entries.unclear.push('the place of value');
+    entries.unclear.push(
+      isUnclear
+        ? `value=FIELD for the field that has what a write wrote: ${inputs.join(' or ')}`
+        : 'the place of value',
+    );
   const rest = free.filter(
     (path) =>
       !entries.isTaken(path) && !input?.startsWith(`${path}.`) && !output?.startsWith(`${path}.`),
@@ -111,13 +133,14 @@ export function guessValues(
   const byKind = (f: string) => all.filter(({ word }) => kinds.get(word) === f);
   const expected = guessCas(byKind('cas'), findOwn, input, rest, entries);
   guessOutcomes(all, endings, kinds, output, entries, reading);
+  if (isUnclear) return variants;
   return variants.flatMap((variant) => {
     const zeros = guessZeros(
       all,
       answered,
       kinds,
       { ...fields, expected },
-      variant.model ?? model,
+      { model: variant.model ?? model, initialValues },
       entries,
     );
     const own = guessOwnAnswers(answered, variant, fields, findOwn, written);
@@ -187,7 +210,7 @@ function guessZeros(
   answered: readonly SampledOperation[],
   kinds: Kinds,
   { input, output, reads, expected }: ValueFields & { readonly expected: string | undefined },
-  model: string | undefined,
+  { model, initialValues }: GivenOptions,
   entries: Entries,
 ): FieldEntry[] {
   const own = entries.others.find(({ name }) => name === 'cas.input')?.word;
@@ -218,9 +241,14 @@ function guessZeros(
       (isAboutPresence(path) || (!readers.every(isFound) && (isNamed || !isZeroWritten)))
     );
   });
-  const isZeroValue = model === 'counter' || model === 'porcupine-kv' || (hasFlag && areNumbers);
+  const isZeroValue =
+    model === 'counter' ||
+    model === 'porcupine-kv' ||
+    (hasFlag && areNumbers) ||
+    initialValues.includes(zero);
   if (isZeroValue) return isMissing ? [entry('omitted', JSON.stringify(zero))] : [];
-  const marker = findMarker(all, answered, kinds, { input, output, reads }, entries);
+  const first = findMarker(all, answered, kinds, { input, output, reads }, entries);
+  const marker = initialValues.some((value) => toText(value) === first) ? undefined : first;
   const claim = `${marker} stands for no value`;
   if (marker !== undefined && !entries.assumed.includes(claim)) entries.assumed.push(claim);
   const optional = [

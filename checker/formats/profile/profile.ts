@@ -103,7 +103,7 @@ export class Profile {
     const isRead = kind.isRead && type === 'ok' && value !== null;
     if (isRead) this.shows.readValues = true;
     if (call === undefined) this.shows.unpaired = true;
-    else if (type === 'ok') this.summary.addAnswer(f, call.value, value);
+    else if (type === 'ok') this.summary.addAnswer(f, call.value, event.value);
     if (details?.isAnswered ?? type === 'ok') {
       kind.tally ??= this.answered.set(f, new Tally()).of(f);
       kind.tally.add(1, value ? 1 : 0);

@@ -1,3 +1,5 @@
+import { stripColon } from '../../guarantees/guarantee-model.ts';
+import type { Json } from '../../history/event.ts';
 import { findFirstObject } from '../records/log/json-in-text.ts';
 import { toTime } from '../values/time-units.ts';
 import type { FlagRole, Properties, Reading } from './reading.ts';
@@ -80,6 +82,8 @@ const LINE_DATE = 'the date of each line';
 const DETAIL_FIELDS = ['index', 'node', 'logIndex', 'term'];
 const JEPSEN_FIELDS = ['index', 'time', 'process', 'type', 'f', 'key', 'value', 'error'];
 const EVENT_FIELDS = [...JEPSEN_FIELDS, ...DETAIL_FIELDS, 'recorder'];
+/** JSON that was made from Jepsen's EDN may keep the colons of names and of words. */
+const KEYWORD_FIELDS = new Set([':process', ':type', ':f']);
 const TIME_FIELDS = ['time', 'callAt', 'returnAt'];
 const ALL_NAMES = [...FIELD_NAMES, ...DETAIL_FIELDS];
 /** Matches a path such as `op.args`, which holds a list of arguments. */
@@ -159,7 +163,10 @@ export class FieldFinder {
     }
     const draft: Draft = canChange && layout.isDraft ? (record as Draft) : {};
     if (draft !== properties)
-      for (const { field, name } of layout.fields) draft[field] = properties[name];
+      for (const { field, name } of layout.fields)
+        draft[field] = KEYWORD_FIELDS.has(name)
+          ? stripColon(properties[name] as Json)
+          : properties[name];
     for (const [field, find] of this.#finders) {
       const value = find(record);
       if (value === undefined) continue;
@@ -332,10 +339,10 @@ export class FieldFinder {
   }
 }
 
-/** Lists the accepted spellings of a field name, such as `process`, `Process` and `PROCESS`. */
+/** Lists the accepted spellings of a field name, such as `process`, `Process`, `PROCESS` and `:process`. */
 export function spellField(field: string): string[] {
   const capital = field.charAt(0).toUpperCase() + field.slice(1);
-  return [field, capital, field.toUpperCase(), field.toLowerCase()];
+  return [field, capital, field.toUpperCase(), field.toLowerCase(), `:${field}`];
 }
 
 function hasNames(object: object, names: readonly string[]): boolean {

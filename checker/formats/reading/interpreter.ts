@@ -45,6 +45,8 @@ const MAX_LIST_DEPTH = 5;
 const TYPES: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'];
 /** Values that mean "never returned": empty, -1, Go's zero time, and the largest 64-bit integer. */
 const NO_RETURN_TIME = /^(?:|-1|0001-01-01T00:00:00(?:\.0+)?Z?|92233720368547(?:75807|76000))$/;
+/** Some programs log a timeout so, and others a request that had no effect. */
+const FAILED = /^fail(?:ed|ure)?$/i;
 const BY_JEPSEN_TIME = mentionAside({
   claim: 'time gives the order of events',
   entries: [entry('time', 'time')],
@@ -83,6 +85,8 @@ export class Interpreter {
   readonly #guesses = new Set<string>();
   readonly #timeouts = new Map<string, number>();
   readonly #jepsenClock: JepsenClock | null;
+  /** Whether an outcome is unknown without a word like `fail`. */
+  #hasPlainTimeouts = false;
   #isOneRecorder = false;
   #lastLine = 0;
 
@@ -201,12 +205,25 @@ export class Interpreter {
     return [
       ...(this.#jepsenClock?.hasFallen ? [BY_JEPSEN_TIME] : []),
       ...this.#values.questions,
+      ...this.#askAboutFailures(),
       ...decisive.map((path) =>
         mentionAside({ claim: `${path} means something else`, entries: [entry('ignore', path)] }),
       ),
       ...this.#list.askAboutOrder(guessedTime, this.#isOneRecorder || this.#jepsenClock !== null),
       ...(assumedUnit === null ? [] : askAboutUnit(assumedUnit)),
     ];
+  }
+
+  /** If timeouts have a word of their own, `fail` may mean what it says. */
+  #askAboutFailures(): Question[] {
+    const words = [...this.#timeouts.keys()].filter((word) => FAILED.test(word));
+    return (this.#hasPlainTimeouts ? words : []).map((word) => ({
+      subject: `outcome ${word}`,
+      usual: { claim: `${word} may be a timeout`, entries: [entry('info', word)] },
+      alternatives: [
+        { claim: `${word} had no effect`, entries: [entry('fail', word)], standing: 'stricter' },
+      ],
+    }));
   }
 
   /** Whether the record is already a standard event. Fills in a missing `index`. */
@@ -383,6 +400,8 @@ export class Interpreter {
     const decided = inferOutcome(f, error);
     if (error !== undefined && (decided === 'info' || findingIn(error) === null))
       countError(this.#timeouts, error);
+    // In a field that `--fields` names as the outcome, this word would be certain.
+    if (error === 'fail') this.#guesses.add('info=fail');
     return decided;
   }
 
@@ -420,6 +439,7 @@ export class Interpreter {
         if (!this.loneInfos.has(f)) this.loneInfos.set(f, line);
         return;
       }
+      if (type === 'info') this.#hasPlainTimeouts ||= !FAILED.test(event.error ?? '');
       this.#calls.follow(draft);
       this.profile.add(draft, call, details);
     }

@@ -155,7 +155,8 @@ export class ValueReader {
         const isYes = parseBoolean(value ?? false) ?? (value !== '' && value !== 0);
         const isAnswer = role === 'answer';
         const kind = findAnswerKind(f, this.#table);
-        if (isAnswer && kind === 'present') draft[output] ??= isYes;
+        if (isAnswer && kind === 'present')
+          draft[output] = draft[output] === value ? isYes : (draft[output] ?? isYes);
         // A model of one's own knows the count of changes, and not our marker.
         else if (isAnswer && isYes && kind === 'changed' && !WITH_ANSWER.has(draft.f))
           draft[output] = this.#table === undefined ? 1 : CHANGED;

@@ -1,6 +1,7 @@
 import type { Json } from '../../history/event.ts';
 import { isMap } from '../../history/json.ts';
 import type { Meaning, Operation } from '../../history/operation.ts';
+import { parseYesNo } from '../answer-meanings.ts';
 import { findingIn, interpretFailure } from '../failures.ts';
 import { isZeroValue, rejectUnknownOperation } from '../objections.ts';
 import { LOCK_OPERATIONS } from './operations.ts';
@@ -10,7 +11,7 @@ export function nameLockOperation(operation: Operation): Meaning {
   const { outcome, output } = operation;
   const f = LOCK_OPERATIONS.get(operation.f)?.aliasOf ?? operation.f;
   if (f !== 'try-acquire') return f === operation.f ? operation : { f, outcome, output };
-  return output === false || output === 0
+  return parseYesNo(output) === false
     ? { f: 'acquire', outcome: 'fail', output: undefined }
     : { f: 'acquire', outcome, output };
 }

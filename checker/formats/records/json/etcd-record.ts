@@ -168,7 +168,7 @@ function convertPlainRequest(input: EtcdRecord['Input']): EtcdStep | undefined {
 export function describeUnchecked({ Input, Output }: EtcdRecord, isWhole: boolean): string[] {
   if (!isWhole)
     return [
-      'not checked: revisions, conditions, leases, compactions, and whether requests are atomic; for these, pass --model etcd',
+      'not checked: revisions, conditions, leases, compactions, keys that a range left out, and whether requests are atomic; for these, pass --model etcd',
     ];
   const isOld = Output.Range && (Input.Range?.Revision || Infinity) < (Output.Revision ?? 0);
   return isOld ? ['not checked: the keys that ranges of older revisions returned'] : [];

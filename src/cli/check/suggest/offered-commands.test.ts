@@ -1,0 +1,112 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { parseOptions } from '../../../../checker/formats/event-stream.ts';
+import { folder, useFolder } from '../../../../checker/formats/testing/history-files.ts';
+import { followAdvice } from '../../testing/follow-advice.ts';
+
+useFolder();
+
+function follow(rows: readonly object[], options: object = { model: 'kv' }, untrue?: RegExp) {
+  const file = join(folder, 'history.jsonl');
+  writeFileSync(file, rows.map((row) => `${JSON.stringify(row)}\n`).join(''));
+  return followAdvice(file, parseOptions(options), untrue);
+}
+
+const inTurn = (...rows: object[]) =>
+  rows.map((row, at) => ({ ...row, callAt: 2e6 * at, returnAt: 2e6 * at + 1e6 }));
+
+const RECORDER = fc.record({
+  name: fc.constantFrom('payload', 'body', 'content', 'hash', 'etag', 'data', 'value'),
+  extras: fc.subarray(['replica', 'ttl', 'age']),
+  initialValue: fc.constantFrom(undefined, 0, -1),
+  hasEvents: fc.boolean(),
+  isStale: fc.boolean(),
+  writes: fc.integer({ min: 2, max: 12 }),
+});
+
+test('an offered command keeps what was written and what the user said, or the message asks for the field', async () => {
+  const endings = new Set<string>();
+  const property = fc.asyncProperty(RECORDER, async (recorder) => {
+    const { name, extras, initialValue, hasEvents, isStale, writes } = recorder;
+    const values = Array.from({ length: writes }, (_, at) => [101 + at, 101 + at]).flat();
+    if (isStale) values[values.length - 1] = 101;
+    const rows = [initialValue ?? null, ...values].flatMap((value, at): object[] => {
+      const isPut = at % 2 === 1;
+      const all = { replica: `r${at % 3}`, ...(isPut ? { ttl: 60 } : { age: 7 }) };
+      const more = Object.entries(all).filter(([extra]) => extras.includes(extra));
+      const row = {
+        client: at % 3,
+        op: isPut ? 'put' : 'get',
+        key: 'k',
+        ...Object.fromEntries(more),
+        [name]: value,
+      };
+      if (!hasEvents) return [{ ...row, start_ns: 1e6 * (at + 1), end_ns: 1e6 * (at + 1.5) }];
+      return [
+        { ...row, phase: 'invoke', [name]: isPut ? value : null },
+        { ...row, phase: 'ok' },
+      ];
+    });
+    const options = { model: 'kv', initialValue, fields: 'process=client' };
+    const untrue = /(?:replica|ttl|age) (?:is|says)|timed out/;
+    const first = await follow(rows, options, untrue);
+    const [, fields] =
+      new RegExp(`complete --fields (\\S+) with value=FIELD.*${name}`).exec(first.output) ?? [];
+    const { verdict, output } = fields
+      ? await follow(rows, { ...options, fields: `${fields},value=${name}` }, untrue)
+      : first;
+    expect(verdict, output).toBe(isStale ? 'violation' : 'valid');
+    expect(first.output).toContain('process=client');
+    expect(first.output + output).not.toMatch(/optional=|null=|never written/);
+    endings.add(fields ? 'asked' : 'offered');
+  });
+  await fc.assert(property, { seed: 1, numRuns: 150 });
+  expect(endings.size).toBe(2);
+});
+
+test('if timeouts have a word of their own, a failed write that is read does not pass', async () => {
+  const rows = [
+    { f: 'put', input: 'b', status: 'fail' },
+    { f: 'get', output: 'b', status: 'ok' },
+  ];
+  const { output } = await follow(inTurn({ f: 'put', input: 'a', status: 'unknown' }, ...rows));
+  expect(output).toContain('violation if fail had no effect');
+  expect((await follow(inTurn(...rows))).output).toMatch(
+    /^valid.*read with outcome=status, info=fail/s,
+  );
+});
+
+test("a delete's 0 may be the old value, if puts answer with theirs", async () => {
+  const { output } = await follow(
+    inTurn(
+      { f: 'put', input: 5, output: null },
+      { f: 'put', input: 0, output: 5 },
+      { f: 'delete', output: 0 },
+    ),
+  );
+  expect(output).toContain('valid if delete answers with the value before it');
+});
+
+test('a lock that was refused does not count as granted', async () => {
+  const rows = [true, false].map((output, process) => ({ process, f: 'try-acquire', output }));
+  expect((await follow(inTurn(...rows), { model: 'lock' })).output).toContain(
+    '1 of 2 answers granted',
+  );
+});
+
+test("JSON may keep the colons of Jepsen's keywords", async () => {
+  const rows = [null, 4].map((value) => ({
+    ':process': 0,
+    ':type': value ? ':ok' : ':invoke',
+    ':f': ':read',
+    ':value': value,
+  }));
+  expect((await follow(rows, {})).output).toMatch(/^violation.*4 was never written/s);
+});
+
+test('an operation that no model knows leads to the guide for models', async () => {
+  const { output } = await follow(inTurn({ f: 'rotate', input: 1 }), {});
+  expect(output).toContain('write a model: docs/write-a-model.md');
+});
