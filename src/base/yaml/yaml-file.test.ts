@@ -87,6 +87,15 @@ describe('a YAML file is refused with the line', () => {
     expect(errorOf(content)).toMatch(new RegExp(`^file.yaml${message}`));
   });
 
+  it.each([
+    ['YAML', `steps:\n${'  - wait: 1ms\n'.repeat(200_001)}`],
+    ['JSON', JSON.stringify({ steps: Array(200_001).fill({ wait: '1ms' }) })],
+  ])('if it has too many steps in %s', (_format, content) => {
+    expect(errorOf(content)).toContain(
+      'more than 200,000 steps or other items, which is the limit',
+    );
+  });
+
   it('if it is too large, or one level too deep', () => {
     expect(errorOf(new Uint8Array(64 * 2 ** 20 + 1))).toContain(
       'has more than 64 MiB, which is the limit',
@@ -160,4 +169,11 @@ more: { set: { <<: *set, a: 16, b: "16", c: true, d: True, e: 9007199254740993, 
       more: { set: { ...set, a: 16, b: '16', c: true, d: 'True', e: '9007199254740993', f: '-0' } },
     });
   });
+});
+
+it('the scenario that a long run has stored may have more steps than other files', () => {
+  const steps = Array(200_001).fill({ repeat: 2 });
+  const { value, text } = open(`${JSON.stringify({ steps }, null, 2)}\n`);
+  expect(value).toHaveProperty('steps.200000', { repeat: 2 });
+  expect(text).toHaveProperty('steps.200000', { repeat: '2' });
 });

@@ -32,8 +32,17 @@ const TOO_DEEP: string = `there are more than ${MAX_LEVELS} levels of values, wh
 /** How many values aliases may repeat. Otherwise, a few short lines could fill the memory. */
 const MAX_REPEATED = 100_000;
 
-/** Parsing takes many times as much memory. The scenario of the longest run has about 10 MiB. */
+/** Parsing takes many times as much memory. */
 const MAX_FILE_MIB = 64;
+const TOO_LARGE: string = `has more than ${MAX_FILE_MIB} MiB, which is the limit for settings and scenarios. Is it the right file?`;
+/** For JSON as a run stores it, which needs no parser of YAML. A plan for 24 hours in containers has up to 130 MiB. */
+const MAX_STORED_MIB = 256;
+
+/** The parser needs about 2 kB for each. No run plays so many faults. */
+const MAX_ITEMS = 200_000;
+const TOO_MANY: string = `has more than ${MAX_ITEMS / 1000},000 steps or other items, which is the limit. To do steps again, use 'repeat' or 'every'.`;
+/** What begins an item, in a list with dashes or in a list of objects in brackets. */
+const ITEM = /^[ \t]*-\s|[[,]\s*\{/gm;
 
 /**
  * A parsed YAML or JSON file that knows on which line each value is.
@@ -47,6 +56,8 @@ export class YamlFile {
   readonly #lines: LineCounter = new (yaml().LineCounter)();
   /** Missing if the file is empty. */
   readonly #document: Document.Parsed | undefined;
+  /** In place of the document, for the scenario of a long run. Its errors name the first line. */
+  readonly #stored: unknown;
 
   /**
    * @param owner `other`: another program reads the file too. It may know more tags, and read
@@ -57,6 +68,13 @@ export class YamlFile {
   constructor(path: string, owner: 'splitbrain' | 'other' = 'splitbrain') {
     this.path = path;
     this.#source = readText(path);
+    const excess = describeExcess(this.#source);
+    if (excess !== null) {
+      this.hasMore = false;
+      this.#stored = parseStored(this.#source);
+      if (this.#stored === undefined) throw new UsageError(`${path} ${excess}`);
+      return;
+    }
     const composer = new (yaml().Composer)({
       schema: 'core',
       merge: true,
@@ -83,11 +101,13 @@ export class YamlFile {
 
   /** With numbers, true, false and null where the file has them. */
   get value(): unknown {
-    return this.#document?.toJS() ?? null;
+    return this.#stored ?? this.#document?.toJS() ?? null;
   }
 
   /** With text only, as it is written in the file: `16.10` is not `16.1`. */
   get text(): unknown {
+    if (this.#stored !== undefined)
+      return JSON.parse(this.#source, (_key, one) => (Object(one) === one ? one : String(one)));
     const copy = this.#document?.clone();
     if (copy === undefined) return null;
     yaml().visit(copy, {
@@ -142,6 +162,25 @@ export class YamlFile {
   }
 }
 
+/** Says which limit a text exceeds, if any. It does not parse the text, which would take a minute. */
+function describeExcess(source: string): string | null {
+  if (source.length > MAX_FILE_MIB * 2 ** 20) return TOO_LARGE;
+  let items = 0;
+  for (const _ of source.matchAll(ITEM)) if (++items > MAX_ITEMS) return TOO_MANY;
+  return null;
+}
+
+/** Undefined unless the text is JSON as a run stores it. Then it has no key twice, and no number like `16.10`. */
+function parseStored(source: string): unknown {
+  if (source.includes('  '.repeat(MAX_LEVELS))) return undefined;
+  try {
+    const value: unknown = JSON.parse(source);
+    return `${JSON.stringify(value, null, 2)}\n` === source ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
 /** Whether there is nothing but markers, spaces and comments. */
 function isEmpty({ contents, errors }: Document.Parsed): boolean {
   if (errors.length > 0) return false;
@@ -187,7 +226,8 @@ function detectEncoding([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'ut
 
 function readBytes(path: string): Uint8Array {
   try {
-    if (statSync(path).size <= MAX_FILE_MIB * 2 ** 20) return readFileSync(path);
+    const maxMib = path.endsWith('.json') ? MAX_STORED_MIB : MAX_FILE_MIB;
+    if (statSync(path).size <= maxMib * 2 ** 20) return readFileSync(path);
   } catch (error) {
     const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
     if (isFolder) throw new UsageError(`${path} is a folder, not a file.`);
@@ -195,9 +235,7 @@ function readBytes(path: string): Uint8Array {
     if (code === 'ENOENT') throw new UsageError(`${path} does not exist.`);
     throw new UsageError(`${path} cannot be read: ${code}.`);
   }
-  throw new UsageError(
-    `${path} has more than ${MAX_FILE_MIB} MiB, which is the limit for settings and scenarios. Is it the right file?`,
-  );
+  throw new UsageError(`${path} ${TOO_LARGE}`);
 }
 
 /** A value without aliases. */
