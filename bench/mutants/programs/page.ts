@@ -46,7 +46,7 @@ export function formatBody(lists: Lists): string {
   return [
     summarize(lists),
     '## Mistakes from public stores',
-    'Each is adapted from a fix or an issue. The stores themselves did not run.',
+    'Each is adapted from a fix or an issue. The stores themselves did not run. We tuned the faults on this list and the next, so runs may find a smaller share of other bugs.',
     table([...columns, 'area', 'source'], publicCells),
     '## Mistakes of our own',
     'The authors of the checks chose these mistakes, so others may be found less often.',
