@@ -188,7 +188,7 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
       'It had 960 MiB of memory, and an allocation beyond the limit of 1 GiB',
     );
   },
-  'the [mounted files and folders](test-your-store.md#mounted-files-and-folders) that a run copies: 1 GiB in all':
+  'the [mounted files and folders](reference/containers.md#mounted-files-and-folders) that a run copies: 1 GiB in all':
     async () => {
       mkdirSync(join(folder, 'from/0'), { recursive: true });
       truncateSync(write('from/0/data', ''), 1024 * MIB + 1);

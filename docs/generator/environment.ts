@@ -10,7 +10,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     SPLITBRAIN_TOXIPROXY_IMAGE:
       'The image of Toxiproxy. Default: `ghcr.io/shopify/toxiproxy:2.12.0`',
     SPLITBRAIN_NODE_FILES:
-      'If it is `1`, a run that finds a problem saves the files of its nodes. They may hold [secrets](../test-your-store.md#secrets).',
+      'If it is `1`, a run that finds a problem saves the files of its nodes. They may hold [secrets](containers.md#secrets).',
     SPLITBRAIN_NODE:
       'The settings of one node of the bundled store, as JSON. Set it only to [start a node by hand](../../docker/README.md#start-the-store-by-hand).',
     COMPOSE_PROJECT_NAME:
@@ -36,12 +36,12 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'Variables that your programs get': {
     SPLITBRAIN_DATA: 'For a [program that runs as a node](../test-a-node.md): its data folder.',
     SPLITBRAIN_HOST:
-      'For a [client command](../test-your-store.md#clients-in-other-languages): the host of its node.',
+      'For a [client command](clients.md#clients-in-other-languages): the host of its node.',
     SPLITBRAIN_PORT: 'For a client command: the port of its node.',
     SPLITBRAIN_SET_NAME:
-      'For compose files, client commands and nodes: the value of each [setting](../test-your-store.md#settings). `--set reads=local` becomes `SPLITBRAIN_SET_READS=local`.',
+      'For compose files, client commands and nodes: the value of each [setting](containers.md#settings). `--set reads=local` becomes `SPLITBRAIN_SET_READS=local`.',
     SPLITBRAIN_SECRETS:
-      'Only in the container of Toxiproxy: the [secrets](../test-your-store.md#secrets) that `clean` masks in the logs of a killed run.',
+      'Only in the container of Toxiproxy: the [secrets](containers.md#secrets) that `clean` masks in the logs of a killed run.',
     SPLITBRAIN_VERDICT:
       'For the command of [`nightly --on-failure`](../schedule-nights.md#with-cron): `violation` or `error`.',
     SPLITBRAIN_SENTENCE:

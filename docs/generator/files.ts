@@ -50,7 +50,7 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
     'The [simplest run](../read-a-report.md#the-simplest-run-that-fails) that fails in the same way, its `scenario.yaml` (also as JSON), and `shrunk.json`: {ShrunkFile}',
   'source.json':
     'For a simulated JavaScript node: the [line of source](../simulate-javascript.md#stop-in-the-debugger) behind a violation, as a {SourceLine}.',
-  'verdict.json': 'The verdict and its evidence: {VerdictFile}',
+  'verdict.json': 'The verdict, and what it rests on: {VerdictFile}',
   'report.html': 'The [report](../read-a-report.md).',
   'junit.xml': 'The verdict for a CI system.',
 };

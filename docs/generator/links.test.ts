@@ -46,9 +46,34 @@ test('every relative link in a Markdown file leads to a file, and to its heading
   expect(broken.map(({ file, link }) => `${relative(ROOT, file)}: ${link}`)).toEqual([]);
 });
 
-test('README.md links to every guide in docs/', () => {
-  const guides = documents.filter((file) => dirname(file) === join(ROOT, 'docs'));
-  const linked = listLinks(join(ROOT, 'README.md')).map(({ path }) => path);
+test('docs/README.md links to every guide in docs/', () => {
+  const index = join(ROOT, 'docs/README.md');
+  const guides = documents.filter((file) => dirname(file) === dirname(index) && file !== index);
+  const linked = listLinks(index).map(({ path }) => path);
   expect(guides.length).toBeGreaterThan(10);
   expect(guides.filter((guide) => !linked.includes(guide))).toEqual([]);
+});
+
+/** Releases have these in their messages, their doc comments or their files. Never remove one. */
+const RELEASED_LINKS = [
+  'docker/README.md',
+  'docs/check-a-history.md',
+  'docs/check-in-typescript.md',
+  'docs/check-raft-rules.md',
+  'docs/check-transactions.md',
+  'docs/drivers.md',
+  'docs/history-format.md',
+  'docs/install.md',
+  'docs/models.md',
+  'docs/run-nightly.md',
+  'docs/test-your-store.md',
+  'docs/write-a-model.md',
+  'docs/simulate-javascript.md#a-store-with-its-own-transport',
+  'examples/etcd/track-record/README.md',
+];
+
+test.each(RELEASED_LINKS)('%s, which a release names, still exists', (link) => {
+  const [file = '', anchor] = link.split('#');
+  expect(documents).toContain(join(ROOT, file));
+  if (anchor !== undefined) expect(listAnchors(join(ROOT, file))).toContain(anchor);
 });

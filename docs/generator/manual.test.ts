@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../../src/base/package-folder.ts';
+import { makeAnchors } from './markdown.ts';
 
 const read = (path: string) => readFileSync(join(packageFolder(), path), 'utf8');
 const unbroken = (text: string) => text.replaceAll(/\s+/g, ' ');
@@ -20,7 +21,7 @@ test('the product prints the words that the page of common failures quotes', () 
   expect(quotes.filter((words) => !source.includes(words ?? ''))).toEqual([]);
 });
 
-test("README's results are the figures of the benchmarks", () => {
+test("README's times are those of the checker's benchmark", () => {
   const find = (page: string, pattern: RegExp) =>
     pattern.exec(read(`results/benchmarks/${page}.md`))?.slice(1) ?? [`no ${pattern} in ${page}`];
   const seconds = (time = '') =>
@@ -31,29 +32,53 @@ test("README's results are the figures of the benchmarks", () => {
     );
   const [million, theirMillion] = wholeCommand('1,000,000');
   const [ours, theirs] = wholeCommand('100,000');
-  const ownModels = [
-    ...read('results/benchmarks/checker.md').matchAll(
-      /^\| own model, 1 %[^|]+\|[^|]+\| (\d[^|]+) \|/gm,
-    ),
-  ].map(([, time]) => Number(seconds(time)));
   const readme = unbroken(read('README.md'));
-  const inNights = (issue: string) =>
-    `#${issue} in ${find('track-record', new RegExp(`#${issue}\\].+?\\| (\\d+ of \\d+ nights?) `))}`;
   for (const figure of [
-    ...['14370', '14685', '13766'].map(inNights),
-    `ZOOKEEPER-4925 in ${find('track-record', /ZOOKEEPER-4925\].+?\| (\d+ of \d+ nights?) /)}`,
-    `${find('mutants', /^(\d+ of \d+) bugs were found/m)} bugs`,
-    `${find('container-mutants', /^(\d+ of \d+) mistakes were found/m)} mistakes`,
-    `no false alarm in ${find('false-alarms', /\*\*0 of (\d+) runs/)} runs`,
-    `${find('program-mutants', /^(\d+ of \d+) mistakes from public/m)} bugs`,
-    `${find('program-mutants', /^(\d+ of \d+) mistakes of our own/m)} of our own`,
     `a million operations in ${million} s`,
     `Porcupine takes ${theirMillion} s`,
     `splitbrain takes ${ours} s and Porcupine ${theirs} s`,
-    `in ${Math.min(...ownModels)} to ${Math.max(...ownModels)} s`,
   ]) {
     expect(readme).toContain(figure);
   }
+});
+
+test("README's real bugs are in the track record, and only a plain example counts as default", () => {
+  const page = read('results/benchmarks/track-record.md');
+  const sections = page.split(/^## /m);
+  const names = sections.map((section) => section.slice(0, section.indexOf('\n')));
+  const rows =
+    /^\| store \|.*\n.*\n((?:\|.*\n)+)/m.exec(read('README.md'))?.[1]?.trim().split('\n') ?? [];
+  expect(rows.length).toBeGreaterThan(3);
+  for (const row of rows) {
+    const [, release, anchor = '', answer] =
+      /([\d.]+)\]\(.+?#(.+?)\).*\| (\w+) \|$/.exec(row) ?? [];
+    const at = makeAnchors(names).indexOf(anchor);
+    const findCells = (start: string) =>
+      page
+        .split('\n')
+        .find((line) => line.startsWith(start))
+        ?.split(' | ') ?? [];
+    const [, tested, nights = ''] = findCells(`| [${names[at]}](`);
+    const [, , runs = ''] = findCells(`| ${names[at]} |`);
+    const isPlain = /^Default nights of `examples\/[^/`]+`/m.test(sections[at] ?? '');
+    const wasFound = (cell: string) => /^[1-9]\d* of /.test(cell);
+    expect(tested?.replace(/^v/, ''), row).toBe(release);
+    expect(wasFound(nights) || wasFound(runs), row).toBe(true);
+    expect(answer, row).toBe(isPlain && wasFound(nights) ? 'yes' : 'no');
+  }
+});
+
+test.each(['test-your-store', 'test-a-node', 'check-a-history'])(
+  'the guide %s takes five minutes to read',
+  (name) => {
+    expect(read(`docs/${name}.md`).split(/\s+/).length).toBeLessThan(950);
+  },
+);
+
+test('the guide for a store has a client of at most 20 lines, power cuts and ambushes', () => {
+  const guide = read('docs/test-your-store.md');
+  expect(/```js\n(.*?)\n```/s.exec(guide)?.[1]?.split('\n').length).toBeLessThanOrEqual(20);
+  expect(/```yaml\n(.*?)```/s.exec(guide)?.[1]).toMatch(/^faults: \[.*power-cut, ambush/m);
 });
 
 test('every guide links to the glossary', () => {

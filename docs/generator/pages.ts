@@ -7,7 +7,36 @@ import { renderScenarioFiles } from './scenario-files.ts';
 import type { Source } from './source.ts';
 import { renderStoreFile } from './store-file.ts';
 
-/** All pages of docs/reference/, by their file names. */
+/** The pages of docs/reference/ that are not generated. */
+export const WRITTEN_PAGES = [
+  {
+    file: 'containers.md',
+    title: 'Stores in containers',
+    topic: 'settings, mounts, secrets, power cuts, clock skew, or what a run can reach',
+  },
+  {
+    file: 'clients.md',
+    title: 'Clients',
+    topic: 'a function of a client, or the protocol for other languages',
+  },
+  {
+    file: 'programs.md',
+    title: 'Programs as nodes',
+    topic: "a program's messages, its data folder, or the limits of WebAssembly",
+  },
+  {
+    file: 'faults.md',
+    title: 'Faults in detail',
+    topic: 'how faults are timed, and when one counts',
+  },
+  {
+    file: 'nights.md',
+    title: 'Nights and bugs',
+    topic: 'which failures are the same bug, and when it is fixed',
+  },
+];
+
+/** The generated pages of docs/reference/, by their file names. */
 export async function renderReference(source: Source): Promise<Record<string, string>> {
   const commands = await listCommands();
   const api = new Api(source, listStoredTypes(source));
@@ -19,6 +48,7 @@ export async function renderReference(source: Source): Promise<Record<string, st
       ['a key of a store or a claim', '[`splitbrain.yaml`](splitbrain-yaml.md)'],
       ['a key of a scenario', '[Scenario files](scenario-files.md)'],
       ['a file of a run or a night, or a field of `--json`', '[Files and JSON output](files.md)'],
+      ...WRITTEN_PAGES.map(({ file, title, topic }) => [topic, `[${title}](${file})`]),
       ['a function, a class or a type', api.listEntryPoints().join(', ')],
       ['a type that is not exported', '[Other types](types.md)'],
     ],

@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { packageFolder } from '../../src/base/package-folder.ts';
 import { DESCRIBED_VARIABLES, findOwnVariables, findReadVariables } from './environment.ts';
 import { matchDescriptions } from './markdown.ts';
-import { renderReference } from './pages.ts';
+import { renderReference, WRITTEN_PAGES } from './pages.ts';
 import { Source } from './source.ts';
 
 const FOLDER = join(packageFolder(), 'docs/reference');
@@ -25,7 +25,8 @@ test('docs/reference is what the code says; vitest -u updates it', async () => {
 });
 
 test('docs/reference has no page that is no longer generated', () => {
-  expect(readdirSync(FOLDER).filter((name) => !(name in pages))).toEqual([]);
+  const others = readdirSync(FOLDER).filter((name) => !(name in pages));
+  expect(others.sort()).toEqual(WRITTEN_PAGES.map(({ file }) => file).sort());
 });
 
 test('every environment variable that the product reads or sets is described', () => {

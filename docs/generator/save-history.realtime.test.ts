@@ -49,7 +49,7 @@ func main() {
 test.skipIf(skipsGo("the guide's lines of Go"))(
   "the guide's lines of Go save Porcupine's operations so that nothing is guessed",
   async () => {
-    const guide = readFileSync(join(packageFolder(), 'docs/check-a-history.md'), 'utf8');
+    const guide = readFileSync(join(packageFolder(), 'docs/check-existing-files.md'), 'utf8');
     writeFileSync(join(folder, 'main.go'), `${PROGRAM}\n${/```go\n(.*?)```/s.exec(guide)?.[1]}`);
     for (const name of ['go.mod', 'go.sum'])
       copyFileSync(join(packageFolder(), 'bench/porcupine', name), join(folder, name));

@@ -24,7 +24,7 @@ const FILE = {
     'With `true`, steps with `at` [wait for the store](../../src/nemesis/README.md#faults-follow-the-cluster) before they stop or isolate nodes. If a step has `until`, they also begin early whenever the store serves again.',
   steps: 'A list of [steps](#steps). One pass through them is a *round*.',
   majorities:
-    'After the last round, the store [must serve](../choose-faults.md#bare-majorities) without each of these minorities: `{ by: crash, without: [[n1], [n2]] }`. `by` is `crash`, `partition` or `pause`. With `leaders: true`, the leader changes places with the first node of each minority that lacks it.',
+    'After the last round, the store [must serve](faults.md#bare-majorities) without each of these minorities: `{ by: crash, without: [[n1], [n2]] }`. `by` is `crash`, `partition` or `pause`. With `leaders: true`, the leader changes places with the first node of each minority that lacks it.',
   expect:
     'A [condition](#conditions), or a list of them. A round counts only if each was true at some moment.',
 };
@@ -89,7 +89,7 @@ const FAULT_FIELDS = {
   latency: 'The delay of each message or disk operation.',
   drop: 'The percentage of messages that are lost.',
   duplicate: 'The percentage of messages that arrive twice.',
-  how: 'The [kind of damage](../choose-faults.md#damaged-files), by default `flip`. For `ambush` in containers: `crash` (the default) or `power-cut`.',
+  how: 'The [kind of damage](faults.md#damaged-files), by default `flip`. For `ambush` in containers: `crash` (the default) or `power-cut`.',
   point:
     'The [crash point](../crash-points.md) to wait for. Only in containers. Default: any, the rare ones first',
   hold: 'What waits at a crash point: all calls of the `disk`, or only those of this `point`. Default: `disk`',

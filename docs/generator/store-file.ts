@@ -6,7 +6,7 @@ const SHARED = {
   electionTimeout:
     'How long the nodes wait before they replace a lost leader, from `50ms` to `60s`. It does not configure your store: set it to the value that your store uses. Faults last several times as long. Default: `1s`',
   settings:
-    'The [modes of the store](../test-your-store.md#settings), each with a list of values: `reads: [linearizable, serializable]`. The first value is the default, and `--set` chooses another.',
+    'The [modes of the store](containers.md#settings), each with a list of values: `reads: [linearizable, serializable]`. The first value is the default, and `--set` chooses another.',
   consistency:
     'The [consistency](../check-transactions.md#consistencies) that it promises, such as `serializable`. Clients then run transactions, except with `sequential` and `causal`.',
   claims: 'A list of [claims](#claims). Default: one claim that the store is linearizable.',
@@ -24,7 +24,7 @@ const STORE = {
   client:
     'The path of the [client module](../test-your-store.md#2-write-the-client). Either `client` or `command` is required.',
   command:
-    'A command that starts a [client in another language](../test-your-store.md#clients-in-other-languages): `python3 client.py`.',
+    'A command that starts a [client in another language](clients.md#clients-in-other-languages): `python3 client.py`.',
   operations:
     'The path of a module with a generator and a model. Clients then do [your own operations](../own-operations.md), as the workload `own`.',
   workload:
@@ -40,9 +40,9 @@ const STORE = {
   outside:
     'All that a run may reach beyond itself: `[10.0.0.5:443, auth.example.com]`, or `[]` for nothing. `init` writes `[]`. On Kubernetes, it limits only the client. Default: everything but your own copy of the store',
   faults:
-    'The [kinds of fault that seeds may draw](../test-your-store.md#which-faults-seeds-draw): `[partition, crash, ambush]`. Default: all that the store supports, except `power-cut`, `skew` and those that need crash points; on Kubernetes, except `restart` and your own',
+    'The [kinds of fault that seeds may draw](containers.md#which-faults-seeds-draw): `[partition, crash, ambush]`. Default: all that the store supports, except `power-cut`, `skew` and those that need crash points; on Kubernetes, except `restart` and your own',
   quorum:
-    '`majority` if any majority of the nodes must serve without the others, so that seeds try [bare majorities](../choose-faults.md#bare-majorities) in containers. Default: `other`',
+    '`majority` if any majority of the nodes must serve without the others, so that seeds try [bare majorities](faults.md#bare-majorities) in containers. Default: `other`',
   snapshotAfter:
     'After how many writes a node that is away needs a snapshot. Seeds in containers keep a node away for that long. Default: 1100, 5500 or 11000',
   maxValueSize:
@@ -73,10 +73,10 @@ const PROGRAM = {
   latency:
     'The delay of each message between nodes, as in `run --latency`: `100ms`. Default: none, or up to 20 ms by the seed for a key-value store in the simulator',
   quorum:
-    '`majority` if any majority of the nodes must serve without the others, so that seeds try [bare majorities](../choose-faults.md#bare-majorities); `other` if not. Default: `majority` for a recognised Raft',
+    '`majority` if any majority of the nodes must serve without the others, so that seeds try [bare majorities](faults.md#bare-majorities); `other` if not. Default: `majority` for a recognised Raft',
   raft: '`off`, or the names that the program has for fields of Figure 2, such as `{ term: epoch }`. With `{ strict: true }`, every rule that the messages break is a violation. See [Check the rules of Raft](../check-raft-rules.md).',
   workload:
-    'What the nodes do if they are not a key-value store, such as [`broadcast`](../test-a-node.md#other-exercises).',
+    'What the nodes do if they are not a key-value store, such as [`broadcast`](../maelstrom-exercises.md).',
 };
 
 const CLAIM = {

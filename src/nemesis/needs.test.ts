@@ -39,16 +39,27 @@ const OFFERS: readonly (readonly [string, Pick<System, 'abilities' | 'evidence'>
 /** The rows below the header. */
 const ROWS = /(?<=\n\| system \|.*\n\|-.*\n)(\|.*\n)+/;
 
-function rowOf([name, offer]: (typeof OFFERS)[number]): string {
-  const faults = possibleFaults({ name, ...offer });
-  const lists = [offer.abilities, offer.evidence, faults].map((list) => [...list].join(', '));
-  return `| ${[name, ...lists].join(' | ')} |\n`;
-}
-
-test('ARCHITECTURE.md shows what each system offers, and which faults follow; vitest -u updates it', async () => {
-  const path = join(packageFolder(), 'ARCHITECTURE.md');
+async function expectTable(document: string, rows: readonly (readonly string[])[]): Promise<void> {
+  const path = join(packageFolder(), document);
   const text = readFileSync(path, 'utf8');
   expect(text).toMatch(ROWS);
-  const updated = text.replace(ROWS, () => OFFERS.map(rowOf).join(''));
+  const updated = text.replace(ROWS, () => rows.map((row) => `| ${row.join(' | ')} |\n`).join(''));
   await expect(updated).toMatchFileSnapshot(path);
+}
+
+test('the README of systems shows what each one offers; vitest -u updates it', async () => {
+  const rows = OFFERS.map(([name, { abilities, evidence }]) => [
+    name,
+    [...abilities].join(', '),
+    [...evidence].join(', '),
+  ]);
+  await expectTable('src/systems/README.md', rows);
+});
+
+test('the guide to faults shows those of each system; vitest -u updates it', async () => {
+  const rows = OFFERS.map(([name, offer]) => [
+    name,
+    [...possibleFaults({ name, ...offer })].join(', '),
+  ]);
+  await expectTable('docs/choose-faults.md', rows);
 });
