@@ -132,6 +132,14 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
     truncateSync(write('large.yaml', ''), 64 * MIB + 1);
     expect(await refusal('scenario', 'check', join(folder, 'large.yaml'))).toContain('64 MiB');
   },
+  'steps and other items of lists: 200,000; the `scenario.json` of a run may have more, and up to 256 MiB':
+    async () => {
+      expect(await checkScenario(`steps:\n${'- wait: 1ms\n'.repeat(200_001)}`)).toContain(
+        '200,000 steps',
+      );
+      truncateSync(write('large.json', ''), 256 * MIB + 1);
+      expect(await refusal('scenario', 'check', join(folder, 'large.json'))).toContain('the limit');
+    },
   'nesting: 100 levels': async () => {
     expect(await checkScenario(`steps: ${nest(101)}`)).toContain('100 levels');
     expect(await checkScenario(`steps: ${nest(90)}`)).not.toContain('100 levels');

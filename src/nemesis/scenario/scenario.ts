@@ -48,7 +48,7 @@ export interface Scenario {
   readonly run?: RunNeeds | undefined;
   /** The steps run again after this time, until the fault phase is over. Default: they run once. */
   readonly everyMs?: number | undefined;
-  /** Whether outages wait until the store has recovered, which delays all later times. */
+  /** Whether faults that stop or isolate nodes wait until the store has recovered, which delays all later times. */
   readonly followsCluster?: boolean | undefined;
   readonly steps: readonly Step[];
   readonly majorities?: Majorities | undefined;

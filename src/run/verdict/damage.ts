@@ -72,7 +72,7 @@ function describeVictim({ exit, hasServed, isOwnCopy }: VictimRecord, isRight: b
       : 'started with the damaged files, and served';
   const doubt =
     isRight && !isOwnCopy
-      ? '; nobody knows whether its own copy is right, because it may have forwarded the reads'
+      ? '; nobody knows whether its local data is right, because it may have forwarded the reads'
       : '';
   return `${how}${exit === null ? '' : `, after it had first stopped: ${exit}`}${doubt}`;
 }

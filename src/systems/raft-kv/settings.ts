@@ -134,7 +134,7 @@ const READS: Readonly<Record<ReadMode, string>> = {
   log: 'every read is an entry in the log',
   index: 'the leader answers after a majority has confirmed that it still leads',
   lease: 'the leader answers alone as long as no other node can have been elected',
-  stale: 'any node answers from its own copy; not linearizable',
+  stale: 'any node answers from its local data; not linearizable',
 };
 
 /** What the settings of the bundled store mean for the answers that clients get. */
@@ -160,7 +160,7 @@ export function explainSettings(
   return {
     meanings,
     expectedViolation: {
-      reason: 'Any node answers reads from its own copy, which may be out of date.',
+      reason: 'Any node answers reads from its local data, which may be out of date.',
       option: '--reads stale',
       instead: '--reads index',
     },
