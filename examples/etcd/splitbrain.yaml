@@ -7,7 +7,8 @@ outside: []
 quorum: majority
 # A known bug, which would end many runs: a member that was just removed panics if it is asked for its status.
 allowedExits: [failed to find local ID in cluster members]
-# The compose file lowers etcd's limits, so that runs reach them. Releases 3.5 keep 5,000 more entries anyway.
+# The compose file lowers etcd's limits, so that runs reach them. Releases 3.5 keep 5,000 more entries anyway;
+# for 3.6 alone, 1200 is enough, and leaves more time for other faults.
 snapshotAfter: 6100
 # Values span pages.
 maxValueSize: 8kB

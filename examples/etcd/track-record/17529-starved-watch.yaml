@@ -1,11 +1,14 @@
 # yaml-language-server: $schema=../../../scenarios/scenario.schema.json
 name: etcd 17529
 about: A watcher reads so slowly that its member's buffers fill up. A compaction then drops the events that wait.
-run: { duration: 90s, concurrency: 20, rate: 1000, settings: { version: v3.5.12 } }
+run: { duration: 70s, concurrency: 20, rate: 1000, settings: { version: v3.5.12 } }
 steps:
-  - clients: { writers: 100 }
-  - repeat: 35
+  - clients: { avoid: etcd2, writers: 100 }
+  - hold: { from: etcd2, to: clients }
+    for: 50s
+  - repeat: 5
     steps:
-      - wait: 2s
-        compact: leader
-        for: 1s
+      - wait: 9s
+        compact: etcd1
+        for: 2s
+  - wait: 8s
