@@ -110,7 +110,7 @@ describe('a recorder', () => {
 
   it('refuses an answer of cas that does not say whether it swapped', async () => {
     const recorder = new Recorder();
-    const client = recorder.wrap({ cas: async (_key: string, _from: Json, _to: Json) => 'OK' });
+    const client = recorder.wrap({ cas: async (_key: string, _from: Json, _to: Json) => 'queued' });
     await expect(client.cas('x', 1, 2)).rejects.toThrow('expected cas to return true if');
     expect(eventsOf(recorder).at(-1)).toMatchObject({ type: 'info', f: 'cas', value: [1, 2] });
   });

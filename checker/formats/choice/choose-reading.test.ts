@@ -54,7 +54,8 @@ test.each([
 test('a put-if-absent that answers yes or no is not accused', async () => {
   const rows = [true, false].map((output) => ({ f: 'put-if-absent', input: 5, output }));
   expect(await check(inTurn(rows))).toMatchObject({
-    problem: expect.stringContaining('valid if put-if-absent answers whether'),
+    verdict: 'valid',
+    notes: { fields: ['put-if-absent.answer=output'] },
   });
 });
 

@@ -3,12 +3,9 @@ name: etcd 17529
 about: A watcher reads so slowly that its member's buffers fill up. A compaction then drops the events that wait.
 run: { duration: 70s, concurrency: 20, rate: 1000, settings: { version: v3.5.12 } }
 steps:
-  - clients: { avoid: etcd2, writers: 100 }
-  - hold: { from: etcd2, to: clients }
-    for: 50s
-  - repeat: 5
+  - clients: { writers: 100 }
+  - repeat: 12
     steps:
-      - wait: 9s
+      - wait: 3s
         compact: etcd1
         for: 2s
-  - wait: 8s
