@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { checkHistoryFiles } from '../formats/index.ts';
 import { folder, useFolder } from '../formats/testing/history-files.ts';
-import { check, Recorder } from '../index.ts';
+import { check, Recorder, withInitialValue } from '../index.ts';
 
 useFolder();
 
-const SPELLINGS = [
+const SPELLINGS: [yes: unknown, no: unknown][] = [
   [true, false],
   [1, 0],
   ['1', '0'],
@@ -96,5 +96,5 @@ test('a put-if-absent may find a 1 that was written, or that the key had from th
   const found = { f: 'put-if-absent', input: 5, output: 1 };
   expect(check(inTurn({ input: 1 }, found), 'kv').verdict).toBe('valid');
   expect(check(inTurn({ input: 1 }, { f: 'delete' }, found), 'kv').verdict).toBe('violation');
-  expect(check(inTurn(found), 'kv', { initialValue: 1 }).verdict).toBe('valid');
+  expect(check(inTurn(found, found), withInitialValue('kv', 1)).verdict).toBe('valid');
 });

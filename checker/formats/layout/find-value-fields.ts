@@ -175,7 +175,7 @@ function isSum(
 function ratePair(input: Candidate, output: Candidate, sent: ReadonlySet<string> | null): number {
   const isOne = input.path === output.path;
   // A field that every operation has, such as the node, seems to be read back.
-  if (isOne && !input.isNamed && input.isShared) return 0;
+  if (isOne && !input.isNamed && (input.isShared || input.values.length === 0)) return 0;
   const hits = output.values.filter((value) => sent?.has(value)).length;
   // An object that is never read back is a struct around the value.
   if (hits === 0 && output.values.some((value) => value.startsWith('{'))) return 0;

@@ -60,6 +60,7 @@ test('an offered command keeps what was written and what the user said, or the m
     expect(verdict, output).toBe(isStale ? 'violation' : 'valid');
     expect(first.output).toContain('process=client');
     expect(first.output + output).not.toMatch(/optional=|null=|never written/);
+    if (extras.length === 0) expect(fields, first.output).toBeUndefined();
     endings.add(fields ? 'asked' : 'offered');
   });
   await fc.assert(property, { seed: 1, numRuns: 150 });
