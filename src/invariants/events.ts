@@ -52,6 +52,21 @@ export interface HeardReply {
   readonly sent?: Sent | undefined;
 }
 
+/** A snapshot that had reached a node, with its last entry as far as it names that. No rule reads it. */
+export interface HeardSnapshot extends MaybeLogEnd {
+  readonly from: NodeId;
+  readonly sent?: Sent | undefined;
+}
+
+/** A message that had reached a leader with a higher term than its own. No rule reads it. */
+export interface HeardTerm {
+  readonly from: NodeId;
+  /** What the program calls the message. */
+  readonly title: string;
+  readonly term: number;
+  readonly sent?: Sent | undefined;
+}
+
 export type PromiseName = 'acknowledged entries are on disk' | 'no vote during a lease';
 
 /** Missing if the source of the event does not show the node's log. */
@@ -97,6 +112,10 @@ type CommonEvent =
       readonly configuration?: VoterConfiguration;
       /** For a leader, the last replies to its requests for votes, of any term. */
       readonly heard?: readonly HeardReply[];
+      /** For a leader whose process has led before, the first higher term that reached it then. */
+      readonly deposedBy?: HeardTerm;
+      /** For a node that asks for votes, the last snapshot since it sent or acknowledged new entries. */
+      readonly snapshot?: HeardSnapshot;
       /** For a candidate, the last entry that it names, if it cannot have that entry. */
       readonly lacks?: LogEnd;
       /** The unclear message that lets it name any such entry. */

@@ -317,10 +317,14 @@ export class ObservedReplay {
     }
     if (!isBroken) return;
     const had = held.line.ev === 'log' ? 'had saved' : 'had acknowledged';
-    const when = held.line.incarnation === line.incarnation ? 'later' : 'after a restart';
     const now = shown.index > 0 ? `ends with ${nameEntry(shown)}` : 'is empty';
-    const entry = phrase`entry ${kept.index}${aside(` of term ${kept.term}`)}`;
-    const message = phrase`${findings.name(line.node)} ${had} ${entry}, but ${when} its log ${now}`;
+    // A headline has no room for both. If the log is long enough, only the terms contradict each other.
+    const [ofTerm, restart] =
+      shown.index < kept.index
+        ? [aside(` of term ${kept.term}`), ' after a restart']
+        : [` of term ${kept.term}`, aside(' after a restart')];
+    const when = held.line.incarnation === line.incarnation ? ' later' : restart;
+    const message = phrase`${findings.name(line.node)} ${had} entry ${kept.index}${ofTerm}, but${when} its log ${now}`;
     findings.add('acknowledged entries stay', message, held.line, line);
     this.#held = null;
     this.#mayHold = null;

@@ -79,8 +79,23 @@ export class GroupSource {
       return this.#others.answerKnown(sender, message);
     }
     if (answered !== null) return this.#reply(sender, receiver, message, answered);
-    if (replyKinds.includes(message.kind) && sender.inbox.isRefusal(message)) return () => {};
-    return this.#others.sent(sender, receiver, message, this.#noteSnapshot(sender, message));
+    if (replyKinds.includes(message.kind) && sender.inbox.isRefusal(message)) {
+      return () => receiver.hearTerm(message);
+    }
+    const snapshot = this.#noteSnapshot(sender, message);
+    const arrive = this.#others.sent(
+      sender,
+      receiver,
+      message,
+      snapshot?.holdsMore ? null : snapshot,
+    );
+    if (snapshot === null) return arrive;
+    const { from, sent } = message;
+    return () => {
+      arrive();
+      receiver.hearTerm(message);
+      receiver.snapshot = { from, sent, lastIndex: snapshot.index, lastTerm: snapshot.term };
+    };
   }
 
   /** A follower passes a client's request to its leader, in their term or as an entry without one. */
@@ -99,7 +114,10 @@ export class GroupSource {
     const isNew = known ? known.incarnation !== node.incarnation : !node.commits.has(term);
     if (isNew) this.#campaign(node, term, this.#readCandidateEnd(message));
     const request = makeRequest(node, message, 'vote', { term, index: 0 });
-    return () => voter.receive(request);
+    return () => {
+      voter.receive(request);
+      voter.hearTerm(message);
+    };
   }
 
   #campaign(node: SeenNode, term: number, end: LogEnd | null): void {
@@ -107,7 +125,7 @@ export class GroupSource {
     // It may win and append entries, but lose its leadership before it sends any.
     if (!this.#leaders.has(term)) node.possibleLog.allow(term);
     if (!node.stand(term, end)) return;
-    node.report(term, { ev: 'role', role: 'candidate', ...toFields(end), ...named });
+    node.report(term, { ev: 'role', role: 'candidate', ...showLog(node, end), ...named });
   }
 
   /**
@@ -118,7 +136,11 @@ export class GroupSource {
     const end = this.#readCandidateEnd(request);
     if (end === null || node.hasShownLog) return;
     node.hasShownLog = true;
-    node.report(Math.max(0, node.promisedTerm), { ev: 'role', role: 'follower', ...toFields(end) });
+    node.report(Math.max(0, node.promisedTerm), {
+      ev: 'role',
+      role: 'follower',
+      ...showLog(node, end),
+    });
   }
 
   #readCandidateEnd(request: ReadMessage): LogEnd | null {
@@ -143,6 +165,7 @@ export class GroupSource {
     const request = makeRequest(node, message, 'append', { term, index, prev });
     return () => {
       follower.receive(request);
+      follower.hearTerm(message);
       follower.mayReplace(term, prev.index);
       if (offer) follower.possibleLog.receive(offer);
     };
@@ -153,13 +176,20 @@ export class GroupSource {
       this.#leaders.set(term, { id: node.id, base });
       for (const loser of this.#nodes.values()) loser.possibleLog.forbid(term);
     }
+    const { deposedBy } = node;
     node.lead(term, this.#dialect.log?.emptyIndex ?? 0);
     if (term === this.#dialect.unelectedTerm) {
       for (const voter of this.#nodes.values()) {
         voter.report(term, { ev: 'unclear', index: 0, about: UNELECTED });
       }
     }
-    node.report(term, { ev: 'role', role: 'leader', ...toFields(base), heard: node.heard.votes });
+    node.report(term, {
+      ev: 'role',
+      role: 'leader',
+      ...toFields(base),
+      heard: node.heard.votes,
+      ...(deposedBy && { deposedBy }),
+    });
     node.report(term, { ev: 'vote', voteTerm: term, votedFor: node.id });
   }
 
@@ -210,7 +240,7 @@ export class GroupSource {
   /**
    * Reports a leader's snapshot, and checks its label.
    *
-   * @returns null unless the message is a snapshot and nothing else
+   * @returns null unless the message is a snapshot
    */
   #noteSnapshot(node: SeenNode, message: SentMessage): Snapshot | null {
     const term = getNumber(message, 'term');
@@ -222,7 +252,7 @@ export class GroupSource {
     const { to, sent } = message;
     node.report(term, { ev: 'snapshotSent', to, sent, ...(index > 0 && { index }) });
     this.#checkNamed(node, message, 'lastIncludedTerm', { index, term: lastTerm });
-    return snapshot.holdsMore ? null : snapshot;
+    return snapshot;
   }
 
   /** An entry that a leader names must be in its log. */
@@ -260,6 +290,7 @@ export class GroupSource {
       const term = Math.max(to.promisedTerm, to.heard.term);
       this.#probe('late-reply', getNumber(request, 'term') < term);
       this.#probe('repeated-reply', ++arrivals > 1);
+      to.hearTerm(reply);
       if (role === 'vote') to.heard.addVote(node.id, request, reply);
       else to.heard.addAppend(node.id, request, reply);
     };
@@ -345,6 +376,7 @@ export class GroupSource {
       this.#probe('replaced-entries', held.index > Math.max(0, kept?.index ?? ANY_INDEX));
     }
     node.held = { term, index };
+    node.snapshot = undefined;
   }
 
   #getNode(id: NodeId): SeenNode {
@@ -370,6 +402,10 @@ function readLaterTerm(reply: ReadMessage, requestTerm: number): number | undefi
 
 function readPrev(request: ReadMessage): LogEnd {
   return { index: getNumber(request, 'prevLogIndex'), term: getNumber(request, 'prevLogTerm') };
+}
+
+function showLog({ snapshot }: SeenNode, end: LogEnd | null) {
+  return { ...toFields(end), ...(snapshot && { snapshot }) };
 }
 
 function toFields(end: LogEnd | null): { lastIndex?: number; lastTerm?: number } {

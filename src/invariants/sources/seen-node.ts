@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import type { NodeId } from '../../base/network.ts';
-import type { Cause, LogEnd, RaftEvent, TraceRecord } from '../events.ts';
+import type { Cause, HeardSnapshot, HeardTerm, LogEnd, RaftEvent, TraceRecord } from '../events.ts';
 import type { Dialect } from './dialect.ts';
+import type { SentMessage } from './form.ts';
 import { HeardReplies } from './heard-replies.ts';
 import { Inbox, type Request } from './inbox.ts';
+import { getNumber } from './message-fields.ts';
 import { PossibleLog } from './possible-log.ts';
 
 const NO_TERM = Number.NEGATIVE_INFINITY;
@@ -37,6 +39,8 @@ export class SeenNode {
   heard: HeardReplies = new HeardReplies();
   /** The last entry that it has sent or acknowledged, with the term in which it did. */
   held: LogEnd = { term: 0, index: 0 };
+  /** The last snapshot that has reached it since then. */
+  snapshot: HeardSnapshot | undefined;
   /** The last entry that its process named in a campaign, while no leader can have replaced it. */
   claim: { readonly term: number; readonly end: LogEnd } | null = null;
   /** Whether its process has named its last entry, led or said yes. */
@@ -51,6 +55,8 @@ export class SeenNode {
   #receivedTerm = NO_TERM;
   /** The term in which it was last seen as a candidate or a leader; null for a follower. */
   #activeTerm: number | null = null;
+  /** The last term that its process has led, and the first higher one that has reached it since. */
+  #led: { readonly term: number; deposedBy?: HeardTerm } | null = null;
 
   constructor(id: NodeId, dialect: Dialect, emit: Emit) {
     this.id = id;
@@ -65,6 +71,10 @@ export class SeenNode {
 
   get promisedTerm(): number {
     return this.#promisedTerm;
+  }
+
+  get deposedBy(): HeardTerm | undefined {
+    return this.#led?.deposedBy;
   }
 
   /** False if a thread may have combined this old term with a later log or commit index. */
@@ -91,6 +101,7 @@ export class SeenNode {
     this.#incarnation = incarnation;
     this.#startTerm = this.#promisedTerm;
     this.#activeTerm = null;
+    this.#led = null;
     this.claim = null;
     this.hasShownLog = false;
     this.heard = new HeardReplies();
@@ -102,6 +113,14 @@ export class SeenNode {
   receive(request: Request): void {
     assert(request.message.to === this.id, 'a request reaches its receiver');
     this.inbox.add(request, this.#promisedTerm);
+  }
+
+  /** A message has arrived whose term a node must adopt, unlike that of a pre-vote. */
+  hearTerm(message: SentMessage): void {
+    if (this.#led === null) return;
+    const { from, title, sent } = message;
+    const term = getNumber(message, 'term');
+    if (term > this.#led.term) this.#led.deposedBy ??= { from, title, term, sent };
   }
 
   /** A request of a leader has arrived, which may replace the entries after this index. */
@@ -131,6 +150,7 @@ export class SeenNode {
   lead(term: number, emptyIndex: number): void {
     assert(!this.commits.has(term), 'a node begins to lead a term once');
     this.commits.set(term, emptyIndex);
+    this.#led = { term };
     this.heard.term = term;
     this.#activeTerm = Math.max(term, this.#activeTerm ?? NO_TERM);
     this.possibleLog.allow(term);

@@ -100,7 +100,7 @@ export class NodeState {
     const { index, term } = this.shownEnd;
     const log =
       this.#source === 'messages'
-        ? `acknowledged up to ${index} in term ${term}`
+        ? `last acknowledged up to ${index} in term ${term}`
         : `log: up to ${index} (term ${term})`;
     return [
       ...(index > 0 ? [log] : []),

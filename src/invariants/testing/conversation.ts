@@ -77,6 +77,8 @@ export interface Program {
   readonly names?: RaftNames;
   /** Of the run. The trial has three. */
   readonly nodeCount?: number;
+  /** Whether a message of the run arrives. With this, events also identify their messages. */
+  readonly arrives?: (body: Body) => boolean;
   /** Is called after the trial. */
   readonly beforeRun?: () => void;
   /** Messages while nothing happens in the first term. */
@@ -130,7 +132,16 @@ export function checkMessages(
   });
   const nodes = Array.from({ length: nodeCount }, (_, i) => i + 1);
   for (const node of nodes) source.started(node);
-  const script = new Script((from, to, body) => source.sent(from, to, spell(body, from, to))());
+  let lastId = 0;
+  const script = new Script((from, to, body) => {
+    const arrive = source.sent(
+      from,
+      to,
+      spell(body, from, to),
+      program.arrives && [++lastId, lines.length],
+    );
+    if (program.arrives?.(body) !== false) arrive();
+  });
   script.begin();
   play(script, (node, hasLostPower) => source.started(node, hasLostPower));
   const check = checkObserved(lines, {

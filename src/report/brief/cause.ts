@@ -13,7 +13,7 @@ export interface Citation {
   readonly step: number;
 }
 
-/** The cited events. Empty if the records refute one of them: a message that never arrived. */
+/** The cited events. Empty if the records refute one of them: a message that had not arrived by the wrong event. */
 export function findCitations(scene: Scene, advice: Advice | undefined): readonly Citation[] {
   const { focus, notes, bands, records } = scene.data;
   const steps = focus?.steps ?? [];
@@ -36,9 +36,12 @@ export function findCitations(scene: Scene, advice: Advice | undefined): readonl
       return { event, atNs, step };
     }),
   );
-  const isLost = ({ event: { kind, at } }: Citation) =>
-    kind === 'note' && records.messages[notes[at]?.message ?? -1]?.arrivalsNs?.length === 0;
-  return focus?.hasLoop || !citations.some(isLost) ? citations : [];
+  const wrong = steps.findLast((step) => step.isWrong && 'note' in step);
+  const wrongNs = wrong === undefined ? Infinity : scene.getStepTimes(wrong)[1];
+  const isRefuted = ({ event: { kind, at } }: Citation) =>
+    kind === 'note' &&
+    records.messages[notes[at]?.message ?? -1]?.arrivalsNs?.every((ns) => ns > wrongNs);
+  return focus?.hasLoop || !citations.some(isRefuted) ? citations : [];
 }
 
 /** A link that selects an event in the explorer of this run. */

@@ -48,9 +48,6 @@ function diagnoseEarlierRise(
     ({ cause }) => (cause?.leaderCommit ?? 0) >= index && (cause?.lastIndex ?? index) < index,
   );
   const next = last && records.list('role', node, electedNs).find(({ term }) => term > last.term);
-  const refusals = (commit.heard ?? []).filter(
-    ({ isYes, inTerm, sent }) => !isYes && inTerm === last?.term && (sent?.[1] ?? 0) > last.time,
-  );
   const isAlone =
     last !== undefined && accepted.length === 0 && records.isClear(last.time, electedNs);
   const guess = chooseGuess(
@@ -63,13 +60,23 @@ function diagnoseEarlierRise(
       'commit index rises between terms',
       isAlone && [
         ...records.tell(last),
-        ...tellHeard(refusals.slice(-1), commit, records),
+        ...tellHigherTerm(last, electedNs, records),
         ...records.tell(next),
       ],
       `The commit index of ${name} rose from ${last?.index} to ${index} between its terms ${last?.term} and ${commit.term} as leader, and it accepted no request in between. So it probably raises the index itself, when it steps down or is elected.`,
     ],
   );
   return { clues: [], guess };
+}
+
+/** The message that ended the term in which a leader made this commit. Its next election names it. */
+function tellHigherTerm({ node, term }: Line<'commit'>, untilNs: number, records: Records) {
+  const next = records
+    .list('role', node, untilNs)
+    .find((line) => line.role === 'leader' && line.term > term);
+  if (next?.deposedBy === undefined) return [];
+  const what = `${next.deposedBy.title} with the higher term ${next.deposedBy.term}`;
+  return records.tellMessage({ ...next.deposedBy, to: node }, what, next);
 }
 
 /** For `committed on a majority`: what a leader counted instead of copies. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { checkObserved } from '../../check-traces.ts';
 import type { RaftEvent, TraceLine } from '../../events.ts';
 import type { BrokenInvariant } from '../../finding.ts';
-import { checkMessages, type Script } from '../../testing/conversation.ts';
+import { checkMessages, type Program, type Script } from '../../testing/conversation.ts';
 import { diagnoseEarlyCommit } from './commits.ts';
 import { diagnoseElection } from './elections.ts';
 import { Records } from './records.ts';
@@ -112,7 +112,7 @@ const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
     },
   ],
   [
-    'keeps entries whose term conflicts',
+    '',
     (script) => {
       script.append(1, 3, 1, [2, 1], [1, 1]);
       script.askVote(2, 1, 2, [2, 1])();
@@ -311,4 +311,76 @@ test('a broken rule is told, even if clients saw a violation earlier', () => {
   const { advice, clues } = checkObserved(lines, { ...CONTEXT, violatedNs: 0 });
   expect(clues?.at(-1)).toMatchObject({ time: 1, isWrong: true });
   expect(advice?.rule).toContain('term');
+});
+
+const LOSSY: Program = { arrives: ({ data }) => data !== 'lost' };
+
+function sendSnapshot(script: Script, from: number, term: number, index: number, data = '') {
+  const end = { lastIncludedIndex: index, lastIncludedTerm: term };
+  script.call(from, 3, { type: 'InstallSnapshot', term, ...end, data }, {});
+}
+
+test('a cause cites only a snapshot that arrived after the entries were acknowledged', () => {
+  const check = (before: readonly string[], after: readonly string[]) =>
+    checkMessages((script) => {
+      for (const data of before) sendSnapshot(script, 1, 1, 2, data);
+      script.append(1, 3, 1, [2, 1], [1])();
+      for (const data of after) sendSnapshot(script, 1, 1, 2, data);
+      script.askVote(3, 2, 2, [2, 1]);
+    }, LOSSY);
+  const { advice, lines } = check([], ['arrives', 'lost']);
+  expect(advice).toMatchObject({
+    cause: 'drops entries after a snapshot',
+    citedNs: [lines.find(({ ev }) => ev === 'snapshotSent')?.time],
+  });
+  expect(check(['arrives'], ['lost']).advice?.look).toBe('');
+});
+
+test.each([
+  [false, 'c had acknowledged entry 3 of term 2, but later its log ends with entry 4 of term 1'],
+  [true, 'c had acknowledged entry 3 of term 2, but its log ends with entry 4 of term 1'],
+])(
+  'a long log of an old term shows both terms and its snapshot, but no cause (restart: %s)',
+  (restarts, claim) => {
+    const {
+      advice,
+      clues = [],
+      findings,
+    } = checkMessages((script, restart) => {
+      elect(script);
+      script.append(2, 3, 2, [2, 1], [2])();
+      sendSnapshot(script, 2, 2, 4);
+      if (restarts) restart(3);
+      script.askVote(3, 2, 3, [4, 1]);
+    }, LOSSY);
+    expect(findings[0]?.statement?.claim ?? findings[0]?.message).toBe(claim);
+    expect(clues.map(({ text }) => text)).toContain('sends c a snapshot up to entry 4 of term 2');
+    expect(advice?.look).toBe('');
+  },
+);
+
+test.each([
+  [false, 'sends a AppendEntriesReply with the higher term 3'],
+  [true, 'sends a RequestVote with the higher term 2'],
+])('the first higher term ends a leadership, whatever follows (campaign: %s)', (stands, text) => {
+  const { advice, clues = [] } = checkMessages((script) => {
+    script.append(1, 2, 1, [2, 1], [1], 2);
+    if (stands) script.askVote(2, 1, 2, [2, 1]);
+    const request = { term: 1, prevLogIndex: 3, prevLogTerm: 1, entries: [], leaderCommit: 2 };
+    for (const term of [1, 3, 4]) {
+      script.call(1, 3, { type: 'AppendEntries', ...request }, { success: false, term })();
+    }
+    script.askVote(1, 3, 5, [3, 1])();
+    script.append(1, 3, 5, [3, 1], [], 3);
+  }, LOSSY);
+  expect(advice?.cause).toBe('commit index rises between terms');
+  expect(clues.filter(({ to }) => to === 1)).toMatchObject([{ text }]);
+});
+
+test('a state does not pass off the answer to a late request as all that a node has acknowledged', () => {
+  const { story = [] } = checkMessages((script) => {
+    script.append(1, 3, 1, [0, 0], [1])();
+    script.askVote(3, 2, 2, [1, 1]);
+  });
+  expect(story.at(-1)?.states?.[3]).toContain('last acknowledged up to 1 in term 1');
 });

@@ -1,4 +1,4 @@
-import { findLogEnd, type Line, type TraceLine } from '../../events.ts';
+import { findLogEnd, type HeardSnapshot, type Line, type TraceLine } from '../../events.ts';
 import type { BrokenInvariant } from '../../finding.ts';
 import { guessLoss } from './losses.ts';
 import { chooseGuess, type Diagnosis, type Records } from './records.ts';
@@ -17,16 +17,17 @@ export function diagnoseLostEntries(
   const firstLost =
     acknowledged.find(({ term, index }) => term === held.term && index > end.index) ?? held;
   const late = listLateRequests(records, held, shown).findLast(({ index }) => index === end.index);
-  const snapshot = records
-    .list('snapshotSent', null, shown.time)
-    .findLast(({ to, index }) => to === held.node && index === end.index);
-  const hasOldTail = 'index' in held && end.index >= held.index && end.term < held.term;
+  const snapshot = shown.ev === 'role' ? shown.snapshot : undefined;
+  const arrived = tellSnapshot(snapshot, shown, records);
+  const clues = [
+    ...records.tell(firstLost, held, ...restarts),
+    ...arrived,
+    ...records.tellWrong(shown),
+  ];
+  // The log is long enough, but has other entries. No event shows where it got them.
+  if ('index' in held && end.index >= held.index) return { clues };
+  const endsAtSnapshot = snapshot?.lastIndex === end.index;
   const guess = chooseGuess(
-    [
-      'keeps conflicting entries',
-      hasOldTail && records.tellRequest(held),
-      `The log of ${name} is long enough, but still ends with an entry of the older term ${end.term}. So it probably keeps entries whose term conflicts with those of a request${restarts.length > 0 ? ', at least on its disk' : ''}. It must remove them, and all that follow.`,
-    ],
     [
       'cuts its log after a request',
       records.tellRequest(late),
@@ -34,14 +35,23 @@ export function diagnoseLostEntries(
     ],
     [
       'drops entries after a snapshot',
-      restarts.length === 0 && records.tell(snapshot),
-      `${name} was sent a snapshot up to entry ${end.index}, and its log then ends there. So it probably drops the entries after a snapshot. It must keep them if its log has the snapshot’s last entry.`,
+      endsAtSnapshot &&
+        (snapshot.lastTerm ?? end.term) === end.term &&
+        restarts.length === 0 &&
+        arrived,
+      `${name} got a snapshot up to entry ${end.index}, and its log then ends there. So it probably drops the entries after a snapshot. It must keep them if its log has the snapshot’s last entry.`,
     ],
   );
-  return {
-    clues: [...records.tell(firstLost, held, ...restarts), ...records.tellWrong(shown)],
-    guess: guess ?? guessLoss(records, 'acknowledged entries stay', firstLost, restarts),
-  };
+  // A snapshot explains such a loss as well as a restart does.
+  if (guess !== undefined || endsAtSnapshot) return { clues, guess };
+  return { clues, guess: guessLoss(records, 'acknowledged entries stay', firstLost, restarts) };
+}
+
+function tellSnapshot(snapshot: HeardSnapshot | undefined, shown: TraceLine, records: Records) {
+  if (snapshot === undefined) return [];
+  const { lastIndex, lastTerm } = snapshot;
+  const end = lastIndex ? ` up to entry ${lastIndex}${lastTerm ? ` of term ${lastTerm}` : ''}` : '';
+  return records.tellMessage({ ...snapshot, to: shown.node }, `a snapshot${end}`, shown);
 }
 
 /** The requests that a node accepted between two events, and that end before what it had at the first. */

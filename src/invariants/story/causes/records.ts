@@ -150,11 +150,9 @@ export class Records {
       const text = textOf(line, true, nodeNames);
       // The message that changes a role has no value that matters.
       const messages = line.cause && line.ev !== 'role' && [messageText(line.cause, nodeNames)];
-      const sent = line.ev === 'snapshotSent' &&
-        line.sent && { to: line.to, messageId: line.sent[0] };
       return text === null
         ? []
-        : [{ node: line.node, time: line.time, text, ...(messages && { messages }), ...sent }];
+        : [{ node: line.node, time: line.time, text, ...(messages && { messages }) }];
     });
   }
 

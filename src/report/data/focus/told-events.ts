@@ -34,13 +34,16 @@ export function listToldEvents(
   }
   const describeStates = ({ states = {} }: Partial<(typeof story)[number]> = {}) =>
     Object.entries(states).map(([node, lines]) => `${nodeName(+node, names)}: ${lines.join('; ')}`);
+  // A clue may say more about a message than the story does.
   const isSame = (a: ClueLine, b: ClueLine) =>
-    a.node === b.node && a.atNs === b.atNs && a.text === b.text;
+    a.node === b.node &&
+    a.atNs === b.atNs &&
+    (a.text === b.text || (a.to !== undefined && a.to === b.to));
   const wrongNs = clues.findLast(({ isWrong }) => isWrong)?.atNs ?? Infinity;
   const deciding = clues.map((clue) => ({
     ...clue,
     sent: findMessage(records, clue, wrongNs),
-    details: [...(clue.messages ?? []), ...describeStates(story.find((one) => isSame(one, clue)))],
+    details: [...(clue.messages ?? []), ...describeStates(story.find((one) => isSame(clue, one)))],
     isDeciding: true,
   }));
   const others = story
