@@ -15,7 +15,13 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, test as anyTest, beforeAll, describe, expect } from 'vitest';
 import { historyOf } from '../../checker/testing/histories/history-of.ts';
 import { repetitions } from '../../checker/testing/random-cases.ts';
-import { findBadLabels, launchBrowser, openPage, skipsBrowser } from '../report/testing/browser.ts';
+import {
+  findBadLabels,
+  findOverlaps,
+  launchBrowser,
+  openPage,
+  skipsBrowser,
+} from '../report/testing/browser.ts';
 import { frontPage } from './serve/front-page.ts';
 
 const test = anyTest.skipIf(skipsBrowser('all pages in a browser'));
@@ -235,6 +241,18 @@ describe.each(Object.keys(PAGES) as Kind[])('the page of: %s', (kind) => {
       { javaScriptEnabled: false },
     ));
 });
+
+test('no block of a long page is printed over another, in three sizes of window', () =>
+  show('outage', async (page) => {
+    for (const size of [
+      { width: 1280, height: 600 },
+      { width: 1000, height: 800 },
+      { width: 400, height: 700 },
+    ]) {
+      await page.setViewportSize(size);
+      expect(await findOverlaps(page), `at ${size.width} px`).toEqual([]);
+    }
+  }));
 
 test('the page of a default run has at most 3 MB, and says what was never tried', async () => {
   expect(statSync(files.get('pass') ?? '').size).toBeLessThan(3e6);

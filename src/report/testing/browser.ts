@@ -101,3 +101,26 @@ export function findBadLabels(page: Page): Promise<string[]> {
     }),
   );
 }
+
+/** The blocks of a page that are printed over each other. */
+export function findOverlaps(page: Page): Promise<string[]> {
+  return page.evaluate(() => {
+    const blocks = [
+      ...document.querySelectorAll(
+        '.brief, .cycle, .toolbar, .stage, .side > .panel, section, footer',
+      ),
+    ];
+    const name = (block: Element) => block.id || block.className || block.tagName;
+    const overlap = (a: DOMRect, b: DOMRect) =>
+      Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+    return blocks.flatMap((a, at) =>
+      blocks
+        .slice(at + 1)
+        .filter(
+          (b) => !a.contains(b) && overlap(a.getBoundingClientRect(), b.getBoundingClientRect()),
+        )
+        .map((b) => `${name(a)} overlaps ${name(b)}`),
+    );
+  });
+}
