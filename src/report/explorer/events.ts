@@ -2,6 +2,7 @@ import type { Step } from '../data/page-data.ts';
 import { duration, formatBody, PROCESS_PHRASES } from '../format.ts';
 import type { NodeMessage } from '../records/node-records.ts';
 import { type Arrival, countEarly, type Scene } from './scene.ts';
+import { compileSearch } from './search.ts';
 
 /** Events at the same time are listed in this order. */
 const KINDS = [
@@ -37,7 +38,7 @@ export interface EventFilter {
   readonly key: number | null;
   /** Null for all nodes and clients. */
   readonly node: number | null;
-  /** Words that must all appear, in any case. */
+  /** Words, and fields with their values, that must all appear, in any case. */
   readonly query: string;
 }
 
@@ -160,32 +161,32 @@ export class EventList {
 
   /** Undefined without a search. */
   #search(filter: EventFilter): readonly (readonly number[])[] | undefined {
-    const words = filter.query.toLowerCase().split(/\s+/).filter(Boolean);
-    if (words.length === 0) return undefined;
-    const name = JSON.stringify([words, filter.key, filter.node]);
+    const query = filter.query.trim();
+    if (query === '') return undefined;
+    const name = JSON.stringify([query, filter.key, filter.node]);
     if (this.#matches?.name === name) return this.#matches.places;
+    const isFound = compileSearch(
+      query,
+      KINDS.map((kind) => this.#listTexts(kind)),
+    );
     const places = KINDS.map((kind) => {
       const texts = this.#listTexts(kind);
       const isMatch = (place: number) =>
-        words.every((word) => texts[place]?.includes(word)) &&
-        this.#fits(this.#get(kind, place), filter);
+        isFound(texts[place] ?? '') && this.#fits(this.#get(kind, place), filter);
       return [...texts.keys()].filter(isMatch);
     });
     this.#matches = { name, places };
     return places;
   }
 
-  /** What a search reads. A message also has the ids that its line leaves out. */
+  /** What a search reads. A message also has its JSON, with the ids that its line leaves out. */
   #listTexts(kind: EventKind): readonly string[] {
     const texts =
       this.#texts.get(kind) ??
       Array.from({ length: this.#count(kind) }, (_, place) => {
         const id = this.#get(kind, place);
         const body = kind === 'message' ? this.#scene.getMessage(id.at).body : '';
-        const ids = [...body.matchAll(/"(msg_id|in_reply_to)":(\d+)/g)].map(
-          ([, name, id]) => `${name} ${id}`,
-        );
-        return [...this.#word(id), ...ids].join(' ').toLowerCase();
+        return [...this.#word(id), body].join(' ').toLowerCase();
       });
     this.#texts.set(kind, texts);
     return texts;

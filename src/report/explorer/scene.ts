@@ -325,8 +325,21 @@ export class Scene {
     const log = own[next - 1];
     if (log === undefined) return undefined;
     let changed = next;
-    while (own[changed]?.lastIndex === log.lastIndex) changed++;
-    return { ...log, keptIndex: Math.min(log.lastIndex, own[changed]?.lastIndex ?? Infinity) };
+    // A restart forgets the commit index, and does not show the log.
+    while (own[changed]?.lastIndex === log.lastIndex && own[changed]?.commitIndex === null)
+      changed++;
+    const later = own[changed];
+    const isCut =
+      later && later.lastIndex < log.lastIndex && this.#isSilent(node, atNs, later.atNs);
+    return { ...log, keptIndex: (isCut ? later : log).lastIndex };
+  }
+
+  /** Whether a node sent nothing between two moments. Any message may show entries without changing its log. */
+  #isSilent(node: number, fromNs: number, toNs: number): boolean {
+    const { messages, excerpts } = this.data.records;
+    const [firstNs = -Infinity, lastNs = Infinity] = excerpts.messages ?? [];
+    if (fromNs < firstNs || lastNs < toNs) return false;
+    return !messages.some(({ from, atNs }) => from === node && fromNs <= atNs && atNs < toNs);
   }
 
   /** The faults that were certainly in force on a node for all of this time. */

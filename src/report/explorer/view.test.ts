@@ -103,3 +103,35 @@ test('a scale keeps the order of times, and leaves room for short operations tha
   expect(scale.toPosition(5e6) / scale.toPosition(60.005e9)).toBeGreaterThan(0.1);
   expect(new TimeScale([0, 10, 25, 40]).knotsNs).toEqual([]);
 });
+
+test.each([
+  ['term 5', [0]],
+  ['"term":5', [0]],
+  ['"term": 5,"ok":true', [0]],
+  ['ok false ping', [1]],
+  ['term 9', []],
+  ['msg_id 5', [2]],
+  ['"type":"pong"', [2]],
+  ['leader "n(1"', [2]],
+  ['ping 51', [1]],
+])('a search for %s finds a field only with that value', (query, expected) => {
+  const messages = [
+    '{"type":"ping","term":5,"ok":true,"done":false}',
+    '{"type":"ping","term":51,"prevLogTerm":5,"ok":false}',
+    '{"type":"pong","term":4,"index":9,"leader":"n(1","msg_id":5}',
+  ].map((body) => ({ atNs, from: 1, to: 2, body, arrivalsNs: null }));
+  const { events } = new View(new Scene({ ...data, records: { ...data.records, messages } }));
+  const found = events.list({ atNs: -1, selected: null }, 1, { key: null, node: null, query }, 9);
+  expect(found.map(formatEventId)).toEqual(expected.map((at) => `message-${at}`));
+});
+
+test('entries are struck out only after the last message that may show them', () => {
+  const logs = [
+    { atNs: 10, node: 1, lastIndex: 9, commitIndex: 5 },
+    { atNs: 30, node: 1, lastIndex: 9, commitIndex: null },
+    { atNs: 40, node: 1, lastIndex: 7, commitIndex: null },
+  ];
+  const messages = [20, 40].map((atNs) => ({ atNs, from: 1, to: 2, body: '{}', arrivalsNs: [] }));
+  const scene = new Scene({ ...data, records: { ...data.records, logs, messages } });
+  expect([15, 20, 25, 35].map((ns) => scene.findLog(1, ns)?.keptIndex)).toEqual([9, 9, 7, 7]);
+});
