@@ -18,6 +18,8 @@ const LEVEL_FIELD = /(?:"(?:@?level|severity|lvl|s)":\s*|\b(?:level|lvl)=)"?(\w+
 const LEVEL_WORD =
   /\b(TRACE|DEBUG|INFO?|NOTICE|LOG|WARN(?:ING)?|WRN|ERR(?:OR?)?|SEVERE|CRIT(?:ICAL)?|FATAL?|FTL|PANIC)\b|(?:^|[[\t<])(debug|info|warn|error|crit|fatal|panic)\b|^([IWEF])\d{4,8} |^[\w.]*(Error|Exception)\b/;
 const ERROR_LEVEL = /^([ef]$|err|exception|severe|crit|fata|ftl|d?panic|[56]0$)/i;
+const MESSAGE_FIELD = compileField('@?message|msg');
+const ERROR_FIELD = compileField('error|err|reason');
 
 /** Whether a line has the level of an error, or a worse one. */
 export function isErrorLine(line: string): boolean {
@@ -41,15 +43,31 @@ export function findLastLine(log: readonly string[], code: number): string | und
 /** What a line says. A line of JSON or of `key=value` has much else, such as its time and a stack. */
 export function readMessage(line: string): string {
   const text = stripVTControlCharacters(line).trim();
-  const message = readField(text, '@?message|msg');
-  const parts = [message, readField(text, 'error|err|reason')].filter(Boolean);
+  const message = MESSAGE_FIELD.exec(text)?.[1];
+  const parts = [message, ERROR_FIELD.exec(text)?.[1]].filter(Boolean);
   const isStructured = message !== undefined || text.startsWith('{');
   return ((isStructured && parts.join(': ')) || text).slice(0, MAX_LENGTH);
 }
 
-function readField(line: string, names: string): string | undefined {
-  const field = new RegExp(`(?:"(?:${names})":\\s*|\\b(?:${names})=)"((?:[^"\\\\]|\\\\.)+)"`);
-  return field.exec(line)?.[1];
+/** Moves the message and the error of a line of JSON before its other fields, so that a cut spares them. */
+export function putMessageFirst(line: string): string {
+  if (!line.startsWith('{')) return line;
+  const parts: string[] = [];
+  let rest = line;
+  for (const field of [MESSAGE_FIELD, ERROR_FIELD]) {
+    const found = field.exec(rest);
+    if (found === null) continue;
+    parts.push(found[1] ?? '');
+    const [before, after] = [rest.slice(0, found.index), rest.slice(found.index + found[0].length)];
+    rest = after.startsWith(',')
+      ? before + after.slice(1).trimStart()
+      : before.replace(/, ?$/, '') + after;
+  }
+  return parts.length === 0 ? line : `${parts.join(': ')} ${rest}`;
+}
+
+function compileField(names: string): RegExp {
+  return new RegExp(`(?:"(?:${names})":\\s*|\\b(?:${names})=)"((?:[^"\\\\]|\\\\.)+)"`);
 }
 
 /**

@@ -40,7 +40,7 @@ export const NO_RECORDS: NodeRecords = {
 export interface RoleChange {
   readonly atNs: number;
   readonly node: NodeId;
-  /** Null after a start or an unclear message, until it shows one. */
+  /** Null after a start, an unclear message or the arrival of a higher term, until it shows one. */
   readonly role: 'follower' | 'candidate' | 'leader' | null;
   readonly term: number;
   /** Set if the node has just started again. */

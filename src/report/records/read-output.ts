@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import { putMessageFirst } from '../../base/exits/log-lines.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { LOG_BYTES, LOG_MARK } from '../../contract/node-files.ts';
 import { Excerpt, type Kept } from './excerpt.ts';
@@ -9,8 +10,8 @@ import { cutText, measureHalves, type NodesFolder, readHalves, toRunTime } from 
 const MAX_LINES = 20_000;
 const MAX_OUTPUT_LENGTH = 2_000_000;
 const MAX_LINE_LENGTH = 400;
-/** Colours are removed from this much of a line. */
-const MAX_RAW_LENGTH = 10 * MAX_LINE_LENGTH;
+/** This much of a line is searched for colours and for its message. */
+const MAX_RAW_LENGTH = 50 * MAX_LINE_LENGTH;
 /** The time before each line. Kubernetes may use the time zone of its machine. */
 const TIME = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?(Z|[+-]\d\d:\d\d)(?: |$)/;
 
@@ -40,7 +41,7 @@ export async function readOutput(folder: NodesFolder, focusNs: number): Promise<
       if (mayBeCut && atNs > 0) excerpt.beginAt(atNs);
       mayBeCut = false;
       if (!excerpt.wants(atNs)) return;
-      const raw = cutText(line.slice(prefix.length), MAX_RAW_LENGTH);
+      const raw = putMessageFirst(cutText(line.slice(prefix.length), MAX_RAW_LENGTH));
       const text = cutText(stripVTControlCharacters(raw).trimEnd(), MAX_LINE_LENGTH);
       excerpt.add({ atNs, node, text });
     });

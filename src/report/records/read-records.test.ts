@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { RunFile } from '../../run/records/results.ts';
 import { Excerpt } from './excerpt.ts';
-import { addStepDowns, findLogName, readNodeRecords } from './read-records.ts';
+import { findLogName, readNodeRecords } from './read-records.ts';
 import { shortenBody } from './shorten-body.ts';
+import { addStepDowns, addUnknownRoles } from './step-downs.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -188,5 +189,40 @@ test('a leader has stepped down once it sends a later term, unless that is of a 
   expect(addStepDowns([leads], sent)).toEqual([
     leads,
     { atNs: 5, node: 1, role: 'follower', term: 5 },
+  ]);
+});
+
+test('after a higher term arrives, a role lasts only as long as the node shows its old term', () => {
+  const leads = { atNs: 1, node: 1, role: 'leader', term: 3 } as const;
+  const follows = { atNs: 9, node: 1, role: 'follower', term: 4 } as const;
+  const get = (body: string, ...arrivalsNs: number[]) => ({
+    atNs: 2,
+    from: 2,
+    to: 1,
+    body,
+    arrivalsNs,
+  });
+  const harmless = [get('{"term":3}', 3), get('{"type":"PreVote","term":4}', 3), get('{"term":4}')];
+  const messages = [...harmless, get('{"term":4}', 5, 8)];
+  const unknown = { ...leads, role: null, atNs: 5 };
+  expect(addUnknownRoles([leads, follows], messages)).toEqual([leads, unknown, follows]);
+  const goesOn = { atNs: 7, from: 1, to: 2, body: '{"term":3}', arrivalsNs: [] };
+  expect(addUnknownRoles([leads], [...messages, goesOn])).toEqual([leads, { ...unknown, atNs: 7 }]);
+});
+
+test('a line of JSON begins with its message, also if a long field comes before that', async () => {
+  const lines = [
+    { level: 'warn', msg: 'cannot save', index: 7, error: 'disk full' },
+    { stack: 'x'.repeat(5000), message: 'lost the lease' },
+    { index: 7 },
+  ];
+  write(
+    'nodes/1.log',
+    lines.map((line) => `1970-01-01T00:00:01Z ${JSON.stringify(line)}`),
+  );
+  expect((await read()).output.map(({ text }) => text)).toEqual([
+    'cannot save: disk full {"level":"warn","index":7}',
+    expect.stringMatching(/^lost the lease {"stack":"x+…$/),
+    '{"index":7}',
   ]);
 });

@@ -1,12 +1,13 @@
 import { join } from 'node:path';
 import { type NodeId, nameLogFile, nodeName } from '../../base/network.ts';
 import type { RunFile } from '../../run/records/results.ts';
-import { NO_RECORDS, type NodeMessage, type NodeRecords, type RoleChange } from './node-records.ts';
+import { NO_RECORDS, type NodeRecords } from './node-records.ts';
 import { readTraffic } from './read-messages.ts';
 import { readOutput } from './read-output.ts';
 import { readProcesses } from './read-processes.ts';
 import { readProgress } from './read-progress.ts';
 import { measureFile, openNodesFolder } from './run-folder.ts';
+import { addStepDowns, addUnknownRoles } from './step-downs.ts';
 
 /** Later than the end of any run, and small enough for exact differences. */
 const FAR_NS = 1e15;
@@ -28,8 +29,11 @@ export async function readNodeRecords(
   const { roles, logs } = await readProgress(nodes, atNs);
   const { messages, messageIds, answers, sources } = await readTraffic(nodes, atNs);
   const output = await readOutput(nodes, atNs);
+  const shown = addStepDowns(roles, messages.items);
+  // A trace has every change of a role.
+  const hasTraces = run.config.system.evidence.includes('traces');
   return {
-    roles: addStepDowns(roles, messages.items),
+    roles: hasTraces ? shown : addUnknownRoles(shown, messages.items),
     logs: logs.items,
     messages: messages.items,
     messageIds,
@@ -43,35 +47,6 @@ export async function readNodeRecords(
       ...(output.span && { output: output.span }),
     },
   };
-}
-
-/**
- * A refusal promises nothing, so it is no event of Raft. But a node that sends one with a later term
- * follows in that term, and may show nothing else for a long time.
- */
-export function addStepDowns(
-  roles: readonly RoleChange[],
-  messages: readonly NodeMessage[],
-): readonly RoleChange[] {
-  const known = new Map<NodeId, RoleChange>();
-  const added: RoleChange[] = [];
-  let next = 0;
-  for (const { atNs, from: node, body } of messages) {
-    for (let change = roles[next]; change && change.atNs <= atNs; change = roles[++next]) {
-      known.set(change.node, change);
-    }
-    const own = known.get(node);
-    // The answer to a pre-vote may repeat a term that nobody has begun.
-    const isTelling =
-      own?.role === 'leader' ? !/pre.?vote/i.test(body) : /"success":false/i.test(body);
-    if (own === undefined || own.role === null || !isTelling) continue;
-    const term = Number(/^[^[]*?"term":(\d+)/i.exec(body)?.[1]);
-    if (!(term > own.term)) continue;
-    const change = { atNs, node, role: 'follower', term } as const;
-    added.push(change);
-    known.set(node, change);
-  }
-  return [...roles, ...added].sort((a, b) => a.atNs - b.atNs);
 }
 
 /**
