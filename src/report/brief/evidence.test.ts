@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
+import { NO_RECORDS } from '../records/node-records.ts';
 import { renderRun } from '../report.ts';
 import { violationRun } from '../testing/bad-runs.ts';
-import { dataOf } from '../testing/html.ts';
+import { dataOf, textsOf } from '../testing/html.ts';
 
 test('faults that last, and a talkative log, do not push a power cut out of the evidence', () => {
   const input = violationRun();
@@ -30,4 +31,32 @@ test('faults that last, and a talkative log, do not push a power cut out of the 
   expect(evidence).toContain('did power-cut');
   expect(evidence).toContain('did slow-disk');
   expect(evidence).toContain('warn 1');
+});
+
+test('the list has only what reached its node, also a deciding message that is not the last of its type', () => {
+  const input = violationRun();
+  const answeredNs = input.verdict.check?.counterexamples[0]?.atNs ?? 0;
+  const times = { startNs: 1e9, inForceNs: 1.1e9, healingNs: 20e9, endNs: 21e9 };
+  const faults = input.verdict.faults.slice(0, 1).map((one) => ({ ...one, nodes: [3], ...times }));
+  const clues = [{ node: 1, atNs: 12e9, text: 'leads term 3' }];
+  const advice = { rule: '', look: 'It was replaced.', cause: 'replaced', citedNs: [12e9] };
+  const messages = [30, 20, 10].map((ago) => {
+    const body = `{"type":"no","ago":${ago}}`;
+    return { atNs: 12.5e9, from: 1, to: 3, body, arrivalsNs: [answeredNs - ago] };
+  });
+  const roles = [
+    { atNs: 0, node: 3, role: 'leader', term: 2 },
+    { atNs: answeredNs - 20, node: 3, role: null, term: 2 },
+  ] as const;
+  const records = { ...NO_RECORDS, messages, roles };
+  const html = renderRun({
+    ...input,
+    records,
+    verdict: { ...input.verdict, faults, clues, advice },
+  });
+  const [evidence = ''] = /<ol class="evidence">.*?<\/ol>/s.exec(html) ?? [];
+  expect(html).toContain('It was replaced. See');
+  expect(textsOf(evidence, 'li')).toEqual(
+    ['in force since 1.100 s', 'ago 20', 'ago 10'].map((text) => expect.stringContaining(text)),
+  );
 });

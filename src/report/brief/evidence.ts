@@ -1,6 +1,6 @@
 /** Lists what reached the guilty node between its last right state and its first wrong one. */
-import type { Step } from '../data/page-data.ts';
-import { type EventId, EventList, formatEventId } from '../explorer/events.ts';
+import type { Band, Step } from '../data/page-data.ts';
+import { type EventId, EventList, findStepEvent, formatEventId } from '../explorer/events.ts';
 import { type Arrival, countEarly, type Scene } from '../explorer/scene.ts';
 import { circle, count, findMessageType } from '../format.ts';
 import { type Html, h } from '../html.ts';
@@ -53,20 +53,16 @@ export function listEvidence(
     listFaults(scene, window, false),
     scene.data.records.messages.length === 0 ? listOutput(scene, window) : [],
   ];
-  const cited = citations.flatMap(({ event, step }): Item[] => {
-    const note = event.kind === 'note' ? scene.data.notes[event.at] : undefined;
-    const arrival = arrivals.find(
-      ({ message, atNs }) => message === note?.message && atNs === note.arrivedNs,
-    );
-    if (arrival !== undefined) return [{ event: { kind: 'arrival', at: arrival.at }, count: 1 }];
-    return step === 0 ? [{ event, count: 1 }] : [];
-  });
   // The kinds take turns, so that none pushes the others out.
   const inTurns = kinds
     .flatMap((items) => items.map((item, turn) => ({ item, turn })))
     .sort((a, b) => a.turn - b.turn)
     .map(({ item }) => item);
-  const items = [...cited, ...listProcessEvents(scene, window), ...inTurns];
+  const items = [
+    ...listDeciding(scene, window, citations),
+    ...listProcessEvents(scene, window),
+    ...inTurns,
+  ];
   const all = new Map(items.map((item) => [formatEventId(item.event), item]));
   const shown = [...all.values()]
     .slice(0, MAX_LINES)
@@ -75,10 +71,13 @@ export function listEvidence(
   const renderLine = (line: (typeof shown)[number]) => {
     const step =
       line.kind === 'arrival' ? scene.findMessageStep(scene.arrivals[line.at]?.message) : 0;
+    const band =
+      line.kind === 'fault' && line.atNs < fromNs ? scene.data.bands[line.at] : undefined;
+    const when = band ? dateEarlierFault(scene, band, window) : scene.formatTime(line.atNs);
     const who = line.who === (node && scene.nameNode(node)) ? '' : `${line.who} `;
     const often = line.count > 1 ? `(last of ${count(line.count)}) ` : '';
     const text = `${step > 0 ? `${circle(step)} ` : ''}${often}${who}${line.text}`;
-    return h('li', { title: text }, [linkEvent(line, run, scene.formatTime(line.atNs)), ' ', text]);
+    return h('li', { title: text }, [linkEvent(line, run, when), ' ', text]);
   };
   const name = node === null ? 'the nodes' : scene.nameNode(node);
   const more = all.size - shown.length;
@@ -94,6 +93,43 @@ export function listEvidence(
   ];
   const since = fromNs === -Infinity ? 'before' : `from ${scene.formatTime(fromNs)} to`;
   return [[`What reached ${name} ${since} ${scene.formatTime(toNs)}`, content]];
+}
+
+/** What a cause cites, the messages that are steps, and the one that ended the node's last time as leader. */
+function listDeciding(
+  scene: Scene,
+  window: Window,
+  citations: readonly Citation[],
+): readonly Item[] {
+  const { focus, notes, bands } = scene.data;
+  const named = [
+    ...citations.map(({ event }) => event),
+    ...(focus?.steps ?? []).map((step) => findStepEvent(scene, step)),
+  ];
+  const isNamed = (one: Arrival & { readonly at: number }) =>
+    named.some(({ kind, at }) =>
+      kind === 'note'
+        ? notes[at]?.message === one.message && notes[at].arrivedNs === one.atNs
+        : kind === 'arrival' && at === one.at,
+    );
+  const roles = window.node === null ? [] : scene.listRoles(window.node);
+  const led = roles.findLast(({ role, toNs }) => role === 'leader' && toNs <= window.toNs);
+  const arrivals = listArrivals(scene, window)
+    .filter((one) => isNamed(one) || one.atNs === led?.toNs)
+    .map(({ at }): EventId => ({ kind: 'arrival', at }));
+  const faults = named.filter(
+    ({ kind, at }) => kind === 'fault' && isFaultInside(window, bands[at] as Band),
+  );
+  return [...faults, ...arrivals].map((event) => ({ event, count: 1 }));
+}
+
+/** The time of a fault that began before the window. */
+function dateEarlierFault(scene: Scene, { startNs, inForceNs }: Band, window: Window): string {
+  if (inForceNs === null || inForceNs[1] < window.fromNs || inForceNs[0] > window.toNs) {
+    return `perhaps in force since ${scene.formatTime(startNs)}`;
+  }
+  const [since, until] = inForceNs.map((ns) => scene.formatTime(ns));
+  return `in force since ${since}${inForceNs[1] < window.toNs ? `, until ${until}` : ''}`;
 }
 
 function findWindow(scene: Scene): Window | null {
@@ -125,6 +161,11 @@ function isInside(
   event: { readonly node: number; readonly atNs: number },
 ): boolean {
   return (node === null || event.node === node) && fromNs <= event.atNs && event.atNs <= toNs;
+}
+
+function isFaultInside({ node, fromNs, toNs }: Window, { nodes, startNs, endNs }: Band): boolean {
+  const isHit = node === null || nodes.length === 0 || nodes.includes(node);
+  return isHit && startNs <= toNs && endNs >= fromNs;
 }
 
 /** The last event of each kind, the latest first. */
@@ -160,19 +201,12 @@ function listProcessEvents({ data }: Scene, window: Window): readonly Item[] {
 }
 
 /** The faults that stopped the node, or the others. Those that were still in force come first. */
-function listFaults(
-  { data }: Scene,
-  { node, fromNs, toNs }: Window,
-  areStops: boolean,
-): readonly Item[] {
+function listFaults({ data }: Scene, window: Window, areStops: boolean): readonly Item[] {
   const inside = data.bands
     .map((band, at) => ({ ...band, at }))
-    .filter(
-      ({ startNs, endNs, hadEffect }) => startNs <= toNs && endNs >= fromNs && hadEffect !== false,
-    )
-    .filter(({ nodes }) => node === null || nodes.length === 0 || nodes.includes(node))
+    .filter((band) => isFaultInside(window, band) && band.hadEffect !== false)
     .filter(({ leavesNodes }) => (leavesNodes === 'down') === areStops)
-    .sort((a, b) => Math.min(a.endNs, toNs) - Math.min(b.endNs, toNs));
+    .sort((a, b) => Math.min(a.endNs, window.toNs) - Math.min(b.endNs, window.toNs));
   return takeLasts(
     inside,
     ({ kind, point }) => `${kind} ${point}`,
