@@ -54,7 +54,7 @@ export const SOURCE_FILE = 'source.json';
 /** What the node does at that line, as the rest of a sentence that begins with its name. */
 export const CULPRIT_PHRASES: Readonly<Record<Culprit['kind'], string>> = {
   message: 'sends the message that breaks the rule',
-  answer: 'sends the wrong answer',
+  answer: 'sends the answer that shows the violation',
   exception: 'throws the exception',
 };
 

@@ -81,10 +81,12 @@ test('a wrong answer stops in the callback that queued it, and the page names th
   const line = { file: 'store.ts', line: 15, function: 'onRead' };
   expect(readSource(run.folder)).toMatchObject({ ...line, kind: 'answer', node: 'n0', text });
   expect(readFileSync(await writeReport(run.folder), 'utf8')).toMatch(
-    /n0 sends the wrong answer at <code[^>]*>store\.ts:15, in onRead</,
+    /n0 sends the answer that shows the violation at <code[^>]*>store\.ts:15, in onRead</,
   );
   const { printed, paused } = await debug(run, '[number, value]', 'resume');
-  expect(printed).toContain('n0 sends the wrong answer at store.ts:15, in onRead');
+  expect(printed).toContain(
+    'n0 sends the answer that shows the violation at store.ts:15, in onRead',
+  );
   expect(paused).toEqual({
     url: expect.stringContaining(pathToFileURL('/wrong/store.ts').pathname),
     line: 15,

@@ -1,9 +1,9 @@
 import { stripVTControlCharacters } from 'node:util';
-import { findLastLine } from '../../base/exits/log-lines.ts';
+import { findLastLine, putMessageFirst } from '../../base/exits/log-lines.ts';
 import { nodeName } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
-import { CULPRIT_PHRASES, describeFrame, type SourceLine } from '../../contract/source-line.ts';
+import type { SourceLine } from '../../contract/source-line.ts';
 import { showSettings } from '../../contract/upgrade.ts';
 import { isInvariant, UNCAUGHT, WRONG_ANSWER_KINDS } from '../../run/findings/finding.ts';
 import {
@@ -34,6 +34,7 @@ import { describeCircumstances } from './circumstances.ts';
 import { listEvidence } from './evidence.ts';
 import { type Headline, toHeadline } from './headline.ts';
 import { keepOwnFrames } from './own-frames.ts';
+import { renderSenders } from './senders.ts';
 import { wordCounterexample } from './wrong-answer.ts';
 
 /** What the brief of a run is made of. */
@@ -75,7 +76,11 @@ export function briefRun(evidence: RunEvidence, name?: string): Brief {
   const { headline, rest, lines } = wordVerdict(evidence);
   const excerpt =
     lines.length > 0 &&
-    h('pre', { class: 'log-excerpt', tabIndex: 0 }, stripVTControlCharacters(lines.join('\n')));
+    h(
+      'pre',
+      { class: 'log-excerpt', tabIndex: 0 },
+      stripVTControlCharacters(lines.map(putMessageFirst).join('\n')),
+    );
   const isViolation = verdict.verdict === 'violation';
   const columns = isViolation
     ? explainViolation(evidence, [rest, excerpt], name)
@@ -154,6 +159,9 @@ function explainViolation(
   const expected = expectedIn(run, verdict);
   const isTransaction = failure?.kind === 'answer' && check?.consistency !== undefined;
   const facts = isTransaction ? [] : describeCircumstances(scene);
+  const blame =
+    failure?.kind === 'answer' && !isTransaction ? check?.counterexamples[0] : undefined;
+  const named = blame?.namedOperations ?? blame?.conflictingOperations ?? [];
   const cause: readonly Html[] = expected
     ? [
         h('p', null, [
@@ -168,7 +176,7 @@ function explainViolation(
       paragraph(advice?.loop, advice?.waits, rest, ...facts, describeAnswers(verdict, original)),
       excerpt,
       // The stack of an exception has that line already.
-      source !== null && !(excerpt && source.kind === 'exception') && renderSourceLine(source),
+      !(excerpt && source?.kind === 'exception') && renderSenders(scene, source, named),
     ],
   ];
   const more = linkFindings(
@@ -198,19 +206,6 @@ function describeSettings({ config }: RunFile): string | undefined {
   return settings.length === 0 || settings.length > MAX_SETTINGS
     ? undefined
     : `The run had ${joinWords(settings, 'and')}.`;
-}
-
-/** Where in the user's source the failure shows. */
-function renderSourceLine(source: SourceLine): Html {
-  return h('p', null, [
-    `${source.node} ${CULPRIT_PHRASES[source.kind]} at `,
-    h(
-      'code',
-      { title: [source.text, ...source.frames.map(describeFrame)].join('\n') },
-      describeFrame(source),
-    ),
-    source.kind === 'exception' ? '.' : '. The mistake is often in code that ran earlier.',
-  ]);
 }
 
 /** What clients saw, if the headline is about the nodes; and the other way round. */

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { historyOf } from '../../../checker/testing/histories/history-of.ts';
+import { NO_RECORDS, type NodeRecords } from '../records/node-records.ts';
+import { renderRun } from '../report.ts';
+import { violationRun } from '../testing/bad-runs.ts';
+
+/** The text of a page on which n2 reads a value, and n3 then does not. */
+function readPage(records: NodeRecords): string {
+  const input = violationRun({ operations: 600 });
+  const events = historyOf('0 1 9 write 1 \n 1 2 3 read 1 \n 2 4 5 read null').map((one) => ({
+    ...one,
+    node: 1 + Number(one.process),
+  }));
+  const blame = {
+    violatingOperation: 3,
+    namedOperations: [3, 1],
+    conflictingOperations: [0, 1, 3],
+  };
+  const counterexamples = [
+    { key: 'x', explanation: '', partialLinearization: [], atNs: 5e6, ...blame },
+  ];
+  const check = input.verdict.check && { ...input.verdict.check, counterexamples };
+  const html = renderRun({ ...input, events, records, verdict: { ...input.verdict, check } });
+  return html
+    .slice(html.indexOf('class="brief"'), html.indexOf('class="explorer"'))
+    .replaceAll(/<.*?>/g, '');
+}
+
+test('of two answers that contradict each other, both nodes are named, with their lines if those are known', () => {
+  expect(readPage(NO_RECORDS)).toContain('n2 answered ②. n3 answered ③. The history does not show');
+  const sources = [7, 8].map((line) => ({ file: 'a.ts', line, function: null, text: '' }));
+  const answers = [3e6, 5e6].map((atNs, at) => ({
+    atNs,
+    receivedNs: atNs,
+    node: 2 + at,
+    source: at,
+  }));
+  expect(readPage({ ...NO_RECORDS, sources, answers })).toContain(
+    'n2 answered ② at a.ts:7. n3 answered ③ at a.ts:8.',
+  );
+});
