@@ -115,6 +115,12 @@ test('an outage names the exchange that repeats, and a run that serves does not'
   expect(advice?.loop).toBe(
     'n1 sent n2 the same AppendEntries, and n2 refused it 30 times, between 25.0 s and 54.0 s.',
   );
+  const numberFrom = (first: number) =>
+    log.map((text, at) => JSON.stringify({ ...JSON.parse(text), id: first + at }));
+  expect(serveUntil(15, [], numberFrom(1)).advice?.loop).toBe(advice?.loop);
+  expect(serveUntil(15, [], numberFrom(900)).advice?.loop).toContain(
+    'refused it at least 30 times, from 25.0 s or earlier to 54.0 s.',
+  );
   expect(clues?.map(({ node }) => node)).toEqual([1, 2]);
   expect(advice?.waits).toBe('n1 waits for n2 to accept its log after entry 9.');
   const cast = (...roles: readonly string[]) =>

@@ -68,7 +68,7 @@ export function explainOutage(
   return {
     advice: {
       rule: RULE,
-      loop: describeLoop(loop),
+      loop: describeLoop(loop, hasLostFirstMessages(records)),
       waits: `${request.from} waits for ${request.to} to ${describeRequest(loop)}${clients}.`,
       look: '',
     },
@@ -139,9 +139,12 @@ function hasWritten({ history }: RunRecords, reads: readonly string[], sinceNs: 
   );
 }
 
-function describeLoop({ kind, type, isVote, count, firstNs, request, reply }: Loop): string {
+function describeLoop(
+  { kind, type, isVote, count, firstNs, request, reply }: Loop,
+  isCut: boolean,
+): string {
   const { from, to, atNs } = request;
-  const times = `${count.toLocaleString('en')} times`;
+  const times = `${isCut ? 'at least ' : ''}${count.toLocaleString('en')} times`;
   const what = {
     snapshot: `${from} sent ${to} the same snapshot ${times}`,
     'refused request': `${from} sent ${to} ${isVote ? '' : 'the same '}${type}, and ${to} refused it ${times}`,
@@ -149,7 +152,15 @@ function describeLoop({ kind, type, isVote, count, firstNs, request, reply }: Lo
     entries: `${from} sent ${to} entries from the same index ${times}`,
   }[kind];
   const silence = reply === undefined ? ' The last one got no reply.' : '';
-  return `${what}, between ${formatSeconds(firstNs, 1)} and ${formatSeconds(atNs, 1)}.${silence}`;
+  const [first, last] = [firstNs, atNs].map((ns) => formatSeconds(ns, 1));
+  const when = isCut ? `from ${first} or earlier to ${last}` : `between ${first} and ${last}`;
+  return `${what}, ${when}.${silence}`;
+}
+
+/** A run with much traffic keeps only its last messages. Their ids count from 1. */
+function hasLostFirstMessages(records: RunRecords): boolean {
+  const [first] = readMessages(records, () => true);
+  return (first?.id ?? 1) > 1;
 }
 
 /** Shortens long values first, so that the numbers after them remain. */
