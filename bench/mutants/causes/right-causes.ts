@@ -19,7 +19,6 @@ const RIGHT: Readonly<Record<string, Partial<Record<Host, string>>>> = {
   'keeps matchIndex': { store: 'B14', program: 'Q5' },
   'sorts indexes as text': { store: 'B4', program: 'T9' },
   'counts what it has sent': { program: 'G8' },
-  'keeps conflicting entries': { store: 'B7 E4' },
   'cuts its log after a request': { store: 'B6', program: 'T7' },
   'drops entries after a snapshot': { store: 'D7', program: 'S2' },
   'does not check the previous entry': { store: 'B5 B5b B17b', program: 'G6' },
