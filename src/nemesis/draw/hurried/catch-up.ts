@@ -30,7 +30,7 @@ const FAILOVER_ELECTIONS = 6;
  * has to teach nodes that are further behind. Null if the kinds or the nodes do not allow that.
  *
  * @param options with the replicas as its nodes
- * @param writes for how many the node is away. With 0, only for a moment. Default: drawn
+ * @param writes for how many the node is cut off. With 0, it is away only for a moment. Default: drawn
  */
 export function drawCatchUp(
   random: Random,
@@ -42,7 +42,7 @@ export function drawCatchUp(
   return isPossible ? new CatchUp(random, options, sources).draw(writes) : null;
 }
 
-/** The kinds that keep a node away for as long as they last. A partition costs least time. */
+/** The kinds that keep a node away for as long as they last. Those that leave it up come first. A partition costs least time. */
 function listAbsences({ kinds }: DrawOptions): readonly FaultKind[] {
   return ['partition', 'partition', 'partition', 'pause', 'crash', 'power-cut'].filter((kind) =>
     kinds.includes(kind),
@@ -81,7 +81,7 @@ class CatchUp {
     if (this.#isQuiet) this.#script.steer('trickle');
     if (trial === 'teach') this.#teach();
     else {
-      this.#fallBehind(writes ?? this.#drawWrites());
+      this.#fallBehind(writes ?? this.#drawWrites(), Boolean(writes));
       this.#waitForMoment(this.#random.chance(AFTER_PERCENT));
       if (trial === 'vote') this.#script.begin(this.#drawAbsence(aimAt(this.#laggards)));
       else this.#stop(trial === 'stop' ? { node: this.#pupil } : this.#source);
@@ -112,9 +112,12 @@ class CatchUp {
     return this.#random.chance(percent) ? writes : 0;
   }
 
-  #fallBehind(writes: number): void {
+  /** @param staysUp if the kinds allow it. A snapshot then also meets the node's memory and its open connections */
+  #fallBehind(writes: number, staysUp: boolean): void {
     const { electionTimeoutMs } = this.#options;
-    const absence = this.#drawAbsence({ node: this.#pupil });
+    const [cut] = staysUp ? listAbsences(this.#options) : [];
+    const target = { node: this.#pupil };
+    const absence = cut ? this.#drawFault(cut, target) : this.#drawAbsence(target);
     if (writes === 0) {
       this.#script.play(absence, FAILOVER_ELECTIONS, 'reaction');
       return;

@@ -28,6 +28,8 @@ const REACTION_PERCENT = 85;
 const FIRSTS_SHARE = 0.75;
 /** A tenth more than the limits of stock configurations. That can take a minute, so few runs have one. */
 const LONG_ABSENCE = { percent: 20, writes: [5500, 5500, 11_000] };
+/** An absence past a limit that the user has named is sure to be worth its time. */
+const NAMED_ABSENCE_PERCENT = 67;
 /** No store gets through a hurried schedule more than so many times as quickly as it was planned. */
 export const MAX_HURRY = 5;
 
@@ -58,7 +60,7 @@ export function drawHurriedOutages(
 
 /**
  * Draws the absence with which a run opens. It comes before all other faults, because they would slow its
- * writes down. Null if there is no time, and in most runs unless the user has named the store's limit.
+ * writes down. Null if there is no time, or if the seed decides against it.
  *
  * @param neededMs the time that the other faults need
  */
@@ -69,7 +71,8 @@ export function drawLongAbsence(
   neededMs: number,
 ): FaultGroup | null {
   const limit = all.system?.snapshotWrites;
-  if (limit === undefined && !random.chance(LONG_ABSENCE.percent)) return null;
+  if (!random.chance(limit === undefined ? LONG_ABSENCE.percent : NAMED_ABSENCE_PERCENT))
+    return null;
   const writes = limit ?? random.pick(LONG_ABSENCE.writes);
   if (writes * SLOWEST_WRITE_MS + neededMs > FIRSTS_SHARE * all.faultPhaseMs) return null;
   const nodes = listReplicas(all.system ?? {}, all.nodes);

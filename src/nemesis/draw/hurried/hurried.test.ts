@@ -92,16 +92,18 @@ test("absences pass the limits of stock configurations, or the store's own", () 
   expect(listWrites({ system: { ...system, snapshotWrites: 70 } })).toEqual(new Set([70]));
 });
 
-test("a run opens with an absence past the store's limit, if it has the time", () => {
+test("most runs open by cutting a node off past the store's limit, if they have the time", () => {
   const drawOpening = (seed: number, snapshotWrites: number) => {
     const options = { ...OPTIONS, system: { ...system, snapshotWrites } };
     const steps = drawScenario(new Random(seed), options).steps.filter(({ atMs }) => atMs === 0);
-    return faultActions({ steps })[0]?.until;
+    return faultActions({ steps })[0] ?? [];
   };
-  for (let seed = 0; seed < 10; seed++) {
-    expect(drawOpening(seed, 6000)).toEqual({ writes: 6000 });
-    expect(drawOpening(seed, 100_000)).toBeUndefined();
-  }
+  const seeds = [...Array(20).keys()];
+  const openings = seeds.flatMap((seed) => drawOpening(seed, 6000));
+  expect(openings.length).toBeGreaterThan(10);
+  for (const one of openings)
+    expect(one).toMatchObject({ fault: { kind: 'partition' }, until: { writes: 6000 } });
+  expect(seeds.flatMap((seed) => drawOpening(seed, 100_000))).toEqual([]);
 });
 
 test('clients avoid a node that must miss many writes, unless their driver chooses the nodes', () => {
