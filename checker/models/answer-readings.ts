@@ -63,7 +63,7 @@ export function applyMeaning(
   operations: OperationTable,
 ): Meaning {
   const { f, input, output, outcome } = operation;
-  if (outcome !== 'ok' || output === undefined) return operation;
+  if (outcome !== 'ok' || output === undefined || meaning === f) return operation;
   if (meaning === ACKNOWLEDGEMENT) {
     // Go writes 0 where there is no answer.
     return output === 0 && input !== 0 ? { outcome, output: undefined } : operation;

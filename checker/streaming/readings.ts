@@ -1,6 +1,6 @@
 import { HistoryError } from '../history/history-error.ts';
 import type { Meaning, Operation } from '../history/operation.ts';
-import { AnswerSummary, parseFlag } from '../models/answer-meanings.ts';
+import { AnswerSummary, FLAG, parseFlag } from '../models/answer-meanings.ts';
 import {
   ACKNOWLEDGEMENT,
   applyMeaning,
@@ -45,14 +45,13 @@ export class Readings {
   readonly #choices = new Map<string, readonly Choice[]>();
   /** In the order in which they happened. */
   readonly #endings: Ending[] = [];
-  /** An operation whose answers may be flags. A violation is then in doubt. */
-  #flag: { readonly f: string; readonly error: HistoryError } | undefined;
 
   constructor(model: Model) {
     this.#model = model;
     this.#operations = getOperations(model);
     this.#summary = new AnswerSummary(this.#operations);
-    const writes = listOpenWrites(this.#operations);
+    const attempts = [...this.#operations.keys()].filter((f) => this.#isAttempt(f));
+    const writes = [...listOpenWrites(this.#operations), ...attempts];
     const all = combineMeanings(writes, (f) => this.#listPossible(f));
     if (all.length > 31) throw new Error('internal error: the readings do not fit into a bit set');
     for (const f of writes) {
@@ -138,7 +137,6 @@ export class Readings {
   findViolation(): PartitionStream | null {
     const { chosen } = this;
     if ((chosen & this.open) !== 0) return null;
-    if (this.#flag && this.#summary.isFlag(this.#flag.f)) throw this.#flag.error;
     const ending =
       this.#endings.findLast(({ readings }) => (readings & chosen) !== 0) ??
       this.#endings.findLast(({ cause }) => cause instanceof HistoryError) ??
@@ -148,15 +146,19 @@ export class Readings {
   }
 
   /**
-   * No reading of a stream takes answers as flags: that would make too many readings.
+   * A stream follows flags only for attempts. For all writes, that would make too many readings.
    *
-   * @throws HistoryError if they can mean nothing else
+   * @throws HistoryError if the answers of another operation are flags
    */
   #refuseFlag({ operation: { f, id }, line }: Invocation): void {
-    if (!this.#summary.isFlag(f)) return;
+    if (this.#isAttempt(f) || !this.#summary.isFlag(f)) return;
     const problem = `${f} answers yes or no in a way that only the whole history shows; check the history as a whole`;
-    this.#flag ??= { f, error: new HistoryError(line, id, problem) };
-    if (!this.#summary.listMeanings(f).includes(f)) throw this.#flag.error;
+    throw new HistoryError(line, id, problem);
+  }
+
+  /** Whether the operation only tries, as `put-if-absent` and `try-acquire` do. */
+  #isAttempt(f: string): boolean {
+    return this.#operations.get(f)?.refusal !== undefined;
   }
 
   /** Whether all open readings take a write as it was recorded, as they do for most. */
@@ -167,6 +169,7 @@ export class Readings {
   }
 
   #listPossible(f: string): string[] {
+    if (this.#isAttempt(f)) return [f, FLAG];
     const yesOrNo = this.#operations.get(f)?.answer === 'none' ? [] : [YES_OR_NO];
     return [ACKNOWLEDGEMENT, ...yesOrNo, ...this.#summary.listForms(f)];
   }
