@@ -12,7 +12,7 @@ export interface TrackedRun {
   readonly seed: number;
   readonly verdict: VerdictFile['verdict'];
   readonly sentence: string;
-  /** Whether the history itself has a violation. Others rest on what the nodes report. */
+  /** Whether the history or a watch has a violation. Others rest on what the nodes report. */
   readonly isSeenByClients: boolean;
   /** How often the scenario happened. */
   readonly rounds: number;
@@ -70,19 +70,20 @@ export async function runBug(
   if (isScript(bug))
     return { bug: bug.id, release, seed, rounds: 1, ...runScript(root, bug, release) };
   const options = ['--seed', `${seed}`, '--stop-on-violation', '--results', results];
-  const { verdict, sentence, rounds, stream, check } = await runCommand(root, [
+  const { verdict, sentence, rounds, stream, check, watches } = await runCommand(root, [
     // The shell would remove the quotes.
     ...argumentsOf(bug, release).map((word) => word.replaceAll("'", '')),
     ...options,
   ]);
-  const foundNs = stream?.violation?.foundNs ?? check?.counterexamples[0]?.atNs;
+  const foundNs =
+    stream?.violation?.foundNs ?? check?.counterexamples[0]?.atNs ?? watches?.wrong?.event.time;
   return {
     bug: bug.id,
     release,
     seed,
     verdict,
     sentence,
-    isSeenByClients: check?.verdict === 'violation',
+    isSeenByClients: check?.verdict === 'violation' || Boolean(watches?.wrong),
     rounds: rounds.happened,
     foundS:
       verdict === 'violation' && foundNs !== undefined ? Math.round(foundNs / NS_PER_S) : null,

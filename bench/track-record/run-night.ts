@@ -107,9 +107,10 @@ function listViolations(stored: StoredNight | undefined): NightViolation[] {
 }
 
 function listStruckPoints(run: string): string[] {
-  const { faults = [], check = null } = readVerdictFile(run) ?? {};
-  const failedNs = findFirstViolationNs(check) ?? Infinity;
-  const strikes = faults.flatMap(({ strikes = [] }) => strikes);
+  const file = readVerdictFile(run);
+  if (!file) return [];
+  const failedNs = findFirstViolationNs(file) ?? Infinity;
+  const strikes = file.faults.flatMap(({ strikes = [] }) => strikes);
   return [
     ...new Set(strikes.filter(({ startNs }) => startNs < failedNs).map(({ point }) => point)),
   ];

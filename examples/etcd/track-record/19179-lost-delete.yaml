@@ -4,7 +4,7 @@ about: A member crashes after a compaction at a delete. A watch from that revisi
 run: { duration: 70s, rate: 100, keys: 100, settings: { version: v3.5.16 } }
 every: 6s
 steps:
-  - clients: { writers: 100 }
+  - clients: { writers: 70 }
   - wait: 2s
     clients: { rate: 0 }
   - ambush: { target: etcd2, point: 'sync:member/snap/db' }

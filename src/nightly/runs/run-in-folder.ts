@@ -153,9 +153,10 @@ export function listFaultsBefore(file: VerdictFile, scenario?: Scenario): readon
 }
 
 /** Infinity if the run passed, or if only its end shows the failure. */
-function findFailedNs({ check, invariants, failure }: VerdictFile): number {
+function findFailedNs(file: VerdictFile): number {
+  const { invariants, failure } = file;
   const exitNs = failure?.kind === 'exit' || failure?.kind === 'log' ? failure.atNs : undefined;
-  const times = [findFirstViolationNs(check), invariants?.findings[0]?.atNs, exitNs];
+  const times = [findFirstViolationNs(file), invariants?.findings[0]?.atNs, exitNs];
   return Math.min(...times.map((atNs) => atNs ?? Infinity));
 }
 

@@ -6,6 +6,7 @@ import { visible } from '../../../checker/history/visible.ts';
 import type { Counterexample } from '../../../checker/index.ts';
 import type { Consistency } from '../../../checker/transactions/consistency.ts';
 import type { Anomaly } from '../../../checker/transactions/result.ts';
+import type { WatchResult } from '../../../checker/watches/check-watches.ts';
 import { describePromise } from './promise.ts';
 
 /** The counterexample of one key. Indices refer to events in the history. */
@@ -100,9 +101,16 @@ export function summarizeCheck(
   };
 }
 
-/** When clients first got a wrong answer. That need not be the violation that a run leads with. */
-export function findFirstViolationNs(check: CheckSummary | null | undefined): number | undefined {
+/** When clients first got a wrong answer or event. That need not be the violation that a run leads with. */
+export function findFirstViolationNs({
+  check,
+  watches,
+}: {
+  readonly check: CheckSummary | null;
+  readonly watches?: WatchResult;
+}): number | undefined {
   const times = check?.counterexamples.map(({ atNs }) => atNs) ?? [];
+  if (watches?.wrong) times.push(watches.wrong.event.time);
   return times.length === 0 ? undefined : times.reduce((a, b) => Math.min(a, b));
 }
 

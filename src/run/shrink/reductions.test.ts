@@ -66,3 +66,13 @@ test.each([
   };
   expect(findFailureMs(verdict as unknown as VerdictFile)).toBe(failedMs);
 });
+
+test('a wrong event is the failure, so later faults can go', () => {
+  const verdict = {
+    check: { counterexamples: [] },
+    watches: { wrong: { event: { time: 8e9 } } },
+    phases: [{ endNs: 5e9 }],
+    ending: { ofNs: 60e9 },
+  };
+  expect(findFailureMs(verdict as unknown as VerdictFile)).toBe(8000);
+});

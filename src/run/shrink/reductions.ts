@@ -70,8 +70,8 @@ export function stopsOnViolation({ system, config }: PlannedRun): boolean {
  * only the whole run shows the failure.
  */
 export function findFailureMs(verdict: VerdictFile): number | null {
-  const { invariants, check, faults, phases, ending } = verdict;
-  const answeredNs = findFirstViolationNs(check);
+  const { invariants, faults, phases, ending } = verdict;
+  const answeredNs = findFirstViolationNs(verdict);
   const brokenNs = invariants?.findings[0]?.atNs;
   // For an observed Raft the broken rule is the failure, even if it was seen later. But one that
   // broke before any fault counts only once a client has noticed it.

@@ -58,7 +58,7 @@ test('a run leads with the first equal violation whose values are plain', () => 
       describeWorkload('register'),
       {},
     );
-    expect(findFirstViolationNs(check)).toBeLessThan(1e9);
+    expect(findFirstViolationNs({ check })).toBeLessThan(1e9);
     return check?.counterexamples.map(({ key }) => key);
   };
   expect(listKeys('"😀"', { id: 1 }, 7, 8)).toEqual(['k2', 'k0', 'k1', 'k3']);
