@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findCompose } from './compose-tool.ts';
+import { compose, findCompose } from './compose-tool.ts';
 import { withFakeDocker } from './testing/fake-docker.ts';
 
 test.each(['2.39.1', 'v2.29.7-desktop.1', 'dev'])('a Compose of version %s is found', (version) =>
@@ -27,3 +27,14 @@ test.each([
     ).toBe(problem);
   }),
 );
+
+test('a failed build says why', () => {
+  const output =
+    "Building a\nCOPY failed: no server.hcl\nService 'a' failed to build : Build failed";
+  return withFakeDocker(`echo "${output}" >&2; exit 1`, async () => {
+    const tool = { file: 'docker', args: [], version: '1.29.2' };
+    await expect(compose(tool, 'p', 'f', ['build'])).rejects.toThrow(
+      /: COPY failed: no server.hcl$/,
+    );
+  });
+});

@@ -98,8 +98,9 @@ export async function compose(
   throw new HarnessError(`'${tool.file} ${args[0] ?? ''}' failed: ${mask(reason(result))}`);
 }
 
-/** The last line of docker-compose 1.29 does not say what went wrong, but its `ERROR:` lines do. */
+/** The last line of docker-compose 1.29 does not say what went wrong, but its `ERROR:` lines or the builder do. */
 function reason(result: CommandResult): string {
-  const errors = result.stderr.split('\n').filter((line) => line.startsWith('ERROR: '));
-  return errors.at(-1)?.replace('ERROR: ', '') ?? lastLine(result);
+  const stderr = result.stderr.replace(/\n.* failed to build : Build failed\s*$/, '');
+  const errors = stderr.split('\n').filter((line) => line.startsWith('ERROR: '));
+  return errors.at(-1)?.replace('ERROR: ', '') ?? lastLine({ ...result, stderr });
 }
