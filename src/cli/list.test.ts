@@ -19,8 +19,14 @@ const verdict = (verdict: string, text: string) =>
 
 it('list shows each run in a row', () => {
   const runs = [
-    listed({ verdict: verdict('valid', '12 operations are linearizable') }),
-    listed({ verdict: verdict('violation', 'x') }, { settings: { reads: 'stale' } }),
+    listed(
+      { verdict: verdict('valid', '12 operations are linearizable') },
+      { settings: { reads: 'stale' } },
+    ),
+    listed(
+      { verdict: verdict('violation', 'x') },
+      { system: { settingsNotes: { expectedViolation: { option: '--reads stale' } } } },
+    ),
     listed({ run: null, problem: 'run.json is damaged' }),
   ];
   expect(tableOf(runs, 60)).toMatchInlineSnapshot(`

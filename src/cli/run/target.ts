@@ -209,10 +209,12 @@ function refuseMisplaced(args: TargetArguments & StoreArguments, option: string)
   const names = ['cluster', ...(Object.keys(STORE_OPTIONS) as (keyof StoreArguments)[])] as const;
   const misplaced = names.find((name) => args[name] !== undefined);
   if (misplaced === undefined) return;
+  const mayBeSetting = option === '--system' && misplaced !== 'cluster';
+  const instead = mayBeSetting ? ', or choose a setting of your store with --set NAME=VALUE' : '';
   throw new UsageError(
     misplaced === 'nodes'
       ? "--nodes does not work with a store that a splitbrain.yaml describes. Set 'nodes' in that file, or add --cluster sim to test the bundled store."
-      : `--${misplaced} is an option of the bundled store and does not work with ${option}. Leave it out.`,
+      : `--${misplaced} is an option of the bundled store and does not work with ${option}. Leave it out${instead}.`,
   );
 }
 

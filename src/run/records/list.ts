@@ -71,9 +71,8 @@ export function describeResult({
     const result = omitVerdict(verdict);
     if (hasPlantedBug(run))
       return [verdict.verdict, `planted by splitbrain as a self-test: ${result}`];
-    // Stale reads are expected to cause violations.
-    const isBroken = config.settings.reads === 'stale';
-    return [verdict.verdict, isBroken ? `with --reads stale: ${result}` : result];
+    const option = config.system.settingsNotes?.expectedViolation?.option;
+    return [verdict.verdict, option ? `with ${option}: ${result}` : result];
   }
   const isAlive = harness === undefined ? false : isRunning(harness);
   if (isAlive === true) return ['running', `process ${harness?.pid}`];
