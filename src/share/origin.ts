@@ -48,6 +48,7 @@ export interface Origin {
   readonly scenario: { readonly name: string; readonly text: string };
   readonly release: Release;
   readonly rates: readonly Rate[];
+  readonly failsAtTrueSpeed: ShrunkFile['failsAtTrueSpeed'];
 }
 
 /** Whether a folder has all records of a run. A night may keep only the page. */
@@ -93,6 +94,7 @@ export function readOrigin(original: string, counted: CountedBug | null): Origin
       ? { name: 'scenario.yaml', text: formatScenario(played, run.config.system.nodeNames) }
       : readStoredScenario(original, folder),
     release: { images: readImages(folder, run), commit, version },
+    failsAtTrueSpeed: shrunk?.failsAtTrueSpeed,
     // A search picks the scenario that did best, so later runs are the better measure.
     rates:
       shrunk?.repeated && !isMeasured ? [{ of: 'attached', ...shrunk.repeated }, ...rates] : rates,
@@ -129,7 +131,7 @@ function readRates(
     const of =
       known.file === undefined
         ? 'usual'
-        : isDeepStrictEqual(known.file, attached)
+        : isSameScenario(known.file, attached)
           ? 'attached'
           : 'other';
     const key = `${of} ${version}`;
@@ -137,6 +139,12 @@ function readRates(
     rates.set(key, { of, version, runs: sum.runs + runs, failed: sum.failed + failed });
   }
   return [...rates.values()].sort((a, b) => a.of.localeCompare(b.of));
+}
+
+/** Each search writes its own rate into `about`. */
+function isSameScenario(a: unknown, b: unknown): boolean {
+  const dropWords = (file: unknown) => Object.assign({}, file, { name: '', about: '' });
+  return isDeepStrictEqual(dropWords(a), dropWords(b));
 }
 
 function readEvidence(original: string, counted: CountedBug | null) {

@@ -128,6 +128,7 @@ async function writeReports(
     scenario,
     release: clean(origin.release),
     rates: clean(origin.rates),
+    failsAtTrueSpeed: origin.failsAtTrueSpeed,
     isShrunk: folder !== original,
     isIncomplete,
   };

@@ -95,7 +95,9 @@ secrets:
     'one.txt': 'hush-file\n',
     'certs/ca.pem': 'public',
     'certs/node.pem': `-----BEGIN PRIVATE KEY-----\nhush${'A'.repeat(40)}\n`,
+    'server/binary': '',
     'big/data': '',
+    'big/more': '',
     'lib/client.js': "import 'driver/sub'; import './wire.js'; throw new Error('never loaded');",
     'lib/wire.js': "new URL('./kv.proto', import.meta.url);",
     'lib/kv.proto': '',
@@ -103,7 +105,8 @@ secrets:
     'package.json': { name: 'hush-project', type: 'module' },
     'node_modules/driver/package.json': { name: 'driver', version: '3.1.4' },
   });
-  truncateSync('project/big/data', 21e6);
+  truncateSync('project/server/binary', 21e6);
+  for (const name of ['data', 'more']) truncateSync(`project/big/${name}`, 11e6);
   symlinkSync(resolve('private.txt'), 'project/server/link');
   writeRun('runs/a', 'project/test');
   write('runs/a/nodes', {
@@ -133,7 +136,7 @@ secrets:
   });
   expect(JSON.parse(read('out/package.json')).dependencies.driver).toBe('3.1.4');
   expect(needed.map(({ name }) => name).join(' ')).toBe(
-    'ADMIN DB_PASSWORD LICENCE store/big store/certs/node.pem store/one.txt REQUIREPASS',
+    'ADMIN DB_PASSWORD LICENCE store/server/binary store/big store/certs/node.pem store/one.txt REQUIREPASS',
   );
   expect(read('out/issue.md')).toMatch(/^# kv 1\.2: .*No rate was measured/s);
   expect(advice.join()).toMatch(/shrink \S*runs\/a.*repeat \S*runs\/a/);
@@ -148,9 +151,13 @@ it('a shrunk run is reported by its simplest form, and Kubernetes without the na
     'splitbrain.yaml': 'name: kv\nkubernetes: { context: ours, namespace: ours, image: ours }',
   });
   writeRun('runs/b', 'pods', { cluster: 'kubernetes' });
-  writeRun('runs/b/shrunk/small', 'pods', { cluster: 'kubernetes', seed: 77 });
+  writeRun('runs/b/shrunk/small', 'pods', { cluster: 'kubernetes', seed: 77, speed: 5 });
   write('runs/b/shrunk', {
-    'shrunk.json': { run: 'shrunk/small', repeated: { failed: 2, runs: 3 } },
+    'shrunk.json': {
+      run: 'shrunk/small',
+      repeated: { failed: 2, runs: 3 },
+      failsAtTrueSpeed: true,
+    },
     'scenario.yaml': 'name: short\n',
   });
   for (const name of ['runs/b', 'runs/b/shrunk/small']) {
@@ -159,6 +166,7 @@ it('a shrunk run is reported by its simplest form, and Kubernetes without the na
       needed: [{ name: 'a Kubernetes cluster' }],
     });
     expect(read('out/issue.md')).toMatch(/seed 77.*2 of 3 runs with the attached scenario/s);
+    expect(read('out/issue.md')).toContain('It has also failed at true speed.');
   }
   expect(read('out/scenario.yaml')).toBe('name: short\n');
   expect(read('out/store/splitbrain.yaml')).not.toContain('ours');

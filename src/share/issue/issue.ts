@@ -19,6 +19,7 @@ import { systemPhrase } from '../../report/sections/frame.ts';
 import { headline } from '../../report/sections/headline.ts';
 import { SILENT_WATCH } from '../../run/findings/finding.ts';
 import { describePromise } from '../../run/findings/promise.ts';
+import { describeTrueSpeedTry } from '../../run/findings/speed-wording.ts';
 import { REPEAT_COMMAND } from '../contents.ts';
 import type { Rate, Release } from '../origin.ts';
 import { findIncident, type Incident } from './incident.ts';
@@ -49,6 +50,7 @@ export interface IssueFacts {
   readonly scenario: Scenario;
   readonly release: Release;
   readonly rates: readonly Rate[];
+  readonly failsAtTrueSpeed?: boolean | undefined;
   readonly isShrunk: boolean;
   /** Whether the folder lacks something that the receiver must supply. */
   readonly isIncomplete: boolean;
@@ -73,7 +75,7 @@ export function formatIssue(input: ReportInput, facts: IssueFacts): string {
         ? ''
         : 'The failure may need only some of these faults.',
     ),
-    ...section('How often', bullets(describeRates(incident, facts.rates))),
+    ...section('How often', bullets(describeRates(incident, facts))),
     ...section(
       'Repeat it',
       `You need Node.js 20.19 or later${PREREQUISITES[run.config.cluster]}. In the attached folder, run:`,
@@ -108,7 +110,7 @@ function formatTitle({ run, verdict, faults }: Incident, { release }: IssueFacts
     ...new Set(faults.flatMap(({ kind, strikes }) => strikes?.map(({ how }) => how) ?? kind)),
   ];
   const named = kinds.length > 3 ? 'several faults' : joinWords(kinds, 'and').replaceAll('-', ' ');
-  const when = kinds.length === 0 ? 'before any fault' : `after ${named}`;
+  const when = kinds.length === 0 ? 'without a fault' : `after ${named}`;
   return shorten(`${store}: ${verdict.failure?.name ?? 'violation'}, ${when}`, MAX_TITLE_LENGTH);
 }
 
@@ -211,7 +213,10 @@ function tabulateOperations({ run, operations, wrong }: Incident): readonly stri
   );
 }
 
-function describeRates({ run }: Incident, rates: readonly Rate[]): readonly string[] {
+function describeRates(
+  { run }: Incident,
+  { rates, failsAtTrueSpeed }: IssueFacts,
+): readonly string[] {
   const hasVersions = new Set(rates.flatMap(({ version }) => version ?? [])).size > 1;
   const measured = rates.map(
     ({ failed, runs, of, version }) =>
@@ -225,5 +230,6 @@ function describeRates({ run }: Incident, rates: readonly Rate[]): readonly stri
     ...(measured.length > 0
       ? measured
       : [`No rate was measured. ${code(`${REPEAT_COMMAND} --seeds 10`)} tries ten seeds.`]),
+    ...(run.config.speed ? [describeTrueSpeedTry(failsAtTrueSpeed)] : []),
   ];
 }

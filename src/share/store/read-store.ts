@@ -72,13 +72,17 @@ export function listSecrets(
   );
 }
 
-/** Takes the smallest first, and a folder whole or not at all. */
+/** Takes the smallest first, and a folder whole or not at all, apart from files that can never fit. */
 function chooseWithinLimit(inventory: Inventory): readonly string[] {
   const measure = (files: readonly string[]) =>
     files.reduce((sum, file) => sum + statSync(file).size, 0);
+  const canFit = (file: string) => measure([file]) <= MAX_STORE_MB * 1e6;
+  const tooLarge = [...inventory.folders.values()].flat().filter((file) => !canFit(file));
   const groups = [
-    ...[...inventory.files.keys()].map((path) => [path, [path]] as const),
-    ...inventory.folders,
+    ...[...new Set([...inventory.files.keys(), ...tooLarge])].map(
+      (path) => [path, [path]] as const,
+    ),
+    ...[...inventory.folders].map(([path, files]) => [path, files.filter(canFit)] as const),
   ];
   const chosen = new Set<string>();
   let freeBytes = MAX_STORE_MB * 1e6;
