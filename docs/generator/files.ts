@@ -80,7 +80,7 @@ const SHARED_FOLDER = {
   'run/':
     'The page, the logs and the other records of the run, or of the simplest run if it was shrunk. The data files of nodes are left out.',
   'store/':
-    '`splitbrain.yaml`, compose files, the client or program with its imports, mounted files and build contexts, as they are now. A file or folder that would bring the sum above 20 MB is left out. What an absolute path names elsewhere is in `store-2/` and so on.',
+    '`splitbrain.yaml`, compose files, the client or program with its imports, mounted files and build contexts, as they are now. A file or folder that would bring the sum above 20 MB is left out. A single file above that size does not count for its folder. What an absolute path names elsewhere is in `store-2/` and so on.',
   'package.json': 'The packages that the client imports, with their installed versions.',
   'splitbrain.tgz': 'The splitbrain that made the folder, as a package.',
 };
