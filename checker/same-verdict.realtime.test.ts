@@ -7,6 +7,7 @@ import { check } from './check.ts';
 import { checkFile } from './formats/files/check-file.ts';
 import type { Json, RecordedEvent } from './history/event.ts';
 import { HistoryError } from './history/history-error.ts';
+import { parseYesNo } from './models/answer-meanings.ts';
 import { namedModels } from './models/index.ts';
 import { Checker } from './streaming/checker.ts';
 import { Chance } from './testing/histories/chance.ts';
@@ -23,6 +24,9 @@ const HARMLESS_OPERATIONS = 5_000;
 const AWKWARD_VALUES: readonly Json[] = [0, 1, false, '', true];
 /** In these models, a number is no name that could be replaced by another. */
 const COMPUTING = ['counter', 'fenced-lock', 'knossos-cas-register'];
+/** Where 0 or 1 was stored, such an answer may be a value or a yes or no. A file then asks before it accuses. */
+const ASKS_ABOUT_BITS =
+  /violation if (delete answers whether|put-if-absent answers with the value)/;
 const OPTIONS = { nowMs: () => 0, minimizingMs: 0 };
 
 const ALL: readonly Declared[] = namedModels.flatMap(({ name, operations = new Map() }) =>
@@ -64,7 +68,10 @@ function* listCases(declared: Declared): Generator<Case> {
     if (!COMPUTING.includes(model)) {
       const start = chance.int(AWKWARD_VALUES.length);
       const names = [...AWKWARD_VALUES.slice(start), ...AWKWARD_VALUES.slice(0, start)];
-      yield { change: 'values', events: renameValues(named, operations, names), verdict };
+      const events = renameValues(named, operations, names);
+      // A wrong found value can be a right yes or no, and that has no other name.
+      if (isCorrect || ![named, events].some(hasOnlyYesAndNo))
+        yield { change: 'values', events, verdict };
     }
     const plain = named.map((event) => leaveMeaningOpen(event, declared, run % 2 === 0));
     const plainVerdict = judge(() => check(plain, model, OPTIONS));
@@ -83,6 +90,11 @@ function* listCases(declared: Declared): Generator<Case> {
       hidesForm,
     };
   }
+}
+
+function hasOnlyYesAndNo(events: readonly RecordedEvent[]): boolean {
+  const answers = events.filter(({ f, type }) => f === 'put-if-absent' && type === 'ok');
+  return answers.length > 0 && answers.every(({ value }) => parseYesNo(value) !== undefined);
 }
 
 /** Shows only in the last line that changes answer yes or no: `add(1)` → 1 alone is an echo. */
@@ -189,7 +201,7 @@ describe.each(ALL)(`$f of $model (${title})`, (declared) => {
         const result = await checkFile(file, { model, stream });
         const text = JSON.stringify(result);
         const isOffered =
-          one.change !== 'none' &&
+          (one.change !== 'none' || (one.verdict === 'violation' && ASKS_ABOUT_BITS.test(text))) &&
           result.verdict === 'refused' &&
           new RegExp(`\\b${one.verdict}\\b`).test(text);
         if (!isOffered)
