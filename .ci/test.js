@@ -96,10 +96,12 @@ if (env.SPLITBRAIN_TEST_SEED !== undefined) {
   process.stdout.write(`To try the same random cases again, run: ${command}\n`);
 }
 const builtBefore = builtAt();
-const background = run([...VITEST, ...BACKGROUND_TESTS], { isInBackground: true });
 const results = [];
+// These leave so little CPU time that the background would pass its time limits.
+if (IS_LONG) results.push(await run([...VITEST, ...REALTIME_TESTS]));
+const background = run([...VITEST, ...BACKGROUND_TESTS], { isInBackground: true });
 // Kubernetes leaves more CPU time than Docker, and that more than a browser. The background uses it.
-if (IS_LONG) results.push(await run([...VITEST, ...REALTIME_TESTS]), await runKubernetesTests());
+if (IS_LONG) results.push(await runKubernetesTests());
 results.push(await runDockerTests());
 if (MODE !== 'long') results.push(await run([...VITEST, '--project', 'browser']));
 results.push(await background);
