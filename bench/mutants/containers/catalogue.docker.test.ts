@@ -27,7 +27,7 @@ describe.skipIf(isSkipped)('the small store in containers', () => {
     expect((await run('lags')).sentence).toMatch(/^valid: no acknowledged write is lost/);
   });
 
-  it('is a violation if it exits without a word', async () => {
+  it('is a violation if it exits without a word', { tags: 'nightly' }, async () => {
     expect(await run('exits-quietly')).toMatchObject({
       verdict: 'violation',
       failure: { kind: 'exit' },

@@ -170,7 +170,9 @@ describe.skipIf(isSkipped)('a store that lists the kinds that seeds may draw', (
     expect((await command('run', ...flags, '--faults', 'power-cut')).exitCode).toBe(64);
   });
 
-  it('goes on without crash points if a node starts only without them', async () => {
+  it('goes on without crash points if a node starts only without them', {
+    tags: 'nightly',
+  }, async () => {
     // As sudo does it.
     const script =
       'grep -q NoNewPrivs:.1 /proc/self/status && exit 1; exec node /program/server.mjs';
