@@ -49,19 +49,28 @@ describe.skipIf(isSkipped)('a store that replaces its log by snapshots', () => {
 
   it("is valid if it is correct, also with failing disks and its client's faults", async () => {
     const until = 'for: 20s, until: reaction';
+    // A restart can take many seconds, and a fault has no effect on a node that is still down.
+    const healAfter = (time: string) => [
+      `{ wait: ${time}, heal: all }`,
+      'wait-until: a write succeeds',
+    ];
     const { verdict } = await run(
       [
-        `{ at: 0s, ambush: { target: db, point: 'rename:next' }, ${until} }`,
-        '{ at: 4s, ambush: { target: db, how: power-cut, hold: point }, for: 10s }',
-        '{ at: 16s, slow-disk: { target: db, latency: 200ms }, for: 3s }',
+        `{ ambush: { target: db, point: 'rename:next' }, ${until} }`,
+        '{ wait: 4s, ambush: { target: db, how: power-cut, hold: point } }',
+        ...healAfter('10s'),
+        'slow-disk: { target: db, latency: 200ms }',
         // A call is waiting for the listener at this moment.
-        '{ at: 17s, pause: db, for: 1s }',
-        '{ at: 20s, stalled-disk: db, for: 2s }',
-        '{ at: 23s, disk-error: db, for: 2s }',
-        '{ at: 28s, read-only: db, for: 1s }',
-        '{ at: 30s, broken: db, for: 1s }',
+        '{ wait: 1s, pause: db, for: 1s }',
+        ...healAfter('2s'),
+        'stalled-disk: db',
+        ...healAfter('2s'),
+        'read-only: db',
+        ...healAfter('1s'),
+        '{ broken: db, for: 1s }',
+        '{ wait: 1s, disk-error: db, for: 2s }',
       ],
-      ...['--duration', '45s'],
+      ...['--duration', '55s'],
     );
     const byKind = (kind: string) => verdict.faults.filter((fault) => fault.kind === kind);
     expect(verdict.check?.verdict).toBe('valid');
