@@ -24,9 +24,6 @@ const HARMLESS_OPERATIONS = 5_000;
 const AWKWARD_VALUES: readonly Json[] = [0, 1, false, '', true];
 /** In these models, a number is no name that could be replaced by another. */
 const COMPUTING = ['counter', 'fenced-lock', 'knossos-cas-register'];
-/** Where 0 or 1 was stored, such an answer may be a value or a yes or no. A file then asks before it accuses. */
-const ASKS_ABOUT_BITS =
-  /violation if (delete answers whether|put-if-absent answers with the value)/;
 const OPTIONS = { nowMs: () => 0, minimizingMs: 0 };
 
 const ALL: readonly Declared[] = namedModels.flatMap(({ name, operations = new Map() }) =>
@@ -95,6 +92,15 @@ function* listCases(declared: Declared): Generator<Case> {
 function hasOnlyYesAndNo(events: readonly RecordedEvent[]): boolean {
   const answers = events.filter(({ f, type }) => f === 'put-if-absent' && type === 'ok');
   return answers.length > 0 && answers.every(({ value }) => parseYesNo(value) !== undefined);
+}
+
+/** Where 0 or 1 was stored, such an answer may be a value or a yes or no. A file then asks before it accuses. */
+function hasAmbiguousBit(events: readonly RecordedEvent[]): boolean {
+  const bits = events.filter(({ value }) => [value].flat().some((one) => one === 0 || one === 1));
+  return (
+    bits.some(({ type }) => type === 'invoke') &&
+    bits.some(({ type, f }) => type === 'ok' && ['delete', 'put-if-absent'].includes(f))
+  );
 }
 
 /** Shows only in the last line that changes answer yes or no: `add(1)` → 1 alone is an echo. */
@@ -201,7 +207,7 @@ describe.each(ALL)(`$f of $model (${title})`, (declared) => {
         const result = await checkFile(file, { model, stream });
         const text = JSON.stringify(result);
         const isOffered =
-          (one.change !== 'none' || (one.verdict === 'violation' && ASKS_ABOUT_BITS.test(text))) &&
+          (one.change !== 'none' || (one.verdict === 'violation' && hasAmbiguousBit(one.events))) &&
           result.verdict === 'refused' &&
           new RegExp(`\\b${one.verdict}\\b`).test(text);
         if (!isOffered)
