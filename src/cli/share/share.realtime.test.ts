@@ -14,6 +14,7 @@ import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { packageFolder } from '../../base/package-folder.ts';
+import { makeClaimReproducer } from '../../nightly/bugs/reproducers.ts';
 import { bugLine, makeTrials, nightOf } from '../../nightly/testing/nights.ts';
 import { violationRun } from '../../report/testing/bad-runs.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
@@ -192,6 +193,37 @@ it('a bug has the commit and the rate of its night', async () => {
     exitCode: 64,
     stderr: expect.stringContaining('repeat stale-read'),
   });
+});
+
+it("a night's scenario counts as the attached one, also with another description", async () => {
+  write('kv', { 'splitbrain.yaml': 'name: kv' });
+  const file = {
+    name: 'short',
+    about: 'It failed once.',
+    run: { seed: 5 },
+    steps: [{ crash: 'leader' }],
+  };
+  const line = { ...bugLine(5, 'stale read'), run: 'one' };
+  const reproducer = {
+    ...makeClaimReproducer(line),
+    id: 'short',
+    source: 'simplest',
+    file,
+  } as const;
+  const { night } = nightOf(1, {
+    system: 'kv',
+    studies: [{ claim: line.claim, cluster: line.cluster, seed: 5, reproducers: [reproducer] }],
+    trials: [makeTrials(8, 7), { ...makeTrials(4), reproducer: 'short' }],
+  });
+  write('studied/night-1', { 'night.json': night, 'failures.jsonl': line });
+  writeRun('studied/night-1/one', 'kv');
+  writeRun('studied/night-1/one/shrunk/small', 'kv');
+  write('studied/night-1/one/shrunk', {
+    'shrunk.json': { run: 'shrunk/small' },
+    'scenario.json': { ...file, about: 'It failed twice.' },
+  });
+  await share('stale-read', '--results', 'studied');
+  expect(read('out/issue.md')).toContain('of 4 runs with the attached scenario');
 });
 
 it('the folder repeats the failure of a program elsewhere, with its own splitbrain', async () => {

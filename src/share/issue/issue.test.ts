@@ -135,3 +135,18 @@ it('the steps of a short scenario include what the clients did', () => {
     '6. Repeated this from step 3, in rounds of 9 s.',
   ]);
 });
+
+it('the steps name an operation that was left out, and a round begins after that', () => {
+  const events = RUN.events.map((event) =>
+    event.f === 'write' && event.type !== 'invoke'
+      ? ({ ...event, type: 'fail', error: 'not supported' } as const)
+      : event,
+  );
+  const steps = [{ waitUntil: 'a node leads' }] as const;
+  const scenario = { name: 'short', steps, expect: [], everyMs: 9000 };
+  expect(formatIssue({ ...RUN, events }, { ...FACTS, scenario }).match(/^[3-5]\. .*/gm)).toEqual([
+    '3. Left out write, which was not supported.',
+    '4. Waited until a node leads.',
+    '5. Repeated this from step 4, in rounds of 9 s.',
+  ]);
+});

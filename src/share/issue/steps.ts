@@ -1,6 +1,7 @@
 /** Tells what a run did, for a reader who does not know splitbrain. */
 
 import { workloads } from '../../../workloads/index.ts';
+import { NOT_SUPPORTED } from '../../../workloads/workload.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import { parseUpgrade } from '../../contract/upgrade.ts';
 import { FAULT_TYPES, getFaultType } from '../../nemesis/faults/list.ts';
@@ -39,9 +40,12 @@ export function describeSteps(incident: Incident, scenario: Scenario): readonly 
     !scenario.followsCluster &&
     !scenario.majorities &&
     scenario.steps.every((step) => listInner(step).length === 0);
+  const start = describeStart(incident);
   const steps = [
-    ...describeStart(incident),
-    ...(isShort ? describeScenario(incident, scenario) : describePlayed(incident)),
+    ...start,
+    ...(isShort
+      ? describeScenario(incident, scenario, start.length + 1)
+      : describePlayed(incident)),
     `found the failure ${moment(incident.atNs)} after the clients had started`,
   ];
   const terms = explainTerms(incident.faults.slice(-MAX_STEPS));
@@ -52,7 +56,7 @@ export function describeSteps(incident: Incident, scenario: Scenario): readonly 
   ];
 }
 
-function describeStart({ run: { config }, verdict }: Incident): readonly string[] {
+function describeStart({ run: { config }, verdict, events }: Incident): readonly string[] {
   const { nodes, system, concurrency, rate, keys, workload, cluster, speed, upgrade } = config;
   const names = nodes.map((node) => nodeName(node, system.nodeNames));
   const work = workloads.find(({ name }) => name === workload)?.describe ?? workload;
@@ -70,10 +74,21 @@ function describeStart({ run: { config }, verdict }: Incident): readonly string[
       : []),
     `started ${countNoun(concurrency, 'client')}, with up to ${countNoun(rate, 'operation')} per second in total, on ${countNoun(keys, 'key')} at a time. Their workload: ${work}`,
     ...describeUsage(verdict).map(([name, phrase]) => `used these ${name}: ${phrase}`),
+    ...listUnsupported(events).map((f) => `left out ${f}, which was not supported`),
   ];
 }
 
-function describeScenario(incident: Incident, scenario: Scenario): readonly string[] {
+function listUnsupported(events: Incident['events']): readonly string[] {
+  const refused = new Set(events.filter(({ error }) => error === NOT_SUPPORTED).map(({ f }) => f));
+  // A refused delete is recorded as a write.
+  return [...refused].filter((name) => !events.some(({ f, type }) => f === name && type === 'ok'));
+}
+
+function describeScenario(
+  incident: Incident,
+  scenario: Scenario,
+  firstStep: number,
+): readonly string[] {
   const { everyMs, steps } = scenario;
   const told = steps.flatMap((step) => {
     const action = describeAction(incident, scenario, step);
@@ -89,7 +104,7 @@ function describeScenario(incident: Incident, scenario: Scenario): readonly stri
     return parts.length === 0 ? [] : when + parts.join(', then ');
   });
   if (everyMs === undefined || told.length === 0) return told;
-  return [...told, `repeated this from step 3, in rounds of ${durationOfMs(everyMs)}`];
+  return [...told, `repeated this from step ${firstStep}, in rounds of ${durationOfMs(everyMs)}`];
 }
 
 /** Null for a fault that did not happen before the failure. */
