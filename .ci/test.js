@@ -12,10 +12,7 @@ import { endWhenSilent } from './end-when-silent.js';
 
 const MODE = process.argv[2];
 const IS_LONG = MODE !== 'short';
-const BACKGROUND_TESTS = [
-  ...(MODE === 'long' ? [] : ['--project', 'random']),
-  ...(IS_LONG ? ['--project', 'slow'] : []),
-];
+const BACKGROUND_TESTS = ['--project', IS_LONG ? 'slow' : 'random'];
 /** These often wait, so they get more workers than there are cores. */
 const REALTIME_TESTS = ['--project', 'realtime', '--max-workers', `${availableParallelism() + 2}`];
 const DOCKER_TESTS = ['--project', IS_LONG ? 'docker' : 'main-job', '--max-workers', '2'];
@@ -97,6 +94,8 @@ if (env.SPLITBRAIN_TEST_SEED !== undefined) {
 }
 const builtBefore = builtAt();
 const results = [];
+// With all its cases, a random test needs minutes of CPU time, which the background may not get.
+if (MODE === 'nightly') results.push(await run([...VITEST, '--project', 'random']));
 // These leave so little CPU time that the background would pass its time limits.
 if (IS_LONG) results.push(await run([...VITEST, ...REALTIME_TESTS]));
 const background = run([...VITEST, ...BACKGROUND_TESTS], { isInBackground: true });
