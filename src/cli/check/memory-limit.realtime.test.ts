@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, expect, it } from 'vitest';
 import { syntheticHistory, withFewValues } from '../../../checker/testing/histories/synthetic.ts';
+import { repetitions } from '../../../checker/testing/random-cases.ts';
 import {
   BIN,
   commandMeasured,
@@ -51,10 +52,12 @@ it('says how to raise the heap before it runs out', async () => {
   expect(stderr).toMatch(/more memory than Node's heap of \d+ MiB has; .*--max-old-space-size=/);
 });
 
-it.each([
-  ['unordered-queue', 'enqueue', 'dequeue'],
-  ['fifo-queue', 'enqueue', 'dequeue'],
-])('says the same if only the check of %s fills the heap', async (model, put, take) => {
+it.each(
+  repetitions([
+    ['unordered-queue', 'enqueue', 'dequeue'],
+    ['fifo-queue', 'enqueue', 'dequeue'],
+  ]),
+)('says the same if only the check of %s fills the heap', async (model, put, take) => {
   const file = join(path, `${model}.jsonl`);
   const line = (type: string, f: string, value: number | null) =>
     `${JSON.stringify({ process: 0, type, f, value })}\n`;

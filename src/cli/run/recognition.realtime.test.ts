@@ -1,6 +1,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
+import { repetitions } from '../../../checker/testing/random-cases.ts';
 import { packageFolder } from '../../base/package-folder.ts';
 import { command, workInTemporaryFolder } from '../testing/command.ts';
 
@@ -14,10 +15,12 @@ beforeAll(() => {
   writeFileSync('raft/server.ts', text.replace('Math.floor(indices.length / 2)', position));
 });
 
-test.each([
-  ['--quiet', /^violation: broken invariant 'committed on a majority'/],
-  ['--seeds=2', /^2 runs: 2 violation/m],
-])('%s says once that the program was taken for a Raft', async (option, verdict) => {
+test.each(
+  repetitions([
+    ['--quiet', /^violation: broken invariant 'committed on a majority'/],
+    ['--seeds=2', /^2 runs: 2 violation/m],
+  ]),
+)('%s says once that the program was taken for a Raft', async (option, verdict) => {
   const short = ['--seed', '1', '--faults', 'crash', '--duration', '10s', '--rate', '5'];
   const { stdout } = await command(
     'run',
