@@ -53,7 +53,7 @@ describe('run --node', () => {
     expect(nodesLeft('stale-reads')).toEqual([]);
   });
 
-  test('runs transactions, and stops at their first anomaly', { tags: 'nightly' }, async () => {
+  test('runs transactions, and stops at their first anomaly', async () => {
     const short = ['--duration', '10s', '--faults', 'none', '--stop-on-violation'];
     const good = run('good-txn', '', ...short, '--workload', 'txn-list-append');
     const bad = run('bad-txn', 'alone', ...short, '--consistency', 'serializable');
@@ -116,9 +116,7 @@ test('init and doctor prepare a folder for nights', async () => {
   expect(checked.exitCode).toBe(0);
 });
 
-test('shrink repeats runs with processes, and says how often the simplest one fails', {
-  tags: 'nightly',
-}, async () => {
+test('shrink repeats runs with processes, and says how often the simplest one fails', async () => {
   const { results, running } = run('shrunk-run', 'stale', '--faults', 'none', '--duration', '10s');
   expect((await running.ended).exitCode).toBe(1);
   const search = start(['shrink', '--results', results]);

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Json } from '../../../checker/history/event.ts';
-import { repetitions } from '../../../checker/testing/random-cases.ts';
 import { UsageError } from '../../base/errors.ts';
 import { ExitError } from '../../base/exits/exit-errors.ts';
 import type { System } from '../../contract/system.ts';
@@ -129,12 +128,10 @@ test('a store that cannot follow runs in true time, and the night says why', asy
   expect(page.leftOut).toMatchObject({ 'runs on a fast clock': 'at speed 5, n2 is static' });
 });
 
-test.each(
-  repetitions([
-    ['forgets', 'It has also failed at true speed.'],
-    [null, 'One run at true speed has passed.'],
-  ] as const),
-)(
+test.each([
+  ['forgets', 'It has also failed at true speed.'],
+  [null, 'One run at true speed has passed.'],
+] as const)(
   'a wrong answer is shrunk at its speed, and tried at true speed (flaw there: %s)',
   async (slow, text) => {
     const { page, index } = await playNight(makeStore('forgets', slow), Infinity);

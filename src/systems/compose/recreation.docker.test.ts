@@ -42,7 +42,7 @@ describe.skipIf(isSkipped)('nodes that get new containers', () => {
     },
   );
 
-  it('are refused if their data are outside of their volumes', { tags: 'nightly' }, async () => {
+  it('are refused if their data are outside of their volumes', async () => {
     const store = join(results, 'store');
     cpSync(STORE, store, { recursive: true });
     const file = join(store, 'program/disk.mjs');
