@@ -1,5 +1,6 @@
+import { once } from 'node:events';
 import { createServer, type Server } from 'node:net';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { OfferedRequests } from '../../../base/offered-requests.ts';
 import { RealClock } from '../../../base/real-clock.ts';
 import { ClientPort } from '../../../store/server/host/network/client-port.ts';
@@ -27,6 +28,8 @@ let other: Server | null;
 const ok = (value: number): ClientReply => ({ ok: true, node: 1, value, logIndex: 1, term: 1 });
 
 beforeEach(async () => {
+  // A request times out only when the test says so.
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   asked = [];
   other = null;
   offered = new OfferedRequests();
@@ -40,6 +43,7 @@ afterEach(() => {
   client.close();
   node.close();
   other?.close();
+  vi.useRealTimers();
 });
 
 function newNode(): ClientPort {
@@ -77,11 +81,16 @@ describe('DockerClient', () => {
   test('sends nothing if the node does not say hello', async () => {
     // The first request meets a silent server, as if the node were paused. During the second, the server
     // closes the connection, as if the node had died.
-    other = createServer((socket) => setTimeout(() => socket.destroy(), 150));
+    other = createServer();
     client = clientOf(await listen(other, { host: HOST, port: 0 }));
     const nothing = { ok: false, error: 'no_connection', definite: true };
-    expect(await client.request(1, GET, 50)).toEqual(nothing);
-    expect(await client.request(1, GET, 1000)).toEqual(nothing);
+    const first = client.request(1, GET, 50);
+    const [socket] = await once(other, 'connection');
+    await vi.advanceTimersByTimeAsync(50);
+    expect(await first).toEqual(nothing);
+    const second = client.request(1, GET, 1000);
+    socket.destroy();
+    expect(await second).toEqual(nothing);
     expect(offered.to(1)).toEqual({});
   });
 
@@ -92,6 +101,7 @@ describe('DockerClient', () => {
   });
 
   test('reports a timeout without an answer, and ignores an answer that comes later', async () => {
+    onAsked = () => vi.advanceTimersByTime(50);
     expect(await client.request(1, GET, 50)).toEqual({
       ok: false,
       error: 'timeout',

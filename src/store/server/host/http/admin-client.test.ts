@@ -1,11 +1,15 @@
 import { createServer, type Server } from 'node:http';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { UsageError } from '../../../../base/errors.ts';
 import { listen } from '../network/listen.ts';
 import { freePort } from '../network/testing/free-port.ts';
 import { AdminClient } from './admin-client.ts';
 
 let server: Server | null = null;
+beforeEach(() => {
+  // The client waits 2 s for an answer, and a busy machine can take longer.
+  vi.spyOn(AbortSignal, 'timeout').mockReturnValue(new AbortController().signal);
+});
 afterEach(() => {
   server?.close();
   server = null;

@@ -117,7 +117,7 @@ describe('Peers', () => {
     const one = peersOf(1, [[2, port]]);
     const timers = vi.spyOn(globalThis, 'setTimeout');
     await one.peers.open({ host: HOST, port: 0 }, 1);
-    await vi.waitFor(() => expect(sockets).toHaveLength(8), { timeout: 20_000, interval: 5 });
+    await vi.waitFor(() => expect(sockets).toHaveLength(8), { interval: 5 });
     const waits = timers.mock.calls.map(([, ms]) => ms ?? 0);
     timers.mockRestore();
     // A fifth of the election timeout, which is 200 ms. Checks the requested delays, because real

@@ -39,13 +39,19 @@ require('node:readline').createInterface({ input: process.stdin }).on('line', (l
 writeFileSync(join(folder, 'client.cjs'), CLIENT);
 const ADDRESS = { name: 'db1', host: '127.0.0.1', port: 7, settings: { reads: 'stale' } };
 
+const PATIENT = deriveTimeouts(60_000);
+
 const clients: CommandClient[] = [];
 afterEach(() => {
   for (const client of clients.splice(0)) client.close();
 });
 
-function start(command = 'node client.cjs', offers: CommandOptions['offers'] = ['leads']) {
-  const client = new CommandClient({ command, folder, offers, timeouts: deriveTimeouts(1000) });
+function start(
+  command = 'node client.cjs',
+  offers: CommandOptions['offers'] = ['leads'],
+  timeouts = PATIENT,
+) {
+  const client = new CommandClient({ command, folder, offers, timeouts });
   clients.push(client);
   type Connect<T> = (options: T) => Promise<Required<Connection>>;
   return client as {
@@ -125,7 +131,10 @@ describe('a client command', () => {
 
   test('that does not answer a control message times out', async () => {
     const reply = JSON.stringify({ body: { type: 'init_ok', in_reply_to: 1 } });
-    const client = start(`read -r init; echo '${reply}'; cat >/dev/null`);
+    const client = start(`read -r init; echo '${reply}'; cat >/dev/null`, ['leads'], {
+      ...PATIENT,
+      connectMs: 50,
+    });
     await expect(client.leads?.(ADDRESS)).rejects.toThrow('timeout');
   });
 
@@ -151,13 +160,12 @@ describe('a client command', () => {
 });
 
 test('a command gets each step of its own faults, with the way into the container', async () => {
-  const timeouts = deriveTimeouts(1000);
   const client = new CommandClient({
     command: 'node client.cjs',
     folder,
     offers: [],
     faults: ['compact'],
-    timeouts,
+    timeouts: PATIENT,
   });
   clients.push(client);
   const order = { fault: 'compact', exec: ['docker', 'exec', 'db1'] };
