@@ -4,7 +4,8 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import { skipsLoudly } from '../../base/testing/skip.ts';
 
-const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
+/** The first has no windows, and opens a page much faster. */
+const NAMES = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'];
 const ON_MACOS = ['Chromium', 'Google Chrome'].map(
   (name) => `/Applications/${name}.app/Contents/MacOS/${name}`,
 );
@@ -31,7 +32,8 @@ export function skipsBrowser(what: string): boolean {
 export async function launchBrowser(): Promise<Browser> {
   const executablePath = findBrowser();
   if (executablePath === undefined) throw new Error(NO_BROWSER);
-  return await chromium.launch({ executablePath, args: ['--host-resolver-rules=MAP * ~NOTFOUND'] });
+  const args = ['--host-resolver-rules=MAP * ~NOTFOUND'];
+  return await chromium.launch({ executablePath, args, timeout: 0 });
 }
 
 /** A page in a browser, and the errors and requests that it should not have caused. */
