@@ -1,5 +1,5 @@
 /**
- * Vitest's setup of the tests that run with the lowest priority, and so may get no CPU time for many seconds.
+ * Vitest's setup of the tests that only compute. With the lowest priority, they may get no CPU time for many seconds.
  * They cannot notice that: their clock is the CPU time of the process, and whatever would wait for real time throws.
  */
 import childProcess from 'node:child_process';

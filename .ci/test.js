@@ -1,9 +1,11 @@
 /**
- * The tests that follow the fast ones: `node .ci/test.js short`, `long` or `nightly`.
+ * Runs the tests: `node .ci/test.js short`, `long` or `nightly`.
  *
  * Processes, containers and pods that are short of CPU time look like a broken cluster. So their projects run
- * one after the other. The tests that only compute run beside them, with the lowest priority, and their output
- * follows at the end. After it, all failures are printed again, so that the end of a log shows why it is red.
+ * one after the other. The slow tests run beside them, with the lowest priority, and their output follows at the end.
+ * After it, all failures are printed again, so that the end of a log shows why it is red.
+ *
+ * `short` lowers no priority, because other programs on a busy machine would starve those tests.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
@@ -12,14 +14,15 @@ import { endWhenSilent } from './end-when-silent.js';
 
 const MODE = process.argv[2];
 const IS_LONG = MODE !== 'short';
-const BACKGROUND_TESTS = ['--project', IS_LONG ? 'slow' : 'random'];
 /** These often wait, so they get more workers than there are cores. */
 const REALTIME_TESTS = ['--project', 'realtime', '--max-workers', `${availableParallelism() + 2}`];
-const DOCKER_TESTS = ['--project', IS_LONG ? 'docker' : 'main-job', '--max-workers', '2'];
 const KUBERNETES_TESTS = ['--project', 'kubernetes', '--max-workers', '1'];
 
 const VITEST = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run'];
 if (MODE !== 'nightly') VITEST.push('--tags-filter', '!nightly');
+if (process.env.TEST_TIMES_FILE !== undefined) {
+  VITEST.push('--reporter', 'default', '--reporter', './.ci/record-times.js');
+}
 const CLUSTER = 'docker/kubernetes.sh';
 /** Vitest lists what failed below such a line. */
 const FAILURES = /^.*⎯.*Failed (Suites|Tests) \d+/m;
@@ -31,8 +34,12 @@ const env = {
   // By default, tools do not colour what they write into a pipe.
   ...(process.stdout.hasColors?.() ? { FORCE_COLOR: '1' } : {}),
   ...process.env,
+  // With this variable, every Node process begins by parsing all root certificates. No test needs them.
+  NODE_EXTRA_CA_CERTS: undefined,
   ...(MODE === 'nightly' ? { SPLITBRAIN_TEST_LONG: '1' } : {}),
 };
+
+const selectProjects = (...names) => names.flatMap((name) => ['--project', name]);
 
 /** Resolves with the exit code and all output. */
 function run([program, ...args], { isInBackground = false } = {}) {
@@ -72,10 +79,10 @@ function skip(what, problem) {
 
 const DOCTOR = [process.execPath, 'bin/splitbrain.js', 'doctor'];
 
-function runDockerTests() {
+function runDockerTests(project) {
   const problem = findProblem('SPLITBRAIN_REQUIRE_DOCKER', ...DOCTOR);
   if (problem !== null) return skip('all tests in containers', problem);
-  return run([...VITEST, ...DOCKER_TESTS]);
+  return run([...VITEST, ...selectProjects(project), '--max-workers', '2']);
 }
 
 /** The cluster gets its images from Docker. */
@@ -94,17 +101,23 @@ if (env.SPLITBRAIN_TEST_SEED !== undefined) {
 }
 const builtBefore = builtAt();
 const results = [];
-// With all its cases, a random test needs minutes of CPU time, which the background may not get.
-if (MODE === 'nightly') results.push(await run([...VITEST, '--project', 'random']));
-// These leave so little CPU time that the background would pass its time limits.
-if (IS_LONG) results.push(await run([...VITEST, ...REALTIME_TESTS]));
-const background = run([...VITEST, ...BACKGROUND_TESTS], { isInBackground: true });
-// Kubernetes leaves more CPU time than Docker, and that more than a browser. The background uses it.
-if (IS_LONG) results.push(await runKubernetesTests());
-results.push(await runDockerTests());
-if (MODE !== 'long') results.push(await run([...VITEST, '--project', 'browser']));
-results.push(await background);
-process.stdout.write(results.at(-1).output);
+if (MODE === 'short') {
+  results.push(await run([...VITEST, ...selectProjects('browser', 'fast', 'random')]));
+  results.push(await runDockerTests('contract'));
+} else {
+  if (MODE === 'nightly') {
+    results.push(await run([...VITEST, ...selectProjects('browser', 'random')]));
+    results.push(await runDockerTests('contract'));
+  }
+  // These leave so little CPU time that the background would pass its time limits.
+  results.push(await run([...VITEST, ...REALTIME_TESTS]));
+  const background = run([...VITEST, ...selectProjects('slow')], { isInBackground: true });
+  // Kubernetes leaves more CPU time than Docker. The background uses it.
+  results.push(await runKubernetesTests());
+  results.push(await runDockerTests('docker'));
+  results.push(await background);
+  process.stdout.write(results.at(-1).output);
+}
 for (const { code, output, isSkipped } of results) {
   if (isSkipped) process.stdout.write(output);
   if (code !== 0) process.stdout.write(`\n${output.slice(Math.max(0, output.search(FAILURES)))}`);

@@ -8,15 +8,13 @@ import { renderReference, WRITTEN_PAGES } from './pages.ts';
 import { Source } from './source.ts';
 
 const FOLDER = join(packageFolder(), 'docs/reference');
-/** Parsing the product takes seconds, and much longer on a busy machine. */
-const TIMEOUT_MS = 300_000;
 
 let source: Source;
 let pages: Record<string, string>;
 beforeAll(async () => {
   source = new Source();
   pages = await renderReference(source);
-}, TIMEOUT_MS);
+});
 
 test('docs/reference is what the code says; vitest -u updates it', async () => {
   for (const [name, text] of Object.entries(pages)) {
