@@ -1,11 +1,17 @@
+import { type Machine, REAL_MACHINE } from './machine.ts';
+
 /**
  * Waits for a promise, but only for `limitMs`.
  *
  * @throws Error `timeout` if the promise is still pending after this time
  */
-export function within<T>(promise: Promise<T>, limitMs: number): Promise<T> {
+export function within<T>(
+  promise: Promise<T>,
+  limitMs: number,
+  machine: Machine = REAL_MACHINE,
+): Promise<T> {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new Error('timeout')), limitMs);
-    promise.then(resolve, reject).finally(() => clearTimeout(timer));
+    const timer = machine.setTimer(limitMs, () => reject(new Error('timeout')));
+    promise.then(resolve, reject).finally(() => timer.cancel());
   });
 }

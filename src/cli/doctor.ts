@@ -21,7 +21,7 @@ import { quoteLines } from './terminal/text.ts';
 import { describeOptions, introduce } from './usage/help.ts';
 
 /** The flags of `doctor`. */
-interface DoctorArguments extends Pick<TargetArguments, 'system' | 'set'> {
+interface DoctorArguments extends Pick<TargetArguments, 'system' | 'set' | 'engine'> {
   readonly docker: boolean;
   readonly json: boolean;
 }
@@ -58,7 +58,7 @@ export const doctorCommand: CommandModule<object, DoctorArguments> = {
     const isFine =
       system === undefined
         ? await reportDocker(json)
-        : await reportClient(system, assignedSettings({ set }), json).catch(async (error) => {
+        : await reportClient(system, assignedSettings({ set }), given).catch(async (error) => {
             // Other commands advise a plain `doctor` if Docker does not work.
             if (isLocal && error instanceof PrerequisiteError) await reportDocker(json);
             throw error;
@@ -84,7 +84,11 @@ async function reportDocker(json: boolean): Promise<boolean> {
   return findMissing(findings) === undefined;
 }
 
-async function reportClient(system: string, settings: Settings, json: boolean): Promise<boolean> {
+async function reportClient(
+  system: string,
+  settings: Settings,
+  { json, engine }: DoctorArguments,
+): Promise<boolean> {
   const say = (line: string) => {
     if (!json) tell(line);
   };
@@ -97,7 +101,13 @@ async function reportClient(system: string, settings: Settings, json: boolean): 
     stopOnSignal({ stop: async () => await latest?.stop() });
     say('Waiting for the store, which may take a minute.');
   };
-  const checking = checkSystem(system, settings, onCluster, (reason) => say(`${reason} ...`));
+  const checking = checkSystem(
+    system,
+    settings,
+    onCluster,
+    (reason) => say(`${reason} ...`),
+    engine,
+  );
   const checked = await checking.catch(async (error: unknown) => {
     // A refused connection may be why the store did not start.
     const outside = await checkOutside(started);

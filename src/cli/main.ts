@@ -2,6 +2,7 @@ import { FileFormatError } from '../../checker/formats/file-format-error.ts';
 import { HistoryError } from '../../checker/history/history-error.ts';
 import { forReader } from '../base/command-line.ts';
 import { ChoiceError, HarnessError, messageOf, ProgramError, UsageError } from '../base/errors.ts';
+import type { Engine } from '../systems/compose/engine.ts';
 import { EXIT_CODES, EXIT_USAGE } from './process/exit-codes.ts';
 import { runLastAction } from './process/last-resort.ts';
 import { surviveLostOutput } from './process/lost-output.ts';
@@ -40,11 +41,11 @@ export async function main(args: readonly string[]): Promise<void> {
 }
 
 /** Runs one command and sets the exit code of the process. Never throws. */
-export async function execute(args: readonly string[]): Promise<void> {
+export async function execute(args: readonly string[], engine?: Engine): Promise<void> {
   try {
     const plain = args[0] === 'check' ? await preparePlainCheck(args.slice(1)) : null;
     if (plain !== null) await plain();
-    else await (await import('./usage/parser.ts')).parseAndRun(args);
+    else await (await import('./usage/parser.ts')).parseAndRun(args, engine);
   } catch (error) {
     if (!(error instanceof ReaderGone)) fail(error);
   }

@@ -3,6 +3,7 @@ import type { CommandModule } from 'yargs';
 import { plural } from '../../checker/plural.ts';
 import { forFile, forReader } from '../base/command-line.ts';
 import { checkCount } from '../base/count.ts';
+import { getMachine } from '../base/machine.ts';
 import { formatSeconds } from '../base/time.ts';
 import { expectedIn } from '../report/sections/expected-violation.ts';
 import { writeReport } from '../report/write.ts';
@@ -107,7 +108,7 @@ async function runOnce(
     results: args.results,
     command: commandOf(forFile, args, seed),
     target: targetWords(args, forFile.path),
-    startedAt: new Date(),
+    startedAt: getMachine(system).readDate(),
     stop: interrupt.stop,
     onProgress: (progress) => view.show(progress),
     onDelay: (reason) => {

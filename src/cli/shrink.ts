@@ -27,7 +27,7 @@ import { tell } from './terminal/print.ts';
 import { describeOptions, introduce, OPEN_OPTION, RESULTS_OPTION } from './usage/help.ts';
 
 /** The arguments of `shrink`. */
-interface ShrinkArguments extends Pick<TargetArguments, 'node' | 'system' | 'set'> {
+interface ShrinkArguments extends Pick<TargetArguments, 'node' | 'system' | 'set' | 'engine'> {
   readonly run: string | undefined;
   readonly results: string;
   readonly budget: string | undefined;
@@ -74,7 +74,7 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
     const run = readRunFile(folder);
     const { config } = run;
     const isSame = args.node === undefined && args.system === undefined;
-    const own = isSame ? readStoredTarget(run) : withLatency(args, run);
+    const own = isSame ? { ...readStoredTarget(run), engine: args.engine } : withLatency(args, run);
     if (isSame) announce(own);
     const nodes = own.node === undefined ? undefined : config.nodes.length;
     const chosen = { ...own, workload: config.workload, nodes };

@@ -1,5 +1,6 @@
 import type { SessionOptions } from '../../workloads/workload.ts';
 import type { NodeFacts } from '../base/diagnosis.ts';
+import type { OnMachine } from '../base/machine.ts';
 import type { ClusterAccess } from './cluster-description.ts';
 import type { LinkSharing } from './link-sharing.ts';
 import type { OutsideConnection } from './outside.ts';
@@ -48,7 +49,7 @@ export interface FaultPlace {
 }
 
 /** The faults that the user's client offers. */
-export interface ClientFaults {
+export interface ClientFaults extends OnMachine {
   readonly timeoutMs: number;
   /** Whether it has the step `heal`. */
   isLasting(name: string): boolean;

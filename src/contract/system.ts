@@ -6,6 +6,7 @@ import type { Clock, ClockProfile, Skew } from '../base/clock.ts';
 import type { NodeFacts } from '../base/diagnosis.ts';
 import type { DiskProblem } from '../base/disk-problem.ts';
 import type { LifeEvents } from '../base/exits/life-events.ts';
+import type { Machine } from '../base/machine.ts';
 import type { ClientHost, Endpoint, Link, NodeId } from '../base/network.ts';
 import type { Random } from '../base/random.ts';
 import type { Roles } from '../base/roles.ts';
@@ -329,6 +330,10 @@ export interface System {
   readonly messageTypes?: readonly string[];
   /** Why it lacks a kind of fault that its runtime has, as a phrase for each kind. */
   readonly obstacles?: Readonly<Record<string, string>>;
+  /** The abilities that its engine lacks, each with the reason. Default: Docker is tried @internal */
+  readonly engineObstacles?: ReadonlyMap<Ability, string> | undefined;
+  /** Its runs and nights read the time and the load from this. Default: the real one @internal */
+  readonly machine?: Machine | undefined;
   /** Notes to print if the faults are drawn from the seed, as sentences without a full stop. */
   readonly remarks?: readonly string[];
   /** What else a kind of fault may do, as a sentence without a full stop. A run with it prints this. */

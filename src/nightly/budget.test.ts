@@ -1,20 +1,20 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { Stop } from '../run/stop.ts';
+import { VirtualMachine } from '../systems/compose/testing/virtual/machine.ts';
 import { Budget } from './budget.ts';
 
 const MINUTE_MS = 60_000;
 
-beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
-
-const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
-
 /** The runs in containers that a night of an hour makes. Each is a minute long, and takes 15 s more to start and stop. */
-async function runsOfAnHour(stop: Stop): Promise<number> {
-  const budget = new Budget({ budgetMs: 60 * MINUTE_MS, spentMs: 0, busyMs: 0 }, MINUTE_MS);
+async function runsOfAnHour(machine: VirtualMachine, stop: Stop): Promise<number> {
+  const budget = new Budget(
+    { budgetMs: 60 * MINUTE_MS, spentMs: 0, busyMs: 0 },
+    MINUTE_MS,
+    machine,
+  );
   let runs = 0;
   while (budget.hasTimeFor('docker') && !stop.stopped) {
-    await budget.measure('docker', 0, () => sleep(1.25 * MINUTE_MS));
+    await budget.measure('docker', 0, () => machine.sleep(1.25 * MINUTE_MS));
     runs++;
     await budget.pause('docker', stop);
   }
@@ -22,28 +22,26 @@ async function runsOfAnHour(stop: Stop): Promise<number> {
 }
 
 it('leaves more than half of the time to the simulator, and ends within the budget', async () => {
-  const runs = runsOfAnHour(new Stop());
-  await vi.advanceTimersByTimeAsync(60 * MINUTE_MS);
-  expect(await runs).toBe(19);
+  const machine = new VirtualMachine();
+  expect(await runsOfAnHour(machine, new Stop())).toBe(19);
+  expect(machine.nowMs()).toBeLessThanOrEqual(60 * MINUTE_MS);
 });
 
 it('ends a pause when the night is stopped', async () => {
-  const stop = new Stop();
-  const runs = runsOfAnHour(stop);
-  await vi.advanceTimersByTimeAsync(1.5 * MINUTE_MS);
-  stop.set();
-  await vi.advanceTimersByTimeAsync(100);
-  expect(await runs).toBe(1);
+  const [machine, stop] = [new VirtualMachine(), new Stop()];
+  machine.setTimer(1.5 * MINUTE_MS, () => stop.set());
+  expect(await runsOfAnHour(machine, stop)).toBe(1);
+  expect(machine.nowMs()).toBeLessThanOrEqual(1.5 * MINUTE_MS + 100);
 });
 
 it('runs in containers fill a night evenly, and each claim gets one', async () => {
   const listLengths = async (claims: number) => {
-    const budget = new Budget({ budgetMs: 10 * MINUTE_MS, spentMs: 0, busyMs: 0 }, 40_000);
+    const machine = new VirtualMachine();
+    const budget = new Budget({ budgetMs: 10 * MINUTE_MS, spentMs: 0, busyMs: 0 }, 40_000, machine);
     const lengthsS: number[] = [];
     while (budget.hasTimeFor('docker')) {
       const lengthMs = budget.stretchMs('docker', 40_000, claims);
-      const run = budget.measure('docker', 1, () => sleep(lengthMs + 30_000), lengthMs);
-      await Promise.all([run, vi.runAllTimersAsync()]);
+      await budget.measure('docker', 1, () => machine.sleep(lengthMs + 30_000), lengthMs);
       lengthsS.push(lengthMs / 1000);
     }
     return lengthsS;

@@ -1,3 +1,4 @@
+import type { Machine } from '../base/machine.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
 import type { Job, NightRecord } from './records.ts';
@@ -16,19 +17,26 @@ export class Budget {
   readonly #budgetMs: number;
   readonly #durationMs: number;
   readonly #before: Pick<NightRecord, 'spentMs' | 'busyMs'>;
-  readonly #startMs: number = performance.now();
+  readonly #machine: Machine;
+  readonly #startMs: number;
   readonly #neededMs: Partial<Record<Job['cluster'], number>> = {};
   #busyMs = 0;
 
   /** @param durationMs the usual length of a run, in the time of its cluster */
-  constructor(night: Pick<NightRecord, 'budgetMs' | 'spentMs' | 'busyMs'>, durationMs: number) {
+  constructor(
+    night: Pick<NightRecord, 'budgetMs' | 'spentMs' | 'busyMs'>,
+    durationMs: number,
+    machine: Machine,
+  ) {
+    this.#machine = machine;
+    this.#startMs = machine.nowMs();
     this.#budgetMs = night.budgetMs;
     this.#before = night;
     this.#durationMs = durationMs;
   }
 
   get spent(): Pick<NightRecord, 'spentMs' | 'busyMs'> {
-    const spentMs = Math.round(this.#before.spentMs + performance.now() - this.#startMs);
+    const spentMs = Math.round(this.#before.spentMs + this.#machine.nowMs() - this.#startMs);
     return { spentMs, busyMs: Math.round(this.#before.busyMs + this.#busyMs) };
   }
 
@@ -76,9 +84,9 @@ export class Budget {
     run: () => Promise<T>,
     durationMs: number = this.#durationMs,
   ): Promise<T> {
-    const startMs = performance.now();
+    const startMs = this.#machine.nowMs();
     const result = await this.work(share, run);
-    const tookMs = performance.now() - startMs - this.#findExtraMs(cluster, durationMs);
+    const tookMs = this.#machine.nowMs() - startMs - this.#findExtraMs(cluster, durationMs);
     // A run may be short, or end at its violation, and the next one may not.
     const leastMs = getTraits({ cluster }).hasVirtualTime ? 0 : this.#durationMs;
     this.#neededMs[cluster] = Math.max(
@@ -91,9 +99,9 @@ export class Budget {
 
   /** Like `measure`, for work that says nothing about the length of a run. */
   async work<T>(share: number, run: () => Promise<T>): Promise<T> {
-    const startMs = performance.now();
+    const startMs = this.#machine.nowMs();
     const result = await run();
-    this.#busyMs += (performance.now() - startMs) * share;
+    this.#busyMs += (this.#machine.nowMs() - startMs) * share;
     return result;
   }
 
@@ -103,9 +111,9 @@ export class Budget {
    * more.
    */
   async pause(cluster: Job['cluster'], stop: StopSignal): Promise<void> {
-    const endMs = performance.now() + PAUSE_RUNS * this.#durationMs;
-    while (performance.now() < endMs && this.hasTimeFor(cluster) && !stop.stopped) {
-      await new Promise((resolve) => setTimeout(resolve, SLICE_MS));
+    const endMs = this.#machine.nowMs() + PAUSE_RUNS * this.#durationMs;
+    while (this.#machine.nowMs() < endMs && this.hasTimeFor(cluster) && !stop.stopped) {
+      await this.#machine.sleep(SLICE_MS);
     }
   }
 }

@@ -1,3 +1,4 @@
+import { type Machine, REAL_MACHINE } from '../base/machine.ts';
 import { thisProcess } from '../base/process-identity.ts';
 import { getTraits } from '../contract/runtime.ts';
 import { countRun } from './bugs/exposure.ts';
@@ -44,13 +45,19 @@ export class Journal {
   readonly #repeats: StoredNight['repeats'];
   readonly #usedSeeds: Ledger['seeds'];
   readonly #keeper: Bookkeeper;
+  readonly #machine: Machine;
 
   /**
    * Takes over a night, which may be one that was killed.
    *
    * @param before the ledger of the earlier nights
    */
-  constructor({ folder, night, failures, repeats }: StoredNight, before: Ledger) {
+  constructor(
+    { folder, night, failures, repeats }: StoredNight,
+    before: Ledger,
+    machine: Machine = REAL_MACHINE,
+  ) {
+    this.#machine = machine;
     this.folder = folder;
     this.#night = night;
     this.#failures = failures.filter(isNotable);
@@ -167,7 +174,7 @@ export class Journal {
         scenario,
         ...(isRepeated && { isRepeated }),
         command,
-        at: new Date().toISOString(),
+        at: this.#machine.readDate().toISOString(),
         verdict: isExpected || (verdict === 'error' && !isError) ? 'inconclusive' : verdict,
         what,
         sentence,

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { messageOf } from '../base/errors.ts';
+import { getMachine, type Machine } from '../base/machine.ts';
 import { thisProcess } from '../base/process-identity.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { System } from '../contract/system.ts';
@@ -117,7 +118,7 @@ function beginNight(
 ): StoredNight {
   const { results, version, code, commit, startedIn, command, budgetMs, firstSeed, shard } =
     request;
-  const startedAt = new Date().toISOString();
+  const startedAt = getMachine(request.systems[0]).readDate().toISOString();
   const folder = makeNightFolder(results, startedAt);
   const night: NightRecord = {
     format: 3,
@@ -160,6 +161,7 @@ class Night {
   readonly #before: Ledger;
   readonly #gaps: readonly string[];
   readonly #journal: Journal;
+  readonly #machine: Machine;
   readonly #budget: Budget;
   readonly #coverage: Coverage;
   readonly #runner: Runner;
@@ -185,13 +187,18 @@ class Night {
     gaps: readonly string[],
   ) {
     this.#request = request;
+    this.#machine = getMachine(request.systems[0]);
     this.#end = new Stop(request.stop);
     this.#before = before;
     this.#gaps = gaps;
-    this.#journal = new Journal(current, before);
+    this.#journal = new Journal(current, before, this.#machine);
     this.#interrupted = current.night.running;
     const lengths = request.claims.map(({ durationMs = request.durationMs }) => durationMs);
-    this.#budget = new Budget(current.night, Math.max(request.durationMs, ...lengths));
+    this.#budget = new Budget(
+      current.night,
+      Math.max(request.durationMs, ...lengths),
+      this.#machine,
+    );
     this.#coverage = planCoverage(request, (cluster) => this.#budget.estimateMs(cluster));
     this.#journal.update({
       leftOut: { ...request.leftOut, ...this.#coverage.leftOut },
@@ -207,7 +214,10 @@ class Night {
     await this.#runner.schedule((lane) => this.#begin(lane));
     await this.#runner.close();
     if (!this.#end.stopped)
-      this.#journal.update({ endedAt: new Date().toISOString(), ...this.#budget.spent });
+      this.#journal.update({
+        endedAt: this.#machine.readDate().toISOString(),
+        ...this.#budget.spent,
+      });
     return this.#conclude();
   }
 
@@ -316,7 +326,7 @@ class Night {
     if (claim === undefined) return null;
     const lanes = this.#runner.lanes.filter((one) => one === job.cluster);
     const share = this.#isMain(job.cluster) ? 1 / lanes.length : 0;
-    const startMs = performance.now();
+    const startMs = this.#machine.nowMs();
     const kept = job.why === 'study' ? (this.#journal.findKept(job) ?? null) : null;
     const result = kept === null ? await this.#runJob(job, claim, share) : null;
     // A run that was interrupted stays in the journal, and is made again when the night continues.
@@ -326,11 +336,11 @@ class Night {
       kept && job.bug ? this.#search(job.bug, kept, claim) : this.#study(job, claim, failed),
     );
     const times = this.#times.get(job.cluster) ?? { allMs: 0, bugMs: 0 };
-    const tookMs = performance.now() - startMs;
+    const tookMs = this.#machine.nowMs() - startMs;
     times.allMs += tookMs;
     if (job.reproducer !== undefined) times.bugMs += tookMs;
     this.#times.set(job.cluster, times);
-    if (performance.now() - this.#concludedMs > PAGE_INTERVAL_MS) this.#conclude();
+    if (this.#machine.nowMs() - this.#concludedMs > PAGE_INTERVAL_MS) this.#conclude();
     return result;
   }
 
@@ -340,7 +350,7 @@ class Night {
       verdicts: this.#wantedOf(job, claim),
       known: this.#journal.reportedKinds(claim),
     };
-    const startMs = performance.now();
+    const startMs = this.#machine.nowMs();
     const result = await this.#budget.measure(
       job.cluster,
       share,
@@ -348,7 +358,7 @@ class Night {
       job.durationMs,
     );
     if (result === null) return null;
-    this.#note(job, claim, result, performance.now() - startMs);
+    this.#note(job, claim, result, this.#machine.nowMs() - startMs);
     const isUsual = this.#isMain(job.cluster) && job.reproducer === undefined;
     const obstacle = isUsual ? this.#obstacles.note(claim.name, result) : null;
     if (obstacle !== null) this.#fail(obstacle);
@@ -492,7 +502,7 @@ class Night {
   #conclude(): NightOutcome {
     const { folder, stored: last, ledger } = this.#journal;
     const books = { last, ledger, before: this.#before, gaps: this.#gaps };
-    this.#concludedMs = performance.now();
+    this.#concludedMs = this.#machine.nowMs();
     try {
       const written = writeIndex(books, this.#request, this.#failure);
       this.#journal.update(recordResult(written.page));

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
+import { REAL_MACHINE } from '../base/machine.ts';
 import { wasIdleEnough, watchMachine } from './machine-watch.ts';
 
 it('tells how long splitbrain had to wait for a processor', async () => {
-  const lookBack = watchMachine();
+  const lookBack = watchMachine(REAL_MACHINE);
   await new Promise((done) => setTimeout(done, 50));
   const untilMs = performance.now() + 700;
   while (performance.now() < untilMs);

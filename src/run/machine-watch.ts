@@ -1,6 +1,4 @@
-import { availableParallelism, loadavg } from 'node:os';
-import { monitorEventLoopDelay } from 'node:perf_hooks';
-import { NS_PER_MS } from '../base/time.ts';
+import type { Machine } from '../base/machine.ts';
 
 /** The load of this machine during a run in containers. */
 export interface MachineRecord {
@@ -14,22 +12,9 @@ const MAX_DELAY_MS = 500;
 export const MAX_LOAD = 1;
 
 /** Watches the machine from now on. */
-export function watchMachine(): () => MachineRecord {
-  const delays = monitorEventLoopDelay({ resolution: 20 });
-  delays.enable();
-  return () => {
-    delays.disable();
-    return {
-      longestDelayMs: Math.round(delays.max / NS_PER_MS),
-      loadPerCore: measureLoad(),
-    };
-  };
-}
-
-/** As `MachineRecord.loadPerCore`. */
-export function measureLoad(): number {
-  const [lastMinute = 0] = loadavg();
-  return lastMinute / availableParallelism();
+export function watchMachine(machine: Machine): () => MachineRecord {
+  const endWatch = machine.watchDelays();
+  return () => ({ longestDelayMs: endWatch(), loadPerCore: machine.measureLoad() });
 }
 
 /** Whether a store that was slow cannot blame the machine. */

@@ -1,5 +1,6 @@
 import { isForSingleOperations } from '../../checker/transactions/consistency.ts';
 import type { Workload } from '../../workloads/index.ts';
+import type { Machine } from '../base/machine.ts';
 import { Random } from '../base/random.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import { getTraits } from '../contract/runtime.ts';
@@ -84,6 +85,7 @@ export class PhaseRunner {
   readonly #scenario: Scenario;
   readonly #steering: Steering;
   readonly #cluster: Cluster;
+  readonly #machine: Machine;
   readonly #recorder: Recorder;
   readonly #plan: PhasePlan;
   readonly #clients: readonly Client[];
@@ -109,7 +111,9 @@ export class PhaseRunner {
     recorder: Recorder,
     onProgress: (progress: RunProgress) => void,
     workload: Workload,
+    machine: Machine,
   ) {
+    this.#machine = machine;
     this.#config = config;
     this.#scenario = scenario;
     this.#cluster = cluster;
@@ -222,7 +226,7 @@ export class PhaseRunner {
     const { faults: healedNs, healed: finalNs } = this.#getEndsNs();
     // The simulator's clock waits for the machine, and a run must be the same whenever it is
     // repeated.
-    const lookBack = getTraits(this.#config).usesContainers ? watchMachine() : null;
+    const lookBack = getTraits(this.#config).usesContainers ? watchMachine(this.#machine) : null;
     if (!stop.stopped) this.#begin('healed');
     if (this.#cluster.waitForRestarts !== undefined) await this.#waitForRestarts(stop);
     // On a busy machine, starting containers again can take all the time in which clients should

@@ -5,6 +5,7 @@ import { isDisturbed, type NodeFacts } from '../base/diagnosis.ts';
 import { messageOf, ProgramError, UsageError } from '../base/errors.ts';
 import { ExitError } from '../base/exits/exit-errors.ts';
 import { RestartError } from '../base/failed-restart.ts';
+import { getMachine } from '../base/machine.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import { UncaughtError } from '../base/uncaught.ts';
 import { requireAbilities } from '../contract/abilities.ts';
@@ -19,7 +20,6 @@ import { clockProfiles } from '../nemesis/targets/clock-profiles.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
 import { Recorder, type RecorderFiles } from './clients/recorder.ts';
 import { fitWorkload } from './clients/usage.ts';
-import { measureLoad } from './machine-watch.ts';
 import { PhaseRunner, type RunProgress } from './phase-runner.ts';
 import type { RunConfig } from './plan/config.ts';
 import type { RunObservation, RunRecords } from './records/records.ts';
@@ -100,7 +100,8 @@ export async function recordRun(
 ): Promise<Recording> {
   const { config, onProgress } = orders;
   let { scenario } = orders;
-  const beganMs = performance.now();
+  const machine = getMachine(orders.system);
+  const beganMs = machine.nowMs();
   const stop = new Stop(orders.stop);
   const { ownOperations, hasQueues } = orders.system;
   const workload = findWorkload(config.workload, ownOperations, hasQueues);
@@ -133,7 +134,7 @@ export async function recordRun(
   const recordFinding = (error: unknown): boolean => {
     const finding = toFinding(error, nowNs());
     if (finding === null) return false;
-    const load = getTraits(config).usesContainers && { loadPerCore: measureLoad() };
+    const load = getTraits(config).usesContainers && { loadPerCore: machine.measureLoad() };
     if (mayRecordFinding) recorder.observe({ ...finding, ...load });
     mayRecordFinding = false;
     return true;
@@ -148,12 +149,14 @@ export async function recordRun(
     if (copies.length > 0) recorder.observe({ type: 'copies', copies });
     if (cluster.obstacles?.size) scenario = leaveOut(orders, cluster.obstacles, recorder);
     const used = await fitWorkload(workload, orders, cluster, recorder);
-    phases = new PhaseRunner(config, scenario, cluster, recorder, onProgress, used);
+    phases = new PhaseRunner(config, scenario, cluster, recorder, onProgress, used, machine);
     await phases.connect(stop);
     startNs = cluster.clock.nowNs();
     // The times in traces come from the wall clock in containers, and from the virtual clock in the
     // simulator.
-    const traceNs = getTraits(config).hasVirtualTime ? startNs : Date.now() * NS_PER_MS;
+    const traceNs = getTraits(config).hasVirtualTime
+      ? startNs
+      : machine.readDate().getTime() * NS_PER_MS;
     const testsReading = orders.system.isRaftStrict !== true;
     const logs = cluster.restartLogClock?.(startNs) === true && { logNs: 0 };
     recorder.observe({ type: 'start', traceNs, ...logs, ...(testsReading && { testsReading }) });
@@ -199,7 +202,7 @@ export async function recordRun(
     failure: failure && (cluster.mask?.(failure) ?? failure),
     ...(mistake !== null && { isMistake: true }),
     stream: streamCheck?.end() ?? null,
-    wallDurationMs: Math.round(performance.now() - beganMs),
+    wallDurationMs: Math.round(machine.nowMs() - beganMs),
   });
   mayRecordFinding = false;
   cluster.lives?.listen(() => {});

@@ -1,6 +1,7 @@
 import { dirname, resolve } from 'node:path';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
 import type { Cluster, Settings, System } from '../contract/system.ts';
+import type { Engine } from './compose/engine.ts';
 import { definitionFile } from './find-definition.ts';
 import { splitWords } from './maelstrom/program-definition.ts';
 import type { ClientFinding } from './own-store/check-client/check-client.ts';
@@ -14,7 +15,11 @@ import { describeCode, describeDefinition } from './version/describe-code.ts';
  * @param workload the only one that the nodes of a program know. Default: a key-value store's
  * @throws UsageError that names the file, the line and the fix
  */
-export async function loadSystem(path: string, workload?: string): Promise<System> {
+export async function loadSystem(
+  path: string,
+  workload?: string,
+  engine?: Engine,
+): Promise<System> {
   const file = definitionFile(path);
   if (hasKey(file, 'node')) {
     const { loadProgramFrom } = await import('./maelstrom/index.ts');
@@ -25,7 +30,7 @@ export async function loadSystem(path: string, workload?: string): Promise<Syste
     return withFullVersion(await loadKubernetesSystem(file), file);
   }
   const { loadComposeSystem } = await import('./compose/index.ts');
-  return withFullVersion(await loadComposeSystem(file), file);
+  return withFullVersion(await loadComposeSystem(file, engine), file);
 }
 
 /** Adds the keys of the file to the version, and the client, which decides what a history records. */
@@ -55,6 +60,7 @@ export async function checkSystem(
   settings: Settings,
   onCluster: (cluster: Cluster) => void,
   onDelay: (reason: string) => void,
+  engine?: Engine,
 ): Promise<readonly ClientFinding[]> {
   const file = definitionFile(path);
   if (hasKey(file, 'node')) {
@@ -66,7 +72,7 @@ export async function checkSystem(
     return await checkKubernetesSystem(file, { settings, onCluster, onDelay });
   }
   const { checkComposeSystem } = await import('./compose/index.ts');
-  return await checkComposeSystem(file, { settings, onCluster, onDelay });
+  return await checkComposeSystem(file, { settings, onCluster, onDelay }, engine);
 }
 
 function hasKey(file: string, key: string): boolean {

@@ -1,5 +1,6 @@
 import type { System } from '../../contract/system.ts';
 import type { StoreSource } from '../../nightly/store-identity.ts';
+import type { Engine } from '../../systems/compose/engine.ts';
 import { bundledSystem, loadSystem } from '../../systems/index.ts';
 
 /**
@@ -7,8 +8,11 @@ import { bundledSystem, loadSystem } from '../../systems/index.ts';
  *
  * @throws UsageError if its files have a mistake, or its nodes do not start
  */
-export async function loadSource({ definition, node, program }: StoreSource): Promise<System> {
-  if (definition !== null) return await loadSystem(definition, program?.workload);
+export async function loadSource(
+  { definition, node, program }: StoreSource,
+  engine?: Engine,
+): Promise<System> {
+  if (definition !== null) return await loadSystem(definition, program?.workload, engine);
   if (node === undefined) return bundledSystem('sim');
   const { loadProgram } = await import('../../systems/maelstrom/index.ts');
   return await loadProgram(node, program?.nodes, program?.workload, program?.latencyMs);

@@ -70,7 +70,8 @@ export async function findSubject(
   };
   const store = await readStore(flags);
   const stored = hasChosen(flags) ? null : chooseStoreOf(owner);
-  const found = (await findIn(store)) ?? (stored && (await findIn(await readNamedStore(stored))));
+  const found =
+    (await findIn(store)) ?? (stored && (await findIn(await readNamedStore(stored, flags))));
   if (found) return found;
   throw new UsageError(
     `${bugName} is a bug of the store '${owner.night.system}' in ${owner.folder}. Name that store with --system or --node, as for that night: ${owner.night.command}`,
@@ -112,7 +113,9 @@ async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubjec
     );
   }
   const isChosen = hasChosen(flags) || isStoreHere(run);
-  const store = isChosen ? await readStore(flags) : await readNamedStore(readStoredTarget(run));
+  const store = isChosen
+    ? await readStore(flags)
+    : await readNamedStore(readStoredTarget(run), flags);
   const night = readNightFolder(dirname(folder));
   const line = night?.failures.find(
     (one) => one.verdict === 'violation' && one.run === basename(folder),
@@ -127,7 +130,8 @@ async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubjec
     node: store.node,
     program: describeProgram(folder, run),
   };
-  const system = (isBundled(store) && findBundledStore(run.config)) || (await loadSource(source));
+  const system =
+    (isBundled(store) && findBundledStore(run.config)) || (await loadSource(source, flags.engine));
   return {
     subject: describeRun(folder, run, verdict, await readVersion({ ...store, system })),
     store,
@@ -183,9 +187,12 @@ function chooseStoreOf(stored: StoredNight): StoreFlags | null {
   return file === null ? {} : { system: relative('', file) };
 }
 
-async function readNamedStore({ system, node }: StoreFlags): Promise<ClaimedStore> {
+async function readNamedStore(
+  { system, node }: StoreFlags,
+  { engine }: StoreFlags,
+): Promise<ClaimedStore> {
   announce({ system, node });
-  return await readStore({ system, node }, true);
+  return await readStore({ system, node, engine }, true);
 }
 
 function isStoreHere({ config }: RunFile): boolean {

@@ -16,6 +16,7 @@ import {
 import type { Settings, System } from '../../contract/system.ts';
 import type { RunNeeds } from '../../nemesis/scenario/scenario.ts';
 import type { StoreSource } from '../../nightly/store-identity.ts';
+import type { WithEngine } from '../../systems/compose/engine.ts';
 import { definitionFile, findLocalDefinition } from '../../systems/find-definition.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { MISTAKE_NAMES, MISTAKES } from '../../systems/raft-kv/mistakes.ts';
@@ -85,10 +86,11 @@ export const SETTING_OPTIONS = {
 
 export const STORE_OPTIONS = { nodes: RUN_OPTIONS.nodes, ...SETTING_OPTIONS };
 
-export type TargetArguments = Omit<Flags<typeof TARGET_OPTIONS>, 'set'> & {
-  /** An array if the option is repeated. */
-  readonly set?: string | readonly string[] | undefined;
-};
+export type TargetArguments = Omit<Flags<typeof TARGET_OPTIONS>, 'set'> &
+  WithEngine & {
+    /** An array if the option is repeated. */
+    readonly set?: string | readonly string[] | undefined;
+  };
 export type StoreArguments = Flags<typeof STORE_OPTIONS>;
 
 /** The system that a command tests, with its settings. */
@@ -164,7 +166,10 @@ export async function chooseTarget(given: LoadingArguments): Promise<TestedStore
   refuseMisplaced(args, '--system');
   // Runs of the bundled store start faster without this code.
   const { loadSystem } = await import('../../systems/load-system.ts');
-  return { system: await loadSystem(args.system, args.workload), settings: assignedSettings(args) };
+  return {
+    system: await loadSystem(args.system, args.workload, args.engine),
+    settings: assignedSettings(args),
+  };
 }
 
 /** What a thread needs to load the same system as `chooseTarget`, if that runs in the simulator. */

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { inflect, plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';
 import { HarnessError, UsageError } from '../../base/errors.ts';
+import { getMachine } from '../../base/machine.ts';
 import { getKind } from '../../nemesis/faults/list.ts';
 import { faultActions, type Scenario } from '../../nemesis/scenario/scenario.ts';
 import { Runner, type RunnerRequest } from '../../nightly/runs/runner.ts';
@@ -34,14 +35,15 @@ type ShownRequest = Pick<PlayedRequest, 'folder' | 'system' | 'budgetMs' | 'fail
  */
 export async function shrinkAndShow(request: ShownRequest): Promise<PlayedOutcome> {
   const { folder, budgetMs } = request;
-  const startMs = performance.now();
+  const machine = getMachine(request.system);
+  const startMs = machine.nowMs();
   const system = await fitMachine(request.system, (reason) => tell(`${reason} ...`));
   tell(
     `Playing the likely faults of this run again, for at most ${formatClock(budgetMs)}. Ctrl-C ends the search.`,
   );
   const interrupt = new Interrupt(() => {}, SHRINK_STOP_TEXTS);
   const say = (number: number, text: string) =>
-    tell(`  ${formatClock(performance.now() - startMs)}  run ${number}  ${text}`);
+    tell(`  ${formatClock(machine.nowMs() - startMs)}  run ${number}  ${text}`);
   const results = join(folder, '..');
   const runner = new Runner(
     {
@@ -56,7 +58,7 @@ export async function shrinkAndShow(request: ShownRequest): Promise<PlayedOutcom
     ...request,
     system,
     runner,
-    budgetMs: budgetMs - (performance.now() - startMs),
+    budgetMs: budgetMs - (machine.nowMs() - startMs),
     onBegin: (number, scenario) => say(number, `${describeScenario(scenario)} ...`),
     onEnd: (number, trial) => say(number, describeTrial(trial)),
   }).finally(async () => {

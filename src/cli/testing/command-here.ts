@@ -1,4 +1,5 @@
 import { vi } from 'vitest';
+import type { Engine } from '../../systems/compose/engine.ts';
 import { execute } from '../main.ts';
 import type { Ended } from './command.ts';
 
@@ -6,7 +7,15 @@ import type { Ended } from './command.ts';
  * Executes a command in this process, which is much faster than starting another one. Only for commands that
  * end by themselves.
  */
-export async function commandHere(...args: readonly string[]): Promise<Ended> {
+export function commandHere(...args: readonly string[]): Promise<Ended> {
+  return commandOn(undefined, args);
+}
+
+/** Like `commandHere`, with this engine in place of Docker. */
+export async function commandOn(
+  engine: Engine | undefined,
+  args: readonly string[],
+): Promise<Ended> {
   const stdout = capture(process.stdout);
   const stderr = capture(process.stderr);
   // yargs prints help pages with `console.log`, which vitest has replaced.
@@ -15,7 +24,7 @@ export async function commandHere(...args: readonly string[]): Promise<Ended> {
   });
   process.exitCode = 0;
   try {
-    await execute(args);
+    await execute(args, engine);
     return { exitCode: process.exitCode, stdout: stdout.text(), stderr: stderr.text() };
   } finally {
     log.mockRestore();

@@ -1,4 +1,4 @@
-import { randomInt } from 'node:crypto';
+import { getMachine, type Machine } from '../../base/machine.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { Stop } from '../../run/stop.ts';
 import { Budget } from '../budget.ts';
@@ -70,6 +70,7 @@ class Repetition {
   readonly #request: RepeatRequest;
   readonly #end: Stop;
   readonly #runner: Runner;
+  readonly #machine: Machine;
   readonly #budget: Budget;
   readonly #replays: Job[];
   readonly #reproducers: readonly Reproducer[];
@@ -87,12 +88,13 @@ class Repetition {
     const canRun = (one: Reproducer) =>
       one.cluster === systems[0].cluster && restoreClaim(claims, one) !== undefined;
     this.#request = request;
+    this.#machine = getMachine(systems[0]);
     this.#end = new Stop(stop);
     this.#runner = new Runner({ ...request, stop: this.#end }, results);
     this.#reproducers = subject.evidence.reproducers.filter(canRun);
     this.#replays = subject.replays.filter(({ reproducer }) => reproducer && canRun(reproducer));
     const durationMs = Math.max(0, ...this.#reproducers.map((one) => one.durationMs));
-    this.#budget = new Budget({ budgetMs, spentMs: 0, busyMs: 0 }, durationMs);
+    this.#budget = new Budget({ budgetMs, spentMs: 0, busyMs: 0 }, durationMs, this.#machine);
   }
 
   async run(): Promise<RepeatOutcome> {
@@ -118,11 +120,11 @@ class Repetition {
     };
     // Another bug must not end each run before this one has had its chance.
     const isHidden = [...this.#others.values()].some(({ verdict }) => verdict === 'violation');
-    const startMs = performance.now();
+    const startMs = this.#machine.nowMs();
     const result = await this.#budget.measure(job.cluster, 0, () =>
       this.#runner.run(job, claim, wanted, !isHidden),
     );
-    if (result !== null) this.#note(job, result, performance.now() - startMs);
+    if (result !== null) this.#note(job, result, this.#machine.nowMs() - startMs);
   }
 
   #next(): Job | null {
@@ -143,7 +145,7 @@ class Repetition {
 
   #drawSeed(reproducer: Reproducer): number {
     const { claims, systems } = this.#request;
-    const first = randomInt(2 ** 31);
+    const first = this.#machine.drawSeed();
     const claim = restoreClaim(claims, reproducer);
     if (claim === undefined) return first;
     const wanted = chooseFaults(this.#gatherEvidence(), reproducer);
@@ -172,7 +174,7 @@ class Repetition {
     const evidence = this.#gatherEvidence();
     const { state, proof } = judgeBug(evidence);
     const trial = chooseTrial(evidence);
-    if (this.#example !== null) return performance.now() < this.#measuredUntilMs ? trial : null;
+    if (this.#example !== null) return this.#machine.nowMs() < this.#measuredUntilMs ? trial : null;
     if (Object.keys(this.#findObstacles()).length > 0) return null;
     if (proof === null) return this.#runs < RUNS_WITHOUT_RATE ? trial : null;
     if (state !== 'open') return trial;
@@ -198,7 +200,7 @@ class Repetition {
     }
     if (isShown && this.#example === null) {
       this.#example = { ...result, seed };
-      this.#measuredUntilMs = performance.now() + measureMs;
+      this.#measuredUntilMs = this.#machine.nowMs() + measureMs;
       if (measureMs === 0) this.#end.set();
     } else if (!isShown && !isPassed) {
       const [key = ''] = listReportKeys(result);

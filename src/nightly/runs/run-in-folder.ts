@@ -1,5 +1,6 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { getMachine } from '../../base/machine.ts';
 import { isStrayError } from '../../base/stray-error.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { addCases } from '../../contract/rule-cases.ts';
@@ -67,7 +68,8 @@ export function listReportKeys(run: {
 /** Runs one seed. Its records stay in the folder of the night if they are wanted. */
 export async function runInFolder(request: FolderRequest): Promise<RunResult> {
   const { night, wanted, ...run } = request;
-  const { folder, verdict } = await attemptRun({ ...run, results: night, startedAt: new Date() });
+  const startedAt = getMachine(run.system).readDate();
+  const { folder, verdict } = await attemptRun({ ...run, results: night, startedAt });
   const isKept = isWanted(wanted, verdict);
   // The night has one such file for all its runs, in which an expected violation is no failure.
   rmSync(join(folder, RUN_FILES.junit), { force: true });

@@ -2,6 +2,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { plural } from '../../../checker/plural.ts';
 import { forFile } from '../../base/command-line.ts';
+import { getMachine, type Machine } from '../../base/machine.ts';
 import { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
@@ -94,6 +95,7 @@ class Shrinking {
   readonly #failure: Sign;
   readonly #search: Search<PlayedTrial>;
   readonly #trials: PlayedTrial[] = [];
+  readonly #machine: Machine;
   readonly #endMs: number;
   #begun = 0;
   /** The faults of the best candidate, once they are tried at true speed. */
@@ -103,10 +105,11 @@ class Shrinking {
 
   constructor(request: PlayedRequest, original: RecordedFailure) {
     this.#request = request;
+    this.#machine = getMachine(request.system);
     this.#original = original;
     this.#failure = request.failure ?? readSymptoms(original.verdict)[0] ?? { kind: '' };
     this.#search = new Search(original, original.sites);
-    this.#endMs = performance.now() + request.budgetMs - SAVING_MS;
+    this.#endMs = this.#machine.nowMs() + request.budgetMs - SAVING_MS;
     this.#overheadMs = getTraits(original.config).overheadMs;
   }
 
@@ -141,7 +144,7 @@ class Shrinking {
     const limitMs =
       this.#begun === 0
         ? Infinity
-        : this.#endMs - performance.now() - this.#overheadMs - reservedMs;
+        : this.#endMs - this.#machine.nowMs() - this.#overheadMs - reservedMs;
     const candidate = this.#search.begin(limitMs);
     return candidate && this.#try(candidate, candidate.makeScenario(limitMs), ++this.#begun);
   }
@@ -152,7 +155,7 @@ class Shrinking {
     if (best?.run.config.speed === undefined) return null;
     const scenario = replayAtTrueSpeed(best.faults, best.run);
     const costMs = (scenario.run?.durationMs ?? 0) + this.#overheadMs;
-    return performance.now() + costMs <= this.#endMs ? { scenario, costMs } : null;
+    return this.#machine.nowMs() + costMs <= this.#endMs ? { scenario, costMs } : null;
   }
 
   #beginAtTrueSpeed(): Promise<void> | null {
@@ -180,7 +183,7 @@ class Shrinking {
     );
     const command = formatShrunkCommand(folder, runner.formatTarget(config));
     onBegin?.(number, scenario);
-    const startMs = performance.now();
+    const startMs = this.#machine.nowMs();
     const result = await runner.play(() => ({
       cluster: config.cluster,
       options: { seed, scenario, stopOnViolation: !isHidden && !this.#needsFinalReads },
@@ -190,7 +193,7 @@ class Shrinking {
       wanted: { verdicts: ['violation'], known: [] },
     }));
     if (result === null) return;
-    const costMs = performance.now() - startMs;
+    const costMs = this.#machine.nowMs() - startMs;
     const outcome = this.#judge(result);
     const durationMs = scenario.run?.durationMs ?? config.durationMs;
     const { warmUpMs, faultsMs } = planPhases(durationMs);

@@ -18,6 +18,7 @@ export async function fitMachine(
   system: System,
   onDelay: (reason: string) => void,
 ): Promise<System> {
+  if (system.engineObstacles) return withoutAbilities(system, system.engineObstacles);
   const dependsOnEngine = system.cluster === 'docker' && listOptionalAbilities(system).length > 0;
   return dependsOnEngine ? applyChecks(system, await surveyMachine(onDelay)) : system;
 }

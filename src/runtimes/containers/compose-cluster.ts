@@ -185,7 +185,7 @@ export class ComposeCluster implements Cluster {
    *
    * @throws UsageError if the run has an upgrade, and that would lose the write
    */
-  protected async checkFiles(write: () => Promise<void>): Promise<void> {
+  async checkFiles(write: () => Promise<void>): Promise<void> {
     await (this.#parts.upgrade ? this.#recreation?.checkFiles(write) : write());
   }
 

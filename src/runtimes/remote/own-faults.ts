@@ -100,7 +100,7 @@ export class RemoteOwnFaults implements OwnFaults {
   }
 
   #limit<T>(work: Promise<T>): Promise<T> {
-    return within(work, this.#faults.timeoutMs);
+    return within(work, this.#faults.timeoutMs, this.#faults.machine);
   }
 }
 

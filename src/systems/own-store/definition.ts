@@ -4,6 +4,7 @@ import {
 } from '../../../checker/transactions/consistency.ts';
 import type { QUEUE_GUARANTEES } from '../../../workloads/collections/queues.ts';
 import type { OptionalMethod } from '../../../workloads/workload.ts';
+import type { OnMachine } from '../../base/machine.ts';
 import type { Roles } from '../../base/roles.ts';
 import type { Timeouts } from '../../contract/client-factory.ts';
 import type { AllowedAddress } from '../../contract/outside.ts';
@@ -34,7 +35,7 @@ export function isFaultName(name: string): boolean {
 }
 
 /** What a checked `splitbrain.yaml` says about a store, wherever its nodes run. */
-export interface StoreDefinition {
+export interface StoreDefinition extends OnMachine {
   readonly name: string;
   /** The names of nodes 1, 2, and so on. */
   readonly nodes: readonly string[];

@@ -29,7 +29,7 @@ export async function checkMethods(
   if (tried.delete === null) findings.push({ name: DELETES, problem: null });
   if (tried.watch) leaveOut(WATCHES, tried.watch);
   if (tried.watch === null)
-    await check(WATCHES, (connect) => tryEvents(connect, tried.delete === null, trial.timeoutMs));
+    await check(WATCHES, (connect) => tryEvents(connect, tried.delete === null, trial));
   if (maxValueBytes !== undefined)
     await check(`a value of ${maxValueBytes} bytes is read back`, (connect) =>
       tryLargest(trial, connect(), maxValueBytes),
@@ -49,18 +49,22 @@ async function tryLargest(trial: MethodTrial, ask: Ask, bytes: number): Promise<
   );
 }
 
-async function tryEvents(connect: () => Ask, mayDelete: boolean, timeoutMs: number): Promise<void> {
+async function tryEvents(
+  connect: () => Ask,
+  mayDelete: boolean,
+  trial: MethodTrial,
+): Promise<void> {
   const prefix = randomUUID();
   const key = `${prefix}-1`;
   const write = connect();
-  const first = await listen(connect(), prefix, null, timeoutMs);
+  const first = await listen(connect(), prefix, null, trial);
   await write({ f: 'write', key: randomUUID(), value: 3 });
   await write({ f: 'write', key, value: 1 });
   const { position } = await first({ key, value: 1 }, 'after write(key, 1)');
   await write({ f: 'write', key, value: 2 });
   await first({ key, value: 2 }, 'after write(key, 2)');
   if (position !== undefined) {
-    const resumed = await listen(connect(), prefix, position, timeoutMs);
+    const resumed = await listen(connect(), prefix, position, trial);
     await resumed({ key, value: 2 }, `with 'after' set to the position of the value 1`);
   }
   if (!mayDelete) return;
@@ -69,14 +73,15 @@ async function tryEvents(connect: () => Ask, mayDelete: boolean, timeoutMs: numb
 }
 
 /** Opens a watch. Returns a function that waits for its next change, and throws unless that is the wanted one. */
-async function listen(ask: Ask, prefix: string, after: Json, timeoutMs: number) {
+async function listen(ask: Ask, prefix: string, after: Json, { timeoutMs, machine }: MethodTrial) {
   const { stream } = await ask(createWatch(prefix, after));
-  const next = async () => stream && (await within(stream.next(), timeoutMs).catch(ignoreTimeout));
+  const next = async () =>
+    stream && (await within(stream.next(), timeoutMs, machine).catch(ignoreTimeout));
   const ready = await next();
   const mayRepeat = ready?.type === 'ready' && ready.level === 'latest';
   let last: WatchEvent | undefined;
   return async (wanted: WatchEvent, when: string): Promise<WatchEvent> => {
-    for (const endMs = performance.now() + timeoutMs; performance.now() < endMs; ) {
+    for (const endMs = machine.nowMs() + timeoutMs; machine.nowMs() < endMs; ) {
       const item = await next();
       if (item === undefined) break;
       if (item.type === 'end' || item.type === 'gap')

@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { type Machine, REAL_MACHINE } from '../../../base/machine.ts';
 import { within } from '../../../base/within.ts';
 import type { ClientFactory, NodeAddress } from '../../../contract/client-factory.ts';
 import { errorText } from '../client/session/client-error.ts';
@@ -15,9 +15,10 @@ export async function checkLeads(
   clients: Pick<ClientFactory, 'leads'>,
   nodes: readonly NodeAddress[],
   timeoutMs: number,
+  machine: Machine = REAL_MACHINE,
 ): Promise<ClientFinding | null> {
   const name = 'one node says that it leads';
-  const untilMs = performance.now() + timeoutMs;
+  const untilMs = machine.nowMs() + timeoutMs;
   for (;;) {
     const answers = await Promise.all(nodes.map((node) => clients.leads?.(node)));
     if (answers.includes(undefined)) return null;
@@ -29,11 +30,11 @@ export async function checkLeads(
     const detail = `${said} Runs will assume that the store has shards.`;
     if (leaders > 1 && leaders < nodes.length) return { ...several, problem: null, detail };
     // All nodes may lead until some have been made replicas.
-    if (performance.now() > untilMs) {
+    if (machine.nowMs() > untilMs) {
       if (leaders === 0) return { name, problem: `${said} ${rule}` };
       return { ...several, problem: `${detail} ${rule}`, isWarning: true };
     }
-    await sleep(POLL_MS);
+    await machine.sleep(POLL_MS);
   }
 }
 
@@ -42,22 +43,23 @@ export async function checkState(
   clients: Pick<ClientFactory, 'state'>,
   nodes: readonly NodeAddress[],
   timeoutMs: number,
+  machine: Machine = REAL_MACHINE,
 ): Promise<ClientFinding | null> {
   if (clients.state === undefined) return null;
   const name = 'all nodes report the same state';
-  const untilMs = performance.now() + timeoutMs;
+  const untilMs = machine.nowMs() + timeoutMs;
   for (;;) {
     const answers = await Promise.all(nodes.map((node) => clients.state?.(node) ?? null));
     const texts = answers.map((answer) =>
       answer === null ? 'no answer' : `${answer.stateHash} after ${answer.appliedIndex} changes`,
     );
     if (!answers.includes(null) && new Set(texts).size === 1) return { name, problem: null };
-    if (performance.now() > untilMs) {
+    if (machine.nowMs() > untilMs) {
       const said = nodes.map((node, i) => `${node.name}: ${texts[i]}`).join(', ');
       const rule = 'Nodes that applied the same changes must return the same hash';
       return { name, problem: `state returned ${said}, while nobody wrote. ${rule}.` };
     }
-    await sleep(POLL_MS);
+    await machine.sleep(POLL_MS);
   }
 }
 

@@ -183,13 +183,13 @@ async function checkRunningStore(
   mayInjectFaults: boolean,
 ): Promise<readonly TrialFinding[]> {
   const { definition, client, settings, cluster, finder } = store;
-  const { timeouts } = definition;
+  const { timeouts, machine } = definition;
   const toOptions = (ids: readonly NodeId[]) =>
     finder.addresses.filter((_, i) => ids.includes(i + 1)).map((one) => ({ ...one, settings }));
   const served = listNodesWithClients(definition, cluster.nodes);
   const replicas = toOptions(listReplicas(definition, cluster.nodes));
-  const leads = await checkLeads(finder, replicas, timeouts.startMs / 2);
-  const state = await checkState(finder, replicas, timeouts.startMs / 2);
+  const leads = await checkLeads(finder, replicas, timeouts.startMs / 2, machine);
+  const state = await checkState(finder, replicas, timeouts.startMs / 2, machine);
   const findings = (await knowsWrites(cluster, definition))
     ? await checkConnections(store, toOptions(served))
     : [];

@@ -33,7 +33,10 @@ import { setUpStore } from './set-up-store.ts';
 import { readStepReply } from './step-reply.ts';
 import type { ConnectOptions, UserClient, UserState, UserStatus } from './user-client.ts';
 
-type Store = Pick<StoreDefinition, 'nodes' | 'port' | 'roles' | 'timeouts' | 'outside'> &
+type Store = Pick<
+  StoreDefinition,
+  'nodes' | 'port' | 'roles' | 'timeouts' | 'outside' | 'machine'
+> &
   Partial<Pick<StoreDefinition, 'client'>>;
 
 const position = z.number().int().nonnegative();
@@ -95,6 +98,7 @@ export class UserClientFactory implements ClientFactory {
     const { faults, doFault } = client;
     this.faults = faults && {
       timeoutMs: store.timeouts.faultMs,
+      machine: store.machine,
       isLasting: (name) => faults[name]?.isLasting === true,
       call: async (step, fault, { control, exec }, result) => {
         const act = () => doFault?.(this.#optionsFor(control), { step, fault, exec, result });
@@ -173,6 +177,7 @@ export class UserClientFactory implements ClientFactory {
     const { connectMs, operationMs } = this.#store.timeouts;
     const session = new ClientSession({
       client: this.#client,
+      machine: this.#store.machine,
       addresses: addresses.map((address, i) =>
         hasClients(this.#store, i + 1) ? this.#optionsFor(address) : null,
       ),
@@ -198,7 +203,14 @@ export class UserClientFactory implements ClientFactory {
     const nodes = listClusterNodes(this.#store, controls, access?.services);
     const options = controls.map((control) => ({ ...this.#optionsFor(control), nodes }));
     const setUp = () =>
-      setUpStore(this.#client, options, this.#store.timeouts.setupMs, signal, inspect);
+      setUpStore(
+        this.#client,
+        options,
+        this.#store.timeouts.setupMs,
+        signal,
+        inspect,
+        this.#store.machine,
+      );
     try {
       await withNames(this.#client.connectCluster === undefined ? [] : nodes, setUp, access);
     } catch (error) {
@@ -258,6 +270,7 @@ export class UserClientFactory implements ClientFactory {
       await within(
         Promise.resolve(withNames([], order, this.#control)),
         this.#store.timeouts.operationMs,
+        this.#store.machine,
       );
       return { ok: true };
     } catch (error) {
@@ -275,6 +288,7 @@ export class UserClientFactory implements ClientFactory {
       this.#hosts.get(key) ??
       new DriverHost({
         client: this.#client,
+        machine: this.#store.machine,
         nodes: listClusterNodes(this.#store, addresses, access?.services),
         access,
         settings: this.#settings,
@@ -344,10 +358,12 @@ export class UserClientFactory implements ClientFactory {
     control: NodeAddress,
   ): Promise<T | null> {
     const answer = withNames([], () => call(ask, this.#optionsFor(control)), this.#control);
-    return within(answer, this.#store.timeouts.connectMs).catch((error: unknown) => {
-      this.leadsError = errorText(error);
-      return null;
-    });
+    return within(answer, this.#store.timeouts.connectMs, this.#store.machine).catch(
+      (error: unknown) => {
+        this.leadsError = errorText(error);
+        return null;
+      },
+    );
   }
 
   #optionsFor(address: NodeAddress): ConnectOptions {

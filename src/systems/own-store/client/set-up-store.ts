@@ -1,6 +1,6 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { explainErrors, type NodeFacts } from '../../../base/diagnosis.ts';
 import { UsageError } from '../../../base/errors.ts';
+import { type Machine, REAL_MACHINE } from '../../../base/machine.ts';
 import { within } from '../../../base/within.ts';
 import { errorText } from './session/client-error.ts';
 import type { ClusterOptions, ConnectOptions, UserClient } from './user-client.ts';
@@ -20,26 +20,27 @@ export async function setUpStore(
   timeoutMs: number,
   signal: AbortSignal,
   inspect?: () => Promise<readonly NodeFacts[]>,
+  machine: Machine = REAL_MACHINE,
 ): Promise<void> {
   if (setup === undefined) return;
-  const untilMs = performance.now() + timeoutMs;
+  const untilMs = machine.nowMs() + timeoutMs;
   for (;;) {
     const errors = new Map<string, string>();
     for (const node of nodes) {
       signal.throwIfAborted();
       try {
-        await within(Promise.resolve(setup(node)), timeoutMs / MIN_ATTEMPTS);
+        await within(Promise.resolve(setup(node)), timeoutMs / MIN_ATTEMPTS, machine);
         return;
       } catch (error) {
         errors.set(node.name, errorText(error));
       }
     }
-    if (performance.now() > untilMs) {
+    if (machine.nowMs() > untilMs) {
       const why = explainErrors(errors, (await inspect?.()) ?? [], 'setup');
       throw new UsageError(
         `the client's setup failed on every node for ${timeoutMs / 1000} s (timeouts.setup). ${why}`,
       );
     }
-    await sleep(POLL_MS);
+    await machine.sleep(POLL_MS);
   }
 }

@@ -7,6 +7,7 @@ import {
   OPTIONAL_METHODS,
 } from '../../../../workloads/workload.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
+import { getMachine, type Machine } from '../../../base/machine.ts';
 import { Random } from '../../../base/random.ts';
 import { listNodesWithClients } from '../../../base/roles.ts';
 import { within } from '../../../base/within.ts';
@@ -24,14 +25,16 @@ export type Ask = (operation: Invocation) => Promise<Completion>;
 /** Tries something with the user's client on a healthy cluster, at one node after the other. */
 export class MethodTrial {
   readonly timeoutMs: number;
+  readonly machine: Machine;
   readonly #cluster: Pick<Cluster, 'session' | 'clock'>;
   readonly #nodes: readonly number[];
 
   constructor(
     cluster: Pick<Cluster, 'session' | 'clock' | 'nodes'>,
-    store: Pick<StoreDefinition, 'roles' | 'timeouts'>,
+    store: Pick<StoreDefinition, 'roles' | 'timeouts' | 'machine'>,
   ) {
     this.timeoutMs = store.timeouts.operationMs;
+    this.machine = getMachine(store);
     this.#cluster = cluster;
     this.#nodes = listNodesWithClients(store, cluster.nodes);
   }
@@ -120,7 +123,8 @@ export class MethodTrial {
 
   async #tryWatch(ask: Ask): Promise<void> {
     const { stream } = await ask(createWatch(randomUUID()));
-    const first = stream && (await within(stream.next(), this.timeoutMs).catch(ignoreTimeout));
+    const first =
+      stream && (await within(stream.next(), this.timeoutMs, this.machine).catch(ignoreTimeout));
     if (first?.type === 'ready') return;
     throw new Error(
       first?.type === 'end' && first.error

@@ -1,4 +1,5 @@
 import { connect } from 'node:net';
+import type { OnMachine } from '../../../../base/machine.ts';
 import { openRelay, type Relay } from '../../../../base/relay.ts';
 import type { ClusterAccess, LocalLink } from '../../../../contract/cluster-description.ts';
 import type { ClusterSession } from '../../../../contract/system.ts';
@@ -7,7 +8,7 @@ import type { ClusterNode, ClusterOptions, UserClient } from '../user-client.ts'
 import { Driver, type DriverOptions } from './driver.ts';
 
 /** What the drivers of one client host need to reach the cluster. */
-export interface DriverHostOptions extends ClusterOptions {
+export interface DriverHostOptions extends ClusterOptions, OnMachine {
   readonly client: UserClient;
   readonly access?: ClusterAccess | undefined;
   readonly connectMs: number;
@@ -92,9 +93,16 @@ export class DriverHost {
   }
 
   #addDriver(): Driver {
-    const { client, connectMs, settings, isStarting } = this.#options;
+    const { client, machine, connectMs, settings, isStarting } = this.#options;
     const cluster = this.#nodes.then((nodes) => ({ nodes: [...nodes], settings }));
-    const driver = new Driver({ client, connectMs, cluster, isStarting, access: this.#access });
+    const driver = new Driver({
+      client,
+      machine,
+      connectMs,
+      cluster,
+      isStarting,
+      access: this.#access,
+    });
     this.#all.push(driver);
     return driver;
   }

@@ -1,4 +1,5 @@
 import type { Completion, Invocation } from '../../../../../workloads/workload.ts';
+import type { OnMachine } from '../../../../base/machine.ts';
 import { within } from '../../../../base/within.ts';
 import type { ClusterAccess } from '../../../../contract/cluster-description.ts';
 import { awaitAnswer, awaitConnection, closeQuietly, openConnection } from '../session/attempt.ts';
@@ -10,7 +11,7 @@ import { withNames } from './names.ts';
 const MAX_WAITS = 10;
 
 /** How to open a driver that connects to the whole cluster. */
-export interface DriverOptions {
+export interface DriverOptions extends OnMachine {
   readonly client: UserClient;
   /** Resolves when the nodes can be reached. */
   readonly cluster: Promise<ClusterOptions>;
@@ -42,12 +43,13 @@ export class Driver {
   }
 
   async perform(operation: Invocation, timeoutMs: number): Promise<Completion> {
-    const { client, connectMs } = this.#options;
+    const { client, connectMs, machine } = this.#options;
     const cluster = await this.#options.cluster;
     if (this.#unfinished !== null) {
-      await within(this.#unfinished, connectMs).catch(() => this.#disconnect());
+      await within(this.#unfinished, connectMs, machine).catch(() => this.#disconnect());
     }
-    const connection = this.#connection ?? (await awaitConnection(this.#open(cluster), connectMs));
+    const connection =
+      this.#connection ?? (await awaitConnection(this.#open(cluster), connectMs, machine));
     const outcome = this.#withNames(() => perform(client, connection, operation));
     const finish = () => {
       if (this.#connection === connection) this.#unfinished = null;
@@ -57,7 +59,7 @@ export class Driver {
       if (isEarly && this.#connection === connection) this.#disconnect();
       finish();
     });
-    return await awaitAnswer(operation, outcome, timeoutMs);
+    return await awaitAnswer(operation, outcome, timeoutMs, machine);
   }
 
   /** Connects ahead of the first operation. If that fails, the operation tries again. */
@@ -75,11 +77,11 @@ export class Driver {
    * drivers that start again and again would keep each other from ever finishing.
    */
   #open(cluster: ClusterOptions): Promise<Connection> {
-    const { client, connectMs } = this.#options;
+    const { client, connectMs, machine } = this.#options;
     this.#nodes = cluster.nodes;
     const connect = async () => {
       const open = () => client.connectCluster?.(cluster);
-      const connection = await openConnection(open, MAX_WAITS * connectMs);
+      const connection = await openConnection(open, MAX_WAITS * connectMs, machine);
       this.#connection = connection;
       if (this.#isClosed) this.#disconnect();
       return connection;

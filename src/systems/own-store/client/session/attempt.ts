@@ -1,6 +1,7 @@
 import { onlyReads, TXN } from '../../../../../checker/history/steps.ts';
 import type { Completion, Invocation } from '../../../../../workloads/workload.ts';
 import { UsageError } from '../../../../base/errors.ts';
+import type { Machine } from '../../../../base/machine.ts';
 import { within } from '../../../../base/within.ts';
 import { findSpec } from '../methods.ts';
 import { type Connection, NoConnectionError } from '../user-client.ts';
@@ -15,10 +16,11 @@ import { errorText, isDefinite } from './client-error.ts';
 export async function openConnection(
   connect: () => Connection | Promise<Connection> | undefined,
   timeoutMs: number,
+  machine: Machine | undefined,
 ): Promise<Connection> {
   const connecting = (async () => (await connect()) as Connection)();
   try {
-    return await awaitConnection(connecting, timeoutMs);
+    return await awaitConnection(connecting, timeoutMs, machine);
   } catch (error) {
     connecting.then(closeQuietly, () => {});
     throw error;
@@ -29,9 +31,10 @@ export async function openConnection(
 export async function awaitConnection(
   connecting: Promise<Connection>,
   timeoutMs: number,
+  machine: Machine | undefined,
 ): Promise<Connection> {
   try {
-    return await within(connecting, timeoutMs);
+    return await within(connecting, timeoutMs, machine);
   } catch (error) {
     if (error instanceof UsageError) throw error;
     throw isDefinite(error) ? error : new NoConnectionError(errorText(error));
@@ -57,11 +60,12 @@ export async function awaitAnswer(
   operation: Invocation,
   answer: Promise<Completion>,
   timeoutMs: number,
+  machine: Machine | undefined,
 ): Promise<Completion> {
   const takesValues = operation.isForQueue && findSpec(operation)?.answer === 'value';
-  if (!takesValues) return await within(answer, timeoutMs);
+  if (!takesValues) return await within(answer, timeoutMs, machine);
   const settled = Promise.allSettled([answer]);
-  await within(settled, timeoutMs).catch(() => {
+  await within(settled, timeoutMs, machine).catch(() => {
     throw new LateAnswerError(answer);
   });
   return await answer;

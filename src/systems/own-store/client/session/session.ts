@@ -1,5 +1,6 @@
 import { TXN } from '../../../../../checker/history/steps.ts';
 import type { Completion, Invocation } from '../../../../../workloads/workload.ts';
+import type { OnMachine } from '../../../../base/machine.ts';
 import type { ClusterAccess } from '../../../../contract/cluster-description.ts';
 import type { ClusterSession, NodeId } from '../../../../contract/system.ts';
 import { withNames } from '../driver/names.ts';
@@ -12,7 +13,7 @@ import { perform } from './perform.ts';
 const MAX_ABORTS = 8;
 
 /** How one client reaches the nodes of a user's store. */
-export interface ClientSessionOptions {
+export interface ClientSessionOptions extends OnMachine {
   readonly client: UserClient;
   /** The addresses of nodes 1, 2, and so on. Null for a node without clients. */
   readonly addresses: readonly (ConnectOptions | null)[];
@@ -74,18 +75,18 @@ export class ClientSession implements ClusterSession {
   }
 
   async #attempt(operation: Invocation): Promise<Completion> {
-    const { client, timeoutMs } = this.#options;
+    const { client, machine, timeoutMs } = this.#options;
     const connection = this.#connection ?? (await this.#open());
     const answer = this.#withNames(() => perform(client, connection, operation));
-    return await awaitAnswer(operation, answer, timeoutMs);
+    return await awaitAnswer(operation, answer, timeoutMs, machine);
   }
 
   async #open(): Promise<Connection> {
-    const { client, addresses, timeoutMs, connectMs = timeoutMs } = this.#options;
+    const { client, machine, addresses, timeoutMs, connectMs = timeoutMs } = this.#options;
     const address = addresses[this.#node - 1];
     if (!address) throw new Error(`node ${this.#node} has no clients`);
     const connect = () => this.#withNames(() => client.connect?.(address));
-    this.#connection = await openConnection(connect, connectMs);
+    this.#connection = await openConnection(connect, connectMs, machine);
     return this.#connection;
   }
 

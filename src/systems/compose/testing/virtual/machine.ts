@@ -1,0 +1,85 @@
+import type { Clock, Timer } from '../../../../base/clock.ts';
+import type { Machine } from '../../../../base/machine.ts';
+import { Random } from '../../../../base/random.ts';
+import { NS_PER_MS } from '../../../../base/time.ts';
+import { Timeline } from '../../../../runtimes/simulator/timeline.ts';
+
+/** A machine whose time passes only while somebody sleeps or has a timer. A test sets its load. */
+export class VirtualMachine implements Machine {
+  loadPerCore = 0;
+  readonly #timeline = new Timeline();
+  readonly #random = new Random(1);
+  #waiting: { readonly isReached: () => boolean; readonly resolve: () => void }[] = [];
+
+  nowMs(): number {
+    return this.#timeline.nowNs() / NS_PER_MS;
+  }
+
+  readDate(): Date {
+    return new Date(this.#timeline.epochMs + this.nowMs());
+  }
+
+  sleep(durationMs: number): Promise<void> {
+    return this.#timeline.sleep(durationMs);
+  }
+
+  setTimer(delayMs: number, action: () => void): Timer {
+    let endWait = () => {};
+    void this.#timeline.wait<void>((done) => {
+      endWait = done;
+    });
+    const timer = this.#timeline.after(delayMs * NS_PER_MS, () => {
+      action();
+      endWait();
+    });
+    return {
+      cancel: () => {
+        timer.cancel();
+        endWait();
+      },
+    };
+  }
+
+  measureLoad(): number {
+    return this.loadPerCore;
+  }
+
+  watchDelays(): () => number {
+    return () => 0;
+  }
+
+  drawSeed(): number {
+    return this.#random.int(2 ** 31);
+  }
+
+  /** The clock of a cluster that is created now. */
+  makeClock(): Clock {
+    const originNs = this.#timeline.nowNs();
+    return { nowNs: () => this.#timeline.nowNs() - originNs, sleep: (ms) => this.sleep(ms) };
+  }
+
+  /** Resolves at once if the condition holds, or else after the first beat at which it does. */
+  until(isReached: () => boolean): Promise<void> | undefined {
+    if (isReached()) return undefined;
+    return new Promise((resolve) => this.#waiting.push({ isReached, resolve }));
+  }
+
+  /** Repeats an action while time passes for others. The end of the beat drops those who wait in `until`. */
+  beat(periodMs: number, action: () => void): Timer {
+    const schedule = (): Timer =>
+      this.#timeline.after(periodMs * NS_PER_MS, () => {
+        next = schedule();
+        action();
+        this.#waiting = this.#waiting.filter(({ isReached, resolve }) => !isReached() || resolve());
+        // Those who were woken go on before any more time passes.
+        void this.sleep(0);
+      });
+    let next = schedule();
+    return {
+      cancel: () => {
+        next.cancel();
+        this.#waiting = [];
+      },
+    };
+  }
+}
