@@ -9,12 +9,13 @@ import {
 } from 'node:fs';
 import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { execa, execaNode } from 'execa';
+import { execaNode } from 'execa';
 import { readNightFolders } from '../../src/nightly/night-folder.ts';
 import { RUN_FILES } from '../../src/run/records/folder.ts';
 import { ofType, type RunObservation } from '../../src/run/records/records.ts';
 import { countTakeovers } from '../../src/run/watch.ts';
 import { copyExample } from '../copy-example.ts';
+import { installPeer } from '../install-peer.ts';
 import { formatRatio, Publisher, table } from '../page.ts';
 
 /** The last release in which clocks kept the true time. */
@@ -45,10 +46,7 @@ interface Pace {
  * instead of ten, and no page is written.
  */
 export async function benchPace(root: string, folder: string, isQuick: boolean): Promise<void> {
-  const peer = join(folder, 'peer');
-  await execa('git', ['clone', '--quiet', '--no-checkout', root, peer]);
-  await execa('git', ['checkout', '--quiet', PEER], { cwd: peer });
-  await execa('npm', ['ci'], { cwd: peer });
+  const peer = await installPeer(root, folder, PEER);
   const pairs = Object.entries(STORES).map(([name, version]) => {
     const example = join(root, 'examples', name);
     const older = copyExample(example, join(folder, name, 'before'), { version, ...NEWER_KEYS });
