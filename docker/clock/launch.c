@@ -21,6 +21,7 @@
 #include "programs.h"
 #include "install.h"
 #include "owner.h"
+#include "wake.h"
 
 /* How late a timer may be on the program's clock, unless waking it would take too much CPU time. */
 #define WAKE_PERIOD (SECOND / 100)
@@ -73,40 +74,25 @@ static void handle_stop(pid_t pid, int status) {
   ptrace(request, pid, 0, event ? 0 : signal);
 }
 
-/* True also if we may not know. */
-static int is_polling(pid_t pid, pid_t thread) {
-  char path[64], call[16] = "";
-  sprintf(path, "/proc/%d/task/%d/syscall", pid, thread);
-  int file = open(path, O_RDONLY);
-  if (file < 0) return 1;
-  long size = read_at(file, call, sizeof call - 1, 0);
-  close(file);
-  return size == 0 || atoi(call) == SYS_epoll_pwait;
-}
-
-/*
- * One thread of an idle Go program waits in `epoll_pwait` until the next timer is due. On a fast clock, that is too
- * long. If the call is interrupted, Go reads its clock again. Unlike a signal, this is invisible to the program.
- */
-static void wake(pid_t pid) {
-  char path[32];
-  sprintf(path, "/proc/%d/task", pid);
-  become_owner(pid);
-  DIR *threads = opendir(path);
-  if (!threads) return forget(pid);
-  for (struct dirent *entry; (entry = readdir(threads));) {
-    pid_t thread = atoi(entry->d_name);
-    if (thread && is_polling(pid, thread)) ptrace(PTRACE_INTERRUPT, thread, 0, 0);
-  }
-  closedir(threads);
-}
-
 /* Wakes the Go programs if their clocks are fast. Returns the true time at which to do it again. */
 static int64_t wake_all(void) {
+  static int64_t last_ppm;
   int64_t ppm = shared ? read_ppm(shared) : 0;
-  for (int i = go_count; ppm > 0 && i--;) wake(go_processes[i]);
+  /* What we know about a wait holds only for one rate. */
+  if (ppm != last_ppm) drop_threads();
+  if (ppm > 0 || last_ppm > 0) {
+    for (int i = threads ? 0 : go_count; i--;) {
+      if (add_threads(go_processes[i])) forget(go_processes[i]);
+    }
+    wake_threads(ppm);
+  }
+  last_ppm = ppm;
   int64_t period = ppm > 0 ? scaled(WAKE_PERIOD, MILLION, MILLION + ppm) : WAKE_PERIOD;
   return true_now(CLOCK_MONOTONIC) + (period < MIN_WAKE_PERIOD ? MIN_WAKE_PERIOD : period);
+}
+
+static int changes_threads(int status) {
+  return !WIFSTOPPED(status) || status >> 16 == PTRACE_EVENT_CLONE || status >> 16 == PTRACE_EVENT_EXEC;
 }
 
 /* Returns when no traced process is left. */
@@ -118,6 +104,7 @@ static void follow_processes(void) {
     int status;
     pid_t pid = waitpid(-1, &status, __WALL | (go_count ? WNOHANG : 0));
     if (pid < 0) return;
+    if (pid > 0 && changes_threads(status)) drop_threads();
     if (pid > 0 && WIFSTOPPED(status)) handle_stop(pid, status);
     else if (pid > 0) forget(pid);
     int64_t left = wake_at - true_now(CLOCK_MONOTONIC);
