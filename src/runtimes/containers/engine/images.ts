@@ -90,7 +90,8 @@ export async function buildImage(
       environment: { BUILDKIT_PROGRESS: 'plain' },
     },
   );
-  if (built.ok) return;
+  // With the containerd store, one of two builds fails if they end at the same moment.
+  if (built.ok || (await hasImage(image))) return;
   throw new HarnessError([`the image ${image} cannot be built`, ...quoteBuild(built)].join('\n'));
 }
 
