@@ -27,12 +27,17 @@ const CANDIDATES: readonly { readonly file: string; readonly args: readonly stri
   { file: 'docker-compose', args: [] },
 ];
 
+/** By the `PATH` on which they were found. Each question takes up to a second. */
+const foundTools = new Map<string | undefined, ComposeTool>();
+
 /**
  * Finds the compose tool of this machine. Prefers the plugin.
  *
  * @throws HarnessError that says how to install one, if there is none that the engine accepts
  */
 export async function findCompose(): Promise<ComposeTool> {
+  const known = foundTools.get(process.env.PATH);
+  if (known !== undefined) return known;
   for (const { file, args } of CANDIDATES) {
     const found = await tryCommand(file, [...args, 'version', '--short']).catch((error) => {
       if (error instanceof MissingProgramError) return null;
@@ -44,6 +49,7 @@ export async function findCompose(): Promise<ComposeTool> {
     if (!/^(v?\d+\.\d|\S+$)/.test(version)) continue;
     const tool = { file, args, version };
     if (isOldTool(tool)) await requireOldApi(tool);
+    foundTools.set(process.env.PATH, tool);
     return tool;
   }
   throw new PrerequisiteError(

@@ -118,8 +118,10 @@ async function removeFound(
 ): Promise<void> {
   // Containers first: Docker refuses to remove a network or volume that a container uses.
   if (containers.length > 0) await run(['rm', '--force', '--volumes', ...containers]);
-  if (networks.length > 0) await run(['network', 'rm', ...networks]);
-  if (volumes.length > 0) await run(['volume', 'rm', '--force', ...volumes]);
+  await Promise.all([
+    networks.length > 0 && run(['network', 'rm', ...networks]),
+    volumes.length > 0 && run(['volume', 'rm', '--force', ...volumes]),
+  ]);
 }
 
 function union(a: Removed, b: Removed): Removed {

@@ -43,10 +43,12 @@ export async function ensureClusterImages(
 ): Promise<ClusterImages> {
   await ensurePulled(toxiproxyImage(), needs);
   const holderImage = await ensureOwnImage(needs.hasLauncher ? 'clock' : 'network', needs);
+  const present = new Set<string>();
   for (const [name, { image, platform, build }] of Object.entries(project.services)) {
-    if (image === undefined || build !== undefined) continue;
+    if (image === undefined || build !== undefined || present.has(image)) continue;
     const fix = `check the image of ${name} in the compose file, or build it first`;
     await ensurePulled(image, needs, { platform, fix });
+    present.add(image);
   }
   return { holderImage, toxiproxyImage: toxiproxyImage() };
 }
