@@ -33,7 +33,7 @@ import type {
 } from '../../contract/system.ts';
 import type { TornFile } from '../../contract/torn-file.ts';
 import type { UncutFiles } from '../../contract/uncut-files.ts';
-import { LIST_LISTENING, parseListening } from '../remote/listening-ports.ts';
+import { LIST_SOCKETS, parseSockets } from '../remote/listening-ports.ts';
 import { RemoteOwnFaults } from '../remote/own-faults.ts';
 import type { ComposeProject } from './compose-project.ts';
 import { DiskFaults } from './disks-faults.ts';
@@ -41,7 +41,8 @@ import { Containers } from './engine/containers.ts';
 import { nodeContainer, proxyName } from './engine/names.ts';
 import { planCluster } from './layout.ts';
 import { cleanRun } from './leftovers/clean.ts';
-import { type Border, runIn } from './network/border.ts';
+import type { Border } from './network/border.ts';
+import { type Holders, runIn } from './network/holders.ts';
 import { ToxiproxyWatch } from './network/toxiproxy-watch.ts';
 import { NodeProcesses } from './node-processes.ts';
 import { Obstacles } from './project/obstacles.ts';
@@ -85,6 +86,7 @@ export class ComposeCluster implements Cluster {
   #hasContainers = false;
   /** Null before the network exists, and once its connections were saved for good. */
   #border: Border | null = null;
+  #holders: Holders | null = null;
   #outside: readonly OutsideConnection[] = [];
   readonly #mayDamage: boolean;
   #volumes: ReadonlyMap<NodeId, VolumeFiles> = new Map();
@@ -153,7 +155,8 @@ export class ComposeCluster implements Cluster {
         createdNs = this.clock.nowNs();
         this.#closers.push(close);
       },
-      onBorder: (border) => {
+      onNetwork: (holders, border) => {
+        this.#holders = holders;
         this.#border = border;
       },
       onDelay: this.#onDelay,
@@ -327,8 +330,8 @@ export class ComposeCluster implements Cluster {
         .filter((name) => processes.running.has(name))
         .map(async (name) => {
           const holder = hosts.find(({ service }) => service === name)?.container;
-          const ports = holder === undefined ? '' : await runIn(holder, LIST_LISTENING);
-          return { name, isListening: parseListening(ports).open.size > 0 };
+          const ports = holder === undefined ? '' : await runIn(holder, LIST_SOCKETS);
+          return { name, isListening: parseSockets(ports).open.size > 0 };
         });
       // This shows all that a skew needs, too.
       return await clocks?.checkSpeed(layout.services, await Promise.all(others));
@@ -494,9 +497,9 @@ export class ComposeCluster implements Cluster {
     await this.#starting?.catch(() => null);
     await this.#parts.processes.close();
     for (const close of this.#closers.splice(0)) close();
-    await clients.close();
-    if (!this.#hasContainers) return;
+    if (!this.#hasContainers) return await clients.close();
     try {
+      await clients.close();
       await saveNodes(layout, this.#nodesFolder, containers.mask, this.#onMaskedLine);
       const clocks = this.#running?.clocks;
       if (!clocks || this.speed === 1) return;
@@ -506,6 +509,7 @@ export class ComposeCluster implements Cluster {
     } finally {
       this.#outside = (await this.#border?.listConnections()) ?? this.#outside;
       this.#border = null;
+      this.#holders?.close();
       await cleanRun(layout.runId);
     }
   }

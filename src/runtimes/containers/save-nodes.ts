@@ -14,10 +14,8 @@ import { docker, tryDocker } from './engine/docker-cli.ts';
 import { networkService, RUN_LABEL } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
 import { copyTrace, saveLog } from './leftovers/collect.ts';
-import { GATEWAY_SERVICE } from './network/gateway.ts';
 import { TOXIPROXY_SERVICE } from './project/derive-project.ts';
 import { HOLDER_PREFIX } from './project/hosts.ts';
-import { NAME_SERVICE } from './project/name-server.ts';
 
 /** The limit for one volume or folder, before it is compressed. */
 const MAX_SIZE = 256 * 1024 * 1024;
@@ -95,7 +93,7 @@ async function listContainers({ runId }: ClusterLayout): Promise<readonly Servic
 function isOurs({ nodes }: ClusterLayout, service: string): boolean {
   return (
     service === '' ||
-    [TOXIPROXY_SERVICE, NAME_SERVICE, GATEWAY_SERVICE].includes(service) ||
+    service === TOXIPROXY_SERVICE ||
     service.startsWith(HOLDER_PREFIX) ||
     nodes.some((node) => service === networkService(node))
   );

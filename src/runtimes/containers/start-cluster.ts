@@ -17,14 +17,11 @@ import { watchContainers } from './engine/events.ts';
 import { controlProxyName, networkContainer, nodeContainer } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
 import { Listener, NO_NEW_RIGHTS, RELAY } from './listener.ts';
-import type { Border } from './network/border.ts';
-import { GATEWAY_SERVICE } from './network/gateway.ts';
 import { PortWatch } from './network/port-watch.ts';
-import { type Network, startNetwork } from './network/start-network.ts';
+import { type Network, type NetworkHooks, startNetwork } from './network/start-network.ts';
 import type { NodeProcesses } from './node-processes.ts';
 import { listFastOthers, TOXIPROXY_SERVICE } from './project/derive-project.ts';
 import type { Host } from './project/hosts.ts';
-import { NAME_SERVICE } from './project/name-server.ts';
 import {
   type PreparedProject,
   type ProjectParts,
@@ -60,17 +57,11 @@ export interface ClusterParts extends ProjectParts {
 }
 
 /** How the start of a cluster reports to its owner. */
-export interface StartHooks {
+export interface StartHooks extends NetworkHooks {
   /** Aborts the start. */
   readonly signal: AbortSignal;
   /** Called before the first container may exist. */
   readonly onCreating: () => void;
-  /** Called for everything that must be closed at the end, even if the start fails. */
-  readonly onOpened: (close: () => void) => void;
-  /** Called before any of the user's services starts. */
-  readonly onBorder: (border: Border) => void;
-  /** Called if the cluster breaks later. */
-  readonly onFailure: (error: Error) => void;
   /** Called with what a slow start is waiting for. */
   readonly onDelay: (reason: string) => void;
 }
@@ -121,13 +112,8 @@ export async function startCluster(
     [...layout.services].map(([node, name]) => [node, project.services[name] ?? {}]),
   );
   const ours = [TOXIPROXY_SERVICE, ...project.hosts.map(({ holder }) => holder)];
-  if (project.outside !== undefined) ours.push(NAME_SERVICE);
-  if (layout.hasGateway) ours.push(GATEWAY_SERVICE);
   await startServices(project, ours, signal);
-  const network = await startNetwork(layout, containers, project, (holders, border) => {
-    onOpened(() => holders.close());
-    hooks.onBorder(border);
-  });
+  const network = await startNetwork(layout, project, hooks);
   const { gateway } = network;
   if (gateway !== null) {
     onOpened(() => gateway.close());

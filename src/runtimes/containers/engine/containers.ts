@@ -140,21 +140,6 @@ export class Containers {
       .map(({ time, line }) => this.mask(line.slice(time.length + 1)));
   }
 
-  /**
-   * Maps the ports in a container to the published ports on this machine.
-   *
-   * @throws HarnessError if the engine fails
-   */
-  async publishedPorts(name: string): Promise<ReadonlyMap<number, number>> {
-    const json = await docker(['inspect', '--format', '{{json .NetworkSettings.Ports}}', name]);
-    const bindings = JSON.parse(json) as Record<string, { HostPort: string }[] | null>;
-    const ports = Object.entries(bindings).map(([inside, outside]): [number, number] => [
-      Number.parseInt(inside, 10),
-      Number(outside?.[0]?.HostPort),
-    ]);
-    return new Map(ports.filter(([, outside]) => outside > 0));
-  }
-
   /** The state of Toxiproxy's container, for an error message. */
   async toxiproxyState(): Promise<string> {
     const name = toxiproxyContainer(this.#layout);

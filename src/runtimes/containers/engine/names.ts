@@ -79,14 +79,6 @@ export function toxiproxyContainer({ project }: Layout): string {
   return `${project}-toxiproxy`;
 }
 
-export function nameServerContainer({ project }: Layout): string {
-  return `${project}-names`;
-}
-
-export function gatewayContainer({ project }: Layout): string {
-  return `${project}-gateway`;
-}
-
 function projectName(runId: string): string {
   return `splitbrain-${runId.toLowerCase().replaceAll(/[^a-z0-9_-]+/g, '-')}`;
 }

@@ -14,7 +14,7 @@ import { DISK_RIGHTS, Disks, explainDiskFailure } from '../disks.ts';
 import { docker, tryDocker } from '../engine/docker-cli.ts';
 import type { Waiting } from '../engine/images.ts';
 import { LISTEN, Listener, RELAY } from '../listener.ts';
-import { runIn } from '../network/border.ts';
+import { runIn } from '../network/holders.ts';
 import { initialRules } from '../network/rules.ts';
 import { explainRules, PUBLISH_TIMEOUT_MS } from '../network/start-network.ts';
 import { ensureOwnImage } from '../project/images.ts';

@@ -3,10 +3,11 @@ import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import type { OwnCopy } from '../../../contract/cluster-description.ts';
 import type { AllowedAddress, OutsideConnection } from '../../../contract/outside.ts';
-import { docker } from '../engine/docker-cli.ts';
 import { NAME_SERVER_ADDRESS } from '../project/name-server.ts';
 import { MACHINE_NAMES } from './engine-names.ts';
 import type { AttachedHost, Bridge } from './fixed-addresses.ts';
+import type { Holders } from './holders.ts';
+import { SIDECAR_OUTPUT } from './sidecar.ts';
 
 const TABLE = 'inet splitbrain_border';
 /** How many different addresses are remembered for each service and outcome. */
@@ -31,11 +32,7 @@ export interface BorderPolicy {
   askEngine(names: readonly string[]): Promise<string>;
 }
 
-/** The container that answers all lookups of unknown names in a sealed run. */
-export interface NameServer {
-  readonly container: string;
-  readonly address: string;
-}
+type Shells = Pick<Holders, 'runIn' | 'sidecar'>;
 
 /**
  * The edge of a run's network. Rules in each holder record every connection that leaves the run, and
@@ -44,14 +41,14 @@ export interface NameServer {
 export class Border {
   readonly #bridge: Bridge;
   readonly #policy: BorderPolicy;
-  readonly #nameServer: NameServer | null;
+  readonly #shells: Shells;
   /** The listed names, by their addresses. */
   readonly #names = new Map<string, string>();
 
-  constructor(bridge: Bridge, policy: BorderPolicy, nameServer: NameServer | null) {
+  constructor(bridge: Bridge, policy: BorderPolicy, shells: Shells) {
     this.#bridge = bridge;
     this.#policy = policy;
-    this.#nameServer = nameServer;
+    this.#shells = shells;
   }
 
   /**
@@ -76,7 +73,9 @@ export class Border {
   /** What has left the run so far, or tried to. A holder that is gone adds nothing. */
   async listConnections(): Promise<readonly OutsideConnection[]> {
     const lists = this.#bridge.hosts.map(async ({ container, service }) => {
-      const listed = await runIn(container, `nft --json list table ${TABLE}`).catch(() => '{}');
+      const listed = await this.#shells
+        .runIn(container, `nft --json list table ${TABLE}`)
+        .catch(() => '{}');
       return parseConnections(listed, service, this.#names);
     });
     return (await Promise.all([...lists, this.#listLookups()])).flat();
@@ -87,7 +86,7 @@ export class Border {
     resolve: (name: string) => Promise<readonly string[]>,
     machine: readonly string[],
   ) {
-    const known = parseHostsFile(await runIn(host.container, 'cat /etc/hosts'));
+    const known = parseHostsFile(await this.#shells.runIn(host.container, 'cat /etc/hosts'));
     const allowed: AllowedAddress[] = [];
     const pinned = new Set<string>();
     for (const { host: name, port } of this.#policy.outside ?? []) {
@@ -101,12 +100,12 @@ export class Border {
     }
     const rules = this.#makeRules(host, allowed, [...machine, ...listMachineEntries(known)]);
     const pins = [...pinned].map((line) => `echo '${line}' >>/etc/hosts && `).join('');
-    await runIn(host.container, `${pins}nft --file - <<'END'\n${rules}\nEND`);
+    await this.#shells.runIn(host.container, `${pins}nft --file - <<'END'\n${rules}\nEND`);
   }
 
   /** @param machine the addresses under which the engine, or the host's `extra_hosts`, name this machine */
   #makeRules(host: AttachedHost, allowed: readonly AllowedAddress[], machine: readonly string[]) {
-    const { range, gateway } = this.#bridge;
+    const { range, gateway, toxiproxy } = this.#bridge;
     const { outside, ownCopy } = this.#policy;
     const inside = ['127.0.0.0/8', range, host.fixedAddress ?? host.address, '224.0.0.0/3'];
     const ownAddresses = [gateway, DESKTOP_RANGE, ...machine, ...listMachineAddresses()];
@@ -137,8 +136,8 @@ export class Border {
       `goto ${outside === undefined ? 'allowed' : 'not_listed'}`,
     ];
     const toNameServer =
-      this.#nameServer &&
-      `chain lookups { type nat hook output priority -98; ip daddr ${NAME_SERVER_ADDRESS} dnat ip to ${this.#nameServer.address}; }`;
+      outside &&
+      `chain lookups { type nat hook output priority -98; ip daddr ${NAME_SERVER_ADDRESS} dnat ip to ${toxiproxy}; }`;
     return `table ${TABLE} {
 ${Object.entries(OUTCOMES).map(formatOutcome).join('\n')}
 ${toNameServer ?? ''}
@@ -151,8 +150,8 @@ ${rules.join('\n')}
 
   /** The names that services looked up in vain, because the run is sealed. */
   async #listLookups(): Promise<OutsideConnection[]> {
-    if (this.#nameServer === null) return [];
-    const log = await docker(['logs', this.#nameServer.container]).catch(() => '');
+    if (this.#policy.outside === undefined) return [];
+    const log = await this.#shells.sidecar.run(`cat ${SIDECAR_OUTPUT}`).catch(() => '');
     return log
       .split('\n')
       .sort()
@@ -169,17 +168,6 @@ ${rules.join('\n')}
         return [{ from: host.service, address: name, refusal }];
       });
   }
-}
-
-/**
- * Runs shell commands in a container.
- *
- * @throws HarnessError if they fail
- */
-export function runIn(container: string, commands: string): Promise<string> {
-  return docker(['exec', '--interactive', container, 'sh'], {
-    input: Buffer.from(`${commands}\n`),
-  });
 }
 
 function formatOutcome([name, refusal]: readonly [string, string | undefined]): string {

@@ -3,13 +3,13 @@ import { HarnessError } from '../../../base/errors.ts';
 import { openRelay, type Relay } from '../../../base/relay.ts';
 import type { ClusterAccess, ClusterDescription } from '../../../contract/cluster-description.ts';
 import type { ClientHost, NodeId } from '../../../contract/system.ts';
+import type { Onward } from './entrance.ts';
 import type { Links } from './links.ts';
 
-export const GATEWAY_SERVICE = 'splitbrain-gateway';
 export const GATEWAY_PORT = 8475;
 
 /** Reads `address:port` in 21 characters from each connection, and passes the rest on to there. */
-const PROGRAM = `const net = require('node:net');
+export const GATEWAY_PROGRAM: string = `const net = require('node:net');
 net.createServer({ noDelay: true }, (client) => {
   client.on('error', () => {}).on('readable', function begin() {
     const header = client.read(21);
@@ -20,15 +20,16 @@ net.createServer({ noDelay: true }, (client) => {
     client.off('readable', begin).on('close', () => service.destroySoon()).pipe(service).pipe(client);
   });
 }).listen(${GATEWAY_PORT}, '0.0.0.0');`;
-const HEADER_LENGTH = 21;
 
-/** The command of its container. */
-export const GATEWAY_COMMAND: readonly string[] = ['node', '--eval', PROGRAM];
+/** How to reach an `address:port` of the run's network through the gateway's published port. */
+export function routeThroughGateway(port: number, destination: string): Required<Onward> {
+  return { host: '127.0.0.1', port, header: destination.padEnd(21) };
+}
 
 /** What is needed to reach the services of a running cluster. */
 export interface GatewayOptions {
   readonly description: ClusterDescription;
-  /** Where its container is published on this machine. */
+  /** Where its port is published on this machine. */
   readonly port: number;
   /** Service names by node. */
   readonly nodes: ReadonlyMap<NodeId, string>;
@@ -38,7 +39,7 @@ export interface GatewayOptions {
 /**
  * Leads the user's client to any port of any service. Docker publishes ports only when it creates a
  * container, and nobody knows then which ones a client will need. So they share the one port of a
- * container of ours. Connections to a node go on through Toxiproxy, where faults apply.
+ * program in the sidecar. Connections to a node go on through Toxiproxy, where faults apply.
  */
 export class Gateway {
   /** What client hosts have sent to services that are not nodes. Nodes count their own requests. */
@@ -81,9 +82,10 @@ export class Gateway {
       node === undefined
         ? `${description.services.find(({ name }) => name === service)?.addresses.at(-1)}:${port}`
         : await links.openFromMachine(from, node, port);
+    const { header, ...gateway } = routeThroughGateway(this.#options.port, destination);
     const connectOnward = () => {
-      const socket = connect({ host: '127.0.0.1', port: this.#options.port, noDelay: true });
-      socket.write(destination.padEnd(HEADER_LENGTH));
+      const socket = connect({ ...gateway, noDelay: true });
+      socket.write(header);
       return socket;
     };
     return await openRelay(connectOnward, () => {

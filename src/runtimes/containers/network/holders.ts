@@ -1,12 +1,9 @@
 import { HarnessError } from '../../../base/errors.ts';
 import type { NodeId } from '../../../contract/system.ts';
-import {
-  LIST_LISTENING,
-  type ListeningPorts,
-  parseListening,
-} from '../../remote/listening-ports.ts';
+import { LIST_SOCKETS, type ListeningPorts, parseSockets } from '../../remote/listening-ports.ts';
 import { RemoteShell } from '../../remote/shell.ts';
 import { LIST_TRAFFIC, parseTraffic, type Traffic } from '../../remote/traffic.ts';
+import { docker } from '../engine/docker-cli.ts';
 import { networkContainer } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
 import type { NetworkNode } from './rules.ts';
@@ -14,16 +11,18 @@ import type { NetworkNode } from './rules.ts';
 /** The containers that hold the nodes' networks. They keep running when nodes die. */
 export class Holders {
   readonly nodes: readonly NetworkNode[];
-  readonly #shells: ReadonlyMap<NodeId, RemoteShell>;
-  readonly #toxiproxyShell: RemoteShell;
+  readonly sidecar: Pick<RemoteShell, 'run' | 'close'>;
+  readonly #layout: ClusterLayout;
+  /** By container. */
+  readonly #shells: ReadonlyMap<string, RemoteShell>;
 
-  /** @param toxiproxyShell runs in Toxiproxy's network, and is closed with the others */
-  constructor(layout: ClusterLayout, nodes: readonly NetworkNode[], toxiproxyShell: RemoteShell) {
-    this.#toxiproxyShell = toxiproxyShell;
+  /** @param sidecar is closed with the other shells */
+  constructor(layout: ClusterLayout, nodes: readonly NetworkNode[], sidecar: RemoteShell) {
+    this.sidecar = sidecar;
     this.nodes = nodes;
-    this.#shells = new Map(
-      nodes.map(({ node }) => [node, openShell(networkContainer(layout, node))]),
-    );
+    this.#layout = layout;
+    const containers = nodes.map(({ node }) => networkContainer(layout, node));
+    this.#shells = new Map(containers.map((container) => [container, openShell(container)]));
   }
 
   find(node: NodeId): NetworkNode {
@@ -47,7 +46,7 @@ export class Holders {
 
   /** Includes the ports of other services that share the node's network. */
   async listening(node: NodeId): Promise<ListeningPorts> {
-    return parseListening(await this.run(node, LIST_LISTENING));
+    return parseSockets(await this.run(node, LIST_SOCKETS));
   }
 
   /**
@@ -56,16 +55,30 @@ export class Holders {
    * @returns what they printed
    * @throws HarnessError if one fails
    */
-  async run(node: NodeId, commands: string): Promise<string> {
-    const shell = this.#shells.get(node);
-    if (shell === undefined) throw new HarnessError(`there is no node ${node}`);
-    return await shell.run(commands);
+  run(node: NodeId, commands: string): Promise<string> {
+    return this.runIn(networkContainer(this.#layout, node), commands);
+  }
+
+  /** Like `run`, in the holder of any service. Only those of nodes keep a shell open. */
+  runIn(container: string, commands: string): Promise<string> {
+    return this.#shells.get(container)?.run(commands) ?? runIn(container, commands);
   }
 
   close(): void {
-    this.#toxiproxyShell.close();
+    this.sidecar.close();
     for (const shell of this.#shells.values()) shell.close();
   }
+}
+
+/**
+ * Runs shell commands in a container.
+ *
+ * @throws HarnessError if they fail
+ */
+export function runIn(container: string, commands: string): Promise<string> {
+  return docker(['exec', '--interactive', container, 'sh'], {
+    input: Buffer.from(`${commands}\n`),
+  });
 }
 
 export function openShell(container: string): RemoteShell {

@@ -1,24 +1,21 @@
+import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError, messageOf } from '../../../base/errors.ts';
 import type { ClusterDescription, KnownService } from '../../../contract/cluster-description.ts';
-import type { Containers } from '../engine/containers.ts';
 import { docker, tryDocker } from '../engine/docker-cli.ts';
-import {
-  gatewayContainer,
-  nameServerContainer,
-  nodeContainer,
-  TOXIPROXY_API_PORT,
-  toxiproxyContainer,
-} from '../engine/names.ts';
+import { nodeContainer, TOXIPROXY_API_PORT, toxiproxyContainer } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
 import { formatRange, type Hosts } from '../project/hosts.ts';
-import { Border, type BorderPolicy, type NameServer, runIn } from './border.ts';
-import { type AttachedHost, type Bridge, takeFixedAddress } from './fixed-addresses.ts';
-import { GATEWAY_PORT, Gateway } from './gateway.ts';
+import { NAME_SERVER_PROGRAM } from '../project/name-server.ts';
+import { Border, type BorderPolicy } from './border.ts';
+import { openEntrance } from './entrance.ts';
+import { type AttachedHost, takeFixedAddress } from './fixed-addresses.ts';
+import { GATEWAY_PORT, GATEWAY_PROGRAM, Gateway, routeThroughGateway } from './gateway.ts';
 import { Holders } from './holders.ts';
 import { Links } from './links.ts';
 import { initialRules } from './rules.ts';
-import { findCloggedPorts, openToxiproxyShell } from './send-queues.ts';
+import { findCloggedPorts } from './send-queues.ts';
+import { openSidecar, type SidecarOptions, startPrograms } from './sidecar.ts';
 import { Toxics } from './toxics.ts';
 
 /** An engine in a virtual machine may need seconds to forward a published port. */
@@ -37,62 +34,77 @@ export interface Network {
   readonly ports: ReadonlyMap<string, number>;
 }
 
+/** How the start of a network reports to its owner. */
+export interface NetworkHooks {
+  /** Called for everything that must be closed at the end, even if the start fails. */
+  readonly onOpened: (close: () => void) => void;
+  /** Called before any of the user's services starts. The holders must be closed last. */
+  readonly onNetwork: (holders: Holders, border: Border) => void;
+  /** Called if the cluster breaks later. */
+  readonly onFailure: (error: Error) => void;
+}
+
 /**
  * Gives all holders their addresses and their border, and routes the connections of nodes through
  * Toxiproxy. Its container and the holders must be running, but none of the user's services.
  *
- * @param onCreated called as soon as the holders exist. The caller must close them even if this
- * function fails
  * @throws HarnessError if that fails
  */
 export async function startNetwork(
   layout: ClusterLayout,
-  containers: Containers,
-  project: Hosts & BorderPolicy,
-  onCreated: (holders: Holders, border: Border) => void,
+  project: Hosts & BorderPolicy & { readonly helper: SidecarOptions },
+  { onNetwork, onOpened, onFailure }: NetworkHooks,
 ): Promise<Network> {
-  const [{ bridge, nameServer }, published, entrance] = await Promise.all([
-    inspectBridge(layout, project),
-    containers.publishedPorts(toxiproxyContainer(layout)),
-    layout.hasGateway ? containers.publishedPorts(gatewayContainer(layout)) : null,
-  ]);
+  const { bridge, published, isLocal } = await inspectBridge(layout, project);
   const nodes = layout.nodes.map((node) => {
     const host = bridge.hosts.find(({ service }) => service === layout.services.get(node));
     const { address = '', fixedAddress = address } = host ?? {};
     return { node, address, knownAddress: fixedAddress };
   });
-  const shell = await openToxiproxyShell(layout);
-  const holders = new Holders(layout, nodes, shell);
-  const border = new Border(bridge, project, nameServer);
-  onCreated(holders, border);
+  const sidecar = openSidecar(layout, project.helper);
+  const holders = new Holders(layout, nodes, sidecar);
+  const border = new Border(bridge, project, holders);
+  onNetwork(holders, border);
   const toxics = new Toxics(`http://127.0.0.1:${published.get(TOXIPROXY_API_PORT)}`, () =>
-    findCloggedPorts(shell),
+    findCloggedPorts(sidecar),
   );
-  await waitForToxiproxy(toxics);
-  const { subnet } = project;
-  await explainRules([
-    ...setInitialRules(layout, holders),
-    border.close().then(async () => {
-      if (subnet === null) return;
-      const take = (host: AttachedHost) =>
-        runIn(host.container, takeFixedAddress(host, bridge, subnet));
-      await Promise.all(bridge.hosts.map(take));
-    }),
-  ]);
   const links = new Links({
     toxics,
     toxiproxyAddress: bridge.toxiproxy,
     holders,
     isPaused: (node) => isPaused(nodeContainer(layout, node)),
   });
-  await Promise.all([links.open(layout.published), shell.run('true')]);
-  const ports = layout.published.map(({ name, proxyPort }): [string, number] => [
-    name,
-    published.get(proxyPort) ?? 0,
-  ]);
+  const programs = [
+    ...(project.outside === undefined ? [] : [NAME_SERVER_PROGRAM]),
+    ...(layout.hasGateway || !isLocal ? [GATEWAY_PROGRAM] : []),
+  ];
+  const { subnet } = project;
+  const takeFixedAddresses = async () => {
+    if (subnet === null) return;
+    const take = (host: AttachedHost) =>
+      holders.runIn(host.container, takeFixedAddress(host, bridge, subnet));
+    await Promise.all(bridge.hosts.map(take));
+  };
+  const steps = [
+    startPrograms(sidecar, programs),
+    waitForToxiproxy(toxics).then(() => links.open(layout.published)),
+    explainRules([...setInitialRules(layout, holders), border.close().then(takeFixedAddresses)]),
+  ];
+  // After a failure, no step may still create a container while the cluster is removed.
+  await Promise.all(steps).finally(() => Promise.allSettled(steps));
+  const port = published.get(GATEWAY_PORT) ?? 0;
+  const destinations = layout.published.map(({ proxyPort }) =>
+    isLocal
+      ? { host: bridge.toxiproxy, port: proxyPort }
+      : routeThroughGateway(port, `${bridge.toxiproxy}:${proxyPort}`),
+  );
+  const entrance = await openEntrance(destinations, onFailure);
+  onOpened(entrance.close);
+  const ports = layout.published.map(({ name }, i) => [name, entrance.ports[i] ?? 0] as const);
   const description = { services: bridge.hosts.map(describeHost), ownCopy: project.ownCopy };
-  const port = entrance?.get(GATEWAY_PORT);
-  const gateway = port ? new Gateway({ description, port, nodes: layout.services, links }) : null;
+  const gateway = layout.hasGateway
+    ? new Gateway({ description, port, nodes: layout.services, links })
+    : null;
   return { description, gateway, toxics, holders, links, ports: new Map(ports) };
 }
 
@@ -111,28 +123,38 @@ function describeHost(host: AttachedHost): KnownService {
   };
 }
 
-/** Asks Docker which addresses it has chosen. */
-async function inspectBridge(
-  layout: ClusterLayout,
-  { hosts, outside }: Hosts & BorderPolicy,
-): Promise<{ readonly bridge: Bridge; readonly nameServer: NameServer | null }> {
-  const container = nameServerContainer(layout);
+/** The network of a container, as `docker inspect` prints it. */
+interface NetworkSettings {
+  readonly Ports: Record<string, readonly { HostPort: string }[] | null> | null;
+  readonly Networks: Record<
+    string,
+    { NetworkID: string; IPAddress: string; Gateway: string; IPPrefixLen: number }
+  >;
+}
+
+/** Asks Docker which addresses it has chosen, and which port of this machine for each of Toxiproxy's. */
+async function inspectBridge(layout: ClusterLayout, { hosts }: Hosts) {
   const names = [toxiproxyContainer(layout), ...hosts.map((host) => host.container)];
-  if (outside !== undefined) names.push(container);
-  const format =
-    '{{range $name, $_ := .NetworkSettings.Networks}}{{.IPAddress}} {{.Gateway}} {{.IPPrefixLen}} {{$name}}{{end}}';
-  const lines = (await docker(['inspect', '--format', format, ...names])).trim().split('\n');
-  const [toxiproxy = '', ...addresses] = lines.map((line) => line.split(' ')[0] ?? '');
-  const [, gateway = '', prefixLength, network = ''] = lines[0]?.split(' ') ?? [];
-  const attached = hosts.map((host, i) => ({ ...host, network, address: addresses[i] ?? '' }));
+  const lines = await docker(['inspect', '--format', '{{json .NetworkSettings}}', ...names]);
+  const [own, ...others] = lines.split('\n').map((line): NetworkSettings => JSON.parse(line));
+  const [network = ''] = Object.keys(own?.Networks ?? {});
+  const {
+    IPAddress: toxiproxy = '',
+    Gateway: gateway = '',
+    IPPrefixLen = 0,
+    NetworkID = '',
+  } = own?.Networks[network] ?? {};
+  const attached = hosts.map((host, i) => {
+    return { ...host, network, address: others[i]?.Networks[network]?.IPAddress ?? '' };
+  });
+  const ports = Object.entries(own?.Ports ?? {}).map(
+    ([inside, outside]) => [Number.parseInt(inside, 10), Number(outside?.[0]?.HostPort)] as const,
+  );
   return {
-    bridge: {
-      range: formatRange(gateway, Number(prefixLength)),
-      gateway,
-      toxiproxy,
-      hosts: attached,
-    },
-    nameServer: outside === undefined ? null : { container, address: addresses.at(-1) ?? '' },
+    bridge: { range: formatRange(gateway, IPPrefixLen), gateway, toxiproxy, hosts: attached },
+    published: new Map(ports),
+    // If the engine is rootless or in a virtual machine, the bridge's addresses mean something else here.
+    isLocal: existsSync(`/proc/sys/net/ipv4/conf/br-${NetworkID.slice(0, 12)}`),
   };
 }
 

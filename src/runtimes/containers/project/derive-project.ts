@@ -5,8 +5,6 @@ import type { NodeId } from '../../../contract/system.ts';
 import { CLOCK_FOLDER, LAUNCHER, OTHER_CLOCKS_FOLDER } from '../clocks.ts';
 import {
   escapeDollars,
-  gatewayContainer,
-  nameServerContainer,
   nodeContainer,
   SECRETS_VARIABLE,
   TOXIPROXY_API_PORT,
@@ -15,12 +13,12 @@ import {
 } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
 import { DATA_VARIABLE, LISTEN } from '../listener.ts';
-import { GATEWAY_COMMAND, GATEWAY_PORT, GATEWAY_SERVICE } from '../network/gateway.ts';
+import { GATEWAY_PORT } from '../network/gateway.ts';
 import { pickKeys } from './compose-keys.ts';
 import type { Host } from './hosts.ts';
 import { type ImageCommand, prefixLauncher } from './launcher.ts';
 import { isStoredElsewhere, parseMount } from './mounts.ts';
-import { NAME_SERVER_ADDRESS, NAME_SERVER_COMMAND, NAME_SERVICE } from './name-server.ts';
+import { NAME_SERVER_ADDRESS } from './name-server.ts';
 import { type Project, restartPolicy, type Service } from './read-project.ts';
 
 export const TOXIPROXY_SERVICE = 'splitbrain-toxiproxy';
@@ -59,11 +57,7 @@ export function deriveProject(inputs: DerivedInputs): object {
   const { project, layout, labels } = inputs;
   const { version, services, configs, secrets } = project;
 
-  const derived: Record<string, object> = {
-    [TOXIPROXY_SERVICE]: deriveToxiproxy(inputs),
-    ...(inputs.isSealed && { [NAME_SERVICE]: deriveNameServer(inputs) }),
-    ...(layout.hasGateway && { [GATEWAY_SERVICE]: deriveGateway(inputs) }),
-  };
+  const derived: Record<string, object> = { [TOXIPROXY_SERVICE]: deriveToxiproxy(inputs) };
   const nodes = new Map([...layout.services].map(([node, name]) => [name, node]));
   for (const host of inputs.hosts) {
     derived[host.holder] = deriveHolder(inputs, host, nodes.get(host.service));
@@ -116,11 +110,16 @@ interface NodeService extends NamedService {
 }
 
 function deriveToxiproxy({ layout, labels, toxiproxyImage, secrets }: DerivedInputs): object {
-  const ports = layout.published.map(({ proxyPort }) => proxyPort);
   return {
     image: toxiproxyImage,
     container_name: toxiproxyContainer(layout),
-    environment: { [SECRETS_VARIABLE]: escapeDollars(JSON.stringify(secrets)) },
+    environment: {
+      [SECRETS_VARIABLE]: escapeDollars(JSON.stringify(secrets)),
+      // Each message passes six goroutines. With more threads, each step would wake another one.
+      GOMAXPROCS: '1',
+      // By default, it logs several lines for each connection, and the engine stores them.
+      LOG_LEVEL: 'fatal',
+    },
     labels,
     restart: 'no',
     networks: { [NETWORK]: {} },
@@ -128,33 +127,7 @@ function deriveToxiproxy({ layout, labels, toxiproxyImage, secrets }: DerivedInp
     // it to 3 s.
     sysctls: { 'net.ipv4.tcp_syn_retries': 1 },
     // The empty field lets Docker choose a free port on this machine.
-    ports: [TOXIPROXY_API_PORT, ...ports].map((port) => `127.0.0.1::${port}`),
-  };
-}
-
-function deriveNameServer({ layout, labels, holderImage }: DerivedInputs): object {
-  return {
-    image: holderImage,
-    command: NAME_SERVER_COMMAND,
-    container_name: nameServerContainer(layout),
-    labels,
-    restart: 'no',
-    cap_drop: ['ALL'],
-    cap_add: ['NET_BIND_SERVICE'],
-    networks: { [NETWORK]: {} },
-  };
-}
-
-function deriveGateway({ layout, labels, holderImage }: DerivedInputs): object {
-  return {
-    image: holderImage,
-    command: GATEWAY_COMMAND,
-    container_name: gatewayContainer(layout),
-    labels,
-    restart: 'no',
-    cap_drop: ['ALL'],
-    networks: { [NETWORK]: {} },
-    ports: [`127.0.0.1::${GATEWAY_PORT}`],
+    ports: [TOXIPROXY_API_PORT, GATEWAY_PORT].map((port) => `127.0.0.1::${port}`),
   };
 }
 

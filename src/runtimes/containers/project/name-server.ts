@@ -3,13 +3,11 @@
  * knows no name. Refusing them would make each wait for its timeout, and would not show the names.
  */
 
-export const NAME_SERVICE = 'splitbrain-names';
-
 /** Holders send their lookups here, and a rule redirects them. The range is reserved for examples. */
 export const NAME_SERVER_ADDRESS = '192.0.2.53';
 
 /** Answers "no such name", and prints who asked for an IPv4 address, and for which name. */
-const PROGRAM = `const printed = new Set();
+export const NAME_SERVER_PROGRAM = `const printed = new Set();
 const socket = require('node:dgram').createSocket('udp4').on('error', () => {}).bind(53);
 socket.on('message', (query, { address, port }) => {
   const labels = [];
@@ -25,6 +23,3 @@ socket.on('message', (query, { address, port }) => {
   answer.writeUInt16BE(0x8183, 2);
   socket.send(answer, port, address);
 });`;
-
-/** The command of its container. */
-export const NAME_SERVER_COMMAND: readonly string[] = ['node', '--eval', PROGRAM];

@@ -398,7 +398,7 @@ describe('the project of a run', () => {
     expect(volumes).toEqual({ data: { labels }, disk, only_read: { external: true } });
     expect(networks).toEqual({ splitbrain: { labels } });
     expect(services['splitbrain-toxiproxy']?.ports).toEqual(
-      [8474, 61_000, 61_001, 61_002, 61_003].map((port) => `127.0.0.1::${port}`),
+      [8474, 8475].map((port) => `127.0.0.1::${port}`),
     );
   });
 

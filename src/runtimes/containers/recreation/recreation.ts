@@ -6,7 +6,7 @@ import type { ClusterConfig, NodeDisk, NodeId } from '../../../contract/system.t
 import { findUncutFiles } from '../disks-coverage.ts';
 import { networkContainer, nodeContainer } from '../engine/names.ts';
 import { keepLog } from '../leftovers/collect.ts';
-import { runIn } from '../network/border.ts';
+import { runIn } from '../network/holders.ts';
 import type { ClusterParts, RunningCluster } from '../start-cluster.ts';
 import type { ContainerChanges } from './releases.ts';
 import { replaceNode } from './replace-node.ts';

@@ -1,0 +1,36 @@
+import { shellWord } from '../../../base/command-line.ts';
+import { RemoteShell } from '../../remote/shell.ts';
+import { formatLabels, type Layout, toxiproxyContainer } from '../engine/names.ts';
+
+/** Has what the sidecar's programs have printed. */
+export const SIDECAR_OUTPUT = '/tmp/output';
+
+/** What a container of ours is made of. */
+export interface SidecarOptions {
+  readonly image: string;
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+/** Starts a container with a shell in Toxiproxy's network, because Toxiproxy's own image has none. */
+export function openSidecar(layout: Layout, { image, labels }: SidecarOptions): RemoteShell {
+  const name = `${layout.project}-sidecar`;
+  return new RemoteShell(name, [
+    'docker',
+    ...['run', '--interactive', '--name', name, '--log-driver', 'none', ...formatLabels(labels)],
+    ...['--cap-drop', 'ALL', '--cap-add', 'NET_BIND_SERVICE'],
+    ...['--network', `container:${toxiproxyContainer(layout)}`, image, 'sh'],
+  ]);
+}
+
+/**
+ * Waits for the sidecar, and starts these JavaScript programs there, in one process.
+ *
+ * @throws HarnessError if its container does not start
+ */
+export async function startPrograms(
+  sidecar: RemoteShell,
+  programs: readonly string[],
+): Promise<void> {
+  const start = `node --eval ${shellWord(programs.join('\n'))} >${SIDECAR_OUTPUT} 2>&1 &`;
+  await sidecar.run(programs.length === 0 ? 'true' : start);
+}
