@@ -65,9 +65,10 @@ CPU time is that of the whole machine, from the start of the command to its exit
   });
 }
 
+/** At a higher rate, two cores may not keep up, and the versions would do different amounts of work. */
 function formatScenario({ speed, stop }: Store): string {
   return `name: cost
-run: { seed: 1, duration: 30s, concurrency: 9, rate: 200, speed: ${speed} }
+run: { seed: 1, duration: 30s, concurrency: 9, rate: 100, speed: ${speed} }
 steps:
   - { at: 0s, partition: follower, for: 2s }
   - { at: 4s, slow: { target: follower, latency: 10ms }, for: 2s }
