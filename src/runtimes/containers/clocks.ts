@@ -34,6 +34,14 @@ interface ClockFile extends NodeClocks {
   readonly askedMs: number;
 }
 
+/** What is known about a node's clocks between two changes. */
+interface Course {
+  readonly rate: number;
+  last?: ClockFile;
+  /** Whether further readings would be the same: at rate 1, offsets change only with a skew. */
+  isSteady?: boolean;
+}
+
 /** A running service that is no node. */
 export interface OtherService {
   readonly name: string;
@@ -104,11 +112,13 @@ function parseNotes(notes: string): string[][] {
 
 /** The clocks of a cluster. All services share one time, which may be fast. A skew is relative to it. */
 export class Clocks {
-  readonly #holders: Holders;
+  readonly #holders: Pick<Holders, 'nodes' | 'run'>;
+  /** Since each node's last skew. */
+  readonly #courses = new Map<NodeId, Course>();
   #speed = 1;
   #originMs = 0;
 
-  constructor(holders: Holders) {
+  constructor(holders: Pick<Holders, 'nodes' | 'run'>) {
     this.#holders = holders;
   }
 
@@ -145,13 +155,20 @@ export class Clocks {
    */
   async skew(node: NodeId, skew: Skew): Promise<void> {
     await this.#change(node, skewVariables(skew));
+    this.#courses.set(node, { rate: skew.rate ?? this.#courses.get(node)?.rate ?? 1 });
     if (skew.offsetMs === undefined) return;
     await this.#until(SKEW_TIMEOUT_MS, async () => (await this.#file(node)).isUpToDate);
   }
 
   /** Null if the node has never asked for the time. */
   async read(node: NodeId): Promise<NodeClocks | null> {
+    const course = this.#courses.get(node) ?? { rate: 1 };
+    this.#courses.set(node, course);
+    if (course.isSteady && course.last) return course.last;
     const file = await this.#file(node);
+    // The first reading after a change may mix old and new numbers.
+    course.isSteady = course.rate === 1 && file.isUpToDate && course.last?.isUpToDate === true;
+    course.last = file;
     return file.hasAsked ? file : null;
   }
 

@@ -20,12 +20,12 @@ test('distinguishes ports that others can reach from ports that only the node it
 });
 
 test('does the same for the output of ss', () => {
-  const { open, local } = parseSockets(`State  Recv-Q Send-Q Local Address:Port  Peer Address:Port
-LISTEN 0      4096         0.0.0.0:2379       0.0.0.0:*
-LISTEN 0      4096      127.0.0.11:41401      0.0.0.0:*
-LISTEN 0      511                *:6379             *:*
-LISTEN 0      511            [::1]:6380          [::]:*
-LISTEN 0      50 [::ffff:127.0.0.1]:6381            *:*`);
+  const { open, local } = parseSockets(`Recv-Q Send-Q Local Address:Port  Peer Address:Port
+0      4096         0.0.0.0:2379       0.0.0.0:*
+0      4096      127.0.0.11:41401      0.0.0.0:*
+0      511                *:6379             *:*
+0      511            [::1]:6380          [::]:*
+0      50 [::ffff:127.0.0.1]:6381            *:*`);
   expect([...open]).toEqual([2379, 6379]);
   expect([...local]).toEqual([41_401, 6380, 6381]);
 });

@@ -8,8 +8,8 @@ export const LIST_LISTENING = `for file in /proc/net/tcp /proc/net/tcp6; do
   done < $file
 done; true`;
 
-/** The same with iproute2. It is cheaper, because `/proc` searches the connections of the whole machine. */
-export const LIST_SOCKETS = 'ss --listening --tcp --numeric';
+/** The same with iproute2. It is cheaper, because `/proc` and `ss -l` search the connections of the whole machine. */
+export const LIST_SOCKETS = 'ss --tcp --numeric state listening';
 
 /** The ports on which a node listens. */
 export interface ListeningPorts {
@@ -30,7 +30,7 @@ export function parseListening(output: string): ListeningPorts {
 
 /** Reads what `LIST_SOCKETS` printed. */
 export function parseSockets(output: string): ListeningPorts {
-  const sockets = [...output.matchAll(/^LISTEN +\d+ +\d+ +(\S+):(\d+)/gm)];
+  const sockets = [...output.matchAll(/^\d+ +\d+ +(\S+):(\d+)/gm)];
   return groupPorts(sockets, /^(\[::ffff:)?127\.|^\[::1\]/, 10);
 }
 
