@@ -1,3 +1,6 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { findStreams, Toxics } from './toxics.ts';
 
@@ -32,12 +35,19 @@ describe('findStreams', () => {
 
 describe('a Toxiproxy that misbehaves', () => {
   /** It accepts every call, and changes nothing. */
-  async function setUp(list: () => Promise<Response>): Promise<Toxics> {
-    vi.stubGlobal('fetch', async (url: string, { method }: RequestInit) =>
-      method === 'GET' && url.endsWith('/proxies') ? await list() : new Response('{}'),
-    );
-    onTestFinished(() => void vi.useRealTimers().unstubAllGlobals());
-    const toxics = new Toxics('http://127.0.0.1', async () => ({
+  async function setUp(list: () => Promise<object>): Promise<Toxics> {
+    const server = createServer(async ({ method, url }, response) => {
+      response.end(JSON.stringify(method === 'GET' && url === '/proxies' ? await list() : {}));
+    });
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    // No call times out unless the test advances the time.
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => {
+      vi.useRealTimers();
+      server.close().closeAllConnections();
+    });
+    const { port } = server.address() as AddressInfo;
+    const toxics = new Toxics(`http://127.0.0.1:${port}`, async () => ({
       local: new Set(),
       remote: new Set(),
     }));
@@ -47,7 +57,6 @@ describe('a Toxiproxy that misbehaves', () => {
 
   test('is noticed if it is stuck, although it still reports its version', async () => {
     const toxics = await setUp(() => new Promise(() => {}));
-    vi.useFakeTimers();
     await Promise.all([
       expect(toxics.version()).rejects.toThrow('timeout'),
       vi.runAllTimersAsync(),
@@ -59,7 +68,7 @@ describe('a Toxiproxy that misbehaves', () => {
       name: `${stage}_upstream`,
       attributes: { latency: 0 },
     }));
-    const toxics = await setUp(async () => Response.json({ p: { toxics: listed } }));
+    const toxics = await setUp(async () => ({ p: { toxics: listed } }));
     await expect(
       toxics.inject([{ proxy: 'p', stream: 'upstream' }], { kind: 'block' }),
     ).rejects.toThrow("did not change the toxic 'stop_upstream'");

@@ -1,10 +1,11 @@
-import { Toxiproxy } from 'toxiproxy-node-client';
-import { bypassProxy } from '../../../base/bypass-proxy.ts';
+import { Agent, type IncomingMessage, request } from 'node:http';
+import { text } from 'node:stream/consumers';
 import { HarnessError, messageOf } from '../../../base/errors.ts';
 import { within } from '../../../base/within.ts';
 
 /** A call that takes longer counts as failed. */
 const CALL_TIMEOUT_MS = 5_000;
+const BAD_REQUEST = 400;
 
 /** The attributes of a `latency` toxic, in ms. */
 export interface Delay {
@@ -19,28 +20,29 @@ export type ListedProxies = Readonly<
 
 /** Calls Toxiproxy's HTTP API. Each method throws a HarnessError if it fails or takes too long. */
 export class ToxiproxyApi {
-  readonly #client: Toxiproxy;
+  readonly #url: string;
+  /** Unlike the global agent, it never uses a proxy. It closes idle connections before Toxiproxy does. */
+  readonly #agent = new Agent({ keepAlive: true, timeout: CALL_TIMEOUT_MS });
 
   constructor(url: string) {
-    bypassProxy();
-    this.#client = new Toxiproxy(url);
+    this.#url = url;
   }
 
   version(): Promise<string> {
-    return inTime(this.#client.getVersion());
+    return inTime(this.#call('GET', '/version'));
   }
 
-  async list(): Promise<ListedProxies> {
-    return (await inTime(this.#client.getApi().get<ListedProxies>(this.#locate('')))).data;
+  list(): Promise<ListedProxies> {
+    return inTime(this.#call('GET', '/proxies').then(JSON.parse));
   }
 
   /** @param path below `/proxies`, as in all methods */
   async post(path: string, body: object): Promise<void> {
-    await inTime(this.#client.getApi().post(this.#locate(path), body));
+    await inTime(this.#call('POST', `/proxies${path}`, body));
   }
 
   async delete(path: string): Promise<void> {
-    await inTime(this.#client.getApi().delete(this.#locate(path)));
+    await inTime(this.#call('DELETE', `/proxies${path}`));
   }
 
   /** Changes a delay, also for the data that is already waiting. This hangs on a clogged stream. */
@@ -54,14 +56,24 @@ export class ToxiproxyApi {
    * interrupts the connections. No document promises that, so the caller must check `list`.
    */
   async setDelay(path: string, attributes: Delay): Promise<void> {
-    const body = JSON.stringify({ attributes, toxicity: 'unchanged' });
-    await inTime(
-      fetch(this.#locate(path), { method: 'PATCH', body }).then((answer) => answer.text()),
-    );
+    const body = { attributes, toxicity: 'unchanged' };
+    await inTime(this.#send('PATCH', `/proxies${path}`, body).then(text));
   }
 
-  #locate(path: string): string {
-    return `${this.#client.host}/proxies${path}`;
+  async #call(method: string, path: string, body?: object): Promise<string> {
+    const response = await this.#send(method, path, body);
+    const answer = await text(response);
+    if (Number(response.statusCode) >= BAD_REQUEST) throw new Error(answer.trim());
+    return answer;
+  }
+
+  /** A start makes hundreds of calls, and `fetch` needs much more CPU time for each. */
+  #send(method: string, path: string, body?: object): Promise<IncomingMessage> {
+    return new Promise((resolve, reject) => {
+      request(this.#url + path, { method, agent: this.#agent }, resolve)
+        .on('error', reject)
+        .end(JSON.stringify(body));
+    });
   }
 }
 
