@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { repetitions } from '../../checker/testing/random-cases.ts';
 import { Random } from '../base/random.ts';
 import type { RunRecords } from '../run/records/records.ts';
 import type { VerdictFile } from '../run/records/results.ts';
@@ -30,7 +31,7 @@ describe(`a killed run (seed ${SEED})`, () => {
 
   it('loses no records, and gets the same verdict as if they had been in memory', async () => {
     const whole = await wholeRun();
-    for (let kill = 1; kill <= 3; kill++) {
+    for (const kill of repetitions([1, 2, 3])) {
       const afterEvents = random.between(1, Math.round(0.8 * whole.history.length));
       const folder = await killedRun(join(results, `kill-${kill}`), afterEvents);
       expect((await commandHere('report', folder)).exitCode, `after ${afterEvents} events`).toBe(0);

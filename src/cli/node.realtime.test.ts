@@ -23,6 +23,8 @@ afterAll(remove);
 
 const program = join(packageFolder(), 'src/systems/maelstrom/testing/small-node.mjs');
 
+const SHORT = ['--duration', '10s', '--rate', '60'];
+
 /** Starts a run whose nodes can be found among all processes by `mark`. */
 function run(mark: string, words: string, ...options: readonly string[]) {
   const results = join(path, mark);
@@ -41,7 +43,7 @@ function nodesLeft(mark: string): readonly string[] {
 
 describe('run --node', () => {
   test('finds stale reads, and shows what the nodes sent each other', async () => {
-    const { results, running } = run('stale-reads', 'stale', '--duration', '10s');
+    const { results, running } = run('stale-reads', 'stale', ...SHORT);
     const { exitCode, stdout } = await running.ended;
     expect([exitCode, stdout.split(':')[0]]).toEqual([1, 'violation']);
     const page = readFileSync(join(runFolder(results), 'report.html'), 'utf8');
@@ -54,7 +56,7 @@ describe('run --node', () => {
   });
 
   test('runs transactions, and stops at their first anomaly', async () => {
-    const short = ['--duration', '10s', '--faults', 'none', '--stop-on-violation'];
+    const short = [...SHORT, '--faults', 'none', '--stop-on-violation'];
     const good = run('good-txn', '', ...short, '--workload', 'txn-list-append');
     const bad = run('bad-txn', 'alone', ...short, '--consistency', 'serializable');
     expect((await good.running.ended).stdout).toMatch(
@@ -117,7 +119,7 @@ test('init and doctor prepare a folder for nights', async () => {
 });
 
 test('shrink repeats runs with processes, and says how often the simplest one fails', async () => {
-  const { results, running } = run('shrunk-run', 'stale', '--faults', 'none', '--duration', '10s');
+  const { results, running } = run('shrunk-run', 'stale', '--faults', 'none', ...SHORT);
   expect((await running.ended).exitCode).toBe(1);
   const search = start(['shrink', '--results', results]);
   // The first attempt fails again. Ctrl-C ends the search during the second one.

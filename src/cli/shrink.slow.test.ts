@@ -14,7 +14,7 @@ beforeAll(() => {
 });
 afterAll(() => remove());
 
-const SHORT = ['--seed', '2', '--duration', '12s'];
+const SHORT = ['--seed', '2', '--duration', '12s', '--rate', '60'];
 const run = (...args: readonly string[]) =>
   commandHere('run', ...SHORT, '--results', results, ...args);
 

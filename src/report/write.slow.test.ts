@@ -26,7 +26,7 @@ test.each([
     { settings: { mistake: 'forgotten-vote' }, nodes: 3, faults: ['crash'] },
   ],
 ] as const)('the badge and the picture of a %s depend on no sentence', async (badge, options) => {
-  const { folder, verdict } = await run({ seed: 1, ...options });
+  const { folder, verdict } = await run({ seed: 1, durationMs: 20_000, ...options });
   const show = async (change?: typeof reword) => {
     const changed: VerdictFile = JSON.parse(JSON.stringify(verdict, change));
     const page = await renderFolder(folder, changed);

@@ -16,7 +16,9 @@ async function record(flags: string): Promise<string> {
 describe('a run that broke a rule, although its history is linearizable', () => {
   let folder = '';
   beforeAll(async () => {
-    folder = await record('--mistake forgotten-vote --nodes 3 --faults crash --seed 1');
+    folder = await record(
+      '--mistake forgotten-vote --nodes 3 --faults crash --duration 20s --seed 1',
+    );
   });
 
   it('is valid only as a history, and the output says that this is not all', async () => {

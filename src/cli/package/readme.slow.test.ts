@@ -33,7 +33,7 @@ it.each([
   ['--scenario leader-crash', 'crash'],
 ])("'npm start -- %s' injects %s, and its repeat command does the same", async (flags, kinds) => {
   const words = [...flags.split(' ').filter(Boolean), '--rate', '20', '--seed', '2'];
-  const { stdout } = await commandHere(...START, ...words, '--results', path);
+  const { stdout } = await commandHere(...START, ...words, '--duration', '20s', '--results', path);
   expect(stdout).toMatch(new RegExp(`^  faults +${kinds}$`, 'm'));
   expect(/^ {2}repeat .*/m.exec(stdout)?.[0]).toContain(flags || '--faults partition,crash,skew');
 });

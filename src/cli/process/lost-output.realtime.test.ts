@@ -41,7 +41,7 @@ const sentence = () => JSON.parse(fileOfRun('verdict.json')).sentence;
 
 describe('a command whose reader has gone', () => {
   it('finishes its run, and exits with the verdict', async () => {
-    const run = 'run --seed 1 --reads stale --duration 15s --no-shrink --results .';
+    const run = 'run --seed 1 --reads stale --duration 15s --rate 60 --no-shrink --results .';
     await shell(`{ ${withExitCode(run)}; } 2>&1 | head -1`);
     expect(read('code')).toBe('1\n');
     expect(fileOfRun('report.html')).not.toBe('');

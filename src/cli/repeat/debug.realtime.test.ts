@@ -112,7 +112,7 @@ test('a broken rule stops before the vote is decided, in the node that casts it'
   const server = join(path, 'votes/server.ts');
   cpSync(join(packageFolder(), 'examples/raft-ts'), join(path, 'votes'), { recursive: true });
   writeFileSync(server, readFileSync(server, 'utf8').replace('isFree && isUpToDate', 'isFree'));
-  const options = { faults: ['partition', 'crash'], durationMs: 20_000 } as const;
+  const options = { faults: ['partition', 'crash'], durationMs: 20_000, rate: 30 } as const;
   const run = await runStore('votes', 'node: raft.ts', options);
   const { paused } = await debug(run, '[this.id, body.candidateId, body.term]', 'resume');
   const [voter, candidate, term] = paused.value;

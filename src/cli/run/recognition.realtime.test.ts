@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { repetitions } from '../../../checker/testing/random-cases.ts';
 import { packageFolder } from '../../base/package-folder.ts';
-import { command, workInTemporaryFolder } from '../testing/command.ts';
+import { workInTemporaryFolder } from '../testing/command.ts';
+import { commandHere } from '../testing/command-here.ts';
 
 workInTemporaryFolder();
 
@@ -22,7 +23,7 @@ test.each(
   ]),
 )('%s says once that the program was taken for a Raft', async (option, verdict) => {
   const short = ['--seed', '1', '--faults', 'crash', '--duration', '10s', '--rate', '5'];
-  const { stdout } = await command(
+  const { stdout } = await commandHere(
     'run',
     '--node',
     'raft/raft.ts',

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { listRuns } from '../../run/records/list.ts';
 import { command, eventually, recordedEvents, start, temporaryFolder } from '../testing/command.ts';
+import { commandHere } from '../testing/command-here.ts';
 
 const { path, remove } = temporaryFolder();
 afterAll(remove);
@@ -14,7 +15,7 @@ const SERIES = [...SMALL, '--seeds', '2', '--duration', '10s'];
 async function observe(jobs: string, flags: readonly string[]): Promise<string> {
   const results = join(path, 'results');
   const args = [...SERIES, ...flags, '--jobs', jobs, '--results', results];
-  const { exitCode, stdout } = await command(...args);
+  const { exitCode, stdout } = await commandHere(...args);
   const files = listRuns(results).flatMap(({ folder }) => [
     `folder ${folder}: ${readdirSync(folder)}`,
     ...['history.jsonl', 'junit.xml'].map((name) => readFileSync(join(folder, name), 'utf8')),
