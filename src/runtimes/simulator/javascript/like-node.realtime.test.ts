@@ -188,7 +188,8 @@ const readInput = (body: string) => `let text = '';
 const PROGRAMS: Record<string, Sources> = {
   'many callbacks in one round': MANY_CALLBACKS,
   'output in parts, in other encodings and of any length': OUTPUT,
-  'the order of callbacks in an ES module': `export {};${ORDER}`,
+  // For a main.mjs, Node 26 runs the first tick before the first promise. Node 20 and the simulator do not.
+  'the order of callbacks in an ES module': { 'main.js': `export {};${ORDER}` },
   'the order of callbacks in CommonJS': { 'main.cjs': ORDER },
   timers: TIMERS,
   'values from pure modules': VALUES,
