@@ -26,8 +26,11 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
 /** `sync(name)` syncs a file, and prints its name or the error. */
 const PRELUDE = `const fs = require('node:fs');
+// Newer versions of Node throw if an open file is collected as garbage.
+globalThis.files = [];
 const sync = async (name) => {
   const file = await fs.promises.open(name, 'a');
+  files.push(file);
   console.log(await file.sync().then(() => name, ({ code }) => code));
 };`;
 
