@@ -54,10 +54,13 @@ const config: ViteUserConfig = defineConfig({
       defineProject('fast', filesEndingIn('test.ts'), 5 * MINUTE_MS, {
         setupFiles: ['.ci/busy-machine.js'],
         expect: { poll: { timeout: MINUTE_MS } },
-        exclude: ['**/*.{random,slow,realtime,browser,docker,kubernetes}.test.ts'],
+        exclude: ['**/*.{random,slow,virtual,realtime,browser,docker,kubernetes}.test.ts'],
       }),
       defineProject('random', filesEndingIn('random.test.ts'), 10 * MINUTE_MS, ONLY_COMPUTING),
       defineProject('slow', filesEndingIn('slow.test.ts'), 10 * MINUTE_MS, ONLY_COMPUTING),
+      defineProject('virtual', filesEndingIn('virtual.test.ts'), 10 * MINUTE_MS, {
+        setupFiles: ['.ci/busy-machine.js'],
+      }),
       defineProject('realtime', filesEndingIn('realtime.test.ts'), 10 * MINUTE_MS),
       defineProject('browser', filesEndingIn('browser.test.ts'), 10 * MINUTE_MS),
       defineProject('contract', CONTRACT, 15 * MINUTE_MS),

@@ -1,4 +1,4 @@
-/** Vitest's setup of the fast tests, which must pass however busy the machine is. */
+/** Vitest's setup of the fast tests and those in virtual time, which must pass however busy the machine is. */
 import { vi } from 'vitest';
 
 const { nodeTiming } = performance;

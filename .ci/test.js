@@ -14,8 +14,15 @@ import { endWhenSilent } from './end-when-silent.js';
 
 const MODE = process.argv[2];
 const IS_LONG = MODE !== 'short';
-/** These often wait, so they get more workers than there are cores. */
-const REALTIME_TESTS = ['--project', 'realtime', '--max-workers', `${availableParallelism() + 2}`];
+/** Those in real time often wait, so they get more workers than there are cores. Those in virtual time fill the gaps. */
+const REALTIME_TESTS = [
+  '--project',
+  'realtime',
+  '--project',
+  'virtual',
+  '--max-workers',
+  `${availableParallelism() + 2}`,
+];
 const KUBERNETES_TESTS = ['--project', 'kubernetes', '--max-workers', '1'];
 
 const VITEST = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run'];

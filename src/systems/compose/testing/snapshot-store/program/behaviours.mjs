@@ -172,6 +172,11 @@ const CHANGES = {
     accept: (news) => news.filter((entry) => !(JOINING && isOlder(entry, process.uptime()))),
   },
   'exits-when-retired': { onRetired: () => exit(0, 'this node is no member') },
+  // Only for the tests of the contract.
+  'exits-on-request': {
+    onStart: () => print(`starting release ${RELEASE}`),
+    store: (entry) => (entry.key === 'exit' ? exit(1, entry.value) : [entry]),
+  },
 };
 
 export const behaviour = { ...CORRECT, ...CHANGES[MISTAKE] };
