@@ -1,0 +1,76 @@
+/** `doctor` breaks real connections, and waits for their timeouts. So each of these tests has many features. */
+import { expect, onTestFinished, test } from 'vitest';
+import { refuse } from '../../systems/compose/testing/virtual/server.ts';
+import {
+  VirtualStore,
+  type VirtualStoreOptions,
+} from '../../systems/compose/testing/virtual/virtual-store.ts';
+import type { ClientFinding } from '../../systems/own-store/check-client/check-client.ts';
+import { combine, FEATURES } from './testing/features.ts';
+
+const ALL = combine(...Object.values(FEATURES));
+
+async function doctor(options: VirtualStoreOptions) {
+  const store = new VirtualStore({ ...ALL, operationMs: 2, hasSockets: true, ...options });
+  // The command expects its process to end with it.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
+    const before = process.listeners(signal);
+    onTestFinished(() => {
+      for (const one of process.listeners(signal))
+        if (!before.includes(one)) process.off(signal, one);
+    });
+  }
+  const findings = await store.ask<ClientFinding[]>('doctor');
+  const problems = findings.flatMap(({ name, problem }) => (problem ? `${name}: ${problem}` : []));
+  return { names: findings.map(({ name }) => name), problems };
+}
+
+test('doctor passes a correct store with all features', async () => {
+  const { names, problems } = await doctor({});
+  expect(problems).toEqual([]);
+  expect(names.slice(-9)).toMatchInlineSnapshot(`
+    [
+      "a watch shows each kind of change, and resumes",
+      "a value of 1000 bytes is read back",
+      "your own operations fit their model",
+      "the client connects to a node that is cut off",
+      "the client handles connection errors",
+      "each client uses its own links",
+      "a node can be replaced",
+      "a failover is measured",
+      "the store follows a clock that runs 5 times as fast",
+    ]
+  `);
+});
+
+test('doctor names a watch, a delete, a large value and an own operation that do not work', async () => {
+  const { problems } = await doctor({
+    flaws: {
+      answer: async ({ f, value }, proceed) => {
+        if (f === 'delete' || f === 'add') return value;
+        const answer = await proceed();
+        if (f === 'changes') return { ...Object(answer), events: [] };
+        return typeof answer === 'string' ? answer.slice(0, 100) : answer;
+      },
+    },
+  });
+  expect(problems).toEqual([
+    expect.stringContaining('read returned 1 after delete(key)'),
+    expect.stringContaining('watch yielded no event'),
+    expect.stringContaining('another text, of 100 bytes'),
+    expect.stringContaining('model'),
+  ]);
+});
+
+test('doctor names a replacement and a speed that do not work', async () => {
+  const { problems } = await doctor({
+    failoverMs: 1000,
+    flaws: {
+      answer: ({ f }, proceed) => (f === 'promoteNode' ? refuse('not in sync') : proceed()),
+    },
+  });
+  expect(problems).toEqual([
+    expect.stringContaining('for n1, promoteNode threw: not in sync'),
+    expect.stringContaining('speed'),
+  ]);
+});
