@@ -16,7 +16,9 @@ const run = (...args: readonly string[]) =>
   command('run', '--cluster', 'docker', '--results', results, '--json', ...args);
 
 describe.skipIf(isSkipped)('splitbrain run in containers', () => {
-  it('transfers leadership, and removes nodes and adds them again (seed 1)', async () => {
+  it('transfers leadership, and removes nodes and adds them again (seed 1)', {
+    tags: 'nightly',
+  }, async () => {
     const faults = ['--faults', 'transfer,membership', '--nodes', '3', '--duration', '15s'];
     const { exitCode, stdout } = await run('--seed', '1', ...LIGHT, ...faults);
     const outcome = JSON.parse(stdout);

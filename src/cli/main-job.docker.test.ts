@@ -14,7 +14,6 @@ const SMALL = ['--nodes', '3', '--faults', 'partition'];
 const run = (...args: readonly string[]) =>
   command('run', '--cluster', 'docker', '--results', results, '--json', ...args);
 
-// These are the only runs in containers that `npm test` makes.
 describe.skipIf(isSkipped)('a run in containers', () => {
   it('is valid after 60 s of partitions, crashes and clock skew (seed 1)', async () => {
     const { exitCode, stdout } = await run('--seed', '1', '--faults', 'partition,crash,skew');
@@ -34,7 +33,7 @@ describe.skipIf(isSkipped)('a run in containers', () => {
     expect(await leftBehind()).toEqual([]);
   });
 
-  it('detects stale reads, and stops there (seed 1)', async () => {
+  it('detects stale reads, and stops there (seed 1)', { tags: 'nightly' }, async () => {
     const { exitCode, stdout } = await run(
       '--seed',
       '1',

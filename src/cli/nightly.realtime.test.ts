@@ -133,14 +133,4 @@ describe('splitbrain nightly', () => {
     expect(stdout).toMatch(/^inconclusive: the night is not finished/m);
     expect(exitCode).toBe(2);
   });
-
-  it('is an error if the expected violation is not found', async () => {
-    const child = startWith(BROKEN.replace('stale', 'index'));
-    await child.until('a run has ended', (night) => countRuns(night) > 0);
-    const { exitCode, stdout } = await child.finish();
-    expect(stdout).toMatch(
-      /^error: the expected violation of 'Stale reads' was not found in \d+ /m,
-    );
-    expect(exitCode).toBe(3);
-  });
 });

@@ -17,13 +17,13 @@ async function run(id: string) {
 }
 
 describe.skipIf(isSkipped)('the small store in containers', () => {
-  it('is a violation if one replica forgets an old key', async () => {
+  it('is a violation if one replica forgets an old key', { tags: 'nightly' }, async () => {
     const { symptoms = [] } = await run('replica-forgets');
     const lasting = symptoms.filter(({ isLasting }) => isLasting).map(({ kind }) => kind);
     expect(lasting).toEqual(['lost write', 'diverged state']);
   });
 
-  it('is valid if its replicas only lag', async () => {
+  it('is valid if its replicas only lag', { tags: 'nightly' }, async () => {
     expect((await run('lags')).sentence).toMatch(/^valid: no acknowledged write is lost/);
   });
 

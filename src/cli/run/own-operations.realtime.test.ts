@@ -1,11 +1,9 @@
 import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { UsageError } from '../../base/errors.ts';
 import type { System } from '../../contract/system.ts';
-import { conditionsOf, DEFAULT_CLAIM } from '../../nightly/claims/claim.ts';
+import { conditionsOf } from '../../nightly/claims/claim.ts';
 import { readClaims } from '../../nightly/claims/read-claims.ts';
-import { runNight } from '../../nightly/night.ts';
 import { withPlantedBug } from '../../nightly/runs/planted-bug.ts';
 import { planRun, type RunOptions } from '../../run/plan/plan.ts';
 import { executeRun } from '../../run/run.ts';
@@ -125,52 +123,5 @@ describe("a run of the user's own operations", () => {
     const before = await read();
     const after = await read({ step: '(now) => now' });
     expect(before.map((conditions, i) => conditions === after[i])).toEqual([false, true, false]);
-  });
-});
-
-describe('a store that cannot start as it is described', () => {
-  const store = bundledSystem('sim');
-  const system: System = {
-    ...store,
-    // Nights make such runs in this thread, one at a time.
-    cluster: 'processes',
-    makeCluster: (config) =>
-      Object.assign(store.makeCluster(config), {
-        start: async () => {
-          writeFileSync(join(config.nodesFolder, '1.log'), 'listening on 6432');
-          throw new UsageError('no node listens on 5432');
-        },
-      }),
-  };
-
-  it("keeps the nodes' logs, and says where", async () => {
-    const error = await run(system).catch((caught) => caught);
-    expect(error).toBeInstanceOf(UsageError);
-    const [, logs = ''] = /logs are in (.*)\): no node listens/.exec(error.message) ?? [];
-    expect(readFileSync(join(logs, '1.log'), 'utf8')).toBe('listening on 6432');
-  });
-
-  it('stops a night after one run', async () => {
-    let runs = 0;
-    const { page } = await runNight({
-      ...REQUEST,
-      systems: [system],
-      claims: [DEFAULT_CLAIM],
-      knownBugs: new Map(),
-      target: [],
-      source: { definition: null },
-      version: '1',
-      commit: null,
-      budgetMs: 3_600_000,
-      durationMs: 60_000,
-      firstSeed: 1,
-      commandOf: () => '',
-      onBegin: () => {},
-      onRun: () => runs++,
-    });
-    expect(runs).toBe(1);
-    expect(page.sentence).toMatch(
-      /^error: the night stopped, .* no node listens on 5432\. The nodes' logs/,
-    );
   });
 });

@@ -41,7 +41,7 @@ export function chooseSeed(request: SeedRequest, seedAt: (position: number) => n
 }
 
 /** The kind of each fault that a run has time for, even if its store is slow to recover. */
-export function listPlannedFaults(
+function listPlannedFaults(
   { system, claim, durationMs }: Omit<SeedRequest, 'wanted'>,
   seed: number,
 ): readonly FaultKind[] {

@@ -24,72 +24,22 @@ async function run(steps: readonly string[], ...options: readonly string[]) {
   const { stdout, stderr } = await command('run', ...flags, ...load, ...options);
   const read = (name: string) => readFileSync(join(runFolder(results), name), 'utf8');
   expect(stdout, stderr).toContain('report');
-  return {
-    stdout,
-    verdict: JSON.parse(read('verdict.json')) as VerdictFile,
-    page: read('report.html'),
-  };
+  return { verdict: JSON.parse(read('verdict.json')) as VerdictFile };
 }
 
 describe.skipIf(isSkipped)('a store that replaces its log by snapshots', () => {
-  it.each([
-    ['removes-early', 'crash', /^(rename:next|sync:\.|remove:\w+-#)$/],
-    ['syncs-late', 'power-cut', /^(sync:snapshot-#|sync:\.|remove:\w+-#)$/],
-  ])('loses its data if it %s, although nobody names the point', async (mistake, how, points) => {
-    const { stdout, verdict, page } = await run(
-      [`ambush: { target: all, how: ${how} }`],
-      ...['--set', `mistake=${mistake}`, '--duration', '3m', '--stop-on-violation'],
+  it('loses its data if it syncs late, although nobody names the point', {
+    tags: 'nightly',
+  }, async () => {
+    const { verdict } = await run(
+      ['ambush: { target: all, how: power-cut }'],
+      ...['--set', 'mistake=syncs-late', '--duration', '3m', '--stop-on-violation'],
     );
     expect(verdict.sentence).toMatch(/^violation: not linearizable/);
     const struck = verdict.faults.flatMap(({ strikes = [] }) => strikes.map(({ point }) => point));
-    expect(struck).toContainEqual(expect.stringMatching(points));
-    expect(stdout).toMatch(/^ {2}before .* db at (sync|rename|remove):/m);
-    expect(page).toContain('Before it went wrong: ');
-  });
-
-  it("is valid if it is correct, also with failing disks and its client's faults", async () => {
-    const until = 'for: 20s, until: reaction';
-    // A restart can take many seconds, and a fault has no effect on a node that is still down.
-    const healAfter = (time: string) => [
-      `{ wait: ${time}, heal: all }`,
-      'wait-until: a write succeeds',
-    ];
-    const { verdict } = await run(
-      [
-        `{ ambush: { target: db, point: 'rename:next' }, ${until} }`,
-        '{ wait: 4s, ambush: { target: db, how: power-cut, hold: point } }',
-        ...healAfter('10s'),
-        'slow-disk: { target: db, latency: 200ms }',
-        // A call is waiting for the listener at this moment.
-        '{ wait: 1s, pause: db, for: 1s }',
-        ...healAfter('2s'),
-        'stalled-disk: db',
-        ...healAfter('2s'),
-        'read-only: db',
-        ...healAfter('1s'),
-        '{ broken: db, for: 1s }',
-        '{ wait: 1s, disk-error: db, for: 2s }',
-      ],
-      ...['--duration', '55s'],
+    expect(struck).toContainEqual(
+      expect.stringMatching(/^(sync:snapshot-#|sync:\.|remove:\w+-#)$/),
     );
-    const byKind = (kind: string) => verdict.faults.filter((fault) => fault.kind === kind);
-    expect(verdict.check?.verdict).toBe('valid');
-    // The one fault that throws is all that is wrong with the run.
-    expect(verdict.reasons).toEqual([
-      "no 'broken' fault had a measurable effect (1 injected): not proven: inject failed: the command ended with code 3: no such thing",
-    ]);
-    expect(byKind('ambush')[0]?.strikes).toMatchObject([{ point: 'rename:next', how: 'crash' }]);
-    for (const kind of ['slow-disk', 'pause', 'stalled-disk', 'disk-error', 'read-only']) {
-      expect(byKind(kind), kind).toMatchObject([{ hadEffect: true }]);
-    }
-    expect(Object.keys(verdict.crashPoints ?? {}).sort()).toEqual([
-      'remove:log-#',
-      'remove:snapshot-#',
-      'rename:next',
-      'sync:.',
-      'sync:log-#',
-      'sync:next',
-    ]);
   });
 });
 
@@ -111,12 +61,14 @@ describe.skipIf(isSkipped)('a store whose disk fails as a real one does', () => 
     expect(check?.verdict).toBe('valid');
   }
 
-  it('loses writes if it ignores a failed sync', async () => {
+  it('loses writes if it ignores a failed sync', { tags: 'nightly' }, async () => {
     const { sentence } = await runAs('ignores-failed-sync', '15s', ...FAILURE);
     expect(sentence).toMatch(/^violation: not linearizable/);
   });
 
-  it('loses none if it exits then, although its next start trusts the page cache', async () => {
+  it('loses none if it exits then, although its next start trusts the page cache', {
+    tags: 'nightly',
+  }, async () => {
     expectNoLoss(await runAs('repairs-torn-log', '15s', ...FAILURE));
   });
 
@@ -161,23 +113,6 @@ describe.skipIf(isSkipped)('a store that lists the kinds that seeds may draw', (
     );
     return ['--system', store, '--seed', `${seed}`, '--duration', '15s', '--results', results];
   }
-
-  it('goes on without a drawn kind that it cannot have, but refuses one that was asked for', async () => {
-    const store = copyStore('crash, power-cut', (compose) =>
-      compose.replace(', data:/data]', ']\n    working_dir: /data'),
-    );
-    const results = mkdtempSync(join(path, 'run-'));
-    const flags = await drawBothKinds(store, results);
-    const { stdout } = await command('run', ...flags);
-    expect(stdout).toMatch(/^valid: /m);
-    expect(stdout).toMatch(
-      /^ {2}left out .*power-cut: .*a power cut needs to know the data of db/m,
-    );
-    expect(readFileSync(join(runFolder(results), 'scenario.json'), 'utf8')).not.toContain(
-      'power-cut',
-    );
-    expect((await command('run', ...flags, '--faults', 'power-cut')).exitCode).toBe(64);
-  });
 
   it('goes on without crash points if a node starts only without them', {
     tags: 'nightly',

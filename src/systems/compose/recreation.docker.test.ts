@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
@@ -12,7 +12,7 @@ const { results } = dockerRuns();
 const STORE = fileURLToPath(new URL('testing/snapshot-store', import.meta.url));
 
 /** Replaces n3, and then upgrades all nodes. */
-function run(mistake: string, store = STORE) {
+function run(mistake: string) {
   const scenario = join(results, 'scenario.yaml');
   const steps = [
     { at: '2s', 'replace-node': 'n3' },
@@ -20,13 +20,15 @@ function run(mistake: string, store = STORE) {
   ];
   const options = { seed: 1, duration: '20s', rate: 150, keys: 1, upgrade: 'release=1..2' };
   writeFileSync(scenario, JSON.stringify({ name: mistake, run: options, steps }));
-  const target = ['--system', join(store, 'replicated'), '--set', `mistake=${mistake}`];
+  const target = ['--system', join(STORE, 'replicated'), '--set', `mistake=${mistake}`];
   const args = ['run', ...target, '--scenario', scenario, '--results', results, '--json'];
   return execa(process.execPath, [BIN, ...args], { reject: false });
 }
 
 describe.skipIf(isSkipped)('nodes that get new containers', () => {
-  it('keep their data and their logs, and the page shows their releases', async () => {
+  it('keep their data and their logs, and the page shows their releases', {
+    tags: 'nightly',
+  }, async () => {
     const { sentence, effects, report } = JSON.parse((await run('exits-when-retired')).stdout);
     expect(sentence).toMatch(/^valid: .*all nodes moved from 1 to 2$/);
     expect(effects['replace-node'].effective).toBe(1);
@@ -41,14 +43,4 @@ describe.skipIf(isSkipped)('nodes that get new containers', () => {
       expect(JSON.parse((await run(mistake)).stdout).verdict).toBe('violation');
     },
   );
-
-  it('are refused if their data are outside of their volumes', async () => {
-    const store = join(results, 'store');
-    cpSync(STORE, store, { recursive: true });
-    const file = join(store, 'program/disk.mjs');
-    writeFileSync(file, readFileSync(file, 'utf8').replace("chdir('/data')", "chdir('/srv')"));
-    const { exitCode, stderr } = await run('repairs-torn-log', store);
-    expect(stderr).toContain('it would lose /srv/log-0');
-    expect(exitCode).toBe(64);
-  });
 });

@@ -59,6 +59,24 @@ describe.skipIf(isSkipped)('the bundled store as a compose project', () => {
     expect(await session().invoke(read)).toMatchObject({ type: 'ok', value: 5 });
   });
 
+  test('removes a node from the members, and adds it again', async () => {
+    const node = ((await leader()).node % NODES.length) + 1;
+    const others = NODES.filter((each) => each !== node);
+    for (const [type, members] of [
+      ['remove', { voters: others, learners: [] }],
+      ['addLearner', { voters: others, learners: [node] }],
+      ['promote', { voters: NODES, learners: [] }],
+    ] as const) {
+      const order = async () => {
+        await cluster.order((await leader()).node, { type, node });
+        return (await leader()).status?.configuration;
+      };
+      await expect
+        .poll(order, { timeout: 60_000 })
+        .toMatchObject({ ...members, isCommitted: true });
+    }
+  });
+
   test('leaves its traces, of the time before the power cut too, to whoever cleans up', async () => {
     await cleanKilledRun(RUN_ID, nodesFolder);
     for (const node of NODES) {

@@ -4,14 +4,11 @@ import { afterAll, expect, test } from 'vitest';
 import { MODEL_NAMES } from '../../../checker/formats/files/options.ts';
 import type { Json } from '../../../checker/history/event.ts';
 import { resolveOwnPackage } from '../../../checker/workers/import-module.ts';
-import type { System } from '../../contract/system.ts';
 import { readClaims } from '../../nightly/claims/read-claims.ts';
 import { withPlantedBug } from '../../nightly/runs/planted-bug.ts';
-import { Runner } from '../../nightly/runs/runner.ts';
-import { shrinkPlayed } from '../../nightly/runs/shrink-played.ts';
-import { planRun, type RunOptions } from '../../run/plan/plan.ts';
-import { executeRun } from '../../run/run.ts';
-import { type FakeAnswer, fakeStore } from '../../run/testing/fake-store.ts';
+import { readVerdictFile } from '../../run/records/folder.ts';
+import type { Flaws } from '../../systems/compose/testing/virtual/flaws.ts';
+import { VirtualStore } from '../../systems/compose/testing/virtual/virtual-store.ts';
 import { loadOperations } from '../../systems/own-store/operations/load-operations.ts';
 import { temporaryFolder } from '../testing/command.ts';
 import { commandHere } from '../testing/command-here.ts';
@@ -19,33 +16,27 @@ import { commandHere } from '../testing/command-here.ts';
 const { path: results, remove } = temporaryFolder();
 afterAll(remove);
 
-const REQUEST = { results, command: '', startedAt: new Date(0), stop: { stopped: false } };
-const LOAD = {
-  seed: 1,
-  faults: [],
-  durationMs: 10_000,
-  nodes: 3,
-  concurrency: 4,
-  rate: 40,
-  keys: 2,
-};
+const LOAD = { durationMs: 10_000, concurrency: 4, rate: 40, keys: 2 };
 const ENQUEUE = "{ f: 'enqueue', value: unique }";
 const ADD = "{ f: 'add', value: unique }";
 
-function load(model: string, operation: string, more = '') {
-  const file = join(mkdtempSync(join(results, 'module-')), 'operations.mjs');
+function formatModule(model: string, operation: string, more = ''): string {
   const lines = [
     `import { modelByName } from ${JSON.stringify(resolveOwnPackage('splitbrain/checker'))};`,
     `export default modelByName('${model}');`,
     `export const generate = ({ unique, key }) => (${operation});`,
   ];
-  writeFileSync(file, [...lines, more].join('\n'));
+  return [...lines, more].join('\n');
+}
+
+function load(...module: Parameters<typeof formatModule>) {
+  const file = join(mkdtempSync(join(results, 'module-')), 'operations.mjs');
+  writeFileSync(file, formatModule(...module));
   return loadOperations(file);
 }
 
-/** A store that keeps a list for each key. If it is broken, it forgets every seventh change. */
-function startStore(model: string, isBroken: boolean): FakeAnswer {
-  const lists = new Map<string, Json[]>();
+/** Teaches the store the operations of all models, on a list for each key. If it is broken, it forgets every seventh change. */
+function teach(model: string, isBroken: boolean): Flaws {
   let changes = 0;
   const answer = (f: string, key: string, value: Json, list: Json[]): Json => {
     if (f === 'dequeue') return list.shift() ?? null;
@@ -62,20 +53,25 @@ function startStore(model: string, isBroken: boolean): FakeAnswer {
     if (f === 'try-acquire') return offset === 0 || isBroken;
     return f === 'generate' ? offset : f === 'echo' ? (list.at(-1) ?? null) : value;
   };
-  return ({ f, key = '', value }) => {
-    lists.set(key, lists.get(key) ?? []);
-    return { type: 'ok', value: answer(f, key, value, lists.get(key) ?? []) };
+  return {
+    answer: ({ f, key, value, replica, set }, proceed) => {
+      if (f === 'write') return proceed();
+      set.catchUp(replica);
+      const list = [...((replica.data.get(key) ?? []) as Json[])];
+      const result = answer(f, key, value, list);
+      set.commit(key, list);
+      return result;
+    },
   };
 }
 
-async function describeStore(model: string, operation: string, isBroken: boolean, more = '') {
-  const ownOperations = await load(model, operation, more);
-  return fakeStore(() => startStore(model, isBroken), { workloads: ['own'], ownOperations });
-}
-
-async function run(system: System, options: Partial<RunOptions> = {}) {
-  const plan = planRun({ ...LOAD, system, ...options });
-  return { plan, ...(await executeRun({ ...plan, ...REQUEST, onProgress: () => {} })) };
+function makeStore(model: string, operation: string, isBroken: boolean, more = '') {
+  return new VirtualStore({
+    keys: { operations: 'operations.mjs', electionTimeout: '300ms' },
+    files: { 'operations.mjs': formatModule(model, operation, more) },
+    offers: ['perform'],
+    flaws: teach(model, isBroken),
+  });
 }
 
 test.each([
@@ -93,9 +89,9 @@ test.each([
   ['kv', "{ f: 'put', value: unique }", ''],
   ['lock', "{ f: 'try-acquire' }", ''],
 ])('the model %s tells a correct store from a broken one', async (model, operation, more) => {
-  const good = await run(await describeStore(model, operation, false, more));
+  const good = await makeStore(model, operation, false, more).run(LOAD);
   expect(good.verdict.sentence).toMatch(/^valid/);
-  const bad = await run(await describeStore(model, operation, true, more));
+  const bad = await makeStore(model, operation, true, more).run(LOAD);
   expect(bad.verdict.sentence).toMatch(/^violation/);
 });
 
@@ -116,23 +112,17 @@ test('every model that check knows loads, or is refused with its fix', async () 
 });
 
 test('check, report and shrink agree with the run of a guarantee, and need no module', async () => {
-  // Like any store with a client of its own, it cannot run in memory.
-  const { maxLatency: _, ...store } = await describeStore('total-queue', ENQUEUE, true);
-  const system: System = { ...store, cluster: 'processes' };
-  const failed = await run(system, {
+  const store = makeStore('total-queue', ENQUEUE, true);
+  const failed = await store.run({
+    ...LOAD,
     stopOnViolation: true,
     faults: ['partition'],
     durationMs: 20_000,
   });
   const { folder, verdict } = failed;
-  const runner = new Runner(
-    { ...REQUEST, systems: [system], source: { definition: null } },
-    results,
-  );
-  const { simplest } = await shrinkPlayed({ folder, system, runner, budgetMs: 3_600_000 }).finally(
-    () => runner.close(),
-  );
-  expect(simplest?.verdict.sentence).toMatch(/^violation: lost value/);
+  const [simplest = ''] =
+    /\S+report\.html/.exec((await store.command('shrink', folder)).stdout) ?? [];
+  expect(readVerdictFile(join(simplest, '..'))?.sentence).toMatch(/^violation: lost value/);
   const copy = join(folder, 'operations.mjs');
   const history = join(folder, 'history.jsonl');
   const page = ['--report', join(results, 'page.html')];
@@ -151,7 +141,10 @@ test('check, report and shrink agree with the run of a guarantee, and need no mo
 });
 
 test('a night claims the guarantee, and finds its planted bug', async () => {
-  const system = await describeStore('total-queue', ENQUEUE, false);
+  const store = makeStore('total-queue', ENQUEUE, false);
+  const system = await store.load();
   expect(readClaims(null, system)[0]?.name).toBe('No value is lost or made up');
-  expect((await run(withPlantedBug(system))).verdict.verdict).toBe('violation');
+  expect((await store.run({ ...LOAD, system: withPlantedBug(system) })).verdict.verdict).toBe(
+    'violation',
+  );
 });

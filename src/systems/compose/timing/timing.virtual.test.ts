@@ -1,53 +1,34 @@
-import { describe, expect, test } from 'vitest';
-import { NS_PER_MS } from '../../../base/time.ts';
-import type { Cluster, Link } from '../../../contract/system.ts';
-import type { StoreDefinition } from '../../own-store/definition.ts';
+import { rmSync } from 'node:fs';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { prepareCheck } from '../../own-store/check-client/check-system.ts';
+import { readDefinition } from '../read-definition.ts';
+import type { Flaws } from '../testing/virtual/flaws.ts';
+import { VirtualStore } from '../testing/virtual/virtual-store.ts';
 import { adviseTiming } from './advise-timing.ts';
 import { type Failover, measureFailover } from './measure-failover.ts';
 
-const STORE = { nodes: ['a', 'b', 'c'], port: 1 } as unknown as StoreDefinition;
-
-/** Node 2 leads. After it was cut off for so long, node 3 leads too. */
-function fakeCluster(failoverMs: number): Cluster {
-  let [nowMs, cutMs] = [0, Infinity];
-  const isReplaced = () => nowMs - cutMs >= failoverMs;
-  const nodes = [1, 2, 3];
-  return {
-    nodes,
-    clock: {
-      nowNs: () => nowMs * NS_PER_MS,
-      sleep: async (ms: number) => {
-        nowMs += ms;
-      },
-    },
-    heal: async () => {
-      cutMs = Infinity;
-    },
-    block: async ([link]: readonly Link[]) => {
-      if (link?.from === 2) cutMs = nowMs;
-    },
-    observe: async () =>
-      nodes.map((node) => ({
-        node,
-        status: { role: node === 2 || (node === 3 && isReplaced()) ? 'leader' : 'follower' },
-      })),
-    session: () => ({
-      invoke: async () => ({ type: cutMs === Infinity || isReplaced() ? 'ok' : 'info' }),
-    }),
-  } as unknown as Cluster;
+/** Measures a store whose leader stays for so long after it was cut off. */
+async function measure(failoverMs: number, knowsLeader: boolean, flaws: Flaws = {}) {
+  const store = new VirtualStore({ failoverMs, flaws, offers: knowsLeader ? ['leads'] : [] });
+  const definition = readDefinition(store.folder);
+  const { folder, config } = prepareCheck(definition, {}, () => {});
+  const cluster = (await store.load()).makeCluster(config);
+  onTestFinished(() => cluster.stop().finally(() => rmSync(folder, { recursive: true })));
+  await cluster.start();
+  return (await measureFailover(cluster, definition, knowsLeader)).ms;
 }
 
 describe('a failover', () => {
   test.each([true, false])(
     'is measured if it happens (the client knows the leader: %s)',
     async (knows) => {
-      expect((await measureFailover(fakeCluster(4000), STORE, knows)).ms).toBe(4000);
-      expect((await measureFailover(fakeCluster(Infinity), STORE, knows)).ms).toBeNull();
+      expect(Math.abs(Number(await measure(4000, knows)) - 4000)).toBeLessThan(100);
+      expect(await measure(Infinity, knows)).toBeNull();
     },
   );
 
   test('is not made up for a store that needs none', async () => {
-    expect((await measureFailover(fakeCluster(0), STORE, false)).ms).toBeNull();
+    expect(await measure(0, false, { answer: () => null })).toBeNull();
   });
 });
 

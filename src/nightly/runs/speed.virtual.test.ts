@@ -1,13 +1,10 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
-import type { Json } from '../../../checker/history/event.ts';
+import { expect, test } from 'vitest';
 import { UsageError } from '../../base/errors.ts';
-import { ExitError } from '../../base/exits/exit-errors.ts';
-import type { System } from '../../contract/system.ts';
 import { Stop } from '../../run/stop.ts';
-import { fakeStore } from '../../run/testing/fake-store.ts';
+import type { ReplicaSet } from '../../systems/compose/testing/virtual/replica-set.ts';
+import { VirtualStore } from '../../systems/compose/testing/virtual/virtual-store.ts';
 import { DEFAULT_CLAIM } from '../claims/claim.ts';
 import { fitClaims } from '../claims/read-claims.ts';
 import { runNight } from '../night.ts';
@@ -15,59 +12,34 @@ import { readNightFolders, saveNight } from '../night-folder.ts';
 
 type Flaw = 'exits' | 'forgets' | 'does not start' | null;
 
-/** Counts as a store in containers with `speed: 5`, but takes no real time. It exits or forgets at a crash. */
-function makeStore(fast: Flaw, slow: Flaw): System {
-  const values = new Map<unknown, Json>();
-  const { maxLatency: _, ...plain } = fakeStore(() => ({ f, key, value = null }) => {
-    const old = values.get(key) ?? null;
-    if (f === 'read') return { type: 'ok', value: old };
-    const [expected, next = null] = f === 'cas' ? (value as Json[]) : [old, value];
-    if (expected !== old) return { type: 'fail', value, error: 'mismatch' };
-    values.set(key, next);
-    return { type: 'ok', value };
-  });
-  return {
-    ...plain,
-    cluster: 'docker',
-    speed: 5,
-    electionTimeoutMs: 750,
-    servesWithMajority: false,
-    workloads: ['register'],
-    abilities: new Set(['crash']),
-    makeCluster: (config) => {
-      values.clear();
-      const flaw = config.speed ? fast : slow;
-      const cluster = plain.makeCluster(config);
-      const crash = cluster.crash.bind(cluster);
-      if (flaw === 'does not start')
-        cluster.start = () => Promise.reject(new UsageError('n2 is static.'));
-      const failure = new Promise<Error>((fail) => {
-        cluster.crash = async (node) => {
-          await crash(node);
-          if (flaw === 'forgets') values.clear();
-          if (flaw === 'exits')
-            fail(new ExitError(node, { what: 'it gave up', hasExited: true, output: [] }));
-        };
-      });
-      return Object.assign(cluster, { failure });
+/** A store with `speed: 5`, and with one flaw for each clock. It exits or forgets at a crash. */
+function makeStore(fast: Flaw, slow: Flaw, electionTimeout = '750ms'): VirtualStore {
+  const findFlaw = ({ config }: ReplicaSet) => (config.speed ? fast : slow);
+  return new VirtualStore({
+    keys: { speed: 5, electionTimeout },
+    operationMs: 100,
+    flaws: {
+      onStop: ({ set, replica }) => {
+        if (findFlaw(set) === 'forgets') set.forget();
+        if (findFlaw(set) === 'exits') replica.exit(1, 'it gave up');
+      },
     },
-  };
-}
-
-function makeResults(): string {
-  const results = mkdtempSync(join(tmpdir(), 'splitbrain-night-'));
-  onTestFinished(() => rmSync(results, { recursive: true }));
-  return results;
+    onCluster: (cluster) => {
+      if (findFlaw(cluster.set) === 'does not start')
+        cluster.checkClocks = () => Promise.reject(new UsageError('n2 is static.'));
+    },
+  });
 }
 
 /** A night that is stopped after some runs, or after its first search. */
-async function playNight(system: System, count: number, results = makeResults()) {
+async function playNight(store: VirtualStore, count: number) {
+  const system = await store.load();
   const stop = new Stop();
   const runs: string[] = [];
   const lengths: number[] = [];
   let hasSearched = false;
   const outcome = await runNight({
-    results,
+    results: store.results,
     systems: [system],
     source: { definition: null },
     claims: fitClaims([{ ...DEFAULT_CLAIM, faults: ['crash'] }], system, {
@@ -97,10 +69,7 @@ async function playNight(system: System, count: number, results = makeResults())
 }
 
 test('the fifth new run keeps the true time, and only that one is made longer for it', async () => {
-  const { runs, lengths } = await playNight(
-    { ...makeStore(null, null), electionTimeoutMs: 1500 },
-    6,
-  );
+  const { runs, lengths } = await playNight(makeStore(null, null, '1500ms'), 6);
   expect(lengths).toEqual([25, 25, 25, 25, 39, 25]);
   expect(runs).toEqual([5, 5, 5, 5, 1, 5].map((speed) => `new at ${speed}: valid`));
 });
@@ -113,11 +82,11 @@ test('an exit that needs the fast clock is shown, is no bug, and leaves time for
 });
 
 test('an exit that also shows at true speed is a bug, if need be in the next night', async () => {
-  const [store, results] = [makeStore('exits', 'exits'), makeResults()];
-  await playNight(store, 1, results);
-  for (const { folder, night } of readNightFolders(results))
+  const store = makeStore('exits', 'exits');
+  await playNight(store, 1);
+  for (const { folder, night } of readNightFolders(store.results))
     saveNight(folder, { ...night, endedAt: night.startedAt });
-  const { runs, page } = await playNight(store, 1, results);
+  const { runs, page } = await playNight(store, 1);
   expect(runs).toEqual(['replay at 1: violation']);
   expect(page).toMatchObject({ verdict: 'violation', bugs: [{ state: 'open' }] });
 });

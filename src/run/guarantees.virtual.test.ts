@@ -1,17 +1,47 @@
 import { describe, expect, test } from 'vitest';
+import type { Json } from '../../checker/history/event.ts';
 import { isList } from '../../checker/history/json.ts';
+import {
+  type AtReplica,
+  type Request,
+  refuse,
+  serve,
+} from '../systems/compose/testing/virtual/server.ts';
+import { VirtualStore } from '../systems/compose/testing/virtual/virtual-store.ts';
 import { findBundledStore } from '../systems/index.ts';
 import type { RunOptions } from './plan/plan.ts';
 import { readRecords } from './records/run-records.ts';
-import { exerciseStore, type Flaw } from './testing/exercise-store.ts';
-import { runInFolder } from './testing/run-in-folder.ts';
 import { conclude } from './verdict/conclude.ts';
 
-const run = runInFolder();
+type Flaw = (answer: Json, request: Request & AtReplica) => Json;
 
-function start(workload: string, options: Partial<RunOptions>, flaw?: Flaw) {
-  const system = exerciseStore(workload.endsWith('counter'), flaw);
-  return run({ seed: 1, workload, durationMs: 10_000, system, ...options });
+/** Runs an exercise of Maelstrom. Followers show an element only 5 s after it was added. */
+async function start(workload: string, options: Partial<RunOptions>, flaw: Flaw = (same) => same) {
+  const isCounter = workload.endsWith('counter');
+  let ids = 0;
+  const solve = async (request: Request & AtReplica) => {
+    const { f, value } = request;
+    if (f === 'read') return (await serve(request)) ?? (isCounter ? 0 : []);
+    await serve({ ...request, f: isCounter ? 'add' : 'enqueue' });
+    return f === 'generate' ? ++ids : value;
+  };
+  const store = new VirtualStore({
+    keys: { electionTimeout: '300ms' },
+    offers: ['perform'],
+    lagMs: 5000,
+    flaws: {
+      answer: async (request, proceed) =>
+        request.f === 'write' ? await proceed() : flaw(await solve(request), request),
+    },
+  });
+  const system = { ...(await store.load()), workloads: [workload] };
+  return await store.run({
+    workload,
+    durationMs: 10_000,
+    settings: { reads: 'local' },
+    system,
+    ...options,
+  });
 }
 
 describe('nodes that need not be linearizable (seed 1)', () => {
@@ -33,11 +63,9 @@ describe('nodes that need not be linearizable (seed 1)', () => {
   });
 
   test('break it if one of them lacks an element at the end', async () => {
-    const { folder, verdict } = await start('g-set', { faults: [] }, (answer, { f }) => {
-      const { value, node } = answer;
-      if (f !== 'read' || node !== 2 || !isList(value)) return answer;
-      return { ...answer, value: value.filter((element) => element !== 3) };
-    });
+    const { folder, verdict } = await start('g-set', { faults: [] }, (value, { replica }) =>
+      replica.node === 2 && isList(value) ? value.filter((element) => element !== 3) : value,
+    );
     expect(verdict.sentence).toMatch(
       /^violation: lost element: at the end, n2 did not return 3, which had been added at 0\.\d+ s$/,
     );
@@ -52,10 +80,8 @@ describe('nodes that need not be linearizable (seed 1)', () => {
   });
 
   test('prove nothing if one of them does not answer at the end', async () => {
-    const { verdict } = await start('g-set', { faults: [] }, (answer, { f }) =>
-      f === 'read' && answer.node === 2
-        ? { type: 'fail', value: null, error: 'busy', isRefused: true }
-        : answer,
+    const { verdict } = await start('g-set', { faults: [] }, (value, { f, replica }) =>
+      f === 'read' && replica.node === 2 ? refuse('busy') : value,
     );
     expect(verdict.sentence).toBe(
       "inconclusive: not every node answered: n2 did not answer 'read' (busy)",
@@ -63,11 +89,7 @@ describe('nodes that need not be linearizable (seed 1)', () => {
   });
 
   test('must know the operations of the workload', async () => {
-    const { folder, verdict } = await start('echo', { faults: [] }, (answer) => ({
-      ...answer,
-      type: 'fail',
-      error: 'not supported',
-    }));
+    const { folder, verdict } = await start('echo', { faults: [] }, () => refuse('not supported'));
     expect(verdict.sentence).toBe(
       "error: --workload: the nodes do not know 'echo', which 'echo' needs.",
     );

@@ -2,20 +2,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../base/errors.ts';
-import type { Cluster, System } from '../contract/system.ts';
-import { bundledSystem } from '../systems/index.ts';
-import { runInFolder } from './testing/run-in-folder.ts';
+import type { Cluster } from '../contract/system.ts';
+import { VirtualStore } from '../systems/compose/testing/virtual/virtual-store.ts';
 
-const run = runInFolder();
-
-/** A short run without faults, on a simulated cluster in which these methods are replaced. */
+/** A short run without faults, on a cluster in which these methods are replaced. */
 function runWith(methods: Partial<Cluster>) {
-  const store = bundledSystem('sim');
-  const system: System = {
-    ...store,
-    makeCluster: (options) => Object.assign(store.makeCluster(options), methods),
-  };
-  return run({ seed: 1, durationMs: 10_000, faults: [], system });
+  const store = new VirtualStore({ onCluster: (cluster) => Object.assign(cluster, methods) });
+  return store.run({ durationMs: 10_000 });
 }
 
 describe('what a cluster reports about a run (seed 1)', () => {

@@ -1,55 +1,50 @@
 import { expect, test } from 'vitest';
-import type { Cluster, ClusterSession, System } from '../contract/system.ts';
+import type { Flaws } from '../systems/compose/testing/virtual/flaws.ts';
+import { refuse } from '../systems/compose/testing/virtual/server.ts';
+import { VirtualStore } from '../systems/compose/testing/virtual/virtual-store.ts';
 import { flawedStore } from '../systems/raft-kv/raft-kv.ts';
 import { planPhases } from './plan/phases.ts';
 import { planRun, type RunOptions } from './plan/plan.ts';
 import type { VerdictFile } from './records/results.ts';
 import { findFailureMs, planReduced, untilFailure } from './shrink/reductions.ts';
 import { simulate } from './simulate/simulate.ts';
-import { plainStore } from './testing/plain-store.ts';
-import { runInFolder } from './testing/run-in-folder.ts';
 
-const run = runInFolder();
 /** Its warm-up is planned to take 1 s. */
-const SHORT: RunOptions = { seed: 1, nodes: 3, durationMs: 10_000, rate: 50, faults: ['pause'] };
+const SHORT: RunOptions = { seed: 1, durationMs: 10_000, rate: 50, faults: ['pause'] };
 
-function withSessions(
-  change: (session: ClusterSession, cluster: Cluster) => ClusterSession,
-): System {
-  return plainStore({ abilities: ['pause'], evidence: [] }, (cluster) => {
-    const open = cluster.session.bind(cluster);
-    cluster.session = (i, options) => change(open(i, options), cluster);
+/** A store that refuses the workload at some times, which count from its first operation. */
+function refusing(reason: string, isRefused: (atMs: number) => boolean): VirtualStore {
+  let firstMs: number | undefined;
+  const answer: Flaws['answer'] = ({ key, set: { machine } }, proceed) => {
+    if (!key.startsWith('k')) return proceed();
+    firstMs ??= machine.nowMs();
+    return isRefused(machine.nowMs() - firstMs) ? refuse(reason) : proceed();
+  };
+  return new VirtualStore({
+    keys: { electionTimeout: '300ms' },
+    offers: ['cas'],
+    flaws: { answer },
   });
 }
 
-/** A store that refuses operations for so long after it got the first one. */
-function readyAfter(delayMs: number): System {
-  let readyNs: number | undefined;
-  return withSessions((session, { clock }) => ({
-    invoke: async (operation) => {
-      readyNs ??= clock.nowNs() + delayMs * 1e6;
-      if (clock.nowNs() >= readyNs) return await session.invoke(operation);
-      return { type: 'fail', value: operation.value, error: 'loading' };
-    },
-  }));
-}
+const readyAfter = (delayMs: number) => refusing('loading', (atMs) => atMs < delayMs);
 
 const listSeconds = ({ phases }: VerdictFile) =>
   phases.slice(0, 3).map(({ startNs, endNs }) => Math.round((endNs - startNs) / 1e8) / 10);
 
 test('a warm-up with enough operations takes its planned time', async () => {
-  const { verdict } = await run({ ...SHORT, system: readyAfter(0) });
+  const { verdict } = await readyAfter(0).run({ ...SHORT, faults: [] });
   expect(listSeconds(verdict)).toEqual([1, 7.3, 1.7]);
 });
 
 test('the warm-up waits for enough operations, and the other phases keep their length', async () => {
-  const { verdict } = await run({ ...SHORT, system: readyAfter(12_000) });
+  const { verdict } = await readyAfter(12_000).run({ ...SHORT, faults: [], rate: 100 });
   expect(verdict.sentence).toMatch(/^valid: /);
   expect(listSeconds(verdict)).toEqual([12.5, 7.3, 1.7]);
 });
 
 test('a warm-up that reaches its limit says what it has seen', async () => {
-  const { verdict } = await run({ ...SHORT, system: readyAfter(31_000) });
+  const { verdict } = await readyAfter(31_000).run(SHORT);
   expect(verdict.sentence).toBe(
     "inconclusive: only 0 reads and 0 writes succeeded in phase 'warm-up'; a verdict needs 5 of each, " +
       "and the run waited 31 s for them; the most frequent error was 'loading'",
@@ -57,36 +52,44 @@ test('a warm-up that reaches its limit says what it has seen', async () => {
 });
 
 test('clients whose pauses are longer than the planned run work in a longer warm-up', async () => {
-  const { verdict } = await run({ ...SHORT, rate: 1, concurrency: 10, system: readyAfter(0) });
+  const { verdict } = await readyAfter(0).run({ ...SHORT, rate: 1, concurrency: 10 });
   expect(verdict.phases[0]?.enoughNs).toBeLessThan(31e9);
 });
 
 test('the healed phase also waits for enough operations', async () => {
-  const { verdict } = await run({ ...SHORT, rate: 4, system: readyAfter(0) });
+  const { verdict } = await readyAfter(0).run({ ...SHORT, rate: 4 });
   expect(verdict.sentence).toMatch(/^valid: /);
   const [, , healed] = verdict.phases;
   expect((healed?.enoughNs ?? 0) - (healed?.startNs ?? 0)).toBeGreaterThan(2e9);
   expect((healed?.endNs ?? 0) - (healed?.enoughNs ?? 0)).toBeLessThan(1e9);
 });
 
-test('the healed phase gives up on a store that takes no write', async () => {
-  const system = withSessions((session, { clock }) => ({
-    invoke: async (operation) =>
-      clock.nowNs() < 8e9
-        ? await session.invoke(operation)
-        : { type: 'fail', value: operation.value, error: 'broken' },
-  }));
-  const { verdict } = await run({ ...SHORT, system });
-  expect(verdict.sentence).toMatch(/^violation: no service: no write succeeded after .* for 10 s;/);
-});
+test.each([
+  ['sim', /^violation: no service: no write succeeded after .* for 10 s;/],
+  ['docker', /^violation: no service: no operation succeeded .* 'broken'$/],
+] as const)(
+  'the healed phase gives up on a store that takes no write (%s)',
+  async (cluster, sentence) => {
+    const store = refusing('broken', (atMs) => atMs > 7000);
+    const { verdict } = await store.run({ ...SHORT, system: { ...(await store.load()), cluster } });
+    expect(verdict.sentence).toMatch(sentence);
+    expect(Math.round(listSeconds(verdict)[2] ?? 0)).toBe(10);
+  },
+);
 
 test('clients connect before the clock of the run starts', async () => {
-  const system = withSessions((session, { clock }) => {
-    let connecting: Promise<void> | undefined;
-    const connect = () => (connecting ??= clock.sleep(6000));
-    return { connect, invoke: (operation) => connect().then(() => session.invoke(operation)) };
+  const store = new VirtualStore({
+    onCluster: (cluster) => {
+      const open = cluster.session.bind(cluster);
+      cluster.session = (i, options) => {
+        const session = open(i, options);
+        let connecting: Promise<void> | undefined;
+        const connect = () => (connecting ??= cluster.clock.sleep(6000));
+        return { connect, invoke: (operation) => connect().then(() => session.invoke(operation)) };
+      };
+    },
   });
-  const { verdict } = await run({ ...SHORT, system, faults: [] });
+  const { verdict } = await store.run({ ...SHORT, faults: [] });
   expect(verdict.sentence).toMatch(/^valid: /);
   expect(listSeconds(verdict)[0]).toBe(1);
 });
