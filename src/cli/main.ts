@@ -2,7 +2,7 @@ import { FileFormatError } from '../../checker/formats/file-format-error.ts';
 import { HistoryError } from '../../checker/history/history-error.ts';
 import { forReader } from '../base/command-line.ts';
 import { ChoiceError, HarnessError, messageOf, ProgramError, UsageError } from '../base/errors.ts';
-import type { Engine } from '../systems/compose/engine.ts';
+import type { WithEngine } from '../systems/compose/engine.ts';
 import { EXIT_CODES, EXIT_USAGE } from './process/exit-codes.ts';
 import { runLastAction } from './process/last-resort.ts';
 import { surviveLostOutput } from './process/lost-output.ts';
@@ -21,7 +21,7 @@ let latestCommand = 0;
 let blameClient = (_error: unknown) => false;
 
 /** The whole life of a process that runs one command. Never throws. */
-export async function main(args: readonly string[]): Promise<void> {
+export async function main(args: readonly string[], host?: WithEngine): Promise<void> {
   const command = ++latestCommand;
   surviveLostOutput();
   if (command === 1) guardStreams();
@@ -34,18 +34,18 @@ export async function main(args: readonly string[]): Promise<void> {
   if (args[0] !== 'check') {
     ({ blameClient } = await import('../systems/own-store/client/guard/stray-errors.ts'));
   }
-  await execute(args);
+  await execute(args, host);
   if (args[0] === 'check') return;
   const { hasLoadedClient } = await import('../systems/own-store/client/module-client.ts');
   if (hasLoadedClient()) endSoon(command);
 }
 
 /** Runs one command and sets the exit code of the process. Never throws. */
-export async function execute(args: readonly string[], engine?: Engine): Promise<void> {
+export async function execute(args: readonly string[], host?: WithEngine): Promise<void> {
   try {
     const plain = args[0] === 'check' ? await preparePlainCheck(args.slice(1)) : null;
     if (plain !== null) await plain();
-    else await (await import('./usage/parser.ts')).parseAndRun(args, engine);
+    else await (await import('./usage/parser.ts')).parseAndRun(args, host);
   } catch (error) {
     if (!(error instanceof ReaderGone)) fail(error);
   }

@@ -24,7 +24,7 @@ export async function commandOn(
   });
   process.exitCode = 0;
   try {
-    await execute(args, engine);
+    await execute(args, { engine });
     return { exitCode: process.exitCode, stdout: stdout.text(), stderr: stderr.text() };
   } finally {
     log.mockRestore();

@@ -36,9 +36,10 @@ export function start(
   args: readonly string[],
   nodeArgs: readonly string[] = [],
   cwd = '.',
+  program: string = BIN,
 ): Started {
   // By default, execa follows a SIGTERM with a SIGKILL after 5 s. On a busy machine, a verdict can take longer.
-  const child = execa(process.execPath, [...nodeArgs, BIN, ...args], {
+  const child = execa(process.execPath, [...nodeArgs, program, ...args], {
     reject: false,
     forceKillAfterDelay: false,
     cwd,

@@ -3,11 +3,9 @@ import { join } from 'node:path';
 import type { NightRecord } from '../../nightly/records.ts';
 import { runsIn } from '../../nightly/tally.ts';
 import { type Ended, eventually, type Started, start } from './command.ts';
+import { packageFolder } from '../../base/package-folder.ts';
 
-/** Code that lets a night's clock jump by its whole budget when the process gets SIGUSR2. */
-const JUMP_ON_SIGNAL = `data:text/javascript,
-  const now = performance.now.bind(performance);
-  process.on('SIGUSR2', () => { performance.now = () => now() + 3_600_000; });`;
+const PROGRAM = join(packageFolder(), 'src/cli/testing/jumping-clock.mjs');
 
 /** A running night whose budget ends when the test says so, however fast the machine is. */
 export interface StartedNight extends Started {
@@ -29,7 +27,7 @@ export function startNight(
   cwd = '.',
 ): StartedNight {
   const options = ['--budget', '1h', '--results', results, '--jobs', String(cores)];
-  const child = start(['nightly', ...args, ...options], ['--import', JUMP_ON_SIGNAL], cwd);
+  const child = start(['nightly', ...args, ...options], [], cwd, PROGRAM);
   return {
     ...child,
     until: (what, condition) =>

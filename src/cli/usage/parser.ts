@@ -3,7 +3,7 @@ import { Parser } from 'yargs/helpers';
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
 import { UsageError } from '../../base/errors.ts';
 import { packageVersion } from '../../base/package-folder.ts';
-import type { Engine } from '../../systems/compose/engine.ts';
+import type { WithEngine } from '../../systems/compose/engine.ts';
 import { commandsFor } from '../commands.ts';
 import { EXIT_USAGE } from '../process/exit-codes.ts';
 import { printLine, tell } from '../terminal/print.ts';
@@ -16,7 +16,7 @@ const ABOUT =
   'Test whether a replicated store stays linearizable when the network splits, machines die and clocks lie. Linearizable means: every operation seems to happen at one moment between its call and its answer.';
 
 /** Parses any command line, and runs its command. */
-export async function parseAndRun(args: readonly string[], engine?: Engine): Promise<void> {
+export async function parseAndRun(args: readonly string[], host?: WithEngine): Promise<void> {
   if (isCompletion(args)) return await complete(withoutEqualSigns(args));
   const parser = await parserFor(args);
   if (args.length === 0) {
@@ -28,7 +28,7 @@ export async function parseAndRun(args: readonly string[], engine?: Engine): Pro
       parser.wrap(null);
     };
     await parser
-      .middleware([unwrap, (parsed) => void Object.assign(parsed, { engine })])
+      .middleware([unwrap, (parsed) => void Object.assign(parsed, host)])
       .parseAsync();
   }
 }

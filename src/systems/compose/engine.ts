@@ -29,9 +29,9 @@ export interface Engine extends OnMachine, Pick<System, 'engineObstacles'> {
   ): EngineCluster;
 }
 
-/** The arguments of a command that may load a compose project. */
-export interface WithEngine {
-  /** No flag sets it. Default: Docker */
+/** What a command runs on. No flag sets it. */
+export interface WithEngine extends OnMachine {
+  /** Default: Docker */
   readonly engine?: Engine | undefined;
 }
 
